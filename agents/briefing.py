@@ -64,6 +64,8 @@ class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
     battery_s: float | None = None
     """How long it drives on a full charge; None: the scenario does not say."""
     charge_s: float = CHARGE_S
+    climb_m_s: float | None = None
+    """Its pace on stairs, as seen from above; None if it takes none."""
     has_driver: bool = False
     """Whether a user's driver moves it, and not a built-in body."""
 

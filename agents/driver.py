@@ -313,15 +313,20 @@ class DiscDriver:
 
     def advance(self, now_s: float) -> None:
         """Integrate the command until ``now_s``; stop at the border of the free space. O(walls)."""
-        wanted, self._position = self._wanted_at(now_s), self.place_at(now_s)
+        wanted = self._wanted_at(now_s)
+        self._position = step_end(self._free, self._passes, self._position, wanted, now_s)
         if now_s > self._now_s:
             self.is_blocked = wanted != self._position
-        self._now_s = max(now_s, self._now_s)
+        self._position, self._now_s = settled(self._free, self._position), max(now_s, self._now_s)
 
     def place_at(self, time_s: float) -> Point:
         """Predict its place at a time, now or later, under the present command. Changes nothing."""
         wanted = self._wanted_at(time_s)
-        return step_end(self._free, self._passes, self._position, wanted, time_s)
+        return settled(self._free, step_end(self._free, self._passes, self._position, wanted, time_s))
+
+    def ride(self, to: Point) -> None:
+        """Be at the same place of a lift on another storey; metres."""
+        self._position = to
 
     def _wanted_at(self, time_s: float) -> Point:
         """Where the present command leads by a time if no wall is in the way."""
@@ -357,6 +362,11 @@ class DiscDriver:
         scale *= 1.0 - self._slip * self._chance.random() if self._slip else 1.0
         self._velocity = (velocity[0] * scale, velocity[1] * scale)
         self._drives_until_s = self._now_s + for_s
+
+
+def settled(free: Environment | None, place: Point) -> Point:
+    """A place that a body has just reached; in the next layer of a building if it has crossed a gate."""
+    return place if free is None or free.building is None else free.building.settle(place)
 
 
 def step_end(free: Environment | None, passes: Passes | None, start: Point, end: Point, time_s: float) -> Point:

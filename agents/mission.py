@@ -189,6 +189,8 @@ class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     body: Literal["disc", "differential"] = "disc"
     scanner: bool = False
     ranges: bool = True
+    climb_m_s: float | None = None
+    """The pace on stairs, as seen from above; None for robots that take none."""
     battery_s: float | None = None
     charge_s: float = CHARGE_S
     charge: float = 1.0
@@ -317,6 +319,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     hold for all of them (:meth:`with_crew`), and :attr:`person_traits` has those of each."""
     ranges: bool = True
     """Whether robots have ranging radios. The base station always has one."""
+    climb_m_s: float | None = None
+    """The pace on stairs, as seen from above; None for robots that take none."""
     battery_s: float | None = None
     """How long a simulated robot drives on a full charge; None: for ever."""
     charge_s: float = CHARGE_S
@@ -400,6 +404,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             fleet=fleet,
             fleet_margin_m=max(one.margin_m for one in builds),
             body="differential" if any(one.body == "differential" for one in builds) else "disc",
+            climb_m_s=min((one.climb_m_s for one in builds if one.climb_m_s is not None), default=None),
             battery_s=min((one.battery_s for one in builds if one.battery_s is not None), default=None),
             charge=min(one.charge for one in builds),
         )
@@ -550,7 +555,7 @@ def _traits_of(mission: Mission, robot: str) -> RobotTraits:
         range_bound_m=mission.ranging_errors_m(robot)[0],
         has_driver=robot in mission.drivers,
         **_take(build, ("pose_error_m", "tracking_error_m", "braking_s", "braking_m", "door_margin_m")),
-        **_take(build, ("scanner", "ranges", "battery_s", "charge_s")),
+        **_take(build, ("scanner", "ranges", "battery_s", "charge_s", "climb_m_s")),
     )
 
 

@@ -105,6 +105,8 @@ class Drive(msgspec.Struct, frozen=True):
     """Whether a body that stands and is lost may turn on the spot meanwhile, to improve its pose."""
     wheels: tuple[float, float] | None = None
     """For a driver that takes velocities, in place of a way: speed along the heading (m/s) and turning rate (rad/s)."""
+    rides_to: Point | None = None
+    """For a simulated person in a lift: the same place on the storey at which the ride ends now."""
 
 
 class DropNode(msgspec.Struct, frozen=True):

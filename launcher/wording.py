@@ -4,9 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from typing import TYPE_CHECKING
 
 from protocol.keys import AGENT
 from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.building import Building
 
 _KINDS = {
     "float": "a number", "int": "a whole number", "str": 'text in quotes', "array": "a list", "object": "a table",
@@ -51,8 +55,11 @@ def table_of(person: str) -> str:
     return f"agents.{person}" if is_named(person) else "agent"
 
 
-def text_of(point: Point) -> str:
-    """A place as scenario files write it."""
+def text_of(point: Point, building: Building | None = None) -> str:
+    """A place as scenario files write it; in a building, with its storey."""
+    if building is not None:
+        x, y = building.in_frame(point)
+        return f'[{x:g}, {y:g}, "{building.storeys[building.storey_of(point)].name}"]'
     return f"[{point[0]:g}, {point[1]:g}]"
 
 

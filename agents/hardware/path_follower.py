@@ -11,6 +11,8 @@ import msgspec
 import numpy as np
 from numpy.typing import NDArray
 
+from planning.building import Building
+from planning.plane import beside
 from protocol.messages import Point
 
 ARRIVED_M = 1e-3
@@ -121,8 +123,8 @@ def _is_at(places: Sequence[Point], position: Point, within_m: float) -> bool:
 class PathFollower:
     """Follows one path at a time, at full speed, without cutting a corner and without overshooting."""
 
-    def __init__(self, routes: Routes, speed_m_s: float) -> None:
-        self._routes = routes
+    def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
+        self._routes, self._building = routes, building
         self._speed_m_s = speed_m_s
         self._ahead: list[Point] = []
         self.target: Point | None = None
@@ -160,17 +162,33 @@ class PathFollower:
     def steer(self, position: Point) -> Leg:
         """The leg to drive from here. O(1) amortised."""
         self._pass(position)
-        if not self._ahead:
+        if not self._ahead or self.rides_to(position) is not None:
             return STANDING
-        dx, dy = self._ahead[0][0] - position[0], self._ahead[0][1] - position[1]
+        x, y = self._beside(self._ahead[0], position)
+        dx, dy = x - position[0], y - position[1]
         distance_m = math.hypot(dx, dy)
         scale = self._speed_m_s / distance_m
         return Leg((dx * scale, dy * scale), distance_m / self._speed_m_s)
 
     def remaining(self, position: Point) -> tuple[Point, ...]:
         """The rest of the path, from ``position`` on; empty for a body that stands."""
-        return (position, *self._ahead) if self._ahead else ()
+        if not self._ahead:
+            return ()
+        here = self._beside(position, self._ahead[0])
+        return (position, *self._ahead) if here == position else (position, here, *self._ahead)
+
+    def rides_to(self, position: Point) -> Point | None:
+        """Where the lift leads in which the body stands, if its path goes on by that lift; metres."""
+        if (building := self._building) is None or not self._ahead:
+            return None
+        here, there = building.layer_of(position), building.layer_of(self._ahead[0])
+        return self._ahead[0] if here != there and max(here, there) < len(building.storeys) else None
+
+    def _beside(self, point: Point, other: Point) -> Point:
+        return point if self._building is None else beside(point, other)
 
     def _pass(self, position: Point) -> None:
-        while self._ahead and math.dist(position, self._ahead[0]) < ARRIVED_M:
+        while self._ahead and self.rides_to(position) is None:
+            if math.dist(position, self._beside(self._ahead[0], position)) >= ARRIVED_M:
+                break
             del self._ahead[0]

@@ -14,6 +14,7 @@ from agents.steering.ground_book import GroundBook, ground_needs
 from agents.steering.held_ground import HeldGround
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.standing_orders import StandingOrders
+from planning.building import Building
 from protocol.messages import Authority, GroundReport, State, Term
 
 IDLE_S: Final = 0.5
@@ -42,7 +43,9 @@ class GroundDesk:
         orders: StandingOrders,
         held: HeldGround,
         own_report: Callable[[], GroundReport | None],
+        building: Building | None = None,
     ) -> None:
+        self._building = building
         self._team, self._needs, self._allegiance, self._orders = team, ground_needs(team, rates), allegiance, orders
         self._held, self._own_report, self._voters = held, own_report, frozenset(team.voters.voters)
         self._term: Term | None = None
@@ -66,7 +69,7 @@ class GroundDesk:
             self._term, self._book, self._own = term, None, None
             if term is not None:
                 authority = Authority(epoch=term.epoch, leader=term.leader, sequence=0)
-                self._book = GroundBook(authority, self._needs, self._team.voters, now_s)
+                self._book = GroundBook(authority, self._needs, self._team.voters, now_s, self._building)
         if term is None or (book := self._book) is None:
             return ()
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):

@@ -145,7 +145,7 @@ class MapTables:
             routes = self.roadmap.routes(robot)
             alike = (one for one in self._floors.values() if one.routes is routes)
             floor = self._floors[robot] = next(alike, None) or steered_floor(
-                self._team, self._radio, self.world, routes
+                self._team, self._radio, self.world, routes, climbs=len(routes.environment.portals) > 0
             )
         return floor
 

@@ -69,11 +69,12 @@ class PersonSenses:
             team, person, ranging, name, incarnation, self.sight, seed=briefing.seed,
             begun_s=now_s, is_calm=is_calm,
         )  # fmt: skip
+        self._has_regions = ranging.tag is not None or tables().world.free.building is not None
         self.ranger = self._build_ranger(estimate)
         self.tracker = tracker = RangedTracker(
             team, person, ranging, name, reports, estimate, tables, briefing.planning
         )
-        if ranging.tag is not None:
+        if self._has_regions:
             estimate.position_in = tracker.likely_position
         self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate)
         self.parts = [estimate, self.ranger, tracker]
@@ -83,7 +84,7 @@ class PersonSenses:
         if ranging.at_tag:
             return ToldRanger(team.traits_of(name), self.person, ranging, name, estimate, team.speed_of(name))
         checks = None
-        if ranging.tag is None:  # else the errors belong to the place, and tell nothing of a radio
+        if not self._has_regions:  # else the errors belong to the place, and tell nothing of a radio
             checks = RadioChecks(
                 team, ranging, self._briefing.radio, name, lambda: self._tables().world.free, self._reports.state
             )

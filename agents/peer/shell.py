@@ -19,7 +19,15 @@ from typing import Final, Literal, TypeAlias, TypeVar
 
 from msgspec import structs
 
-from agents.driver import FallibleDriver, MeasuringDriver, RobotDriver, SensingDriver, VelocityDriver, WayDriver
+from agents.driver import (
+    DiscDriver,
+    FallibleDriver,
+    MeasuringDriver,
+    RobotDriver,
+    SensingDriver,
+    VelocityDriver,
+    WayDriver,
+)
 from agents.hardware.localising_turn import TurningBody
 from agents.hardware.simulated_battery import SimulatedBattery
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
@@ -373,6 +381,8 @@ class PeerShell:
     def _drive(self, command: Drive) -> None:
         if self._battery is not None and self._battery.charge <= 0.0:
             command = Drive((0.0, 0.0))
+        if command.rides_to is not None and isinstance(self._driver, DiscDriver):
+            self._driver.ride(command.rides_to)
         if command.may_turn and self._turning is not None:
             self._turning.may_turn(command.for_s)
         elif command.wheels is not None and self._wheeled is not None:

@@ -265,7 +265,8 @@ class VoterBuilder:
             parts.append(MaydayRelay(team.named_persons, self.instructions, leadership.note_mayday))
         parts += [leadership, *self._telling(leadership, advised), *self._choosing_radios()]
         if self.held is not None:
-            parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground))
+            building = tables().world.free.building
+            parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground, building))
         return parts
 
     def _choosing_radios(self) -> list[Part]:

@@ -24,6 +24,8 @@ class RobotKind:
     braking_s: float
     graph: PlacementGraph
     """Where it can drive. The placements of all kinds of a team have the same numbers."""
+    climb_m_s: float | None = None
+    """Its pace on stairs; None if it takes none."""
 
 
 Fleet: TypeAlias = Mapping[str, RobotKind]
@@ -32,7 +34,11 @@ Fleet: TypeAlias = Mapping[str, RobotKind]
 
 def alike(team: Team, graph: PlacementGraph) -> Fleet:
     """The robots of a team as if each were the largest and the slowest, on a graph that is made for that size."""
-    kind = RobotKind(team.least_robot_speed_m_s, team.envelope.clear_radius_m, team.envelope.braking_s, graph)
+    paces_m_s, clear_m = [one.climb_m_s for one in team.robots.values()], team.envelope.clear_radius_m
+    climb_m_s = None if None in paces_m_s else min(filter(None, paces_m_s), default=None)
+    if graph.free.building is not None and climb_m_s is None:
+        graph = widen(graph, 0.0, team.base_position, wheels_m=clear_m)
+    kind = RobotKind(team.least_robot_speed_m_s, clear_m, team.envelope.braking_s, graph, climb_m_s)
     return dict.fromkeys(team.robots, kind)
 
 
@@ -44,13 +50,18 @@ def each_its_own(team: Team, graph: PlacementGraph, world: World) -> Fleet:
     """
 
     @cache
-    def graph_for(clear_radius_m: float) -> PlacementGraph:
+    def graph_for(clear_radius_m: float, on_wheels: bool) -> PlacementGraph:
         more_m = clear_radius_m - team.envelope.margin_m - graph.radius_m
-        if more_m <= SAME_M:
+        if more_m <= SAME_M and not on_wheels:
             return graph
-        return widen(graph, more_m, team.base_position, world.lanes(team.door_radii, clear_radius_m))
+        lanes, wheels_m = world.lanes(team.door_radii, clear_radius_m), clear_radius_m if on_wheels else None
+        return widen(graph, more_m * (more_m > SAME_M), team.base_position, lanes, wheels_m)
 
+    has_stairs = graph.free.building is not None
     return {
-        name: RobotKind(own.speed_m_s, own.clear_radius_m, own.braking_s, graph_for(own.clear_radius_m))
+        name: RobotKind(
+            own.speed_m_s, own.clear_radius_m, own.braking_s,
+            graph_for(own.clear_radius_m, has_stairs and own.climb_m_s is None), own.climb_m_s,
+        )
         for name, own in team.robots.items()
-    }
+    }  # fmt: skip

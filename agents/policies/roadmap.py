@@ -91,7 +91,7 @@ class Roadmap:
 
     def routes(self, robot: str) -> GeodesicMap:
         """The shortest paths of one robot's centre. Unless the robots differ, they need no placements."""
-        if self._tells_apart or self._placements == "cells":
+        if self._tells_apart or self._placements == "cells" or self.world.free.building is not None:
             return self.fleet[robot].graph.geodesics
         return self._compiled.geodesics
 
@@ -170,7 +170,10 @@ class Roadmap:
 
     @cached_property
     def _tells_apart(self) -> bool:
-        kinds = {(one.radius_m, one.margin_m, one.speed_m_s, one.braking_s) for one in self.team.robots.values()}
+        kinds = {
+            (one.radius_m, one.margin_m, one.speed_m_s, one.braking_s, one.climb_m_s)
+            for one in self.team.robots.values()
+        }
         return len(kinds) > 1 and self.abilities.fleets
 
     @property

@@ -65,7 +65,7 @@ MISFITS, LATELY = 3, 0xFFFF
 
 _SIDES: Final = 48
 _CIRCLE: Final = np.array([(math.cos(n * math.tau / _SIDES), math.sin(n * math.tau / _SIDES)) for n in range(_SIDES)])
-_AROUND: Final = 1.0 / math.cos(math.pi / _SIDES)
+AROUND: Final = 1.0 / math.cos(math.pi / _SIDES)
 """A polygon in a circle of this radius contains the unit circle."""
 
 
@@ -108,7 +108,7 @@ class OneSidedSteps:
             return self._begin(anchor, range_m, bound_m, 0), 0.0
         shape, left_m = (held.shape, walked_m) if walked_m < LEAST_WALK_M else (self.walk(held, walked_m), 0.0)
         misfits = held.misfits << 1 & LATELY
-        within = _within(shape, anchor, range_m + bound_m + left_m)
+        within = self._within(shape, anchor, range_m + bound_m, left_m)
         if not shapely.is_empty(within):
             rest = self._without_near(within, anchor, range_m, bound_m + left_m)
             if not shapely.is_empty(rest):
@@ -121,10 +121,22 @@ class OneSidedSteps:
 
     def _begin(self, anchor: Point, range_m: float, bound_m: float, restarts: int) -> RangedRegion | None:
         """The region of one range; None if it has no floor. After a contradiction, only its upper bound counts."""
-        shape = _areas(self._room.free_part(_disc(anchor, _AROUND * (range_m + bound_m))))
+        shape = self._floor_within(anchor, range_m + bound_m)
         if not restarts and not shapely.is_empty(rest := self._without_near(shape, anchor, range_m, bound_m)):
             shape = rest
         return None if shapely.is_empty(shape) else RangedRegion(shape, 0, restarts)
+
+    def _floor_within(self, anchor: Point, most_m: float) -> shapely.Geometry:
+        """All positions at which a range from an anchor can have been no longer than this."""
+        return areas(self._room.free_part(disc(anchor, AROUND * most_m)))
+
+    def _within(self, shape: shapely.Geometry, anchor: Point, most_m: float, moved_m: float) -> shapely.Geometry:
+        """The part of a region at such positions, or within ``moved_m`` of them."""
+        return within_disc(shape, anchor, most_m + moved_m)
+
+    def as_met(self, shape: shapely.Geometry) -> shapely.Geometry:
+        """A region as robots that keep clear of it need it."""
+        return shape
 
     def _without_near(self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float) -> shapely.Geometry:
         """A region less the positions that are too near for a range, in sight of its anchor or through walls."""
@@ -132,23 +144,23 @@ class OneSidedSteps:
         if least_m <= 0.0 or not shapely.dwithin(shape, shapely.points(anchor), least_m):
             return shape
         if least_m > WALLS_M and shapely.dwithin(shape, shapely.points(anchor), least_m - WALLS_M):
-            shape = _areas(shapely.difference(shape, _disc(anchor, least_m - WALLS_M)))
+            shape = areas(shapely.difference(shape, disc(anchor, least_m - WALLS_M)))
         x, y = pulled_inside(self._certain, [anchor])[0].tolist()
         if math.dist(anchor, (x, y)) > self._margin_m + SIMPLER_M:
             return shape  # the radio is in unexplored space, whose walls nobody knows
         seen = visible_region(self._certain, (x, y))
         if not shapely.intersects(seen, shape):
             return shape
-        inner = _disc(anchor, least_m)
-        near = _areas(shapely.intersection(shape, inner))
+        inner = disc(anchor, least_m)
+        near = areas(shapely.intersection(shape, inner))
         if shapely.is_empty(near):
             return shape
         # The person may have answered from a hidden position, and have stepped into sight since.
         answered = self._room.free_part(
             shapely.box(*(shapely.bounds(near) + moved_m * np.array([-1.0, -1.0, 1.0, 1.0])))
         )
-        hidden = shapely.difference(_areas(answered), shapely.buffer(seen, self._margin_m + SIMPLER_M, quad_segs=2))
-        return _areas(shapely.difference(shape, shapely.difference(inner, widened(hidden, moved_m))))
+        hidden = shapely.difference(areas(answered), shapely.buffer(seen, self._margin_m + SIMPLER_M, quad_segs=2))
+        return areas(shapely.difference(shape, shapely.difference(inner, widened(hidden, moved_m))))
 
     def _walk(self, held: RangedRegion, distance_m: float) -> shapely.Geometry:
         if distance_m > LONG_WALK_M:
@@ -159,7 +171,7 @@ class OneSidedSteps:
     def leap(self, held: RangedRegion, distance_m: float) -> RangedRegion:
         """A region with all floor within a distance of it, whatever walls are between."""
         near = widened(shapely.convex_hull(held.shape), distance_m)
-        return replace(held, shape=_areas(self._room.free_part(near)))
+        return replace(held, shape=areas(self._room.free_part(near)))
 
     def _stride(self, held: RangedRegion, strides: int) -> shapely.Geometry:
         return self._step(self._strides(held, strides - 1), STRIDE_M) if strides else held.shape
@@ -167,7 +179,7 @@ class OneSidedSteps:
     def _step(self, shape: shapely.Geometry, distance_m: float) -> shapely.Geometry:
         if distance_m <= 0.0:
             return shape
-        return _areas(self._ground.walked(shapely.simplify(shape, SIMPLER_M), distance_m + SIMPLER_M))
+        return areas(self._ground.walked(shapely.simplify(shape, SIMPLER_M), distance_m + SIMPLER_M))
 
 
 class OneSidedSet:
@@ -229,8 +241,10 @@ class OneSidedSet:
         # Each step of a walk adds its tolerance, and rounds outwards.
         reach_m = 1.1 * (self.walked_m + 2.0 * SIMPLER_M)
         circle = (0.5 * (x0 + x1), 0.5 * (y0 + y1)), 0.5 * math.hypot(x1 - x0, y1 - y0) + reach_m
-        find = partial(self._sight.one_sided.walk, held, self.walked_m)
-        return WalkedRegion(find, lambda: held.shape, reach_m, circle=circle)
+        steps, walked_m = self._sight.one_sided, self.walked_m
+        if self._sight.room.building is not None:  # a walk may lead into another layer, which no circle holds
+            return WalkedRegion(lambda: steps.as_met(steps.walk(held, walked_m)), circle=circle, may_jump=True)
+        return WalkedRegion(partial(steps.walk, held, walked_m), lambda: held.shape, reach_m, circle=circle)
 
     @property
     def sketch(self) -> TargetSet | None:
@@ -238,19 +252,19 @@ class OneSidedSet:
         return None if self.held is None else self._sight.one_sided.sketch(self.held, self.walked_m)
 
 
-def _disc(centre: Point, radius_m: float) -> shapely.Geometry:
+def disc(centre: Point, radius_m: float) -> shapely.Geometry:
     """A polygon whose corners lie on a circle."""
     return shapely.Polygon(radius_m * _CIRCLE + centre)
 
 
-def _within(shape: shapely.Geometry, centre: Point, radius_m: float) -> shapely.Geometry:
+def within_disc(shape: shapely.Geometry, centre: Point, radius_m: float) -> shapely.Geometry:
     """The part of a region within a distance of a position, and a little more."""
     if np.hypot(*(shapely.get_coordinates(shape) - centre).T).max() <= radius_m:
         return shape
-    return _areas(shapely.intersection(shape, _disc(centre, _AROUND * radius_m)))
+    return areas(shapely.intersection(shape, disc(centre, AROUND * radius_m)))
 
 
-def _areas(shape: shapely.Geometry) -> shapely.Geometry:
+def areas(shape: shapely.Geometry) -> shapely.Geometry:
     """A geometry without the lines and points that are left where outlines touch."""
     if isinstance(shape, shapely.Polygon | shapely.MultiPolygon):
         return shape

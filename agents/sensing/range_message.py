@@ -152,7 +152,7 @@ class Vetting:
     def _state(self, said: RangeBase) -> PersonSet | None:
         """The set of a base; None if it is no set."""
         sight = self._sight
-        if sight.tag is None:
+        if not sight.has_regions:
             known = sight.recall(said) or self._read(said)
             return None if known is None else SightedSet(sight, *known)
         if said.region is None:

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from typing import Final
 
+import numpy as np
 import shapely
 
 from agents.sensing.one_sided_set import RangedRegion
 from planning.environment import Environment
+from planning.plane import PITCH_M
 from protocol.messages import ConvexPiece, OneSidedRegion, Point
 
 MOST_CORNERS: Final = 1500
@@ -18,12 +20,19 @@ def region_to_wire(held: RangedRegion | None) -> OneSidedRegion | None:
     """The message of a region; exact, unless it has very many corners."""
     if held is None:
         return None
-    shape = held.shape if shapely.get_num_coordinates(held.shape) <= MOST_CORNERS else shapely.envelope(held.shape)
+    shape = held.shape if shapely.get_num_coordinates(held.shape) <= MOST_CORNERS else _boxes(held.shape)
     polygons = tuple(
         tuple(tuple((x, y) for x, y in shapely.get_coordinates(ring)[:-1].tolist()) for ring in shapely.get_rings(part))
         for part in shapely.get_parts(shape)
     )
     return OneSidedRegion(polygons=polygons, misfits=held.misfits, restarts=held.restarts)
+
+
+def _boxes(shape: shapely.Geometry) -> shapely.Geometry:
+    """The box round a region; in a building, one for each layer."""
+    parts = shapely.get_parts(shape)
+    layers = np.round((shapely.bounds(parts)[:, 0] - shapely.bounds(parts[0])[0]) / PITCH_M)
+    return shapely.union_all([shapely.box(*shapely.total_bounds(parts[layers == one])) for one in np.unique(layers)])
 
 
 def region_of(said: OneSidedRegion, room: Environment) -> RangedRegion | None:

@@ -24,6 +24,7 @@ from numpy.typing import ArrayLike
 from agents.briefing import Ranging
 from agents.sensing.one_sided_set import OneSidedSet, OneSidedSteps
 from agents.sensing.sighting import AgentMoved, Seen, SightedState, Sighting
+from agents.sensing.storey_steps import StoreySteps
 from agents.sensing.target_set import TargetSet, describe
 from agents.sensing.walkable_ground import WalkableGround, outlines, widened
 from agents.sensing.walked_region import WalkedRegion, can_walk
@@ -129,13 +130,18 @@ class AgentSight:
         self.sketch = lru_cache(maxsize=KEPT_WALKS)(self._sketch)
         """Sighting and length, or a tight set → samples and outlines for planning and pictures."""
         self._sent: dict[RangeBase, SightedState] = {}
-        self.tag = ranging.tag
-        self.one_sided = OneSidedSteps(room, self._certain, margin_m, self.stated)
+        self.has_regions = ranging.tag is not None or room.building is not None
+        """Whether a set is one region (:mod:`agents.sensing.one_sided_set`), as it is with a tag and in a building."""
+        self.one_sided = (
+            OneSidedSteps(room, self._certain, margin_m, self.stated)
+            if room.building is None
+            else StoreySteps(room, self._certain, margin_m, self.stated, self.region if ranging.needs_sight else None)
+        )
         """The steps of the set if the person wears a :attr:`tag`."""
 
     def begin(self) -> PersonSet:
         """The set before the first range."""
-        return SightedSet(self) if self.tag is None else OneSidedSet(self)
+        return OneSidedSet(self) if self.has_regions else SightedSet(self)
 
     def remember(self, base: RangeBase, value: SightedState) -> None:
         """Remember what a base says that a peer of this process has sent."""

@@ -10,6 +10,7 @@ import numpy as np
 import shapely
 
 from planning.arrays import Floats
+from planning.plane import APART_M
 from protocol.messages import Point
 
 MOST_CORNERS: Final = 40
@@ -110,6 +111,13 @@ def _spread(points: Floats, most: int) -> Floats:
 def _grid(region: shapely.Geometry) -> Floats:
     """Points of a square grid inside the region."""
     pitch = max(math.sqrt(float(shapely.area(region)) / GRID_POINTS), LEAST_PITCH_M)
+    x0, _, x1, _ = shapely.bounds(region).tolist()
+    if x1 - x0 > APART_M and len(parts := shapely.get_parts(region)) > 1:  # in several layers of a building
+        return np.concatenate([_lay_grid(part, pitch) for part in parts])
+    return _lay_grid(region, pitch)
+
+
+def _lay_grid(region: shapely.Geometry, pitch: float) -> Floats:
     x0, y0, x1, y1 = shapely.bounds(region).tolist()
     across, up = (np.arange(low + 0.5 * pitch, high, pitch) for low, high in ((x0, x1), (y0, y1)))
     grid = np.column_stack([np.repeat(across, len(up)), np.tile(up, len(across))])

@@ -49,10 +49,12 @@ class WalkedRegion:
         hull_walked_m: float = 0.0,
         circle: tuple[Point, float] | None = None,
         can_walk: Callable[[Point, Point], bool] | None = None,
+        may_jump: bool = False,
     ) -> None:
         self._find, self._begin, self._hull = find, begin, hull
         self._reach_m, self._hull_reach_m = OUTWARDS * walked_m + SURE_M, OUTWARDS * hull_walked_m + 2.0 * ROUNDING_M
         self._shape: shapely.Geometry | None = None
+        self._may_jump = may_jump
         self._circle, self._can_walk, self._hull_walked_m = circle, can_walk, hull_walked_m
 
     @property
@@ -73,7 +75,7 @@ class WalkedRegion:
 
     def is_near(self, distance_m: float, place: Point) -> bool:
         """Whether any of its places is within a distance of another place. Mostly the circle tells."""
-        if (circle := self.circle) is not None:
+        if not self._may_jump and (circle := self.circle) is not None:
             centre, radius_m = circle
             gap_m = math.dist(centre, place)
             if gap_m > distance_m + radius_m + SURE_M:

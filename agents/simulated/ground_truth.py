@@ -166,7 +166,7 @@ class GroundTruth:
         if self._stage.physics is not None:
             return self._stage.physics.sees(one, other)
         floor = self.changing.sight(self._stage.now_s())
-        return (floor.unwalled or floor).line_of_sight(one, other)
+        return (floor.unwalled or floor).sees(one, other)
 
     def person(
         self, mission: Mission, name: str, now_s: float, advised: Callable[[], Counsel], *, is_first: bool = True

@@ -6,14 +6,18 @@ import math
 from collections.abc import Callable, Iterator
 from functools import cache
 from random import Random
+from typing import Final
 
 from agents.mission import Mission
 from agents.role import Effect, Event, Heard, Publish, Woken
 from agents.simulated.building_ranges import BuildingRanges
 from planning.environment import Environment
-from planning.environment.walls_crossed import walls_crossed
+from planning.environment.walls_crossed import trace_links
 from planning.radio.reach import nominal_reach_m
 from protocol.messages import Point, RangeReply, RangeRequest
+
+WALLS_PER_FLOOR: Final = 2
+"""A floor does as much to a range as so many walls. They take about as much from Wi-Fi."""
 
 
 class Transponder:
@@ -42,7 +46,8 @@ class Transponder:
     ) -> None:
         self._ranging = mission.ranging
         self._floor = environment.unwalled or environment
-        self._sees: Callable[[Point, Point], bool] = sees or self._floor.line_of_sight
+        self._sees: Callable[[Point, Point], bool] = sees or self._floor.sees
+        self._distance_m = math.dist if self._floor.building is None else self._floor.building.distance_m
         self._reach_m = nominal_reach_m(mission.radio)
         self._person = person = person or mission.tracked_agent.name
         seed = f"{mission.seed}/{person}" if person in mission.crew else mission.seed
@@ -79,11 +84,11 @@ class Transponder:
             self._building.follow(position)
         if (error_m := self._error_m(asker, anchor, position)) is None:
             return None
-        return max(0.0, self._ranging.simulated.scale.get(asker, 1.0) * math.dist(anchor, position) + error_m)
+        return max(0.0, self._ranging.simulated.scale.get(asker, 1.0) * self._distance_m(anchor, position) + error_m)
 
     def answers(self, anchor: Point, position: Point) -> bool:
         """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
-        if math.dist(anchor, position) > self._reach_m:
+        if self._distance_m(anchor, position) > self._reach_m:
             return False
         if self._building is not None:
             return self._building.error_m(anchor, position, self._walls(anchor, position)) is not None
@@ -95,13 +100,16 @@ class Transponder:
 
     def _walls(self, anchor: Point, position: Point) -> int:
         """The number of walls between two positions. Things that hide one from the other count as one."""
-        return 0 if self._sees(anchor, position) else max(int(walls_crossed(self._floor, anchor, position)[0]), 1)
+        if self._sees(anchor, position):
+            return 0
+        _, walls, floors, _ = trace_links(self._floor, anchor, position)
+        return max(int(walls[0]) + round(WALLS_PER_FLOOR * floors[0]), 1)
 
     def _error_m(self, asker: str, anchor: Point, position: Point) -> float | None:
         """By how much a range is too long, besides its scale; None: there is no answer."""
         faults = self._ranging.simulated
         bias_m = faults.bias_m.get(asker, 0.0) + self._own_bias_m
-        if self._building is not None and math.dist(anchor, position) <= self._reach_m:
+        if self._building is not None and self._distance_m(anchor, position) <= self._reach_m:
             drawn_m = self._building.error_m(anchor, position, self._walls(anchor, position))
             return None if drawn_m is None else drawn_m + bias_m
         if not self.answers(anchor, position):

@@ -9,6 +9,7 @@ import numpy as np
 
 from agents.steering.body import SteeredBody
 from agents.steering.snapshot import Snapshot
+from agents.steering.stairs import LocalPath, localise, nearest_goal
 from planning.arrays import Floats
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap
@@ -48,6 +49,8 @@ class Course(NamedTuple):
     """(r, 2): evenly spaced points of its part within the window, moved away from the walls."""
     clearances: Grid
     ways: Grid
+    waits_for: str | None = None
+    """The person on a flight, if the route ends in front of it."""
 
 
 class CourseKeeper:
@@ -65,6 +68,7 @@ class CourseKeeper:
         """What the clearances were measured from."""
         self._course: Course | None = None
         self._goal, self._made_s = self._middle, -math.inf
+        self._barred: dict[int, str] = {}
 
     def update(self, snapshot: Snapshot, goal: Point, obstacles: Floats) -> Course:
         """The course to a goal. ``obstacles`` (o, 5) are bodies that stand, which the robot's centre should avoid."""
@@ -76,13 +80,15 @@ class CourseKeeper:
             self._drawn, clearances = drawn, self._measure(np.concatenate(drawn))
         else:
             clearances = course.clearances
+        barred = {} if snapshot.stairs is None else snapshot.stairs.barred
         if (
             course is None
             or math.dist(goal, self._goal) > SAME_GOAL_M
+            or barred != self._barred
             or snapshot.time_s > self._made_s + (KEPT_S if clearances is course.clearances else 0.3 * KEPT_S)
         ):
-            self._goal, self._made_s = goal, snapshot.time_s
-            course = self._plot(self._find_path(snapshot, goal), clearances, obstacles)
+            self._goal, self._made_s, self._barred = goal, snapshot.time_s, barred
+            course = self._plot(*self._find_path(snapshot, goal), clearances, obstacles)
         self._course = course._replace(clearances=clearances)
         return self._course
 
@@ -90,10 +96,20 @@ class CourseKeeper:
         x0, y0, nodes = self._middle[0] - self._half_m, self._middle[1] - self._half_m, int(2 * self._half_m / CELL_M)
         return measure_clearances(walls, x0, y0, CELL_M, nodes, self._body.clear_m + 2.0 * ROOM_M), x0, y0, CELL_M
 
-    def _find_path(self, snapshot: Snapshot, goal: Point) -> Floats:
-        """The shortest path; one round the silent robots if these are in the way and there is one."""
+    def _find_path(self, snapshot: Snapshot, goal: Point) -> tuple[Floats, LocalPath]:
+        """The shortest path, and its part in the robot's layer."""
+        routes, position, stairs = snapshot.floor.routes, snapshot.position, snapshot.stairs
+        if stairs is None:
+            path = self._avoid_silent(snapshot, _shortest(routes, position, goal), goal)
+            return path, LocalPath(path)
+        path = _shortest(routes, position, nearest_goal(routes, stairs, position, goal))
+        local = localise(path, routes, stairs)
+        x, y = local.points[-1].tolist()
+        return path, local._replace(points=self._avoid_silent(snapshot, local.points, (x, y)))
+
+    def _avoid_silent(self, snapshot: Snapshot, path: Floats, goal: Point) -> Floats:
+        """A path to a goal; one round the silent robots if these are in the way and there is one."""
         routes, clear_m = snapshot.floor.routes, self._body.clear_m
-        path = _shortest(routes, snapshot.position, goal)
         pieces = np.hstack([path[:-1], path[1:]]).tolist() if len(snapshot.silent) else []
         if any(gaps_to_capsules(a, b, c, d, snapshot.silent).min() < clear_m for a, b, c, d in pieces):
             discs = [(one[:4].reshape(2, 2), float(one[4])) for one in snapshot.silent]
@@ -102,7 +118,8 @@ class CourseKeeper:
                 return around
         return path
 
-    def _plot(self, path: Floats, clearances: Grid, obstacles: Floats) -> Course:
+    def _plot(self, whole: Floats, local: LocalPath, clearances: Grid, obstacles: Floats) -> Course:
+        path = local.points
         clear_m, length_m = self._body.clear_m, length(path)
         along_m = np.append(np.arange(0.0, min(length_m, 3.0 * self._half_m), PITCH_M), length_m)
         along_m = along_m if length_m <= 3.0 * self._half_m else along_m[:-1]
@@ -110,9 +127,9 @@ class CourseKeeper:
         outside = np.flatnonzero(np.abs(route - self._middle).max(axis=1) > self._half_m - 0.4)
         route = route[: max(int(outside[0]), 1)] if len(outside) else route
         route = centre_route(route, clearances, clear_m + ROOM_M)
-        cell_m, rest_m = min(WAY_CELL_M, self._body.door_m), length_m - float(along_m[len(route) - 1])
+        cell_m, rest_m = min(WAY_CELL_M, self._body.door_m), local.rest_m + length_m - float(along_m[len(route) - 1])
         ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles)
-        return Course(path, route, clearances, (ways, clearances[1], clearances[2], cell_m))
+        return Course(whole, route, clearances, (ways, clearances[1], clearances[2], cell_m), local.waits_for)
 
 
 def _shortest(routes: GeodesicMap, start: Point, goal: Point) -> Floats:

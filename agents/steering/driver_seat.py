@@ -19,15 +19,18 @@ from agents.hardware.wheel_limits import BUILT_IN_LIMITS
 from agents.role import Drive, Woken
 from agents.steering.activity import ActivityWatch
 from agents.steering.body import SteeredBody
+from agents.steering.ground_across import as_met_in
 from agents.steering.hazards import HazardFinder
 from agents.steering.held_ground import HeldGround
 from agents.steering.lookout import PersonLookout
 from agents.steering.pilot import LEADING, Manoeuvre, Pilot
 from agents.steering.scan_view import ScanView
 from agents.steering.snapshot import PersonForecast, Snapshot, SteeredFloor
+from agents.steering.stairs import Stairs
 from agents.steering.teammates import Teammates
 from agents.steering.trail import RetreatTrail
 from planning.arrays import Floats
+from planning.building import Building
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 from planning.steering.segments import distance_to_capsules
@@ -101,7 +104,9 @@ class DriverSeat:
         self.scans = ScanView(needs_scans=needs_scans)
         self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.speed_m_s)
         self._trail = RetreatTrail(rates, briefing.radio)
-        self._measure = measure
+        self._measure, self._climb_m_s = measure, own.climb_m_s
+        self._silent: tuple[Floats, int, Floats] | None = None
+        """The ground of silent robots, a layer of a building, and that ground as it is met there."""
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
         """The floor of the map in force, and the same as measured."""
 
@@ -127,9 +132,12 @@ class DriverSeat:
             self._held.decline()
             if may_retreat and not woken.lost and (goal := self._trail.lead_back(position, now_s)) is not None:
                 task, lease_s, retreats = RobotTask(robot=self._name, goal=goal, insists=True), body.lasts_s, True
+        floor = self._find_floor(now_s)
+        if floor.possible.building is not None:
+            self._held.follow_into(position[0])
         snapshot = Snapshot(
             time_s=now_s, position=position, heading_rad=woken.heading_rad, is_bumped=woken.blocked,
-            floor=self._find_floor(now_s), base=self._base, task=task,
+            floor=floor, base=self._base, task=task,
             lease_s=lease_s, ground=self._held.usable,
         )  # fmt: skip
         if task is not None and lease_s > 0.0:
@@ -169,9 +177,36 @@ class DriverSeat:
             ):
                 forecast = person.lookout.forecast(body, self._tables().destinations, now_s)
                 forecasts |= {} if forecast is None else {name: forecast}
-        return replace(
+        snapshot = replace(
             snapshot, teammates=self.teammates.now(tasks, now_s), silent=self._held.silent, forecasts=forecasts,
             hazards=hazards,
+        )  # fmt: skip
+        building = snapshot.floor.possible.building
+        return snapshot if building is None else self._look_across_gates(snapshot, building)
+
+    def _look_across_gates(self, snapshot: Snapshot, building: Building) -> Snapshot:
+        """A snapshot with the flights that are barred, and with all who are just beyond a gate in the robot's layer."""
+        position, now_s, layer = snapshot.position, snapshot.time_s, building.layer_of(snapshot.position)
+        barred = {
+            gate.flight: name
+            for gate in building.gates_of[layer]
+            if layer == gate.storey and self._climb_m_s is not None
+            for name, person in self._persons.items()
+            if person.is_near(now_s) and person.hazards.may_be_on(gate, position, snapshot.floor, now_s)
+        }
+        if self._silent is None or self._silent[0] is not snapshot.silent or self._silent[1] != layer:
+            self._silent = snapshot.silent, layer, as_met_in(layer, snapshot.silent, building)
+        forecasts = {
+            name: one._replace(
+                paths=building.mirror(one.paths, layer),
+                likely=np.hstack([building.mirror(one.likely[:, :2], layer), one.likely[:, 2:]]),
+            )
+            for name, one in snapshot.forecasts.items()
+        }
+        return replace(
+            snapshot, stairs=Stairs(building, layer, self._climb_m_s, barred), silent=self._silent[2],
+            teammates=[one._replace(intention=building.mirror(one.intention, layer)) for one in snapshot.teammates],
+            forecasts=forecasts,
         )  # fmt: skip
 
     def _report(self, snapshot: Snapshot, manoeuvre: Manoeuvre, *, lost: bool) -> State:

@@ -18,9 +18,9 @@ LINK_SPARE_M: Final = 0.1
 """Robots try to keep their links so far from walls. A link that grazes a corner fails with the next change of mind."""
 
 
-def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap) -> SteeredFloor:
+def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap, *, climbs: bool = True) -> SteeredFloor:
     """The floor of a robot whose centre has these shortest paths. It takes some milliseconds."""
-    walls = (world.drivable or world.free).walls.reshape(-1, 4)
+    walls = ((world.drivable or world.free) if climbs else world.on_wheels).walls.reshape(-1, 4)
     spare_m = min(LINK_SPARE_M, 0.6 * team.envelope.clear_radius_m)
     links, mate_links = (radio.planned_links(world.sight(m)).strained for m in (spare_m, min(spare_m, radio.margin_m)))
     person_links = replace(links if team.all_announce else links.in_sight.without_routers, sight=world.likely)

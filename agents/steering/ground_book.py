@@ -27,8 +27,10 @@ import numpy as np
 
 from agents.briefing import Rates, Team
 from agents.steering.body import SteeredBody
+from agents.steering.ground_across import as_met_in, into_layer_of
 from agents.steering.snapshot import NO_CAPSULES
 from planning.arrays import Floats
+from planning.building import Building
 from planning.steering.grounds import enclose, grant_claim
 from protocol.election.roster import Roster
 from protocol.messages import Authority, Capsule, Grants, GroundReport, Holding, Point
@@ -107,7 +109,15 @@ class GroundBook:
         now_s: when the term begins.
     """
 
-    def __init__(self, authority: Authority, robots: Mapping[str, GroundNeed], roster: Roster, now_s: float) -> None:
+    def __init__(
+        self,
+        authority: Authority,
+        robots: Mapping[str, GroundNeed],
+        roster: Roster,
+        now_s: float,
+        building: Building | None = None,
+    ) -> None:
+        self._building = building
         self.unbounded: tuple[str, ...] = ()
         """The robots that may be anywhere, as voters have restarted. Nothing is granted while there are any."""
         self._epoch, self._leader, self._sequence = authority.epoch, authority.leader, 0
@@ -192,6 +202,10 @@ class GroundBook:
                 continue  # it was freed, and a majority has yet to hear that it is back
             taken = np.concatenate([NO_CAPSULES, *(ground for other, ground in grounds.items() if other != name)])
             within = np.array([one[name] for one in bounds])
+            if self._building is not None:
+                x, y = account.claim[0].tolist()
+                taken = as_met_in(self._building.layer_of((x, y)), taken, self._building)
+                within = into_layer_of(within, x)
             if len(capsules := grant_claim(account.claim, account.radius_m, taken, within)):
                 granted[name] = account.open_grants[self._sequence] = capsules
                 grounds[name] = np.concatenate([grounds[name], capsules])
@@ -230,7 +244,9 @@ class GroundBook:
         # If the leader dies, its successor has only this capsule. So the leader's own has no room while it rests.
         grows = account.heard >= 0 and not silent and (name != self._leader or account.claim is not None)
         growth_m = max(GROWTH_M, GROWTH_PERIODS * self._needs[name].period_s * self._needs[name].speed_m_s)
-        ax, ay, bx, by, radius_m = enclose(ground).tolist()
+        ax, ay, bx, by, radius_m = enclose(
+            ground if self._building is None else into_layer_of(ground, ground[0, 0])
+        ).tolist()
         return Holding(
             robot=name,
             within=(ax, ay, bx, by, round(radius_m + grows * growth_m, 2)),

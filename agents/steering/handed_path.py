@@ -21,6 +21,7 @@ import shapely
 from agents.steering.body import SteeredBody
 from planning.arrays import Floats
 from planning.paths.polyline import distance, distances, head, length, tail, walk
+from planning.plane import all_beside
 from planning.steering.rollouts import BodyState
 from planning.steering.segments import distance_to_capsules
 from protocol.messages import Point
@@ -72,6 +73,7 @@ class HandedPath:
         body, gain_m_s2 = self._body, self._body.dynamics[2]
         self._note_speed(now_s)
         before_m_s, speed_m_s = self.speeds_m_s
+        self.rest = all_beside(self.rest, position)  # it may have crossed a gate
         self.rest = _from_nearest(self.rest, position, body.stopping_m(body.top_m_s) + WAYPOINT_M)
         is_pushed = math.dist(position, self.rest[0]) > self._arrived_m + 2.0 * body.pose_error_m + SAME_M
         if is_pushed or not before_m_s:

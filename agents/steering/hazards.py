@@ -39,6 +39,9 @@ from agents.sensing.walked_region import WalkedRegion
 from agents.steering.body import SteeredBody
 from agents.steering.snapshot import SteeredFloor
 from planning.arrays import Floats
+from planning.building import Gate
+from planning.environment.sight_across import LANDING_M
+from planning.plane import APART_M
 from planning.steering.blind_corners import find_blind_corners
 from protocol.messages import Point
 
@@ -64,6 +67,10 @@ CREEP_M: Final = 0.2
 """A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
 
 _AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
+
+
+UNANSWERED: Final = 4.0
+"""A radio that has had no answer for so many periods does not have the person on the flight in front of it."""
 
 
 class PersonRadio(Protocol):
@@ -99,6 +106,7 @@ class HazardFinder:
         self._touch_m, self._pose_error_m = robot.radius_m + person.radius_m, robot.pose_error_m
         self._speed_m_s, self._period_s = person.speed_m_s, 1.0 / ranging.rate_hz
         self._has_shadows, self._has_tag = has_shadows, ranging.tag is not None
+        self._needs_sight = ranging.needs_sight
         self._is_asked = ranging.radios_at_once is None
         """Whether the tag ranges this robot whenever it ranges others."""
         self._outlined: tuple[WalkedRegion, Floats] | None = None
@@ -119,6 +127,11 @@ class HazardFinder:
         region, time_s = known
         if isinstance(source, SharedEstimate):
             self._note_leaving(source, position, now_s)
+        if (
+            isinstance(source, AnnouncedPlace)
+            and (across := self._across_gate(source, position, floor, now_s)) is not None
+        ):
+            return across
         if not region.is_near(reach_m, position):
             return None
         if isinstance(source, AnnouncedPlace):
@@ -147,6 +160,36 @@ class HazardFinder:
         """Whether the person may be within a distance of a position; never if they have not been found."""
         known = self._source.where(now_s)
         return known is not None and known[0].is_near(distance_m, position)
+
+    def may_be_on(self, gate: Gate, position: Point, floor: SteeredFloor, now_s: float) -> bool:
+        """Whether the person may be on the flight behind a gate, for a robot at a position on its storey.
+
+        The set of a person who has left a flight still reaches it, as long as no radio is near its far end. So a robot
+        also believes its own radio: if that is near the gate and works, it gets answers from all over the flight.
+        """
+        building, known = floor.possible.building, self._source.where(now_s)
+        assert building is not None
+        flight = building.flight_of(gate.flight)
+        assert flight is not None
+        steps = building.steps_of(gate.flight)
+        if known is not None and not shapely.intersects(known[0].shape, steps):
+            return False
+        source, to_gate_m = self._source, math.dist(position, gate.at(gate.storey))
+        if not isinstance(source, SharedEstimate) or not self._is_asked or not self._is_silent(source, position, now_s):
+            return True
+        inside_m, left_m = gate.measure(position, gate.storey)
+        if self._needs_sight:
+            looks_along = len(flight.path) == 2 and inside_m <= 0.0 and abs(left_m) <= 0.5 * gate.width_m
+            if not looks_along or to_gate_m > LANDING_M:
+                return not source.is_out_of_sight(now_s) or len(flight.path) == 2
+        elif to_gate_m > LANDING_M:
+            return True
+        own = source.own_ranges
+        if not own or now_s > own[-1].time_s + UNANSWERED * self._period_s:
+            return False
+        corners = np.array([building.place(corner, gate.flight) for corner in flight.path])
+        farthest_m = np.hypot(*(building.as_seen_from(position, corners) - position).T).max() + 0.5 * gate.width_m
+        return bool(read_least(own[-1], source.radios) <= farthest_m)
 
     def _note_leaving(self, estimate: SharedEstimate, position: Point, now_s: float) -> None:
         """Also from afar: a robot that lags would otherwise creep up to each corner, and never catch up."""
@@ -181,7 +224,7 @@ class HazardFinder:
     ) -> Floats | None:  # fmt: skip
         """The hazards of points (n, 2) in sight at the time of this robot's last range; None unless that is fresh."""
         own = estimate.own_ranges
-        if not own or now_s > own[-1].time_s + MISSED * self._period_s:
+        if not own or now_s > own[-1].time_s + MISSED * self._period_s or abs(own[0].anchor[0] - position[0]) > APART_M:
             return None
         last, receding = own[-1], estimate.receding(position, now_s)
         arms = outline - last.anchor
@@ -227,6 +270,16 @@ class HazardFinder:
         if receding is None or not floor.possible.line_of_sight(position, place):
             return self._round_corners(np.array([place]), position, floor, reach_m, now_s - time_s, is_silent=False)
         return self._rows([place], 0.0, now_s - time_s, receding.away_m_s, self._speed_m_s, 0.0)
+
+    def _across_gate(self, source: AnnouncedPlace, position: Point, floor: SteeredFloor, now_s: float) -> Floats | None:
+        """The hazard of a person who has announced a position just beyond a gate of the robot's layer; else None."""
+        if (building := floor.possible.building) is None or source.latest is None:
+            return None
+        place, time_s = source.latest
+        met = building.mirror(np.array([place]), building.layer_of(position))
+        if met[0, 0] == place[0]:
+            return None
+        return self._rows(met, 0.0, now_s - time_s, -self._speed_m_s, self._speed_m_s, 0.0)
 
     def _unheard(self, source: AnnouncedPlace, position: Point, now_s: float) -> Floats | None:
         """The hazards of a person who announces and is lost in a radio shadow; None if they are not."""

@@ -14,6 +14,7 @@ import numpy as np
 
 from agents.steering.body import CRAWL_M_S, SteeredBody
 from agents.steering.snapshot import Snapshot
+from agents.steering.stairs import permit
 from planning.arrays import Bools, Floats
 from planning.steering.stopping import give_way, keep_clear, stay_within
 
@@ -59,6 +60,12 @@ def person(snapshot: Snapshot, _: SteeredBody, stops: Floats) -> Iterator[Permit
         yield Permit(give_way(stops, hazards), name)
 
 
+def stairs(snapshot: Snapshot, body: SteeredBody, stops: Floats) -> Iterator[Permit]:
+    """A robot enters a flight at its pace for stairs, and only if no person may be on it. Wheels have a wall there."""
+    if snapshot.stairs is not None and snapshot.stairs.climb_m_s is not None:
+        yield from (Permit(*one) for one in permit(snapshot.stairs, stops, body.radius_m + body.pose_error_m))
+
+
 def ground(snapshot: Snapshot, body: SteeredBody, stops: Floats) -> Iterator[Permit]:
     """A robot stays on the ground that it holds."""
     yield Permit(stay_within(stops, snapshot.ground, body.ground_m))
@@ -70,6 +77,7 @@ LIMITS: Final[tuple[Callable[[Snapshot, SteeredBody, Floats], Iterator[Permit]],
     walls,
     scan,
     person,
+    stairs,
     ground,
 )
 """If several allow the same speed, ``state`` names the first."""

@@ -17,6 +17,7 @@ from planning.environment.certain_sight import pulled_inside
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import walk
 from planning.paths.walking_on import walk_on
+from planning.plane import all_beside
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT
 
 PATHS: Final = 12
@@ -73,7 +74,10 @@ class PersonLookout:
             paths = self._paths[:, first : first + STEPS + 1]
             unaware_s, unsure_m = unaware_s + 0.5 * self._period_s, self._bound_m
         likely = np.empty((STEPS, 7))
-        likely[:, :2], likely[:, 2:4] = paths[0, :-1], np.diff(paths[0], axis=0) / STEP_S
+        likely[:, :2], likely[:, 2:4] = (
+            paths[0, :-1],
+            (all_beside(paths[0, 1:], paths[0, :-1]) - paths[0, :-1]) / STEP_S,
+        )
         likely[:, 4:] = body.radius_m + person.radius_m + unsure_m, unaware_s, person.speed_m_s
         return PersonForecast(paths[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, person.radius_m)
 

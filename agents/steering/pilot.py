@@ -22,6 +22,7 @@ from agents.steering.snapshot import NO_CAPSULES, Snapshot
 from agents.steering.terms import PROGRESS_MOMENTS, Rollouts, add_up, price
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk_points
+from planning.plane import APART_M, all_beside
 from planning.steering.rollouts import (
     STEP_S,
     STEPS,
@@ -152,11 +153,12 @@ class Pilot:
         is_held = command.limit and math.hypot(*command.drive.velocity) < 0.3 * body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
         steps = _DELAYED_STEPS[self._delay]
+        waits = stays and not command.limit and course.waits_for is not None
         manoeuvre = Manoeuvre(
             command.drive,
             command.track,
-            limit=command.limit,
-            because_of=command.because_of,
+            limit="stairs" if waits else command.limit,
+            because_of=course.waits_for if waits else command.because_of,
             intention=None if stays else tracks[wish, steps, :2],
             claim=None if stays else self._claim(snapshot, path, length_m, far_m, first_m_s),
             path=course.path,
@@ -176,11 +178,13 @@ class Pilot:
             self._followed = (float(path[0, 0]), float(path[0, 1])), snapshot.time_s
         if snapshot.time_s > self._followed[1] + STAYS_S:
             return self._followed[0], np.full(len(PROGRESS_MOMENTS), gap_m + THERE_M)
-        if self._flanks and task.behind == 1 and task.escorts in snapshot.forecasts:
+        if self._flanks and task.behind == 1 and task.escorts in snapshot.forecasts and np.ptp(path[:, 0]) < APART_M:
             flank = find_flank(path, snapshot.position, snapshot.floor.routes.environment)
             path, gap_m = (path, gap_m) if flank is None else (flank, ESCORT_M)
         x, y = path[AIM_MOMENT].tolist()
-        ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(*(path[PROGRESS_MOMENTS] - (x, y)).T)
+        ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(
+            *(all_beside(path[PROGRESS_MOMENTS], (x, y)) - (x, y)).T
+        )
         return (x, y), np.maximum(gap_m - ahead_m, 0.0)
 
     def _roll_out(self, snapshot: Snapshot, state: BodyState, course: Course) -> tuple[Floats, Floats, Floats, Floats]:
@@ -190,10 +194,13 @@ class Pilot:
             if aim[4] <= 0.0:
                 aim[:2], aim[4] = aim[2:4], 1.0
         draws = self._chance.random((TRIES[not snapshot.hazards], 8))
-        aims = sample_aims(state, body.dynamics, kept, course.ways, draws)
+        dynamics, stairs = body.dynamics, snapshot.stairs
+        if stairs is not None and stairs.is_on_flight and stairs.climb_m_s is not None:
+            dynamics = (min(dynamics[0], stairs.climb_m_s), min(dynamics[1], stairs.climb_m_s), *dynamics[2:])
+        aims = sample_aims(state, dynamics, kept, course.ways, draws)
         persons = np.array([one.likely for one in snapshot.forecasts.values()]).reshape(-1, STEPS, 7)
         room = body.wall_m - snapshot.slack_m, body.wall_m if snapshot.slack_m else 0.0, CRAWL_M_S
-        return aims, *roll_out(state, body.dynamics, aims, course.route, course.clearances, room, persons)
+        return aims, *roll_out(state, dynamics, aims, course.route, course.clearances, room, persons)
 
     def _claim(self, snapshot: Snapshot, path: Floats, length_m: float, far_m: float, speed_m_s: float) -> Floats:
         """The first part of a wish: long enough to drive on until the next answer, and longer where that is free.

@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.steering.stairs import Stairs
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
@@ -108,5 +109,7 @@ class Snapshot:
     has fallen silent."""
     slack_m: float = 0.0
     """By how much the robot may come nearer to walls at a crawl, because its scanner shows it a narrow door."""
+    stairs: Stairs | None = None
+    """None on a single floor."""
     things: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(t, 5): those of the hits that are neither on the map nor on a known body, without a radius."""

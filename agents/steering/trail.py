@@ -18,6 +18,7 @@ from agents.briefing import Rates
 from agents.radio import Radio
 from agents.steering.snapshot import Teammate
 from planning.arrays import Floats
+from planning.plane import APART_M
 from protocol.messages import Point
 
 KEPT_S: Final = 1.2
@@ -65,6 +66,8 @@ class RetreatTrail:
             (n, 2): the trail, from the position backwards.
         """
         points, has_news, self._led_s = self._points, heard_s > self._led_s, now_s
+        if points and math.dist(points[0][0], position) > APART_M:
+            points.clear()  # no robot retreats back across a gate
         is_there = bool(points) and math.dist(points[0][0], position) < PITCH_M
         points.appendleft((points.popleft()[0] if is_there else position, now_s))
         while len(points) > 1 and points[-1][1] < heard_s - self._kept_s:
@@ -80,7 +83,7 @@ class RetreatTrail:
     def lead_back(self, position: Point, now_s: float) -> Point | None:
         """Where a robot without a leader is to head now; None if it is to stand."""
         points = self._points
-        if now_s < self._led_s + self._after_s:
+        if now_s < self._led_s + self._after_s or (points and math.dist(points[0][0], position) > APART_M):
             return None
         while points and math.dist(position, points[0][0]) < (AHEAD_M if len(points) > 1 else THERE_M):
             points.popleft()

@@ -21,6 +21,7 @@ from agents.tracking.track import ParticleTrack
 from planning.arrays import Floats, Ints
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import length, walk
+from planning.plane import mean_place
 from planning.readiness.moves import drive
 
 STARTS: Final = 4
@@ -63,7 +64,7 @@ class PathForecast:
         """
         places, chances = [], []
         for one in forecasts:
-            places += [one.places, np.tile(one.chances @ one.places[:, 0], (1, one.places.shape[1], 1))]
+            places += [one.places, np.tile(mean_place(one.places[:, 0], one.chances), (1, one.places.shape[1], 1))]
             chances += [(1.0 - one.stands) * one.chances, np.array([one.stands])]
         paths = np.concatenate(places)
         return cls(paths, np.concatenate(chances), np.zeros(paths.shape[:2]))
@@ -72,7 +73,7 @@ class PathForecast:
     def middle(self) -> Floats:
         """The position (2,) at the last moment that is nearest to the mean of all paths."""
         ends = self.places[:, -1]
-        return np.asarray(ends[np.hypot(*(ends - self.chances @ ends).T).argmin()])
+        return np.asarray(ends[np.hypot(*(ends - mean_place(ends, self.chances)).T).argmin()])
 
     def during(self, moments: slice) -> PathForecast:
         """The forecast for some of the moments."""

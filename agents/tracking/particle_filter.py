@@ -23,11 +23,14 @@ from agents.sensing.target_set import TargetSet
 from agents.tracking.range_bias import fit_range
 from agents.tracking.track import ParticleTrack, RadioBias
 from planning.arrays import Floats
+from planning.building_limits import STAIRS_M_S
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.walking_on import walk_on
+from planning.plane import between, mean_place
+from protocol.messages import Point
 
 PARTICLES: Final = 400
 
@@ -97,12 +100,16 @@ class _Tracks(NamedTuple):
     """(n, t, 2) float, metres, at even times."""
     since_s: float
     lasts_s: float
+    has_layers: bool
 
     def at(self, time_s: float) -> Floats:
         """The positions (n, 2) at a time, or at the end of the step that is nearer to it."""
         moment = min(max((time_s - self.since_s) / self.lasts_s, 0.0), 1.0) * (MOMENTS - 1)
         first = min(int(moment), MOMENTS - 2)
-        return np.asarray((first + 1 - moment) * self.places[:, first] + (moment - first) * self.places[:, first + 1])
+        before, after = self.places[:, first], self.places[:, first + 1]
+        if self.has_layers:
+            return between(before, after, moment - first)
+        return np.asarray((first + 1 - moment) * before + (moment - first) * after)
 
 
 class ParticleFilter:
@@ -149,9 +156,11 @@ class ParticleFilter:
         fresh = self._draw(target, FRESH, chance)
         came = fresh.places[:, None] - times_s[::-1, None] * fresh.velocities[:, None]
         tracks, velocities = np.concatenate([tracks, came]), np.concatenate([velocities, fresh.velocities])
-        off_m = np.hypot(*(fresh.places - before.places.mean(axis=0)).T)
+        middle, building = mean_place(before.places), self._environment.building
+        seen = fresh.places if building is None else building.as_seen_from((middle[0], middle[1]), fresh.places)
+        off_m = np.hypot(*(seen - middle).T)
         fit = np.log(np.concatenate([weights, FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4)]))
-        moved = _Tracks(tracks, before.time_s, times_s[-1])
+        moved = _Tracks(tracks, before.time_s, times_s[-1], building is not None)
         biases = {peer: one.with_fresh(FRESH) for peer, one in before.biases.items()}
         if self._tag is None:
             fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
@@ -190,6 +199,8 @@ class ParticleFilter:
         velocities = _turned(before.velocities, veers, np.hypot(*before.velocities.T))
         changes = chance.random(number) < -math.expm1(-passed_s / CHANGES_S)
         velocities[changes] = self._change(velocities[changes], chance)
+        paces = self._find_paces(before.places)
+        velocities *= paces
         tracks = before.places[:, None] + times_s[:, None] * velocities[:, None]
         straight_on = self._environment.line_of_sight(before.places, tracks[:, -1])
 
@@ -207,6 +218,7 @@ class ParticleFilter:
             paths.environment.triangles,
             paths.paths,
         )
+        velocities /= paces
         stopped = np.logical_not(found | straight_on)
         tracks[stopped] = before.places[stopped, None]
         velocities[stopped] = self._change(velocities[stopped], chance)
@@ -215,7 +227,20 @@ class ParticleFilter:
         # Nearer to a wall than the person's radius, a particle would find no path any more.
         sways[~paths.environment.line_of_sight(tracks[:, -1], tracks[:, -1] + sways)] = 0.0
         tracks += times_s[:, None] / passed_s * sways[:, None]
+        if (building := self._environment.building) is not None:
+            tracks[:, -1] = building.settle_all(tracks[:, -1])
         return tracks, velocities, np.where(changes | stopped, CHANGE_WEIGHT, 1.0)
+
+    def _find_paces(self, places: Floats) -> Floats:
+        """The share (n, 1) of its speed that each particle has where it is: on stairs, people are slower."""
+        if (building := self._environment.building) is None:
+            return np.ones((len(places), 1))
+        on_stairs = building.layers_of(places) >= len(building.storeys)
+        return np.where(on_stairs, min(STAIRS_M_S / self._speed_m_s, 1.0), 1.0)[:, None]
+
+    def _as_seen_from(self, anchor: Point, places: Floats) -> Floats:
+        building = self._environment.building
+        return places if building is None else building.as_seen_from(anchor, places)
 
     def _fit_ranges(self, tracks: _Tracks, heard: LatestRanges) -> Floats:
         """The logarithm of how likely the ranges during a step are for each particle: (n,)."""
@@ -224,10 +249,11 @@ class ParticleFilter:
         last = {one.peer: one for one in new}
         for one in new:
             then = tracks.at(one.time_s)
-            off = (np.hypot(*(then - one.anchor).T) - one.range_m) / max(0.5 * one.bound_m, LEAST_SCATTER_M)
+            lengths_m = np.hypot(*(self._as_seen_from(one.anchor, then) - one.anchor).T)
+            off = (lengths_m - one.range_m) / max(0.5 * one.bound_m, LEAST_SCATTER_M)
             fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF) ** 2))
             if heard.prove_sight and one is last[one.peer]:
-                fit += math.log(UNLIKELY) * ~self._environment.line_of_sight(np.array(one.anchor), then)
+                fit += math.log(UNLIKELY) * ~self._environment.sees(np.array(one.anchor), then)
         return fit
 
     def _fit_biased(
@@ -238,7 +264,8 @@ class ParticleFilter:
         for one in heard.ranges:
             if one.time_s > tracks.since_s:
                 then = tracks.at(one.time_s)
-                in_sight = np.asarray(self._environment.line_of_sight(np.array(one.anchor), then))
+                in_sight = np.asarray(self._environment.sees(np.array(one.anchor), then))
+                then = self._as_seen_from(one.anchor, then)
                 likelihood, biases[one.peer] = fit_range(tag, one, then, velocities, in_sight, biases.get(one.peer))
                 fit += likelihood
         return fit

@@ -37,10 +37,14 @@ def thin(points: Floats, number: int, pitch_m: float = 0.0) -> Floats:
 def spread(geodesics: GeodesicMap) -> GeodesicTable:
     """Ways to places that stand for the whole map: its convex corners, which are hard to see into, and a grid."""
     free = geodesics.environment
-    spacing_m = math.sqrt(free.area / SEARCH.nodes)
+    spacing_m = math.sqrt(free.area / (SEARCH.nodes * (1 if free.building is None else len(free.building.storeys))))
     low, high = np.array(free.bounds[:2]), np.array(free.bounds[2:])
     numbers = np.floor((high - low) / spacing_m).astype(int) + 1
     first = low + 0.5 * (high - low - (numbers - 1) * spacing_m)
     grid = np.stack(np.meshgrid(*(np.arange(number) for number in numbers), indexing="ij"), axis=-1).reshape(-1, 2)
     points = first + grid * spacing_m
-    return GeodesicTable(geodesics, np.concatenate([free.vertices[~free.is_reflex], points[free.contains(points)]]))
+    places = np.concatenate([free.vertices[~free.is_reflex], points[free.contains(points)]])
+    if (building := free.building) is not None:  # nobody's way ends on the stairs
+        on_storeys = [(x, y) for x, y in places.tolist() if building.layer_of((x, y)) < len(building.storeys)]
+        places = np.array([place for place in on_storeys if building.settle(place) == place])
+    return GeodesicTable(geodesics, places)

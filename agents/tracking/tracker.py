@@ -30,6 +30,7 @@ from agents.tracking.standing import WINDOW_S, StandingWatch
 from agents.tracking.target import Glance, Target
 from agents.tracking.track import ParticleTrack
 from planning.arrays import Floats
+from planning.plane import beside
 from planning.world.world import World
 from protocol.messages import Point, State
 
@@ -286,5 +287,5 @@ class RangedTracker:
     def _drift_m_s(self) -> Point:
         if not self._middles or (lasts_s := self._middles[-1][0] - self._middles[0][0]) < DRIFT_OVER_S / 2:
             return 0.0, 0.0
-        (_, (x0, y0)), (_, (x1, y1)) = self._middles[0], self._middles[-1]
+        (x0, y0), (x1, y1) = beside(self._middles[0][1], self._middles[-1][1]), self._middles[-1][1]
         return (x1 - x0) / lasts_s, (y1 - y0) / lasts_s

@@ -11,6 +11,8 @@ import numpy as np
 import shapely
 
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, read_scenario
+from launcher.scenario_file.storey_maps import join_storeys, read_storeys
+from launcher.scenario_file.storey_tables import misplanned_in_building
 from launcher.wording import text_of
 from planning.map_files.grid_file import BadGrid
 from planning.map_files.map_file import read_map
@@ -41,13 +43,13 @@ class Ground:
             return
         what = f"{clearance:.2f} m from a wall, closer than {length} of {radius_m:g} m"
         if not inside:
-            x0, y0, x1, y1 = self.environment.bounds
+            x0, y0, x1, y1 = self._drawn_at(point).bounds
             what = f"inside a wall or off the map (x {x0:g} to {x1:g}, y {y0:g} to {y1:g})"
             unwalled = self.environment.unwalled
             if unwalled is not None and unwalled.contains([point])[0]:
                 what = "in unexplored space, which does not count as floor"
         raise ScenarioFault(
-            f"{self.file}: {self._which}{place} {text_of(point)} is {what}; {self._remedy(point, radius_m)}"
+            f"{self.file}: {self._which}{place} {self.text_of(point)} is {what}; {self._remedy(point, radius_m)}"
         )
 
     @classmethod
@@ -88,7 +90,18 @@ class Ground:
         if roomy.is_empty:
             return self._too_small(radius_m) or "no part of this map is wide enough: make the radius smaller"
         near = shapely.get_coordinates(shapely.shortest_line(roomy, shapely.Point(point)))[0]
+        if self.environment.building is not None:
+            return f"move it, for example to {self.text_of((round(near[0], 2), round(near[1], 2)))}"
         return f"move it, for example to [{near[0]:.2f}, {near[1]:.2f}]"
+
+    def text_of(self, point: Point) -> str:
+        """A position as scenario files write it."""
+        return text_of(point, self.environment.building)
+
+    def _drawn_at(self, point: Point) -> Environment:
+        """The map as its file has it; in a building, that of the storey of a position."""
+        floor = self.environment
+        return floor if floor.building is None else floor.drawn[floor.building.storey_of(point)]
 
     def _too_small(self, radius_m: float) -> str:
         """A hint for maps smaller than a disc, which happens when coordinates are not in metres."""
@@ -117,8 +130,8 @@ class Ground:
         for place, point in places.items():
             if not free.contains([point])[0]:
                 raise ScenarioFault(
-                    f"{self.file}: {self._which}{place} {text_of(point)} cannot be reached from {origin_place} "
-                    f"{text_of(origin)} with a radius of {radius_m:g} m; move it, or make {key} smaller"
+                    f"{self.file}: {self._which}{place} {self.text_of(point)} cannot be reached from {origin_place} "
+                    f"{self.text_of(origin)} with a radius of {radius_m:g} m; move it, or make {key} smaller"
                 )
 
     def room(
@@ -140,7 +153,8 @@ class Ground:
             room = CompiledMap(self.environment, radius_m=radius_m, containing=origin, lanes=lanes).free
         except NothingLeft as problem:
             raise ScenarioFault(
-                f"{self.file}: {self._which}{key} = {radius_m:g} leaves no room at {origin_place} {text_of(origin)}; "
+                f"{self.file}: {self._which}{key} = {radius_m:g} leaves no room at {origin_place} "
+                f"{self.text_of(origin)}; "
                 + (self._too_small(radius_m) or "make it smaller, or move to where there is more room")
             ) from problem
         self._rooms[radius_m, origin, doors] = room
@@ -152,7 +166,7 @@ class Ground:
             for other, taken, other_radius_m in discs[:index]:
                 if math.dist(point, taken) < radius_m + other_radius_m:
                     raise ScenarioFault(
-                        f"{self.file}: {place} {text_of(point)} overlaps {other} {text_of(taken)}; "
+                        f"{self.file}: {place} {self.text_of(point)} overlaps {other} {self.text_of(taken)}; "
                         f"keep them {radius_m + other_radius_m:g} m apart"
                     )
 
@@ -169,9 +183,20 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
     scenario = read_scenario(file)
     if scenario.map is None:
         return scenario, start_ground(file, scenario, scenario.robots.starts)
-    map_file = find_map(scenario.map, file.parent, f"{file}: map: ")
-    ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
-    check_corners(f"{file}: map: ", ground.environment)
+    if scenario.storeys:
+        ground = Ground(file, read_storeys(file, scenario))
+    else:
+        map_file = find_map(scenario.map, file.parent, f"{file}: map: ")
+        if scenario.stairs or scenario.lifts:
+            ground = Ground(file, join_storeys(file, scenario, read_map(map_file)))
+        else:
+            ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
+    if ground.environment.building is not None:
+        ground.check_inside("base.position", scenario.base.position)
+        if fault := misplanned_in_building(scenario):
+            raise ScenarioFault(f"{file}: {fault}")
+    for layer in ground.environment.layers:
+        check_corners(f"{file}: map: ", layer)
     return scenario, ground
 
 

@@ -336,6 +336,7 @@ def _build_of(scenario: Scenario) -> RobotBuild:
         braking_m=brakes_m,
         body=scenario.body,
         scanner=robots.scanner,
+        climb_m_s=min(robots.climb_m_s, robots.speed_m_s) if robots.climbs else None,
         ranges=robots.ranges,
         battery_s=robots.battery_s,
         charge_s=robots.charge_s,

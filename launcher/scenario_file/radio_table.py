@@ -26,7 +26,7 @@ Sensitivity = Annotated[float, Meta(ge=-120, le=-40)]
 Loss = Annotated[float, Meta(ge=0, le=100)]
 Shadowing = Annotated[float, Meta(ge=0, le=20)]
 
-LOSS_KEYS: Final = ("frequency_ghz", "power_dbm", "sensitivity_dbm", "wall_db", "shadowing_db")
+LOSS_KEYS: Final = ("frequency_ghz", "power_dbm", "sensitivity_dbm", "wall_db", "floor_db", "shadowing_db")
 """The keys of the path loss."""
 
 
@@ -40,6 +40,7 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     power_dbm: Power = USUAL.power_dbm
     sensitivity_dbm: Sensitivity = USUAL.sensitivity_dbm
     wall_db: Loss = USUAL.wall_db
+    floor_db: Loss = USUAL.floor_db
     shadowing_db: Shadowing = USUAL.shadowing_db
     routers: tuple[Point, ...] = ()
     """Places of routers, which are relays from the start."""

@@ -13,6 +13,7 @@ from agents.hardware.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S
 from agents.hardware.profiles import ProfileName as ProfileName
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
 from launcher.wording import counted
+from planning.building_limits import CLIMB_M_S
 from planning.world.door_radii import DOOR_MARGIN_M
 from protocol.messages import Point
 
@@ -58,6 +59,8 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     scanner: bool | None = None
     latency_s: Latency | None = None
     deceleration_m_s2: Deceleration | None = None
+    climbs: bool | None = None
+    climb_m_s: Speed | None = None
     ranges: bool | None = None
     range_bound_m: Annotated[float, Meta(ge=0, le=100)] | None = None
     """Instead of ``ranging.bound_m``."""
@@ -110,6 +113,10 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """With drivers: time until a body begins to obey; if not given, as of the built-in body."""
     deceleration_m_s2: Deceleration | None = None
     """With drivers: how fast a body can lose speed; likewise."""
+    climbs: bool = False
+    """Whether the robots take stairs."""
+    climb_m_s: Speed = CLIMB_M_S
+    """Their pace there, as seen from above."""
     ranges: bool = True
     """Whether the robots have ranging radios."""
     battery_s: BatterySeconds | None = None

@@ -39,10 +39,12 @@ from launcher.scenario_file.robot_tables import (
     misfitting_robot,
     with_profile,
 )
+from launcher.scenario_file.storey_tables import StoreyTable, with_storeys
 from launcher.scenario_file.toml_file import read_toml
 from launcher.scenario_file.world_table import ThingTable, TrueWorld, misbuilt, mistuned
 from launcher.wording import counted, misfit
 from planning.map_files.other_kinds import kind_by_name
+from planning.map_files.storeys.drawn_building import BadBuilding, DrawnLift, DrawnStairs
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
 from planning.world.door_radii import DoorRadii
@@ -103,6 +105,10 @@ class Scenario(_Table, frozen=True, kw_only=True):
     duration_s: Duration | None = None
     """If not given, the run lasts until Ctrl-C."""
     seed: Annotated[int, Meta(ge=0, le=2**53)] = 0
+    storeys: dict[str, StoreyTable] = {}
+    """If there are any, ``map`` is that of the first, and positions are those of the plane (:mod:`planning.plane`)."""
+    stairs: tuple[DrawnStairs, ...] = ()
+    lifts: tuple[DrawnLift, ...] = ()
     world: TrueWorld = TrueWorld()
     rates: Rates = Rates()
     planning: Planning = Planning()
@@ -224,6 +230,9 @@ _EXAMPLES = {
     "agent.start": "start = [3.0, 3.0]",
     "agent.says": 'says = [{ at_s = 20, text = "The door is locked." }]',
     "robots": "[robots] with count = 4",
+    "storeys": 'map = "first.json" to each storey',
+    "stairs": 'ends = [[12.0, 3.0, "ground"], [12.0, 8.0, "first"]]',
+    "lifts": "outline = [[4.0, 1.0], [6.0, 1.0], [6.0, 3.0], [4.0, 3.0]]",
 }
 
 
@@ -299,6 +308,7 @@ def parse_scenario(text: str, path: Path) -> Scenario:
 def _convert(raw: dict[str, Any], path: Path) -> Scenario:
     place = ""
     try:
+        raw = with_storeys(raw, lambda: _name_storeys(raw.get("map"), path))
         faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # has its own sentences
         if "own" in raw:
             raise ScenarioFault(f"{path}: {_unknown_key('own', '')}")
@@ -329,12 +339,20 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
         scenario = msgspec.structs.replace(msgspec.convert(raw, Scenario), faults=faults, own=own, agents=agents)
     except msgspec.ValidationError as problem:
         raise ScenarioFault(f"{path}: {_explain(str(problem), place)}") from problem
-    except FaultyTimetable as problem:
+    except (FaultyTimetable, BadBuilding) as problem:
         raise ScenarioFault(f"{path}: {problem}") from problem
     fault = _contradiction(scenario)
     if fault:
         raise ScenarioFault(f"{path}: {fault}")
     return scenario if scenario.name else msgspec.structs.replace(scenario, name=_name_of(path))
+
+
+def _name_storeys(name: object, path: Path) -> list[str]:
+    """The names of the storeys in the map of a scenario; none if that is one floor."""
+    from planning.map_files.map_file import read_map
+
+    building = read_map(find_map(name, path.parent, f"{path}: map: ")).building if isinstance(name, str) else None
+    return [] if building is None else [storey.name for storey in building.storeys]
 
 
 def _name_of(path: Path) -> str:
@@ -499,6 +517,8 @@ def _explain(message: str, table: str) -> str:
         return f"{place} is empty or too long; write 1 to 500 characters"
     if wrong := misfit(what):
         return f"{place} {wrong}{'' if 'out of range' in wrong else _like(place)}"
+    if place.startswith("stairs") and ".ends" in place:
+        return f"{place} is not two positions with their storeys; write {_EXAMPLES['stairs']}"
     if length := re.fullmatch(r"Expected `array` of length 2, got (\d+)", what):
         return f"{place} has {counted(int(length[1]), 'number')}; a position is [x, y] in metres"
     if enum := re.fullmatch(r"Invalid enum value '(.*)'", what):
@@ -515,6 +535,8 @@ def _like(place: str) -> str:
         return ""
     if _as_for_one(place).startswith("agent.says"):
         return f", like {_EXAMPLES['agent.says']}"
+    if place.startswith(("stairs", "lifts")) and not place.endswith(("width_m", "storeys")):
+        return f", like [[{place[:6].rstrip('[')}]] with {_EXAMPLES[place[:6].rstrip('[')]}"
     if place.startswith("world.things") and ".outline" not in place:
         return ", like [[world.things]] with box = [x0, y0, x1, y1]" if place.endswith(("things", "box", "]")) else ""
     if place.endswith(("position", "start", "]")):
@@ -532,6 +554,7 @@ def _table_at(place: str) -> type[msgspec.Struct]:
     table: type[msgspec.Struct] = Scenario
     for key in filter(None, _as_for_one(place).split(".")):
         kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor, "things": ThingTable}
+        kinds |= {"storeys": StoreyTable, "stairs": DrawnStairs, "lifts": DrawnLift}
         table = OwnTable if _ROBOT.match(key) else kinds[key.partition("[")[0]]
     return table
 

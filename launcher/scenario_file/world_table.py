@@ -58,6 +58,7 @@ class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     power_dbm: Power | None = None
     sensitivity_dbm: Sensitivity | None = None
     wall_db: Loss | None = None
+    floor_db: Loss | None = None
     shadowing_db: Shadowing | None = None
     gives_signal: bool = True
     """Whether the radios tell their peers how strong each signal is."""

@@ -15,6 +15,7 @@ import shapely
 from numpy.typing import ArrayLike, NDArray
 
 from planning.arrays import Bools, Floats, Ints
+from planning.building import Building
 from planning.environment import line_of_sight
 from planning.environment.named_rooms import Room
 from planning.environment.original_plan import OriginalPlan
@@ -30,6 +31,7 @@ from planning.environment.polygon_validation import (
     read_ring,
     signed_area,
 )
+from planning.environment.sight_across import pairs_see_across
 from planning.environment.tiles import KEPT_TILES, Tile, crop, tile_around
 from planning.environment.triangulation import Triangulation, points_are_free, triangulate
 from planning.environment.wall_grid import sort_walls
@@ -86,6 +88,10 @@ class Environment:
     """The obstacles that stop wheels and feet but not sight, such as stairs, voids and glass. See :attr:`in_sight`."""
     walkable: Environment | None
     """Of a map for lines of sight: its part in which bodies can be. None if that is all of it."""
+    building: Building | None = None
+    """Of a map with several storeys (:class:`planning.environment.building_floor.BuildingFloor`); else None."""
+    drawn: tuple[Environment, ...] = ()
+    """Of a building that was read or stacked: the map of each storey as its file has it, in the building's frame."""
 
     def __init__(
         self,
@@ -130,6 +136,10 @@ class Environment:
         """The same map with these named rooms instead of its own, and with further assumptions."""
         return self._with(rooms=tuple(rooms), assumptions=(*self.assumptions, *assumptions))
 
+    def with_assumptions(self, assumptions: Sequence[str]) -> Environment:
+        """The same map with these assumptions instead of its own."""
+        return self._with(assumptions=tuple(assumptions))
+
     def with_plan(self, plan: OriginalPlan | None) -> Environment:
         """The same map with this original plan, or without one."""
         return self._with(plan=plan)
@@ -172,6 +182,21 @@ class Environment:
         return sight._with(rooms=self.rooms, plan=self.plan, walkable=self)
 
     @property
+    def layers(self) -> tuple[Environment, ...]:
+        """The map of each storey and flight of a building; for a single floor, this map."""
+        return (self,)
+
+    @cached_property
+    def portals(self) -> Floats:
+        """(p, 5) float, metres: the jumps from one layer to another; a single floor has none."""
+        return np.empty((0, 5))
+
+    @cached_property
+    def layer_table(self) -> Floats:
+        """The building as kernels take it; empty for a single floor."""
+        return np.empty(0)
+
+    @property
     def rings(self) -> tuple[Floats, ...]:
         """All rings, the outer one first."""
         return (self.outer, *self.holes)
@@ -196,7 +221,7 @@ class Environment:
     @cached_property
     def wall_grid(self) -> Floats:
         """The walls as :func:`planning.environment.wall_grid.count_walls` takes them. Read only."""
-        return sort_walls(self.walls)
+        return sort_walls(self.walls, self._covered_m2)
 
     @cached_property
     def successors(self) -> Ints:
@@ -250,6 +275,9 @@ class Environment:
     @cached_property
     def polygon(self) -> shapely.Polygon:
         """The free space as a shapely polygon. All threads share it, so nobody may prepare it."""
+        return self._make_polygon()
+
+    def _make_polygon(self) -> shapely.Polygon:
         return shapely.Polygon(self.outer, self.holes)
 
     @cached_property
@@ -267,7 +295,7 @@ class Environment:
         try:
             polygon = self._prepared.pop()
         except IndexError:
-            polygon = shapely.Polygon(self.outer, self.holes)
+            polygon = self._make_polygon()
             shapely.prepare(polygon)
         yield polygon
         self._prepared.append(polygon)
@@ -296,7 +324,13 @@ class Environment:
     @cached_property
     def triangles(self) -> Triangulation:
         """The free space cut into triangles, for kernels that ask who sees whom."""
-        return triangulate(self.polygon, self.vertices, self.tolerance_m)
+        return triangulate(self.polygon, self.vertices, self.tolerance_m, self._covered_m2)
+
+    @property
+    def _covered_m2(self) -> float | None:
+        """The area of the boxes round the layers of a building. Grids size their cells by it."""
+        boxes = (layer.bounds for layer in self.layers)
+        return None if self.building is None else sum((x1 - x0) * (y1 - y0) for x0, y0, x1, y1 in boxes)
 
     def contains(self, points: ArrayLike) -> Bools:
         """Which of ``points`` (n, 2), metres, lie in free space or on a wall: (n,) bool. O(n)."""
@@ -330,6 +364,19 @@ class Environment:
             )
         visible: Bools = line_of_sight.segments_are_visible(starts, ends, self.triangles)
         return bool(visible[0]) if np.ndim(p) == np.ndim(q) == 1 else visible
+
+    @overload
+    def sees(self, p: tuple[float, float], q: tuple[float, float]) -> bool: ...
+    @overload
+    def sees(self, p: ArrayLike, q: ArrayLike) -> bool | Bools: ...
+    def sees(self, p: ArrayLike, q: ArrayLike) -> bool | Bools:
+        """As :meth:`line_of_sight`, and in a building also from one layer along a flight to another."""
+        seen = self.line_of_sight(p, q)
+        if self.building is None or seen is True:
+            return seen
+        starts, ends = map(_read_points, np.broadcast_arrays(_read_points(p), _read_points(q)))
+        across: Bools = pairs_see_across(starts, ends, self.triangles, self.layer_table)
+        return bool(across[0]) if isinstance(seen, bool) else seen | across
 
     def visibility_matrix(self, points: ArrayLike) -> Bools:
         """Which of ``points`` (n, 2), metres, see each other: (n, n) bool, symmetric, True on the diagonal.

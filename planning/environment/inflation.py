@@ -11,6 +11,7 @@ pieces: a robot then keeps up to 1.4 radii away from a corner.
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 
 import numpy as np
 import shapely
@@ -18,6 +19,7 @@ from numpy.typing import NDArray
 from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.environment import Environment
 from planning.environment.polygon_validation import InvalidEnvironment, name_place
 
@@ -71,6 +73,11 @@ def inflate(
     if pieces_per_quarter is None:
         reflex = int(np.count_nonzero(environment.is_reflex))
         pieces_per_quarter = PIECES_PER_QUARTER if reflex <= _ROUND_UP_TO else max(1, _MOST_CORNERS // reflex)
+    if isinstance(environment, BuildingFloor):
+        pieces = pieces_per_quarter
+        return inflate_layers(
+            environment, containing, lambda layer, at: inflate(layer, radius_m, at, pieces, lanes=lanes)
+        )
     refusal = InvalidEnvironment()
     for margin in _MARGINS:
         grown = shapely.union_all(
@@ -90,6 +97,30 @@ def inflate(
         except InvalidEnvironment as error:
             refusal = error
     raise refusal
+
+
+def inflate_layers(
+    floor: BuildingFloor, containing: Floats | None, shrink: Callable[[Environment, Floats | None], Environment]
+) -> BuildingFloor:
+    """A building whose layers have each been inflated by a function that takes a map and a point (2,) of it.
+
+    A layer that has no room at its stairs keeps its largest part, and one that has no room at all is left out.
+
+    Raises:
+        NothingLeft: there is no room at ``containing`` (2,), metres; without it, on the first storey.
+    """
+    own = 0 if containing is None else floor.building.layer_of((float(containing[0]), 0.0))
+
+    def make(layer: Environment, anchor: tuple[float, float] | None) -> Environment | None:
+        for at in (None,) if anchor is None else (np.array(anchor), None):
+            try:
+                return shrink(layer, at)
+            except NothingLeft:
+                if floor.number_of(layer) == own and (containing is not None or at is None):
+                    raise
+        return None
+
+    return floor.remade(make, containing)
 
 
 def _grow_walls(environment: Environment, radius: float, per_quarter: int) -> NDArray[np.object_]:

@@ -39,13 +39,16 @@ _CELL: Final = 0.7
 """Side of a cell, as a multiple of the side of a square of a triangle's mean area."""
 
 
-def triangulate(space: shapely.Polygon, vertices: Floats, tolerance_m: float) -> Triangulation:
+def triangulate(
+    space: shapely.Polygon, vertices: Floats, tolerance_m: float, covered_m2: float | None = None
+) -> Triangulation:
     """Cut a free space into triangles.
 
     Args:
         space: the free space, metres.
         vertices: (V, 2) float, metres: the vertices of its rings, all different.
         tolerance_m: metres.
+        covered_m2: the area over which the space is spread, if that is far less than its bounds hold.
 
     Raises:
         InvalidEnvironment: the rings of the space touch or cross each other.
@@ -58,7 +61,7 @@ def triangulate(space: shapely.Polygon, vertices: Floats, tolerance_m: float) ->
         raise InvalidEnvironment(f"walls touch or cross each other ({error}): use validate=True") from None
     corners = np.ascontiguousarray(found.reshape(-1, 4, 2)[:, 2::-1].reshape(-1, 2))  # shapely's run clockwise
     names = _find_names(corners, vertices)
-    grid = _lay_grid(vertices, len(corners) // 3, tolerance_m)
+    grid = _lay_grid(vertices, len(corners) // 3, tolerance_m, covered_m2)
     cells = _fill_cells(corners, grid, tolerance_m)
     links = np.column_stack([_find_twins(names, len(vertices)), names]).astype(np.int32)
     for array in (corners, links, cells, grid):
@@ -88,11 +91,11 @@ def _find_twins(names: Ints, number: int) -> Ints:
     return np.where(there[nearest] == back, nearest, -1)
 
 
-def _lay_grid(vertices: Floats, number: int, tolerance: float) -> Floats:
+def _lay_grid(vertices: Floats, number: int, tolerance: float, covered_m2: float | None) -> Floats:
     """A grid over the map with about two cells for each of its triangles."""
     low = vertices.min(axis=0) - _MARGIN * tolerance
     width, height = vertices.max(axis=0) + _MARGIN * tolerance - low
-    side = _CELL * math.sqrt(width * height / number)
+    side = _CELL * math.sqrt((covered_m2 or width * height) / number)
     return np.array([*low, 1.0 / side, math.floor(width / side) + 1, math.floor(height / side) + 1])
 
 

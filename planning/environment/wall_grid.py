@@ -23,22 +23,28 @@ ASIDE_X_M, ASIDE_Y_M = 7.31e-7, 4.57e-7
 _HEAD: Final = 5
 
 
-def sort_walls(walls: Floats) -> Floats:
+def sort_walls(walls: Floats, covered_m2: float | None = None) -> Floats:
     """The grid of some walls (V, 2, 2), metres, which have free space on their left.
 
     It is one flat array, which a kernel hands on at the least cost: x and y of the grid's lower left corner, the side
     of a cell, and the numbers of columns and rows; then where the list of each cell begins in this array, row by row,
     and where the last one ends; then the lists, with x and y of both ends of each wall.
 
+    ``covered_m2`` is the area over which the walls are spread, if that is far less than their bounds hold.
+
     Complexity: O(V log V) for most maps.
     """
     low, high = walls.min(axis=(0, 1)) - THINNEST_M, walls.max(axis=(0, 1)) + THINNEST_M
-    side = math.sqrt(float(np.prod(high - low)) / len(walls))
+    side = math.sqrt((covered_m2 or float(np.prod(high - low))) / len(walls))
     columns, rows = (np.floor((high - low) / side).astype(np.int64) + 1).tolist()
-    y, x = side * np.mgrid[:rows, :columns].reshape(2, -1) + low[::-1, None]
+    spans = np.floor((np.sort(walls[:, :, 0]) + np.array([-THINNEST_M, THINNEST_M]) - low[0]) / side).astype(np.int64)
+    begun, ended = (np.bincount(ends, minlength=columns + 2) for ends in (spans[:, 0].clip(0), spans[:, 1] + 1))
+    is_used = np.cumsum(begun - ended)  # the columns that a wall reaches into
+    used = (columns * np.arange(rows)[:, None] + np.flatnonzero(is_used[:columns])).ravel()
+    x, y = low[0] + side * (used % columns), low[1] + side * (used // columns)
     boxes = shapely.box(x - THINNEST_M, y - THINNEST_M, x + side + THINNEST_M, y + side + THINNEST_M)
     cells, found = shapely.STRtree(np.asarray(shapely.linestrings(walls))).query(boxes, predicate="intersects")
-    starts = _HEAD + len(boxes) + 1 + 4 * np.searchsorted(cells, np.arange(len(boxes) + 1))
+    starts = _HEAD + rows * columns + 1 + 4 * np.searchsorted(used[cells], np.arange(rows * columns + 1))
     return np.concatenate([[*low, side, columns, rows], starts, walls[found].ravel()])
 
 

@@ -1,17 +1,20 @@
-"""How many walls are between two points? Radio passes walls, and each costs it something."""
+"""How many walls and floors are between two points? Radio passes them, and each costs it something."""
 
 from __future__ import annotations
+
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import ArrayLike
 
-from planning.arrays import Ints
+from planning.arrays import Floats, Ints
 from planning.environment.environment import Environment
+from planning.environment.sight_across import trace_lines
 from planning.environment.wall_grid import count_walls_between
 
 
 def walls_crossed(environment: Environment, p: ArrayLike, q: ArrayLike) -> Ints:
-    """Number of walls between ``p[i]`` and ``q[i]``: (n,) int; 0 exactly where they see each other.
+    """Number of walls between ``p[i]`` and ``q[i]``: (n,) int; on one floor, 0 exactly where they see each other.
 
     Each stretch of the segment outside free space is a wall, and a long one is several
     (:func:`planning.environment.wall_grid.count_walls`).
@@ -23,7 +26,38 @@ def walls_crossed(environment: Environment, p: ArrayLike, q: ArrayLike) -> Ints:
 
     Complexity: O(√V) for each pair, on most maps of V walls.
     """
-    starts, ends = np.asarray(p, dtype=np.float64).reshape(-1, 2), np.asarray(q, dtype=np.float64).reshape(-1, 2)
+    return trace_links(environment, p, q).walls
+
+
+class TracedLinks(NamedTuple):
+    """What lies on the straight lines between n pairs of positions."""
+
+    lengths_m: Floats
+    """(n,) float: in space."""
+    walls: Ints
+    """(n,) int."""
+    floors: Floats
+    """(n,) float. An end on a flight counts for a part of a floor."""
+    pieces: Floats
+    """(k, n, 2, 2) float, metres: both ends of each piece in the plane; k is 1 on a single floor, else 2."""
+
+
+def trace_links(environment: Environment, p: ArrayLike, q: ArrayLike) -> TracedLinks:
+    """The lines from ``p[i]`` to ``q[i]``, each (n, 2), metres; in a building also those between layers."""
+    starts, ends = np.array(p, dtype=np.float64).reshape(-1, 2), np.array(q, dtype=np.float64).reshape(-1, 2)
+    if environment.building is None:
+        walls, pieces = _count_walls(environment, starts, ends), np.stack([starts, ends], axis=1)[None]
+        return TracedLinks(np.hypot(*(ends - starts).T), walls, np.zeros(len(starts)), pieces)
+    lines = trace_lines(np.ascontiguousarray(starts), np.ascontiguousarray(ends), environment.layer_table)
+    near, far = pieces = lines[:, 2:].reshape(-1, 2, 2, 2).transpose(1, 0, 2, 3)
+    has_two = (far[:, 0] != far[:, 1]).any(axis=1)
+    walls = _count_walls(environment, near[:, 0], near[:, 1]) + has_two * _count_walls(
+        environment, far[:, 0], far[:, 1]
+    )
+    return TracedLinks(lines[:, 0], walls, lines[:, 1], pieces)
+
+
+def _count_walls(environment: Environment, starts: Floats, ends: Floats) -> Ints:
     counts = np.zeros(len(starts), dtype=np.int64)
     hidden = np.flatnonzero(~np.atleast_1d(environment.line_of_sight(starts, ends)))
     if len(hidden):

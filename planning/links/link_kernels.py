@@ -20,11 +20,13 @@ import numpy as np
 
 from planning.arrays import Bools, Floats
 from planning.environment.line_of_sight import sees_from
+from planning.environment.sight_across import sees_across
 from planning.environment.triangulation import Triangulation, find_triangle
 from planning.kernel import callee, kernel
-from planning.links.radio_links import spare_db
+from planning.links.radio_links import spare_across_db, spare_db
+from planning.plane import APART_M, PITCH_M
 
-LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats, Floats, Floats]
+LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats, Floats, Floats, Floats]
 """A link model as plain data, which kernels can take.
 
 - ``triangles``: of the map in which the ends of a link must see each other.
@@ -32,6 +34,7 @@ LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats, Floats, Floa
 - ``dead`` (L, 4) float: x and y of both ends of each dead link.
 - ``routers`` (R, 3) float: x and y of each router, and the number of its group, from 0 to 62.
 - ``walls`` and ``radio``: the last arguments of :func:`~planning.links.radio_links.spare_db`; empty for links by sight.
+- ``layers``: the :attr:`~planning.environment.Environment.layer_table` of the map; empty for a single floor.
 """
 
 ALONG: Final = 1.0 / 3.0
@@ -68,19 +71,46 @@ def carries(px: float, py: float, qx: float, qy: float, max_length: float, dead:
     return True
 
 
+@callee
+def _carries_across(px: float, py: float, qx: float, qy: float, max_length: float, dead: Floats) -> bool:
+    """:func:`carries` for two layers. A link counts as dead there if both its ends are near those of a dead one."""
+    if (qx - px - PITCH_M * round((qx - px) / PITCH_M)) ** 2 + (qy - py) ** 2 > max_length * max_length:
+        return False
+    for row in range(len(dead)):
+        for first in range(0, 3, 2):
+            ax, ay, bx, by = dead[row, first], dead[row, first + 1], dead[row, 2 - first], dead[row, 3 - first]
+            if math.hypot(ax - px, ay - py) <= BESIDE_M and math.hypot(bx - qx, by - qy) <= BESIDE_M:
+                return False
+    return True
+
+
+@callee
+def _links_across(px: float, py: float, qx: float, qy: float, links: LinkTables) -> bool:
+    """Whether positions in two layers of a building are linked directly."""
+    if not _carries_across(px, py, qx, qy, links[1], links[2]):
+        return False
+    if len(links[5]):
+        return spare_across_db(px, py, qx, qy, links[4], links[5], links[6]) >= 0.0
+    return sees_across(px, py, qx, qy, links[0], links[6])
+
+
 @kernel
 def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
     """What :func:`linked_from` needs to know of a position: its triangle, and a bit for each router group it reaches.
 
     O(R) lines of sight for R routers.
     """
-    triangles, max_length, dead, routers, walls, radio = links
+    triangles, max_length, dead, routers, walls, radio, layers = links
     triangle, groups = find_triangle(x, y, triangles[0], triangles[2], triangles[3]), 0
     for row in range(len(routers)):
         u, v = routers[row, 0], routers[row, 1]
-        if carries(x, y, u, v, max_length, dead) and (
-            spare_db(x, y, u, v, walls, radio) >= 0.0 if len(radio) else sees_from(triangle, x, y, u, v, triangles)
-        ):
+        if len(layers) and abs(u - x) > APART_M:
+            is_linked = _links_across(x, y, u, v, links)
+        else:
+            is_linked = carries(x, y, u, v, max_length, dead) and (
+                spare_db(x, y, u, v, walls, radio) >= 0.0 if len(radio) else sees_from(triangle, x, y, u, v, triangles)
+            )
+        if is_linked:
             groups |= 1 << int(routers[row, 2])
     return triangle, groups
 
@@ -89,7 +119,10 @@ def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
 def linked_from(located: tuple[int, int], px: float, py: float, qx: float, qy: float, links: LinkTables) -> bool:
     """Whether p, which :func:`locate` has described, is linked with q, directly or over routers."""
     triangle, groups = located
-    if carries(px, py, qx, qy, links[1], links[2]) and (
+    if len(links[6]) and abs(qx - px) > APART_M:
+        if _links_across(px, py, qx, qy, links):
+            return True
+    elif carries(px, py, qx, qy, links[1], links[2]) and (
         spare_db(px, py, qx, qy, links[4], links[5]) >= 0.0
         if len(links[5])
         else sees_from(triangle, px, py, qx, qy, links[0])
@@ -99,9 +132,12 @@ def linked_from(located: tuple[int, int], px: float, py: float, qx: float, qy: f
 
 
 @kernel
-def pairs_carry(p: Floats, q: Floats, max_length: float, dead: Floats) -> Bools:
+def pairs_carry(p: Floats, q: Floats, max_length: float, dead: Floats, has_layers: bool) -> Bools:
     """:func:`carries` for ``p[i]`` and ``q[i]``, each (n, 2): (n,) bool."""
     found = np.empty(len(p), np.bool_)
     for i in range(len(p)):
-        found[i] = carries(p[i, 0], p[i, 1], q[i, 0], q[i, 1], max_length, dead)
+        if has_layers and abs(q[i, 0] - p[i, 0]) > APART_M:
+            found[i] = _carries_across(p[i, 0], p[i, 1], q[i, 0], q[i, 1], max_length, dead)
+        else:
+            found[i] = carries(p[i, 0], p[i, 1], q[i, 0], q[i, 1], max_length, dead)
     return found

@@ -18,6 +18,7 @@ from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from planning.environment.places_in_view import visible_places
+from planning.environment.sight_across import places_see_across
 from planning.links.link_kernels import LinkTables, pairs_carry
 from planning.links.radio_links import KEPT, RadioLinks, heard_places, pairs_spare_db
 from planning.radio.path_loss import fading_margin_db, surviving_share
@@ -57,8 +58,8 @@ class LinkModel:
 
     @property
     def is_limited(self) -> bool:
-        """Whether some lines of sight are no links."""
-        return self._refuses or self.radio is not None
+        """Whether the links differ from the lines of sight within a floor."""
+        return self._refuses or self.radio is not None or self.sight.building is not None
 
     @property
     def unmeasured(self) -> LinkModel:
@@ -110,10 +111,10 @@ class LinkModel:
         return self.sight.triangles, float(self.max_length_m), self._dead_ends, routers, *self._radio_tables
 
     @cached_property
-    def _radio_tables(self) -> tuple[Floats, Floats]:
+    def _radio_tables(self) -> tuple[Floats, Floats, Floats]:
         if self.radio is None:
-            return np.empty(0), np.empty(0)
-        return self.sight.wall_grid, self.radio.table(self.sight.bounds)
+            return np.empty(0), np.empty(0), self.sight.layer_table
+        return self.sight.wall_grid, self.radio.table(self.sight.bounds), self.sight.layer_table
 
     @cached_property
     def _dead_ends(self) -> Floats:
@@ -141,7 +142,8 @@ class LinkModel:
         starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
         if not self._refuses:
             return np.ones(starts.shape[:-1], dtype=np.bool_)
-        found: Bools = pairs_carry(_read(starts), _read(ends), float(self.max_length_m), self._dead_ends)
+        has_layers = self.sight.building is not None
+        found: Bools = pairs_carry(_read(starts), _read(ends), float(self.max_length_m), self._dead_ends, has_layers)
         return found.reshape(starts.shape[:-1])
 
     @overload
@@ -151,7 +153,7 @@ class LinkModel:
     def direct(self, p: ArrayLike, q: ArrayLike) -> bool | Bools:
         """Whether p and q are linked without a router. Shapes as in :meth:`Environment.line_of_sight`."""
         if self.radio is None:
-            seen = self.sight.line_of_sight(p, q)
+            seen = self.sight.sees(p, q)
         else:
             seen = self.spare_db(p, q) >= 0.0
             seen = seen if np.ndim(seen) else bool(seen)
@@ -163,7 +165,7 @@ class LinkModel:
         """Which of ``points`` (n, 2) are linked without a router: (n, n) bool, symmetric, True on the diagonal."""
         positions = _read(points)
         if self.radio is None:
-            seen = self.sight.visibility_matrix(positions)
+            seen = self._with_flights(self.sight.visibility_matrix(positions), positions, positions)
         else:
             seen = heard_places(positions, positions, *self._radio_tables, True)
         linked = self._carrying(seen, positions, positions)
@@ -174,14 +176,21 @@ class LinkModel:
         """Which of ``points`` (m, 2) are linked without a router with which ``others`` (n, 2): (m, n) bool."""
         rows, columns = _read(points), _read(others)
         if self.radio is None:
-            return self._carrying(visible_places(rows, columns, self.sight.triangles), rows, columns)
+            return self.restrict(visible_places(rows, columns, self.sight.triangles), rows, columns)
         return self._carrying(heard_places(rows, columns, *self._radio_tables, False), rows, columns)
 
     def restrict(self, seen: Bools, points: Floats, others: Floats) -> Bools:
         """The direct links (m, n) between ``points`` (m, 2) and ``others`` (n, 2), given which see each other."""
         if self.radio is None:
-            return self._carrying(seen, points, others)
+            return self._carrying(self._with_flights(seen, points, others), points, others)
         return self.matrix(points) if points is others else self.between(points, others)
+
+    def _with_flights(self, seen: Bools, points: Floats, others: Floats) -> Bools:
+        """The lines of sight (m, n) within layers, and those from one layer along a flight to another."""
+        if self.sight.building is None:
+            return seen
+        along: Bools = places_see_across(_read(points), _read(others), self.sight.triangles, self.sight.layer_table)
+        return seen | along
 
     def _carrying(self, seen: Bools, points: Floats, others: Floats) -> Bools:
         if not self._refuses:

@@ -13,8 +13,10 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from planning.arrays import Bools, Floats
+from planning.environment.sight_across import count_walls_on, trace_line
 from planning.environment.wall_grid import count_walls
 from planning.kernel import callee, kernel
+from planning.plane import APART_M
 from planning.radio.coverage import LIVE_SHARE, PLANNED_SHARE
 from planning.radio.path_loss import (
     BREAK_M,
@@ -44,7 +46,7 @@ PLANNED: Final = Caution(PLANNED_SHARE, 1.645)
 KEPT: Final = Caution(LIVE_SHARE, 1.0)
 """Of the links that the team still counts on. The gap to :data:`PLANNED` is the time that robots have to move."""
 
-_ALLOWED, _WALL, _DEVIATIONS, _A, _B, _C, _X, _Y, _COLUMNS, _ROWS, _HEAD = range(11)
+_ALLOWED, _WALL, _DEVIATIONS, _A, _B, _C, _FLOOR, _FLOOR_DOUBT, _X, _Y, _COLUMNS, _ROWS, _HEAD = range(13)
 
 
 @dataclass(frozen=True)
@@ -70,7 +72,9 @@ class RadioLinks:
         losses_db = np.zeros((cells - low).max(axis=0, initial=-1)[::-1] + 1)
         losses_db[*(cells - low).T[::-1]] = places[:, 2]
         head = [self._allowed_db - first_metre_db(self.radio), known.wall_db, self.caution.deviations, *known.variances]
-        return np.concatenate([head, low, losses_db.shape[::-1], losses_db.ravel()])
+        return np.concatenate(
+            [head, (known.floor_db, known.floor_doubt_db), low, losses_db.shape[::-1], losses_db.ravel()]
+        )
 
     @property
     def _allowed_db(self) -> float:
@@ -93,6 +97,13 @@ def _add_up_places_db(px: float, py: float, qx: float, qy: float, length_m: floa
 
 
 @callee
+def _spare_in_sight_db(length_m: float, table: Floats) -> float:
+    if length_m <= BREAK_M:
+        return float(table[_ALLOWED] - NEAR_DB * math.log10(max(length_m, NEAREST_M)))
+    return float(table[_ALLOWED] - NEAR_DB * math.log10(BREAK_M) - FAR_DB * math.log10(length_m / BREAK_M))
+
+
+@callee
 def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats) -> float:
     """What the link from p to q has beyond the margin that is asked of it, dB. Below 0, only the sign is right.
 
@@ -100,10 +111,7 @@ def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: F
     map, and ``table`` comes from :meth:`RadioLinks.table`.
     """
     length_m = math.sqrt((qx - px) ** 2 + (qy - py) ** 2)
-    if length_m <= BREAK_M:
-        left_db = table[_ALLOWED] - NEAR_DB * math.log10(max(length_m, NEAREST_M))
-    else:
-        left_db = table[_ALLOWED] - NEAR_DB * math.log10(BREAK_M) - FAR_DB * math.log10(length_m / BREAK_M)
+    left_db = _spare_in_sight_db(length_m, table)
     if left_db >= 0.0:
         left_db -= _add_up_places_db(px, py, qx, qy, length_m, table)
     if left_db < 0.0:
@@ -113,17 +121,41 @@ def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: F
     return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * doubt_db)
 
 
+@callee
+def spare_across_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats, layers: Floats) -> float:
+    """:func:`spare_db` for positions in two layers of a building, whose ``layer_table`` is ``layers``."""
+    line = trace_line(px, py, qx, qy, layers)
+    length_m, floors, _, near, far = line
+    left_db = _spare_in_sight_db(length_m, table) - floors * table[_FLOOR]
+    if left_db < 0.0:
+        return float(left_db)
+    for ax, ay, bx, by in (near, far):
+        left_db -= _add_up_places_db(ax, ay, bx, by, math.sqrt((bx - ax) ** 2 + (by - ay) ** 2), table)
+    count = count_walls_on(line, walls, 1 + int(max(left_db, 0.0) / max(table[_WALL], 1e-3)))
+    variance = table[_A] + table[_B] * count + table[_C] * count * count + (floors * table[_FLOOR_DOUBT]) ** 2
+    return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * math.sqrt(max(variance, 0.0)))
+
+
+@callee
+def _spare_anywhere_db(
+    px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats, layers: Floats
+) -> float:
+    if len(layers) and abs(qx - px) > APART_M:
+        return spare_across_db(px, py, qx, qy, walls, table, layers)
+    return spare_db(px, py, qx, qy, walls, table)
+
+
 @kernel
-def pairs_spare_db(p: Floats, q: Floats, walls: Floats, table: Floats) -> Floats:
+def pairs_spare_db(p: Floats, q: Floats, walls: Floats, table: Floats, layers: Floats) -> Floats:
     """:func:`spare_db` for ``p[i]`` and ``q[i]``, each (n, 2): (n,) float."""
     found = np.empty(len(p))
     for i in range(len(p)):
-        found[i] = spare_db(p[i, 0], p[i, 1], q[i, 0], q[i, 1], walls, table)
+        found[i] = _spare_anywhere_db(p[i, 0], p[i, 1], q[i, 0], q[i, 1], walls, table, layers)
     return found
 
 
 @kernel
-def heard_places(points: Floats, others: Floats, walls: Floats, table: Floats, are_same: bool) -> Bools:
+def heard_places(points: Floats, others: Floats, walls: Floats, table: Floats, layers: Floats, are_same: bool) -> Bools:
     """Which ``points`` (m, 2) have the margin to which ``others`` (n, 2): (m, n) bool."""
     heard = np.empty((len(points), len(others)), np.bool_)
     for i in range(len(points)):
@@ -131,5 +163,6 @@ def heard_places(points: Floats, others: Floats, walls: Floats, table: Floats, a
             if are_same and j < i:
                 heard[i, j] = heard[j, i]
             else:
-                heard[i, j] = spare_db(points[i, 0], points[i, 1], others[j, 0], others[j, 1], walls, table) >= 0.0
+                px, py, qx, qy = points[i, 0], points[i, 1], others[j, 0], others[j, 1]
+                heard[i, j] = _spare_anywhere_db(px, py, qx, qy, walls, table, layers) >= 0.0
     return heard

@@ -5,15 +5,17 @@ What takes long to import is imported once a file is known to need it. So one th
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
 from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.map_files.choices import Choices
+from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.grid_file import read_yaml
 from planning.map_files.other_kinds import kind_by_name
 from planning.map_files.polygon_file import FORMATS, read_polygon_file
@@ -63,7 +65,25 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
         from planning.map_files.cad.dxf_file import read_dxf
 
         return read_dxf(file, level, containing)
-    polygon = read_polygon_file(file, containing, level)
+    if file.suffix.lower() == ".json" and (content := _find_building(file)) is not None:
+        from planning.map_files.storeys.own_building import read_own_building
+
+        return read_own_building(file, content, lambda polygon: _bound(file, polygon, None))
+    return _bound(file, read_polygon_file(file, containing, level), containing)
+
+
+def _find_building(file: Path) -> dict[str, Any] | None:
+    """The content of a JSON file if it is Sightline's own with storeys. The reader of polygons explains any fault."""
+    text = read_text(file, FORMATS).content
+    try:
+        content = json.loads(text) if '"storeys"' in text else None
+    except (ValueError, RecursionError):
+        return None
+    return content if isinstance(content, dict) and "storeys" in content and "type" not in content else None
+
+
+def _bound(file: Path, polygon: FloorPolygon, containing: Floats | None) -> Environment:
+    """The map of a polygon that has been read from a file."""
     corners = sum(len(ring) for ring in (polygon.outer, *polygon.holes) if isinstance(ring, list | np.ndarray))
     check_corners(file, corners, "simplify its outlines")
     from planning.map_files.joined_obstacles import bound_free_space, without_see_through

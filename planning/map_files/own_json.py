@@ -117,6 +117,11 @@ def write_own_map(path: Path, environment: Environment) -> None:
     Coordinates read back as exactly the same floats. The original plan is written beside the map, unless its picture
     can no longer be read.
     """
+    write_atomically(path, f"{write_own_text(path, environment)}\n".encode())
+
+
+def write_own_text(path: Path, environment: Environment) -> str:
+    """The JSON of a map that is to be saved under a path. Its original plan is written beside that path."""
     text = f'{{\n  "name": {json.dumps(environment.name)},\n  "units": "metres",\n'
     text += f'  "source": {json.dumps(environment.source)},\n{_write_rings(environment)}'
     if environment.unwalled is not None:
@@ -137,9 +142,9 @@ def write_own_map(path: Path, environment: Environment) -> None:
 
         picture = path.with_suffix(".plan.webp")
         with contextlib.suppress(UnreadableMap):
-            _write_atomically(picture, underlay_as_webp(environment.plan))
+            write_atomically(picture, underlay_as_webp(environment.plan))
             text += f',\n  "plan": {json.dumps({"picture": picture.name, "bounds": environment.plan.bounds})}'
-    _write_atomically(path, f"{text}\n}}\n".encode())
+    return f"{text}\n}}"
 
 
 def _write_list(field: str, entries: Iterable[object]) -> str:
@@ -151,7 +156,8 @@ def _write_area(area: shapely.Polygon) -> object:
     return {"outer": outer, "holes": holes} if holes else outer
 
 
-def _write_atomically(path: Path, content: bytes) -> None:
+def write_atomically(path: Path, content: bytes) -> None:
+    """Write a file so that readers see the old one or the new one."""
     handle, temporary = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
     try:
         with os.fdopen(handle, "wb") as file:

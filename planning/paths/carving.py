@@ -13,6 +13,7 @@ from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.paths.geodesic import GeodesicMap
 
@@ -45,6 +46,8 @@ def carve(
     Complexity: one overlay, and a new graph of the reflex vertices unless one of the last few spaces was the same.
     """
     free = geodesics.environment
+    if isinstance(free, BuildingFloor):
+        return _carve_layer(geodesics, free, discs, radius_m, starts)
     points = shapely.points(starts)
     lines = [np.array(way, dtype=np.float64).reshape(-1, 2) for way, _ in discs]
     shapes = [shapely.Point(way[0]) if len(way) == 1 else shapely.LineString(way) for way in lines]
@@ -67,6 +70,18 @@ def carve(
         except InvalidEnvironment:
             continue
     return geodesics
+
+
+def _carve_layer(
+    geodesics: GeodesicMap,
+    free: BuildingFloor,
+    discs: Sequence[tuple[ArrayLike, float]],
+    radius_m: float,
+    starts: Floats,
+) -> GeodesicMap:
+    """The same in a building, but only the layer of the first start remains."""
+    layer = free.layer(free.building.layer_of((float(starts[0, 0]), 0.0)))
+    return geodesics if layer is None else carve(GeodesicMap(layer), discs, radius_m, starts)
 
 
 @lru_cache(maxsize=KEPT)

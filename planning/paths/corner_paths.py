@@ -14,12 +14,14 @@ import numpy as np
 from planning.arrays import Bools, Floats, Int32s, Ints
 from planning.environment import Environment
 from planning.kernel import callee, kernel
+from planning.paths.legs import Legs, find_legs
 from planning.paths.tangents import find_tangents
 
 CornerPaths: TypeAlias = tuple[Floats, Int32s, Floats, Int32s, Bools, Ints, Ints, Floats, Int32s]
 """A plain tuple, for kernels, of r reflex vertices among the V vertices of a map.
 
-- ``corners`` (r, 3, 2) float, metres: each reflex vertex between its neighbours.
+- ``corners`` (r, 3, 2) float, metres: each reflex vertex between its neighbours. In a building, both ends of each
+  portal follow, each three times, and count as reflex vertices at which every path is tangent.
 - ``numbers`` (V,) int: which reflex vertex a vertex is, or -1.
 - ``lengths`` (r, r) float, metres, and ``before`` (r, r) int: of the shortest paths, and the last vertex but
   one on each.
@@ -41,12 +43,38 @@ def prepare_corner_paths(environment: Environment, known: tuple[Floats, Int32s] 
     Complexity: O(r s) for the s triangles that a vertex sees; O(r²) memory, of which the system gives what is used.
     """
     corners = list_corners(environment)
-    r = len(corners)
     numbers = np.full(len(environment.vertices), -1, dtype=np.int32)
-    numbers[environment.is_reflex] = np.arange(r)
+    numbers[environment.is_reflex] = np.arange(len(corners))
     segments, possible = find_tangents(corners, numbers, environment.triangles)
+    if len(environment.portals):
+        corners = list_bends(environment)
+        segments = _join_portals(segments, corners, numbers, environment)
+    r = len(corners)
     lengths, before = (np.empty((r, r)), np.empty((r, r), np.int32)) if known is None else known
     return corners, numbers, lengths, before, np.full(r, known is not None), *segments, possible
+
+
+def _join_portals(segments: Legs, corners: Floats, numbers: Int32s, environment: Environment) -> Legs:
+    """The tangent segments with those from and to the ends of portals, and with the jumps between these."""
+    starts, ends, spans = segments
+    first = len(starts) - 1
+    found = [np.column_stack([np.repeat(np.arange(first), np.diff(starts)), ends, spans])]
+    for i, (x, y) in enumerate(corners[first:, 1].tolist(), first):
+        bends, legs = find_legs(x, y, corners, numbers, environment.triangles)
+        there = np.column_stack([np.full(len(bends), i), bends, legs])[bends != i]
+        jump = i, first + ((i - first) ^ 1), environment.portals[(i - first) // 2, 4]
+        found += [there, there[there[:, 1] < first][:, [1, 0, 2]], np.array([jump])]
+    rows = np.concatenate(found)
+    rows = rows[np.argsort(rows[:, 0], kind="stable")]
+    return np.searchsorted(rows[:, 0], np.arange(len(corners) + 1)), rows[:, 1].astype(np.int64), rows[:, 2].copy()
+
+
+def list_bends(environment: Environment) -> Floats:
+    """All places at which a path can bend, as ``corners`` of :data:`CornerPaths`."""
+    ends = environment.portals[:, :4].reshape(-1, 1, 2)
+    corners: Floats = np.concatenate([list_corners(environment), np.repeat(ends, 3, axis=1)])
+    corners.flags.writeable = False
+    return corners
 
 
 def list_corners(environment: Environment) -> Floats:

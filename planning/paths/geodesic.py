@@ -4,6 +4,8 @@ A shortest path is straight, or leads from its start to a reflex vertex, from ve
 query takes the best pair of *legs* of both ends (`planning.paths.legs`), by the lengths between vertices
 (`planning.paths.corner_paths`). What may be a leg is known for each triangle of the map. Whether something hides it is
 asked only if the path over it would be the shortest so far.
+
+In a building, a path also bends at the ends of portals, and jumps from one to the other (:mod:`planning.plane`).
 """
 
 from __future__ import annotations
@@ -23,7 +25,7 @@ from planning.paths.corner_paths import (
     CornerPaths,
     find_all_paths,
     find_paths_from,
-    list_corners,
+    list_bends,
     prepare_corner_paths,
     search_from,
 )
@@ -32,6 +34,10 @@ from planning.paths.legs import find_all_legs, find_legs, list_legs
 
 class NotInFreeSpace(ValueError):
     """A path cannot start or end at this point; the text is one sentence that names the point."""
+
+
+class NoPath(ValueError):
+    """Both points are free, but lie in layers of a building that nothing joins."""
 
 
 class GeodesicMap:
@@ -50,8 +56,8 @@ class GeodesicMap:
         self.environment = environment
         self._known = corner_paths
         self._paths: CornerPaths | None = None
-        self.corners: Floats = list_corners(environment)
-        """(r, 3, 2) float, metres: each reflex vertex between its neighbours."""
+        self.corners: Floats = list_bends(environment)
+        """(r, 3, 2) float, metres: each reflex vertex between its neighbours, and then the ends of any portals."""
 
     def path(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """The shortest path from p to q, each (2,), metres: (m, 2), m ≥ 2, from p through the bends to q.
@@ -69,13 +75,20 @@ class GeodesicMap:
     def length(self, p: ArrayLike, q: ArrayLike) -> float:
         """Length of the shortest path from p to q, each (2,), metres.
 
-        Raises the same errors as `path`, at the same cost.
+        Raises the same errors as `path`, at the same cost. Between layers that nothing joins it is inf.
         """
         start, end = self._read_point(p), self._read_point(q)
         found = find_bends(*start, *end, self.environment.triangles, self.paths)[0]
-        if not 0.0 <= found < math.inf:
+        if found < 0.0 or (found == math.inf and self.environment.building is None):
             raise self._explain(p, q)
         return float(found)
+
+    def joins(self, p: ArrayLike, q: ArrayLike) -> bool:
+        """Whether a path leads from the free point nearest to p to that nearest to q, each (2,), metres."""
+        if self.environment.building is None:
+            return True
+        ends = *self.nearest(p).tolist(), *self.nearest(q).tolist()
+        return bool(0.0 <= find_bends(*ends, self.environment.triangles, self.paths)[0] < math.inf)
 
     def lengths(self, p: ArrayLike, points: ArrayLike) -> Floats:
         """Lengths of the shortest paths from p (2,) to each of ``points`` (n, 2), metres: (n,) float.
@@ -139,6 +152,8 @@ class GeodesicMap:
         for point in np.array(points, dtype=np.float64).reshape(-1, 2):
             if not self.environment.contains(point)[0]:
                 return self._refuse(point)
+        if self.environment.building is not None:
+            return NoPath("no stairs that are wide enough lead there")
         return ValueError("the free space of this environment is in several parts: build it with validate=True")
 
     def _refuse(self, point: Floats) -> NotInFreeSpace:

@@ -13,8 +13,10 @@ import numpy as np
 
 from planning.arrays import Floats, Int32s, Ints
 from planning.environment.expansion import enter, find_doors, grow, is_on_side, look_through
+from planning.environment.line_of_sight import points_see
 from planning.environment.triangulation import Triangulation
 from planning.kernel import callee, kernel
+from planning.plane import APART_M, PITCH_M
 
 Legs: TypeAlias = tuple[Ints, Ints, Floats]
 """``starts`` and two lists, reflex vertices and lengths in metres: place i has entries ``starts[i]`` to
@@ -43,6 +45,19 @@ def is_tangent(px: float, py: float, corners: Floats, i: int, tolerance: float) 
     return left or right
 
 
+@callee
+def find_first_portal(corners: Floats) -> int:
+    """Where the ends of portals begin among the corners. They come last, and are their own neighbours."""
+    first = len(corners)
+    while (
+        first
+        and corners[first - 1, 0, 0] == corners[first - 1, 2, 0]
+        and corners[first - 1, 0, 1] == corners[first - 1, 2, 1]
+    ):
+        first -= 1
+    return first
+
+
 @kernel
 def find_legs(px: float, py: float, corners: Floats, numbers: Int32s, triangles: Triangulation) -> tuple[Ints, Floats]:
     """The *legs* of a free place: reflex vertices that it sees by tangent segments, and how far they are, metres.
@@ -62,7 +77,18 @@ def find_legs(px: float, py: float, corners: Floats, numbers: Int32s, triangles:
             if length <= _NEXT_TO * tolerance or is_tangent(px, py, corners, i, tolerance):
                 seen[n], lengths[n] = i, length
                 n += 1
-    return seen[:n], lengths[:n]
+    first = find_first_portal(corners)
+    if first == len(corners):
+        return seen[:n], lengths[:n]
+    bends, legs = np.empty(n + len(corners) - first, np.int64), np.empty(n + len(corners) - first)
+    for k in range(n):
+        bends[k], legs[k] = seen[k], lengths[k]
+    for i in range(first, len(corners)):
+        x, y = corners[i, 1, 0], corners[i, 1, 1]
+        if abs(x - px) < APART_M and points_see(px, py, x, y, triangles):
+            bends[n], legs[n] = i, math.hypot(x - px, y - py)
+            n += 1
+    return bends[:n], legs[:n]
 
 
 @kernel
@@ -108,19 +134,22 @@ def list_legs(
     """
     size = possible[t + 1] - possible[t] if t >= 0 else 0
     sure = size == 0 or is_on_side(t, px, py, triangles)
+    listed, first = size, find_first_portal(corners)
     if sure:
         bends, lengths = find_legs(px, py, corners, numbers, triangles)
         size = len(bends)
     else:
+        size += len(corners) - first
         bends, lengths = np.empty(size, np.int64), np.empty(size)
     least = np.empty(size)
     n = best = 0
     for k in range(size):
-        i = bends[k] if sure else possible[possible[t] + k]
-        if sure or is_tangent(px, py, corners, i, triangles[4]):
-            x, y = corners[i, 1]
+        i = bends[k] if sure else possible[possible[t] + k] if k < listed else first + k - listed
+        x, y = corners[i, 1]
+        if sure or (is_tangent(px, py, corners, i, triangles[4]) if k < listed else abs(x - px) < APART_M):
             bends[n], lengths[n] = i if sure else -1 - i, math.sqrt((x - px) * (x - px) + (y - py) * (y - py))
-            least[n] = lengths[n] + math.sqrt((x - qx) * (x - qx) + (y - qy) * (y - qy))
+            dx = x - qx if first == len(corners) else x - qx - PITCH_M * round((x - qx) / PITCH_M)
+            least[n] = lengths[n] + math.sqrt(dx * dx + (y - qy) * (y - qy))
             best = n if least[n] < least[best] else best
             n += 1
     if n > 1:

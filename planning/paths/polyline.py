@@ -1,4 +1,4 @@
-"""Measures polylines."""
+"""Measures polylines. A jump from one layer of a building to another has no length (:mod:`planning.plane`)."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
 from planning.kernel import callee, kernel
+from planning.plane import APART_M, JUMP_M, PITCH_M
 
 TINY: Final = float(np.finfo(np.float64).tiny)
 """Least squared length of a piece that is divided by."""
@@ -53,12 +54,19 @@ def _read(points: ArrayLike) -> Floats:
     return np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
 
 
+@callee
+def is_jump(dx: float, dy: float) -> bool:
+    """Whether a piece of a polyline, metres, is a jump."""
+    return abs(dx) > APART_M and abs(dx - PITCH_M * round(dx / PITCH_M)) + abs(dy) <= JUMP_M
+
+
 @kernel
 def _pieces(points: Floats) -> Floats:
     """Length of each piece of a polyline (m, 2): (m - 1,) float, metres."""
     pieces = np.empty(len(points) - 1)
     for i in range(len(pieces)):
-        pieces[i] = math.hypot(points[i + 1, 0] - points[i, 0], points[i + 1, 1] - points[i, 1])
+        dx, dy = points[i + 1, 0] - points[i, 0], points[i + 1, 1] - points[i, 1]
+        pieces[i] = 0.0 if is_jump(dx, dy) else math.hypot(dx, dy)
     return pieces
 
 
@@ -108,6 +116,8 @@ def _distances(points: Floats, places: Floats) -> Floats:
     for i in range(max(len(points) - 1, 1)):
         x, y = points[i]
         ux, uy = points[min(i + 1, len(points) - 1)] - points[i]
+        if is_jump(ux, uy):
+            ux = uy = 0.0
         square = max(ux * ux + uy * uy, TINY)
         for k in range(len(places)):
             ox, oy = places[k, 0] - x, places[k, 1] - y

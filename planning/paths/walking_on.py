@@ -15,6 +15,7 @@ from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import find_path
 from planning.paths.onward_table import OnwardTable, find_onward_legs
 from planning.paths.polyline import walk_points
+from planning.plane import PITCH_M
 
 _AT_CORNER_M: Final = 1e-6
 """A walker so near to a corner has passed it."""
@@ -78,7 +79,8 @@ def walk_on(
                     break
             places = walk_points(path, speed * times)
             for k in range(2):
-                velocities[i, k] = (places[-1, k] - places[-2, k]) / (times[-1] - times[-2])
+                step = places[-1, k] - places[-2, k]
+                velocities[i, k] = (step - PITCH_M * round(step / PITCH_M)) / (times[-1] - times[-2])
                 for t in range(len(times)):
                     tracks[i, t, k] = places[t, k]
             now = math.sqrt(velocities[i, 0] ** 2 + velocities[i, 1] ** 2)

@@ -11,7 +11,7 @@ but the shortest paths by that space itself. So a team in one room has them only
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, get_args
 
@@ -24,8 +24,9 @@ from planning.arrays import Floats, Int32s
 from planning.cells.decomposition import CellKind, Cells, Frame, decompose
 from planning.cells.mutual_visibility import mutual_visibility
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import PIECES_PER_QUARTER
-from planning.environment.inflation import inflate
+from planning.environment.inflation import inflate, inflate_layers
 from planning.map_cache import Arrays, digest, fetch
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
@@ -124,11 +125,17 @@ class CompiledMap:
         containing = None if self.containing is None else np.array(self.containing, dtype=np.float64)
         if self.is_passing:
             return inflate(drawn, self.radius_m, containing, PIECES_PER_QUARTER, lanes=self.lanes)
+        if isinstance(drawn, BuildingFloor):
+            return inflate_layers(drawn, containing, self._free_of_layer)
         arrays = self._fetch(
             "free", self._free_key, lambda: _pack_rings(inflate(drawn, self.radius_m, containing, lanes=self.lanes))
         )
         rings = np.split(arrays["vertices"], arrays["starts"][1:-1])
         return Environment(rings[0], rings[1:], drawn.name, source=drawn.source, validate=False)
+
+    def _free_of_layer(self, layer: Environment, at: Floats | None) -> Environment:
+        containing = None if at is None else (float(at[0]), float(at[1]))
+        return replace(self, environment=layer, drivable=None, containing=containing).free
 
     @cached_property
     def geodesics(self) -> GeodesicMap:

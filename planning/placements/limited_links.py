@@ -10,6 +10,7 @@ from planning.arrays import Bools, Floats, Ints
 from planning.links.link_model import LinkModel
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.placement_sight import PlacementSight, PointSight
+from planning.plane import all_beside
 
 
 @dataclass(frozen=True, eq=False)
@@ -80,7 +81,7 @@ class HeardPlacements:
 
     def direct(self, p: Floats, points: Floats) -> Floats:
         """By radio. O(m) links."""
-        return np.where(self.links.between(p, points)[0], self.sight.weigh(np.hypot(*(points - p).T)), np.inf)
+        return np.where(self.links.between(p, points)[0], self.sight.weigh(_lengths_m(p, points, self.links)), np.inf)
 
     @property
     def probes(self) -> Floats:
@@ -101,18 +102,24 @@ def limit_links(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
     """
     if not links.is_limited:
         return graph
-    if links.radio is not None:
-        return _link_by_radio(graph, links)
+    if links.radio is not None or links.sight.building is not None:
+        return _link_anew(graph, links)
     kept = links.restrict(graph.visible, graph.positions, graph.positions)
     np.fill_diagonal(kept, True)
     return graph.relinked(CarryingSight(graph.sight, graph.positions, links), np.where(kept, graph.weights, np.inf))
 
 
-def _link_by_radio(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
+def _link_anew(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
     sight = graph.sight.sight if isinstance(graph.sight, HeardPlacements) else graph.sight
     if not isinstance(sight, PointSight):
         raise ValueError("links by radio join points, and these placements are cells: use points")
-    lengths_m = np.hypot(*(graph.positions[:, None] - graph.positions).transpose(2, 0, 1))
+    lengths_m = _lengths_m(graph.positions[:, None], graph.positions, links)
     weights = np.where(links.matrix(graph.positions), sight.weigh(lengths_m), np.inf)
     np.fill_diagonal(weights, 0.0)
     return graph.relinked(HeardPlacements(sight, links), weights)
+
+
+def _lengths_m(p: Floats, q: Floats, links: LinkModel) -> Floats:
+    """The lengths of links as seen from above. Shapes (..., 2) broadcast."""
+    arms = (q if links.sight.building is None else all_beside(q, p)) - p
+    return np.asarray(np.hypot(arms[..., 0], arms[..., 1]))

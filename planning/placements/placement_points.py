@@ -16,7 +16,9 @@ from scipy.spatial import KDTree
 
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.connectivity import connected
+from planning.paths.polyline import walk
 
 NUMBER: Final = 240
 """Approximate number of points on a map if no spacing is given."""
@@ -41,13 +43,21 @@ SECONDS_PER_SIGHT: Final = 4e-7
 """For a line of sight, measured in a hall of 900 pillars."""
 
 
+LANDING: Final = ((1.0, 0.0), (1.0, -0.35), (1.0, 0.35), (2.0, 0.0))
+"""The placements in front of a gate, which see along its flight: metres away from it, and widths to its left."""
+
+STEPS_M: Final = 1.5
+"""Greatest distance between two placements on a flight."""
+
+
 class UnfitSpacing(ValueError):
     """The spacing does not suit the map; the text is one sentence with the remedy."""
 
 
 def choose_spacing(environment: Environment, free: Environment) -> float:
     """The spacing, metres, at which :func:`choose_points` finds about :data:`NUMBER`. Arguments as there."""
-    return math.sqrt(free.area / (HEXAGON * max(NUMBER - len(environment.reflex_vertices), LEAST_GRID)))
+    least = LEAST_GRID if free.building is None else LEAST_GRID * (1 + len(free.building.storeys)) // 2
+    return math.sqrt(free.area / (HEXAGON * max(NUMBER - len(environment.reflex_vertices), least)))
 
 
 def forecast_points(environment: Environment) -> float:
@@ -84,12 +94,34 @@ def choose_points(environment: Environment, free: Environment, spacing_m: float)
             f"a spacing of {spacing_m:g} m makes about {expected:.0f} placements, more than the {MOST} that planning "
             f"can handle: make it at least {math.ceil(1e3 * least_m) / 1e3:g} m"
         )
+    if isinstance(free, BuildingFloor):
+        points = _choose_in_layers(environment, free, spacing_m)
+        return points, environment.visibility_matrix(points)
     points = with_grid(corners, free, spacing_m)
     visible = environment.visibility_matrix(points)
     if not connected(visible) and len(free.reflex_vertices) <= MOST:
         points = with_grid(free.reflex_vertices, free, spacing_m)
         visible = environment.visibility_matrix(points)
     return points, visible
+
+
+def _choose_in_layers(environment: Environment, free: BuildingFloor, spacing_m: float) -> Floats:
+    """The points (n, 2) of each storey, those in front of each gate, and a row along each flight."""
+    building, found = free.building, []
+    for layer in free.layers:
+        number = free.number_of(layer)
+        gates = building.gates_of[number]
+        if (flight := building.flight_of(number)) is None:
+            own = next(one for one in environment.layers if one.contains(layer.outer[:1])[0])
+            points = choose_points(own, layer, spacing_m)[0]
+            found += [point for point in map(tuple, points.tolist()) if building.settle(point) == point]
+            found += [gate.at(number, -away_m, left * gate.width_m) for gate in gates for away_m, left in LANDING]
+        else:
+            steps = math.ceil(flight.length_m / STEPS_M)
+            places = walk(flight.path, (np.arange(steps) + 0.5) * flight.length_m / steps)
+            found += [building.place(point, number) for point in (*flight.path[1:-1], *map(tuple, places.tolist()))]
+    points = np.array(found)
+    return _thin(points[free.contains(points)], 0.01)
 
 
 def _middles_of_arcs(environment: Environment, free: Environment) -> Floats:

@@ -15,6 +15,7 @@ from numpy.typing import ArrayLike
 from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Ints
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.inflation import inflate
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
@@ -54,7 +55,11 @@ class WiderPlacements(PlacementGraph):
 
 
 def widen(
-    graph: PlacementGraph, more_m: float, containing: ArrayLike, lanes: BaseGeometry | None = None
+    graph: PlacementGraph,
+    more_m: float,
+    containing: ArrayLike,
+    lanes: BaseGeometry | None = None,
+    wheels_m: float | None = None,
 ) -> WiderPlacements:
     """The placements on points for robots whose radius is greater by ``more_m``. Their space lies within the graph's.
 
@@ -69,7 +74,10 @@ def widen(
 
     Complexity: one inflation, and O(N) lines of sight for each placement that moves.
     """
-    geodesics = GeodesicMap(inflate(graph.free, more_m, graph.geodesics.nearest(containing), lanes=lanes))
+    free = inflate(graph.free, more_m, graph.geodesics.nearest(containing), lanes=lanes)
+    if isinstance(free, BuildingFloor) and wheels_m is not None:
+        free = free.without_flights(wheels_m)
+    geodesics = GeodesicMap(free)
     positions = graph.positions.copy()
     is_reached = np.array(geodesics.environment.contains(positions))
     alike = is_reached.copy()

@@ -12,7 +12,8 @@ from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
 from planning.environment import Environment
-from planning.environment.walls_crossed import walls_crossed
+from planning.environment.walls_crossed import trace_links
+from planning.plane import all_beside
 from planning.radio.path_loss import path_loss_db, surviving_share
 from planning.radio.radio_model import RadioModel
 from planning.radio.shadowing import Shadowing
@@ -108,7 +109,8 @@ class Coverage:
         starts, ends = _points(p), _points(q)
         shares = self._by_model(starts, ends)
         if self._radio.max_link_m is not None:
-            shares[np.hypot(*(ends - starts).T) > self._radio.max_link_m] = 0.0
+            beside = ends if self._free.building is None else all_beside(ends, starts)
+            shares[np.hypot(*(beside - starts).T) > self._radio.max_link_m] = 0.0
         return shares
 
     def _by_model(self, starts: Floats, ends: Floats) -> Floats:
@@ -119,7 +121,7 @@ class Coverage:
                 pairs = zip(starts.tolist(), ends.tolist(), strict=True)
                 return np.array([self._sees((x, y), (u, v)) for (x, y), (u, v) in pairs], dtype=np.float64)
             case "sight":
-                return np.asarray(self._free.line_of_sight(starts, ends), dtype=np.float64).reshape(-1)
+                return np.asarray(self._free.sees(starts, ends), dtype=np.float64).reshape(-1)
             case "path-loss":
                 share = surviving_share(self._radio.budget_db - self.losses_db(starts, ends))
                 return np.where(share >= LEAST_SHARE, share, 0.0)
@@ -133,11 +135,11 @@ class Coverage:
     def losses_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """Loss between ``p[i]`` and ``q[i]`` by distance, walls, things and shadowing, whatever the model: (n,) dB."""
         starts, ends = _points(p), _points(q)
-        distance_m = np.hypot(*(ends - starts).T)
-        loss_db = path_loss_db(self._radio, distance_m, walls_crossed(self._free, starts, ends))
+        lengths_m, walls, floors, pieces = trace_links(self._free, starts, ends)
+        loss_db = path_loss_db(self._radio, lengths_m, walls) + self._radio.floor_db * floors
         if self._lossy:
-            lines = shapely.linestrings(np.stack([starts, ends], axis=1))
-            loss_db += sum(its_db * shapely.intersects(lines, shape) for shape, its_db in self._lossy)
+            lines = shapely.linestrings(pieces)
+            loss_db += sum(its_db * shapely.intersects(lines, shape).any(axis=0) for shape, its_db in self._lossy)
         return loss_db if self._shadowing is None else loss_db + self._shadowing.between(starts, ends)
 
 

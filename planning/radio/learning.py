@@ -19,7 +19,8 @@ from scipy.special import log_ndtr
 
 from planning.arrays import Floats, Ints
 from planning.environment import Environment
-from planning.environment.walls_crossed import walls_crossed
+from planning.environment.walls_crossed import trace_links, walls_crossed
+from planning.plane import all_beside
 from planning.radio.coverage import PLANNED_SHARE
 from planning.radio.path_loss import fading_margin_db, path_loss_db
 from planning.radio.radio_map import MOST_PLACES, PLACE_M, STEPS_PER_PLACE, RadioMap
@@ -49,7 +50,7 @@ SPARED: Final = 0.02
 LEAST_PLACE_DB: Final = 0.3
 """A place with less loss or gain is left out of the map."""
 
-DRIFT_DB: Final = (1.0, 0.5)
+DRIFT_DB: Final = (1.0, 0.5, 0.5)
 """Offset and wall may differ by so much from those of the part of the building that was measured before."""
 
 SPREAD_READINGS: Final = 60
@@ -89,28 +90,32 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
     """
     p, q = np.array([one.p for one in readings]), np.array([one.q for one in readings])
     walls, walls_variance = _count_walls_nearby(floor, p, q)
-    by_distance_db = path_loss_db(radio, np.hypot(*(q - p).T), np.zeros(len(p), dtype=np.int64))
+    lengths_m, _, floors, pieces = trace_links(floor, p, q)
+    crossed = np.column_stack([np.ones(len(p)), walls, floors])
+    by_distance_db = path_loss_db(radio, lengths_m, np.zeros(len(p), dtype=np.int64))
     least_db, most_db = np.array([(one.least_db, one.most_db) for one in readings]).T - by_distance_db
-    cells, passes = _pass_places(p, q)
+    cells, passes = _pass_places(pieces)
     known = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in before.places}
     keys = [(column, row) for column, row in cells.tolist()]
     building, covariance, places_db = _regress(
-        before, np.column_stack([np.ones(len(p)), walls]), passes, np.array([known.get(key, 0.0) for key in keys]),
+        before, crossed, passes, np.array([known.get(key, 0.0) for key in keys]),
         least_db, most_db, _share_shadows(p, q) + np.diag(before.wall_db**2 * walls_variance),
     )  # fmt: skip
-    errors_db, doubts_db = least_db - building[0] - building[1] * walls, np.sqrt(np.diag(covariance))
+    errors_db, doubts_db = least_db - crossed @ building, np.sqrt(np.diag(covariance))
     learned = RadioMap(
         offset_db=round(float(np.clip(building[0], -MOST_DB, MOST_DB)), 2),
         offset_doubt_db=round(min(float(doubts_db[0]), MOST_DB), 2),
         wall_db=round(float(np.clip(building[1], 0.0, MOST_DB)), 2),
         wall_doubt_db=round(min(float(doubts_db[1]), MOST_DB), 2),
-        correlation=round(float(covariance[0, 1] / doubts_db.prod()), 2),
+        correlation=round(float(covariance[0, 1] / doubts_db[:2].prod()), 2),
+        floor_db=round(float(np.clip(building[2], 0.0, MOST_DB)), 2),
+        floor_doubt_db=round(min(float(doubts_db[2]), MOST_DB), 2),
         spread_db=_find_spread_db(before, errors_db[least_db == most_db]),
         readings=min(before.readings + len(readings), MOST_COUNTED),
     )
     # A shadow may explain a weak link, but the map has no shadows. So its places take the loss, unless it shows anyway.
     too_weak_db = radio.budget_db - fading_margin_db(PLANNED_SHARE) - by_distance_db
-    mapped_db = building[0] + building[1] * walls + passes @ places_db
+    mapped_db = crossed @ building + passes @ places_db
     is_hidden = (least_db > too_weak_db) & (mapped_db + learned.spread_db < too_weak_db)
     places_db += _spread_along_links(passes, np.where(is_hidden, least_db - mapped_db, 0.0))
     known |= zip(keys, places_db.clip(-MOST_DB, MOST_DB).tolist(), strict=True)
@@ -125,11 +130,12 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
 
 def expected_loss_db(radio: RadioModel, floor: Environment, known: RadioMap, p: Floats, q: Floats) -> Floats:
     """The median loss by a map between ``p[i]`` and ``q[i]``, each (n, 2) metres: (n,) dB."""
-    walls, (cells, passes) = walls_crossed(floor, p, q), _pass_places(p, q)
+    lengths_m, walls, floors, pieces = trace_links(floor, p, q)
+    cells, passes = _pass_places(pieces)
     of_cell = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in known.places}
     places_db = passes @ [of_cell.get((column, row), 0.0) for column, row in cells.tolist()]
-    by_distance_db = path_loss_db(radio, np.hypot(*(q - p).T), np.zeros_like(walls))
-    return np.asarray(by_distance_db + known.offset_db + known.wall_db * walls + places_db)
+    by_distance_db = path_loss_db(radio, lengths_m, np.zeros_like(walls))
+    return np.asarray(by_distance_db + known.offset_db + known.wall_db * walls + known.floor_db * floors + places_db)
 
 
 def _count_walls_nearby(floor: Environment, p: Floats, q: Floats) -> tuple[Floats, Floats]:
@@ -137,15 +143,17 @@ def _count_walls_nearby(floor: Environment, p: Floats, q: Floats) -> tuple[Float
 
     A fit to the count at the reported positions alone would take the loss of a wall for too small.
     """
-    across = (q - p)[:, ::-1] * (-ASTRAY_M, ASTRAY_M) / np.maximum(np.hypot(*(q - p).T), ASTRAY_M)[:, None]
+    arms = (q if floor.building is None else all_beside(q, p)) - p
+    across = arms[:, ::-1] * (-ASTRAY_M, ASTRAY_M) / np.maximum(np.hypot(*arms.T), ASTRAY_M)[:, None]
     counts = [walls_crossed(floor, p, q)]
     for moved, other in ((p + across, q), (p - across, q), (q + across, p), (q - across, p)):
         counts.append(np.where(floor.contains(moved), walls_crossed(floor, moved, other), counts[0]))
     return np.mean(counts, axis=0), np.var(counts, axis=0)
 
 
-def _pass_places(p: Floats, q: Floats) -> tuple[Ints, Floats]:
+def _pass_places(pieces: Floats) -> tuple[Ints, Floats]:
     """Column and row (k, 2) of the places that some links pass, and for how many sides each passes each: (n, k)."""
+    p, q = pieces.reshape(-1, 2, 2).transpose(1, 0, 2)
     lengths_m = np.hypot(*(q - p).T)
     steps = 1 + (STEPS_PER_PLACE * lengths_m / PLACE_M).astype(np.int64)
     link = np.repeat(np.arange(len(p)), steps)
@@ -154,7 +162,7 @@ def _pass_places(p: Floats, q: Floats) -> tuple[Ints, Floats]:
     cells, which = np.unique(np.floor(points / PLACE_M).astype(np.int64), axis=0, return_inverse=True)
     passes = np.zeros((len(p), len(cells)))
     np.add.at(passes, (link, which.ravel()), (lengths_m / (steps * PLACE_M))[link])
-    return cells, passes
+    return cells, passes.reshape(len(pieces), -1, len(cells)).sum(axis=0)
 
 
 def _share_shadows(p: Floats, q: Floats) -> Floats:
@@ -184,10 +192,11 @@ def _regress(
         most_db: (n,): that from above.
         shadows: (n, n): the covariance of what neither building, places nor noise explain, dB².
     """
-    doubts_db = np.array([before.offset_doubt_db, before.wall_doubt_db])
-    prior = np.outer(doubts_db, doubts_db) * [[1.0, before.correlation], [before.correlation, 1.0]]
-    prior += np.diag(np.square(DRIFT_DB))
-    building = np.array([before.offset_db, before.wall_db])
+    doubts_db, correlations = np.array([before.offset_doubt_db, before.wall_doubt_db, before.floor_doubt_db]), np.eye(3)
+    correlations[0, 1] = correlations[1, 0] = before.correlation
+    drifts_db = np.array(DRIFT_DB) * (1.0, 1.0, crossed[:, 2].any())  # on one storey, the floors stay as they are
+    prior = np.outer(doubts_db, doubts_db) * correlations + np.diag(np.square(drifts_db))
+    building = np.array([before.offset_db, before.wall_db, before.floor_db])
     expected_db, of_building = crossed @ building + passes @ known_db, crossed @ prior @ crossed.T + shadows
     fitted_db, places_db, doubts = expected_db, known_db, np.full(len(known_db), PLACE_DB**2)
     for _ in range(ROUNDS):

@@ -31,6 +31,10 @@ WALL_DOUBT: Final = 0.3
 """The same for the loss of a wall, as a share of the loss that is believed. Chosen."""
 
 
+FLOOR_DB: Final = 16.0
+"""The usual loss in a floor between two storeys. ITU-R P.1238 and COST 231 give 14 to 18 dB."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class RadioMap:
     """The unknowns of the formula above. All are in dB, and each doubt is a standard deviation."""
@@ -43,17 +47,20 @@ class RadioMap:
     """Of the errors of the offset and of a wall's loss."""
     spread_db: float
     """The standard deviation of a link's loss about the building's."""
+    floor_db: float = FLOOR_DB
+    floor_doubt_db: float = WALL_DOUBT * FLOOR_DB
+    """The loss in each floor between two storeys, and its standard deviation."""
     places: tuple[tuple[float, float, float], ...] = ()
     """x and y of the centre of each place that differs, metres in the map frame, and its loss."""
     readings: int = 0
     """The number of measured links that all this rests on."""
 
     @classmethod
-    def believed(cls, wall_db: float, shadowing_db: float) -> RadioMap:
+    def believed(cls, wall_db: float, shadowing_db: float, floor_db: float = FLOOR_DB) -> RadioMap:
         """What is known before anything is measured."""
         return cls(
             offset_db=0.0, offset_doubt_db=OFFSET_DOUBT_DB, wall_db=wall_db, wall_doubt_db=WALL_DOUBT * wall_db,
-            spread_db=shadowing_db,
+            spread_db=shadowing_db, floor_db=floor_db, floor_doubt_db=WALL_DOUBT * floor_db,
         )  # fmt: skip
 
     @property

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Literal
 
-from planning.radio.radio_map import RadioMap
+from planning.radio.radio_map import FLOOR_DB, RadioMap
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -23,6 +23,8 @@ class RadioModel:
     """Received power that a packet needs. The default is the least that IEEE 802.11 asks at 6 Mbit/s."""
     wall_db: float = 7.0
     """Loss in each wall."""
+    floor_db: float = FLOOR_DB
+    """Loss in each floor between two storeys."""
     shadowing_db: float = 5.0
     """Standard deviation of what furniture, people and pipes do. Chosen, not measured."""
     routers: tuple[tuple[float, float], ...] = ()
@@ -42,4 +44,4 @@ class RadioModel:
     @cached_property
     def known(self) -> RadioMap:
         """What is known of the building when a mission begins."""
-        return self.learned or RadioMap.believed(self.wall_db, self.shadowing_db)
+        return self.learned or RadioMap.believed(self.wall_db, self.shadowing_db, self.floor_db)

@@ -18,6 +18,7 @@ from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import find_path
 from planning.paths.polyline import walk_points
+from planning.plane import PITCH_M
 
 STEPS: Final = 3
 """Steps from one moment to the next, in each of which a robot drives or waits for the agent."""
@@ -190,10 +191,10 @@ def measure_hold_ups(
             for now in range(STEPS * tracks.shape[1]):
                 t, share = driven // STEPS, (driven % STEPS) / STEPS
                 x, y = (tracks[c, t - 1, 0], tracks[c, t - 1, 1]) if t else (start[0], start[1])
-                dx, dy = tracks[c, t, 0] - x, tracks[c, t, 1] - y
+                dx, dy = _fold(tracks[c, t, 0] - x), tracks[c, t, 1] - y
                 x, y = x + share * dx, y + share * dy
                 t, share = now // STEPS, (now % STEPS) / STEPS
-                u = agents[p, t, 0] + share * (agents[p, t + 1, 0] - agents[p, t, 0]) - x
+                u = agents[p, t, 0] + share * _fold(agents[p, t + 1, 0] - agents[p, t, 0]) - x
                 v = agents[p, t, 1] + share * (agents[p, t + 1, 1] - agents[p, t, 1]) - y
                 if (
                     u * u + v * v < near * near
@@ -204,3 +205,9 @@ def measure_hold_ups(
                 else:
                     driven += 1
     return waits
+
+
+@callee
+def _fold(dx: float) -> float:
+    """A short step along x without the jump that it may contain."""
+    return dx - PITCH_M * round(dx / PITCH_M)

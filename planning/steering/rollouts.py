@@ -14,6 +14,7 @@ import numpy as np
 
 from planning.arrays import Floats
 from planning.kernel import callee, kernel
+from planning.plane import PITCH_M
 from planning.steering.window import Grid, interpolate, look_up_way
 
 Dynamics: TypeAlias = tuple[float, float, float, float, float, float]
@@ -251,7 +252,8 @@ def shift_intention(points: Floats, passed: float, last: float) -> Floats:
         before = max(min(int(moment), len(points) - 2), 0)
         for axis in range(2):
             step = points[before + 1, axis] - points[before, axis]
-            shifted[k, axis] = points[before, axis] + (moment - before) * step
+            jump = PITCH_M * round(step / PITCH_M)
+            shifted[k, axis] = points[before, axis] + (moment - before) * (step - jump) + jump * (moment - before > 0.5)
     return shifted
 
 

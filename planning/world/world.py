@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -12,6 +13,7 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import certain_sight
 from planning.environment.inflation import NothingLeft
 from planning.world.door_radii import DoorRadii
@@ -30,7 +32,7 @@ class World:
         anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
         revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
         drivable: the part of ``free`` where robots may drive; None if that is all of it. It lacks what stops only
-            wheels, and the plan's walls that scanners see through and no operator has opened.
+            wheels, the cabins of lifts, and the plan's walls that scanners see through and no operator has opened.
         frontier: (f, 2, 2) float: the borders of a revised floor beyond which nothing is known.
         guessed: ``free`` and some metres behind its frontier; None if it has none.
         found: the pieces of floor that scanners have added to the plan.
@@ -51,6 +53,9 @@ class World:
             object.__setattr__(self, "free", self.free.in_sight)
         if self.drivable is None:
             object.__setattr__(self, "drivable", self.free.walkable)
+        floor = self.drivable or self.free
+        if isinstance(floor, BuildingFloor) and floor.building.lifts:
+            object.__setattr__(self, "drivable", floor.without_lifts())
 
     @property
     def is_revised(self) -> bool:
@@ -80,6 +85,12 @@ class World:
         if key not in self._sights:
             self._sights[key] = certain_sight(floor, margin_m, self.anchor)
         return self._sights[key]
+
+    @cached_property
+    def on_wheels(self) -> Environment:
+        """The part of ``drivable`` where robots may drive that do not climb."""
+        floor = self.drivable or self.free
+        return floor.without_flights() if isinstance(floor, BuildingFloor) else floor
 
     def lanes(self, radii: DoorRadii, clear_radius_m: float) -> BaseGeometry | None:
         """The lanes through narrow doors for a team's robots of one clear radius, metres; None if there are none."""

@@ -34,6 +34,10 @@ class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     """x and y of the centre of each square of 1.5 m that differs, and the loss of a link that crosses it."""
     readings: Annotated[int, msgspec.Meta(ge=0, le=2**40)]
     """The number of measured links that all this rests on. A later message has at least as many."""
+    floor_db: Loss = 16.0
+    """The loss of a floor between two storeys."""
+    floor_doubt_db: Loss = 4.8
+    """The standard deviation of that."""
 
 
 class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):

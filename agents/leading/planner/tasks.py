@@ -14,7 +14,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.policies.fleet import Fleet
+from agents.policies.fleet import Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from agents.tracking.target import Target
 from protocol.messages import Plan, Point, RobotTask
@@ -70,7 +70,9 @@ def make_tasks(
         able = [
             one.robot
             for one in own.placements
-            if one.robot not in busy and fleet[one.robot].speed_m_s >= KEEPS_UP * speeds_m_s[target.name]
+            if one.robot not in busy
+            and fleet[one.robot].speed_m_s >= KEEPS_UP * speeds_m_s[target.name]
+            and _can_follow(fleet[one.robot], request.onset.places[one.robot], target)
         ]
         relays = {one.robot for one in plan.relays}
         escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet)}
@@ -86,6 +88,16 @@ def make_tasks(
     # Relays come from the base station outward, and those farther out have less time.
     relays_last = sorted(others, key=lambda one: (one.insists, one.robot in {relay.robot for relay in plan.relays}))
     return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
+
+
+def _can_follow(kind: RobotKind, position: Point, target: Target) -> bool:
+    """Whether a robot at a position can get to a person. One on wheels cannot if they are off its storey."""
+    if (building := kind.graph.free.building) is None:
+        return True
+    person = _locate(target)
+    if kind.climb_m_s is None:
+        return building.layer_of(position) == building.layer_of(person)
+    return kind.graph.geodesics.joins(position, person)
 
 
 def _line_up(

@@ -104,6 +104,10 @@ class TeamPlanner:
             return f"no robot can reach {describe_place(place)}: it is inside a wall, or no path leads there"
         if robot is not None and nearest_free(self.roadmap.fleet[robot].graph, place) is None:
             return f"{robot} is too wide to reach {describe_place(place)}: send a smaller robot"
+        if robot is not None and not self.roadmap.fleet[robot].graph.geodesics.joins(self._team.starts[robot], place):
+            return (
+                f"{robot} cannot leave its storey, and {describe_place(place)} is on another: send a robot that climbs"
+            )
         return ""
 
     def _make_plausible(self, request: PlanRequest) -> PlausibleRequest:
@@ -156,6 +160,8 @@ class TeamPlanner:
         tasks, paths = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended), {}
         for task in tasks:
             geodesics = fleet[task.robot].graph.geodesics
+            if not geodesics.joins(request.onset.places[task.robot], task.goal):
+                continue
             path = geodesics.path(geodesics.nearest(request.onset.places[task.robot]), geodesics.nearest(task.goal))
             paths[task.robot] = tuple((x, y) for x, y in path.round(2).tolist())
         return PlanResult(plan, None, tasks=tasks, paths=paths)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -15,6 +15,7 @@ from agents.tracking.forecast import PathForecast
 from planning.arrays import Bools, Float32s, Floats, Ints
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import WiderPlacements
+from planning.plane import mean_place
 from planning.readiness.lateness import square_times
 from planning.readiness.lattice import KEPT_POSITIONS, Lattice, Neighbourhood
 from planning.readiness.moves import drive, measure_hold_ups
@@ -144,7 +145,7 @@ class MoveModel:
                 numbers.setdefault((x, y), 1 + len(starts) + len(numbers))
         points = [self.base, *starts, *numbers]
         stops = Stops(np.vstack([points, self.graph.positions]), next(iter(self._lattices.values())).sight(points))
-        standing = np.tile(person.chances @ person.places[:, 0], (1, person.places.shape[1], 1))
+        standing = np.tile(mean_place(person.places[:, 0], person.chances), (1, person.places.shape[1], 1))
         paths = np.concatenate([person.places, standing])
         chances = np.append((1.0 - person.stands) * person.chances, person.stands)
         return [self._list(team, row, numbers, stops, paths, chances) for row in range(len(starts))], stops
@@ -175,6 +176,19 @@ class MoveModel:
         tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
         return leaves_s + lengths_m / kind.speed_m_s, tracks
 
+    def _add_climbing(self, kind: RobotKind, goals: Floats, onward_m: Float32s) -> Float32s:
+        """The lengths (c, N) from goals to placements, with those on stairs stretched by the robot's slower pace."""
+        if (building := self.graph.free.building) is None or kind.climb_m_s is None or not building.flights:
+            return onward_m
+        stretch = max(kind.speed_m_s / kind.climb_m_s - 1.0, 0.0) * building.run_per_rise
+        rises_m = np.abs(building.elevations_m(goals)[:, None] - self._elevations_m)
+        return np.asarray(onward_m + stretch * rises_m, dtype=np.float32)
+
+    @cached_property
+    def _elevations_m(self) -> Floats:
+        assert self.graph.free.building is not None
+        return self.graph.free.building.elevations_m(self.graph.positions)
+
     def _expect_waits(self, start: Floats, tracks: Floats, paths: Floats, chances: Floats, waits_m: float) -> Floats:
         """How long the person holds up a robot on each track, (c,), seconds. So robots go round a person who stands."""
         if np.square(paths - start).sum(axis=2).min() > (self._reach_m(self._usual) + waits_m) ** 2:
@@ -197,7 +211,8 @@ class MoveModel:
         free = np.append(True, ~taken[own[1:]])
         own[0] = 1 + row
         arrives_s, tracks = (one[free] for one in self._drives(kind, (x, y), team.late_s[row]))
-        goals, onward_m = around.positions[free], around.onward_m[free]
+        goals = around.positions[free]
+        onward_m = self._add_climbing(kind, goals, around.onward_m[free])
         waits_s = self._expect_waits(goals[0], tracks, paths, chances, waits_m)
         left_m = (np.maximum(arrives_s - self.move_s, 0.0) + waits_s) * kind.speed_m_s
         # Far from a robot the placements are fine enough, so it takes no lattice point of another robot.

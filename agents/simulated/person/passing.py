@@ -24,6 +24,7 @@ from planning.environment.polygon_validation import InvalidEnvironment
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap, NotInFreeSpace
 from planning.paths.polyline import length, tail, walk
+from planning.plane import beside, find_jumps
 from protocol.messages import Point, State
 
 NEAR_M: Final = 3.0
@@ -131,17 +132,26 @@ class Passing:
 
     def _seen(self, position: Point, now_s: float) -> list[Point]:
         """The positions of the robots and other persons that this person sees."""
-        near = (other for other in self._crew() if math.dist(other, position) < NEAR_M)
+        near = (other for one in self._crew() if math.dist(other := self._as_met(one, position), position) < NEAR_M)
         self._persons = [other for other in near if self._environment.line_of_sight(position, other)]
         places = [*self._persons]
         for state, heard_s in self._robots.values():
             (x, y), (u, v), age_s = state.position, state.velocity, min(now_s - heard_s, STEP_S)
-            place = x + u * age_s, y + v * age_s
+            place = self._as_met((x + u * age_s, y + v * age_s), position)
             if math.dist(place, position) < NEAR_M and self._environment.line_of_sight(position, place):
                 places.append(place)
         return places
 
+    def _as_met(self, other: Point, position: Point) -> Point:
+        """The position of another body; in the person's own layer if it is just beyond a gate."""
+        if (building := self._free.building) is None:
+            return other
+        x, y = building.mirror(np.array(other), building.layer_of(position)).tolist()
+        return x, y
+
     def _is_barred(self, way: Sequence[Point], others: Sequence[Point]) -> bool:
+        if self._free.building is not None and (jumps := find_jumps(way)):
+            way = [*way[: jumps[0] + 1], *(beside(point, way[0]) for point in way[jumps[0] + 2 : jumps[0] + 3])]
         return any(distance_off(a, b, other) < self._apart_m(other) for a, b in pairwise(way) for other in others)
 
     def _way_round(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:

@@ -11,6 +11,7 @@ import numpy as np
 from agents.hardware.path_follower import Routes
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.plane import find_jumps
 from protocol.messages import Point
 
 SWERVE_M: Final = 3.0
@@ -43,6 +44,12 @@ class Straying:
             ValueError: ``p`` or ``q`` is not in free space.
         """
         corners = self._shortest.path(p, q)
+        return np.concatenate(
+            [self._stray(piece) for piece in np.split(corners, np.add(find_jumps(corners), 1).astype(int))]
+        )
+
+    def _stray(self, corners: Floats) -> Floats:
+        """The same for a shortest path (m, 2) within one layer of a building."""
         pieces = (np.linspace(a, b, math.ceil(math.dist(a, b) / SWERVE_M) + 1)[1:] for a, b in pairwise(corners))
         path = np.concatenate([corners[:1], *pieces])
         for index in range(1, len(path) - 1):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import numpy as np
 
+from agents.simulated.person.drawing_places import draw_places
 from agents.simulated.person.routine import Routine
 from planning.arrays import Floats
 from planning.paths.geodesic import GeodesicMap
@@ -35,17 +36,18 @@ class Tour(Routine):
             return None
         here = self._geodesics.nearest(position)
         away_m = self._geodesics.lengths(here, places)
-        far = away_m >= FAR * away_m.max()
+        away_m[np.isinf(away_m)] = -1.0  # on a storey to which no way leads
+        far = away_m >= FAR * max(away_m.max(), 0.0)
+        if not far.any():
+            return None
         hidden = far & ~self._geodesics.environment.line_of_sight(here, places)
         x, y = places[np.flatnonzero(hidden if hidden.any() else far)[0]].tolist()
         return x, y
 
     def _draw(self) -> Floats:
         """Some places in free space, (n, 2) metres."""
-        west, south, east, north = self._geodesics.environment.bounds
         for _ in range(_TRIES):
-            places = self._chance.uniform((west, south), (east, north), (_DRAWS, 2))
-            free = places[self._geodesics.environment.contains(places)]
+            free = draw_places(self._geodesics.environment, self._chance, _DRAWS)
             if len(free):
                 return free
         return np.empty((0, 2))

@@ -29,6 +29,7 @@ from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
 from agents.simulated.person.routine import Routine
+from agents.simulated.person.storey_walk import StoreyWalk
 from agents.simulated.person.straying import Straying
 from agents.simulated.person.way_come import WayCome
 from agents.simulated.person.whims import Whims
@@ -108,7 +109,8 @@ class TrackedAgent:
         self._leg_ends_s = math.inf
         self._logs: list[Effect] = []
         self._heeding = heeding
-        self._trail = WayCome(routes, person.speed_m_s)
+        self._trail = WayCome(routes, person.speed_m_s, free.building)
+        self._storeys = None if free.building is None else StoreyWalk(free.building)
         self._held_s = math.inf
         """Since when advice has kept the person from their goal."""
         self._whims = Whims(person.manners, self._seed)
@@ -150,7 +152,7 @@ class TrackedAgent:
         goal = self._follower.target
         self._free, self._passing = free, passing
         self._follower = self._follow(routes)
-        self._trail = WayCome(routes, self._person.speed_m_s)
+        self._trail = WayCome(routes, self._person.speed_m_s, free.building)
         if self._mode == "moving" and goal is not None:
             self._go(position, goal, now_s)
 
@@ -158,7 +160,7 @@ class TrackedAgent:
         person = self._person
         if person.manners.strays_m:
             routes = Straying(routes, self._free, person.manners.strays_m, self._seed)
-        return PathFollower(routes, person.speed_m_s)
+        return PathFollower(routes, person.speed_m_s, self._free.building)
 
     def _answer(self, operator: str, goal: Goal) -> Sequence[Effect]:
         asked = (operator, goal.correlation)
@@ -186,7 +188,12 @@ class TrackedAgent:
         self._whims.note(position, now_s)
         self._decide(now_s, position)
         waited, self._waits = self._waits, False
-        self._leg = self._step(position, now_s)
+        self._leg, rides_to = self._step(position, now_s), None
+        if self._storeys is not None:
+            follower = (
+                self._trail.back(position) if self._heeding and self._heeding.counsel == "back" else self._follower
+            )
+            self._leg, rides_to = self._storeys.slow(self._leg, position), self._storeys.ride(follower, position, now_s)
         if self._waits != waited:
             self._logs.append(Record(Hindered(waits=self._waits, position=position)))
         if self._mode == "moving" and self._follower.arrived:
@@ -196,7 +203,7 @@ class TrackedAgent:
                 goal, self._turned_from = self._turned_from, None
                 self._go(position, goal, now_s)
         effects, self._logs = self._logs, []
-        effects.append(Drive(self._leg.velocity, min(self._leg.lasts_s, self._patience_s)))
+        effects.append(Drive(self._leg.velocity, min(self._leg.lasts_s, self._patience_s), rides_to=rides_to))
         intent = Intent(
             position=position,
             velocity=self._leg.velocity,

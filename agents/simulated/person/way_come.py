@@ -8,6 +8,7 @@ from contextlib import suppress
 from typing import Final
 
 from agents.hardware.path_follower import PathFollower, Routes, Unreachable
+from planning.building import Building
 from protocol.messages import Point
 
 STEP_M: Final = 1.0
@@ -23,9 +24,9 @@ class WayCome:
         speed_m_s: their speed.
     """
 
-    def __init__(self, routes: Routes, speed_m_s: float) -> None:
+    def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
         self._places: deque[Point] = deque(maxlen=STEPS)
-        self._follower = PathFollower(routes, speed_m_s)
+        self._follower = PathFollower(routes, speed_m_s, building)
 
     def forward(self, position: Point) -> bool:
         """Note a position of the person who does not go back. Return whether they did until now."""

@@ -1,0 +1,214 @@
+"""The feasible set in a building: it grows through gates and lifts, and ranges bound it in every layer.
+
+A range z says that the person is no farther away in space than z plus the bound, whatever ceilings are between. So each
+layer keeps a disc, which is smaller the farther the layer is above or below the radio. A range bounds the distance from
+below only in the radio's own layer, and on a straight flight that the radio looks along.
+
+If the radios are known to end at walls, an answer also proves a line of sight.
+
+A region has each position once, in the layer on its side of a gate.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from typing import Final
+
+import numpy as np
+import shapely
+
+from agents.sensing.one_sided_set import AROUND, SIMPLER_M, OneSidedSteps, RangedRegion, areas, disc, within_disc
+from agents.sensing.walkable_ground import widened
+from estimation.measurements.learned_bounds import LearnedBounds
+from planning.building import OVERLAP_M, Gate
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.environment.sight_across import LANDING_M
+from planning.plane import PITCH_M
+from protocol.messages import Point
+
+ANTENNAS_M: Final = 1.5
+"""The heights of a radio and of a tag above their floors differ by at most so much."""
+
+SEAM_M: Final = 1e-3
+"""The part of a region in a layer reaches so far beyond a gate, so that rounding loses nobody who stands on it."""
+
+
+class StoreySteps(OneSidedSteps):
+    """The steps from one region to the next in a building.
+
+    Args:
+        room, certain, margin_m, stated: as for one floor.
+        seen_from: returns all that a radio near a position may see in its layer; None if ranges pass walls.
+    """
+
+    def __init__(
+        self,
+        room: Environment,
+        certain: Environment,
+        margin_m: float,
+        stated: LearnedBounds,
+        seen_from: Callable[[Point], shapely.Geometry] | None = None,
+    ) -> None:
+        super().__init__(room, certain, margin_m, stated)
+        assert room.building is not None
+        self._building, self._seen_from = room.building, seen_from
+        self._floors = {room.building.layer_of((float(one.outer[0, 0]), 0.0)): one.polygon for one in room.layers}
+        self._cabins = [
+            [areas(room.free_part(cabin)) for cabin in room.building.cabins(lift)] for lift in room.building.lifts
+        ]
+
+    def as_met(self, shape: shapely.Geometry) -> shapely.Geometry:
+        """A region with its parts near gates in both layers, so that a robot on either side keeps clear of them."""
+        mirrored = [
+            _moved(part, other - layer)
+            for layer, own in self._by_layer(shape).items()
+            for gate, other in self._gates_of(layer)
+            if not shapely.is_empty(part := areas(shapely.intersection(own, gate.strip(layer, -OVERLAP_M, OVERLAP_M))))
+        ]
+        return areas(shapely.union_all([shape, *mirrored])) if mirrored else shape
+
+    def leap(self, held: RangedRegion, distance_m: float) -> RangedRegion:
+        """A region with all floor within a distance of it as seen from above, in every layer that it can get to."""
+        parts = self._by_layer(held.shape)
+        near = widened(
+            shapely.convex_hull(shapely.union_all([_moved(one, -k) for k, one in parts.items()])), distance_m
+        )
+        reached, onward = set(parts), list(parts)
+        while onward:
+            layer = onward.pop()
+            nexts = [other for gate, other in self._gates_of(layer) if near.intersects(gate.strip(0, -SEAM_M, SEAM_M))]
+            for lift in self._building.lifts:
+                nexts += (
+                    lift.storeys if layer in lift.storeys and near.intersects(shapely.Polygon(lift.outline)) else ()
+                )
+            onward += [other for other in dict.fromkeys(nexts) if other not in reached]
+            reached.update(nexts)
+        floors = [(_moved(near, layer), self._floors[layer]) for layer in sorted(reached & self._floors.keys())]
+        return replace(held, shape=self._settle(_joined([shapely.intersection(*pair) for pair in floors])))
+
+    def _step(self, shape: shapely.Geometry, distance_m: float) -> shapely.Geometry:
+        if distance_m <= 0.0:
+            return shape
+        step = super()._step
+        grown = self._settle(_joined([step(part, distance_m) for part in self._by_layer(shape).values()]))
+        ridden = [cabin for cabins in self._cabins if shapely.intersects(cabins, grown).any() for cabin in cabins]
+        return areas(shapely.union_all([grown, *ridden])) if ridden else grown
+
+    def _settle(self, shape: shapely.Geometry) -> shapely.Geometry:
+        """A region with what has grown across a gate moved into the layer there."""
+        crossed = []
+        for layer, part in self._by_layer(shape).items():
+            for gate, other in self._gates_of(layer):
+                sign = 1.0 if layer == gate.storey else -1.0
+                beyond = gate.strip(layer, -sign * SEAM_M, sign * (OVERLAP_M + SEAM_M), SEAM_M)
+                if shapely.intersects(part, beyond):
+                    shape = shapely.difference(
+                        shape, gate.strip(layer, sign * SEAM_M, sign * (OVERLAP_M + SEAM_M), SEAM_M)
+                    )
+                    if other in self._floors:
+                        moved = _moved(areas(shapely.intersection(part, beyond)), other - layer)
+                        crossed.append(areas(shapely.intersection(moved, self._floors[other])))
+        return areas(shapely.union_all([shape, *crossed])) if crossed else shape
+
+    def _floor_within(self, anchor: Point, most_m: float) -> shapely.Geometry:
+        return self._settle(self._within(self._room.polygon, anchor, most_m, 0.0))
+
+    def _within(self, shape: shapely.Geometry, anchor: Point, most_m: float, moved_m: float) -> shapely.Geometry:
+        building, kept = self._building, []
+        own, elevation_m = building.layer_of(anchor), float(building.elevations_m([anchor])[0])
+        for layer, part in self._by_layer(shape).items():
+            low_m, high_m = building.heights_m(layer)
+            apart_m = max(low_m - elevation_m - ANTENNAS_M, elevation_m - high_m - ANTENNAS_M, 0.0)
+            if most_m <= apart_m:
+                continue
+            centre = anchor[0] + (layer - own) * PITCH_M, anchor[1]
+            part = within_disc(part, centre, math.sqrt(most_m**2 - apart_m**2) + moved_m)
+            kept.append(part if self._seen_from is None else self._in_sight(part, layer, anchor, moved_m))
+        return _joined(kept)
+
+    def _in_sight(self, part: shapely.Geometry, layer: int, anchor: Point, moved_m: float) -> shapely.Geometry:
+        """What a radio that ends at walls may see of the part of a region in a layer."""
+        assert self._seen_from is not None
+        own = self._building.layer_of(anchor)
+        if layer == own:
+            seen = self._seen_from(anchor)
+            return areas(shapely.intersection(part, widened(seen, moved_m + self._blur_m)))
+        looks_m = LANDING_M + self._stated_m
+        gates = self._building.gates_of
+        flights = [one.flight for one in gates[own] if own == one.flight or math.dist(anchor, one.at(own)) <= looks_m]
+        if layer in flights:
+            return part
+        ends = [disc(one.at(layer), AROUND * (looks_m + moved_m)) for one in gates[layer] if one.flight in flights]
+        return areas(shapely.intersection(part, shapely.union_all(ends)))
+
+    @property
+    def _blur_m(self) -> float:
+        """A range may have been measured a moment before its time, and so from a little elsewhere."""
+        return self._stated_m
+
+    def _without_near(self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float) -> shapely.Geometry:
+        own, parts = self._building.layer_of(anchor), self._by_layer(shape)
+        if own in parts:
+            parts[own] = super()._without_near(parts[own], anchor, self._level_m(own, range_m), bound_m)
+        for gate, flight in self._gates_of(own):
+            least_m = self._level_m(flight, range_m) - bound_m - self._longer_m
+            if own == gate.storey and flight in parts and least_m > 0.0 and (view := self._look_along(gate, anchor)):
+                near = shapely.intersection(view, disc((anchor[0] + (flight - own) * PITCH_M, anchor[1]), least_m))
+                parts[flight] = areas(shapely.difference(parts[flight], near))
+        return _joined([*parts.values()])
+
+    def _level_m(self, layer: int, range_m: float) -> float:
+        """The least that a range along a layer is as seen from above."""
+        if (flight := self._building.flight_of(layer)) is None:
+            return range_m
+        rise_m = float(np.diff(self._building.heights_m(layer))[0])
+        level_m = math.sqrt(max(range_m**2 - rise_m**2, 0.0))
+        return max(level_m, range_m / math.hypot(1.0, rise_m / flight.length_m)) if len(flight.path) == 2 else level_m
+
+    def _look_along(self, gate: Gate, anchor: Point) -> shapely.Geometry | None:
+        """What a radio on a storey surely sees of a straight flight; None if it is not in front of the gate."""
+        flight, (inside_m, left_m) = self._building.flight_of(gate.flight), gate.measure(anchor, gate.storey)
+        assert flight is not None
+        half_m = 0.5 * gate.width_m - self._margin_m - SIMPLER_M
+        if (
+            len(flight.path) > 2
+            or half_m <= 0.0
+            or inside_m > 0.0
+            or math.hypot(inside_m, left_m) > LANDING_M - self._margin_m
+        ):
+            return None
+        eye = pulled_inside(self._certain, [anchor])[0]
+        if not np.all(self._certain.line_of_sight(eye, [gate.at(gate.storey, 0.0, side * half_m) for side in (-1, 1)])):
+            return None
+        if abs(left_m) <= half_m:
+            return gate.strip(gate.flight, -SEAM_M, flight.length_m + SEAM_M)
+        spread = flight.length_m / max(-inside_m, SEAM_M)
+        corners = [(0.0, -half_m), (0.0, half_m)]
+        corners += [(flight.length_m, side_m + spread * (side_m - left_m)) for side_m in (half_m, -half_m)]
+        return shapely.Polygon([gate.at(gate.flight, *corner) for corner in corners])
+
+    def _gates_of(self, layer: int) -> Iterator[tuple[Gate, int]]:
+        """Each gate of a layer, with the layer on its other side."""
+        return ((gate, gate.flight if layer == gate.storey else gate.storey) for gate in self._building.gates_of[layer])
+
+    def _by_layer(self, shape: shapely.Geometry) -> dict[int, shapely.Geometry]:
+        """Layer → the part of a region in it, if there is any."""
+        parts = shapely.get_parts(shape)
+        parts = parts[~shapely.is_empty(parts)]
+        layers = self._building.layers_of(shapely.bounds(parts)[:, :2])
+        return {layer: _joined([*parts[layers == layer]]) for layer in np.unique(layers).tolist()}
+
+
+def _joined(shapes: list[shapely.Geometry]) -> shapely.Geometry:
+    """One region of some that do not overlap."""
+    parts = [part for shape in shapes for part in shapely.get_parts(areas(shape)) if not part.is_empty]
+    return parts[0] if len(parts) == 1 else shapely.MultiPolygon(parts)
+
+
+def _moved(shape: shapely.Geometry, layers: int) -> shapely.Geometry:
+    """A region so many layers farther on. Rounding may let its outline touch itself, which is mended."""
+    moved = shapely.transform(shape, lambda points: points + np.array([layers * PITCH_M, 0.0]))
+    return moved if shapely.is_valid(moved) else areas(shapely.make_valid(moved, method="structure"))

@@ -1,0 +1,38 @@
+"""What stairs and lifts do to the walk of a simulated person."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from agents.hardware.path_follower import STANDING, Leg, PathFollower
+from planning.building import Building
+from planning.building_limits import STAIRS_M_S
+from protocol.messages import Point
+
+RIDE_S: Final = 12.0
+"""For so long a person stands in a lift. Chosen, not measured."""
+
+LONGEST_LEG_S: Final = 0.25
+"""In a building, a person looks again after so long, so as to slow down soon after a gate."""
+
+
+class StoreyWalk:
+    """Slows a person on stairs, and lets them ride lifts."""
+
+    def __init__(self, building: Building) -> None:
+        self._building, self._arrives_s = building, math.inf
+
+    def slow(self, leg: Leg, position: Point) -> Leg:
+        """A leg from a position, metres, at the pace that the person has there."""
+        if leg == STANDING:
+            return leg
+        on_stairs = self._building.flight_of(self._building.layer_of(position)) is not None
+        pace = min(STAIRS_M_S / math.hypot(*leg.velocity), 1.0) if on_stairs else 1.0
+        return Leg((pace * leg.velocity[0], pace * leg.velocity[1]), min(leg.lasts_s / pace, LONGEST_LEG_S))
+
+    def ride(self, follower: PathFollower, position: Point, now_s: float) -> Point | None:
+        """Where the person is from now on, if a ride has just ended; metres."""
+        there = follower.rides_to(position)
+        self._arrives_s = math.inf if there is None else min(self._arrives_s, now_s + RIDE_S)
+        return there if now_s >= self._arrives_s else None

@@ -1,0 +1,87 @@
+"""The keys of a scenario that make a building: ``[storeys.NAME]``, and positions that name their storey."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Annotated, Any
+
+import msgspec
+from msgspec import Meta
+
+from launcher.scenario_file.planning_table import Planning
+from planning.map_files.storeys.drawn_building import BadBuilding
+
+if TYPE_CHECKING:
+    from launcher.scenario_file.scenario import Scenario
+
+_WITHOUT_POSITIONS = frozenset({"storeys", "stairs", "lifts", "options", "channels"})
+"""Stairs name their storeys themselves, and the options of a driver are its own."""
+
+
+class StoreyTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """One storey."""
+
+    map: str
+    elevation_m: Annotated[float, Meta(ge=-1e4, le=1e4)] | None = None
+    """None: the usual height above the storey before it; 0 for the first."""
+
+
+def with_storeys(raw: dict[str, Any], names_in_map: Callable[[], Sequence[str]]) -> dict[str, Any]:
+    """The keys of a file with each position that names its storey moved into that storey's layer of the plane.
+
+    Args:
+        raw: as TOML gives them.
+        names_in_map: reads the names of the storeys from the scenario's ``map``.
+
+    Raises:
+        BadBuilding: a position names no storey of the building, or ``map`` stands beside ``[storeys]``.
+    """
+    storeys, names = raw.get("storeys"), list[str]()
+    if isinstance(storeys, dict) and storeys:
+        if "map" in raw:
+            raise BadBuilding("map and [storeys] are both given; remove map, as each storey names its own")
+        names, first = [*storeys], next(iter(storeys.values()))
+        raw = raw | {"map": first["map"] if isinstance(first, dict) and isinstance(first.get("map"), str) else ""}
+
+    def shift_m(place: str, name: object) -> float:
+        from planning.map_files.storeys.joints import find_storey  # loads the geometry
+        from planning.plane import PITCH_M
+
+        names.extend(() if names else names_in_map())
+        if not names:
+            raise BadBuilding(f"{place} names the storey '{name}', and the map is one floor; write [x, y]")
+        return PITCH_M * find_storey(place, str(name), names)
+
+    def moved(value: Any, place: str) -> Any:
+        match value:
+            case [int() | float() as x, int() | float() as y, str(name)]:
+                return [x + shift_m(place, name), y]
+            case {"box": [int() | float() as x0, y0, int() | float() as x1, y1, str(name)]}:
+                by_m = shift_m(f"{place}.box", name)
+                return value | {"box": [x0 + by_m, y0, x1 + by_m, y1]}
+            case list():
+                return [moved(item, f"{place}[{index}]") for index, item in enumerate(value)]
+            case dict():
+                return {
+                    key: item if key in _WITHOUT_POSITIONS else moved(item, f"{place}.{key}".lstrip("."))
+                    for key, item in value.items()
+                }
+        return value
+
+    return dict(moved(raw, ""))
+
+
+def misplanned_in_building(scenario: Scenario) -> str:
+    """What a scenario asks for that no building can have, in a sentence; empty if there is nothing."""
+    planning, usual = scenario.planning, Planning()
+    for key in ("motion", "placements", "search", "topology"):
+        if getattr(planning, key) != getattr(usual, key):
+            return (
+                f"planning.{key} is '{getattr(planning, key)}', which is a method of the thesis for one floor, and the "
+                f"map has storeys; remove planning.{key}"
+            )
+    if planning.policy == "thesis":
+        return "planning.policy is 'thesis', which plans on one floor, and the map has storeys; remove planning.policy"
+    if scenario.world.simulator is not None:
+        return "world.simulator is given, which simulates one floor, and the map has storeys; remove world.simulator"
+    return ""

@@ -1,0 +1,268 @@
+"""A building: its storeys, and the stairs and lifts that join them.
+
+Storeys, flights and lifts are given in the *building's frame*, which all storeys share. A *position* is a point of the
+plane in which the layers lie side by side (:mod:`planning.plane`). The storeys are the first layers, in the order in
+which they are listed, and the flights follow. A *gate* is the line across the first or the last step of a flight.
+Whoever crosses it changes the layer.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import pairwise
+from typing import Final, NamedTuple, TypeAlias
+
+import numpy as np
+import shapely
+from numpy.typing import ArrayLike
+from shapely.affinity import translate
+
+from planning.arrays import Floats, Ints
+from planning.building_limits import FLIGHT_WIDTH_M
+from planning.plane import PITCH_M, all_beside, step_m
+
+Position: TypeAlias = tuple[float, float]
+
+OVERLAP_M: Final = 1.0
+"""The floors of two layers reach so far beyond their gate, so that a body can drive across it."""
+
+
+@dataclass(frozen=True)
+class Storey:
+    """A storey's name, and the height of its floor in metres above any level that the building's storeys share."""
+
+    name: str
+    elevation_m: float
+
+
+@dataclass(frozen=True)
+class Flight:
+    """Stairs from one storey up to another.
+
+    Attributes:
+        path: their middle line from the first step over any turns to the last; metres, building's frame.
+        foot, head: the numbers of the lower and the upper storey.
+        width_m: between the walls or the rails.
+    """
+
+    path: tuple[Position, ...]
+    foot: int
+    head: int
+    width_m: float = FLIGHT_WIDTH_M
+
+    @property
+    def length_m(self) -> float:
+        """As seen from above."""
+        return sum(math.dist(one, other) for one, other in pairwise(self.path))
+
+    def outline(self, wider_m: float = 0.0) -> shapely.Geometry:
+        """What it covers, with so much more on either side; building's frame."""
+        line = shapely.LineString(self.path)
+        return shapely.buffer(line, 0.5 * self.width_m + wider_m, cap_style="flat", join_style="mitre")
+
+
+@dataclass(frozen=True)
+class Lift:
+    """A cabin with its doorway, as an outline in metres in the building's frame, and the numbers of its storeys."""
+
+    outline: tuple[Position, ...]
+    storeys: tuple[int, ...]
+
+    @property
+    def middle(self) -> Position:
+        """Where a person stands during the ride."""
+        inside = shapely.maximum_inscribed_circle(shapely.Polygon(self.outline), 0.01)
+        x, y = shapely.get_coordinates(inside)[0].round(2).tolist()
+        return x, y
+
+
+class Gate(NamedTuple):
+    """One end of a flight."""
+
+    storey: int
+    flight: int
+    """The layers on its two sides."""
+    middle: Position
+    """Metres, building's frame."""
+    inward: Position
+    """The unit vector from the storey onto the flight."""
+    width_m: float
+
+    def at(self, layer: int, inside_m: float = 0.0, left_m: float = 0.0) -> Position:
+        """The position in a layer that lies so far onto the flight, and so far to the left of its middle line."""
+        (x, y), (u, v) = self.middle, self.inward
+        return x + inside_m * u - left_m * v + layer * PITCH_M, y + inside_m * v + left_m * u
+
+    def strip(self, layer: int, from_m: float, to_m: float, wider_m: float = 0.0) -> shapely.Polygon:
+        """The rectangle in a layer that is as wide as the flight, between two distances onto the flight."""
+        half_m = 0.5 * self.width_m + wider_m
+        corners = (from_m, -half_m), (to_m, -half_m), (to_m, half_m), (from_m, half_m)
+        return shapely.Polygon([self.at(layer, *corner) for corner in corners])
+
+    def measure(self, position: Position, layer: int) -> tuple[float, float]:
+        """How far a position of a layer lies onto the flight, and to the left of its middle line; metres."""
+        x, y = position[0] - layer * PITCH_M - self.middle[0], position[1] - self.middle[1]
+        return x * self.inward[0] + y * self.inward[1], y * self.inward[0] - x * self.inward[1]
+
+
+@dataclass(frozen=True)
+class Building:
+    """The storeys, flights and lifts of a building, and where each lies in the plane.
+
+    Attributes:
+        middle_x_m: the middle of the building along x, in its own frame.
+    """
+
+    storeys: tuple[Storey, ...]
+    flights: tuple[Flight, ...] = ()
+    lifts: tuple[Lift, ...] = ()
+    middle_x_m: float = 0.0
+
+    @property
+    def layers(self) -> int:
+        """The number of storeys and flights."""
+        return len(self.storeys) + len(self.flights)
+
+    def layer_of(self, position: Position) -> int:
+        """The layer that a position is in, or nearest to."""
+        return min(max(math.floor((position[0] - self.middle_x_m) / PITCH_M + 0.5), 0), self.layers - 1)
+
+    def layers_of(self, positions: ArrayLike) -> Ints:
+        """:meth:`layer_of` for positions (..., 2), metres: (...) int."""
+        x = np.asarray(positions, dtype=np.float64)[..., 0]
+        return np.clip(np.floor((x - self.middle_x_m) / PITCH_M + 0.5), 0, self.layers - 1).astype(np.int64)
+
+    def place(self, point: Position, layer: int) -> Position:
+        """The position of a point of the building's frame in a layer."""
+        return point[0] + layer * PITCH_M, point[1]
+
+    def in_frame(self, position: Position) -> Position:
+        """A position in the building's frame."""
+        return position[0] - self.layer_of(position) * PITCH_M, position[1]
+
+    def flight_of(self, layer: int) -> Flight | None:
+        """The flight that a layer is; None for a storey."""
+        return self.flights[layer - len(self.storeys)] if layer >= len(self.storeys) else None
+
+    def heights_m(self, layer: int) -> tuple[float, float]:
+        """The lowest and the highest elevation of a layer."""
+        flight = self.flight_of(layer)
+        low, high = (layer, layer) if flight is None else (flight.foot, flight.head)
+        return self.storeys[low].elevation_m, self.storeys[high].elevation_m
+
+    def elevations_m(self, positions: ArrayLike) -> Floats:
+        """The elevation of the floor or the step at positions (n, 2), metres: (n,) float."""
+        points = np.asarray(positions, dtype=np.float64).reshape(-1, 2)
+        layers = self.layers_of(points)
+        found: Floats = self._lowest_m[layers]
+        for layer in np.unique(layers[layers >= len(self.storeys)]).tolist():
+            line, rows = shapely.LineString(self.flights[layer - len(self.storeys)].path), layers == layer
+            shares = shapely.line_locate_point(line, shapely.points(points[rows] - (layer * PITCH_M, 0.0)), True)
+            found[rows] += shares * np.diff(self.heights_m(layer))
+        return found
+
+    @cached_property
+    def _lowest_m(self) -> Floats:
+        return np.array([self.heights_m(layer)[0] for layer in range(self.layers)])
+
+    @cached_property
+    def run_per_rise(self) -> float:
+        """The length of all flights as seen from above, for each metre that they rise."""
+        rises_m = (np.diff(self.heights_m(layer))[0] for layer in range(len(self.storeys), self.layers))
+        return sum(flight.length_m for flight in self.flights) / float(sum(rises_m) or 1.0)
+
+    def storey_of(self, position: Position) -> int:
+        """The storey that a position is on. On a flight, it is the one at the nearer end."""
+        layer = self.layer_of(position)
+        if (flight := self.flight_of(layer)) is None:
+            return layer
+        return flight.foot if self.elevations_m([position])[0] < 0.5 * sum(self.heights_m(layer)) else flight.head
+
+    def name_layer(self, layer: int) -> str:
+        """``first`` for the storey of that name, and ``stairs from ground to first`` for a flight."""
+        if (flight := self.flight_of(layer)) is None:
+            return self.storeys[layer].name
+        return f"stairs from {self.storeys[flight.foot].name} to {self.storeys[flight.head].name}"
+
+    @cached_property
+    def gates(self) -> tuple[Gate, ...]:
+        """The foot and then the head of each flight."""
+        gates = []
+        for layer, flight in enumerate(self.flights, len(self.storeys)):
+            for storey, (end, onward) in ((flight.foot, flight.path[:2]), (flight.head, flight.path[:-3:-1])):
+                length_m = math.dist(end, onward)
+                inward = (onward[0] - end[0]) / length_m, (onward[1] - end[1]) / length_m
+                gates.append(Gate(storey, layer, end, inward, flight.width_m))
+        return tuple(gates)
+
+    @cached_property
+    def gates_of(self) -> tuple[tuple[Gate, ...], ...]:
+        """The gates of each layer."""
+        layers = range(self.layers)
+        return tuple(tuple(gate for gate in self.gates if layer in (gate.storey, gate.flight)) for layer in layers)
+
+    def settle(self, position: Position) -> Position:
+        """A position that has just been reached; it is in the next layer if it lies beyond a gate."""
+        layer = self.layer_of(position)
+        for gate in self.gates_of[layer]:
+            inside_m, left_m = gate.measure(position, layer)
+            beyond_m, other = (inside_m, gate.flight) if layer == gate.storey else (-inside_m, gate.storey)
+            if 0.0 < beyond_m <= OVERLAP_M and abs(left_m) <= 0.5 * gate.width_m:
+                return position[0] + (other - layer) * PITCH_M, position[1]
+        return position
+
+    def settle_all(self, positions: Floats) -> Floats:
+        """:meth:`settle` for positions (n, 2): a new array."""
+        settled, layers = positions.copy(), self.layers_of(positions)
+        for layer in np.unique(layers).tolist():
+            for gate in self.gates_of[layer]:
+                other, sign = (gate.flight, 1.0) if layer == gate.storey else (gate.storey, -1.0)
+                arms, (u, v) = positions - gate.at(layer), gate.inward
+                beyond_m = sign * (arms @ (u, v))
+                has_crossed = (
+                    (beyond_m > 0.0) & (beyond_m <= OVERLAP_M) & (np.abs(arms @ (-v, u)) <= 0.5 * gate.width_m)
+                )
+                settled[has_crossed, 0] += (other - layer) * PITCH_M
+        return settled
+
+    def mirror(self, points: Floats, layer: int) -> Floats:
+        """Points (..., 2) as a body in a layer meets them: those just beyond one of its gates are moved into it.
+
+        Returns the same array if there are none.
+        """
+        mirrored, layers = points, self.layers_of(points)
+        for gate in self.gates_of[layer]:
+            other = gate.flight if layer == gate.storey else gate.storey
+            if (is_there := layers == other).any():
+                arms, (u, v) = points - gate.at(other), gate.inward
+                is_there &= (np.abs(arms @ (u, v)) <= OVERLAP_M) & (np.abs(arms @ (-v, u)) <= 0.5 * gate.width_m)
+                mirrored = np.where(is_there[..., None], points + np.array([(layer - other) * PITCH_M, 0.0]), mirrored)
+        return mirrored
+
+    def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
+        """Positions (n, 2) moved into the layer of an anchor, and away from it to their distance in space; metres."""
+        arms = all_beside(positions, anchor) - anchor
+        level_m = np.maximum(np.hypot(*arms.T), 1e-9)
+        rises_m = self.elevations_m(positions) - self.elevations_m([anchor])
+        arms[level_m <= 1e-9] = 1e-9, 0.0
+        return np.asarray(anchor + arms * (np.hypot(level_m, rises_m) / level_m)[:, None])
+
+    def distance_m(self, one: Position, other: Position) -> float:
+        """The distance in space between two positions."""
+        if self.layer_of(one) == self.layer_of(other) < len(self.storeys):
+            return math.dist(one, other)
+        return math.hypot(step_m(one, other), *np.diff(self.elevations_m([one, other])).tolist())
+
+    def steps_of(self, layer: int) -> shapely.Geometry:
+        """What the flight that a layer is covers between its gates, in the plane."""
+        return self._steps[layer - len(self.storeys)]
+
+    @cached_property
+    def _steps(self) -> list[shapely.Geometry]:
+        return [translate(one.outline(), layer * PITCH_M) for layer, one in enumerate(self.flights, len(self.storeys))]
+
+    def cabins(self, lift: Lift) -> list[shapely.Polygon]:
+        """The cabin of a lift on each of its storeys, in the plane."""
+        return [shapely.Polygon([self.place(corner, storey) for corner in lift.outline]) for storey in lift.storeys]

@@ -1,0 +1,22 @@
+"""The limits and the usual measures of a building. Scenario files need them before any geometry is loaded."""
+
+from typing import Final
+
+MOST_STOREYS: Final = 10
+MOST_FLIGHTS: Final = 40
+MOST_TURNS: Final = 2
+
+WIDEST_M: Final = 400.0
+"""Greatest extent of a building along x. It keeps every position nearer to its own layer than to any other."""
+
+FLIGHT_WIDTH_M: Final = 1.2
+"""Of a flight that states none."""
+
+STOREY_HEIGHT_M: Final = 3.5
+"""Between two storeys that state no elevation."""
+
+CLIMB_M_S: Final = 0.5
+"""Of a robot on stairs that states no pace, as seen from above. Legged robots reach 0.3 to 0.7 m/s."""
+
+STAIRS_M_S: Final = 0.6
+"""The usual pace of a person on stairs, as seen from above. People take them at 0.4 to 0.8 m/s."""

@@ -1,0 +1,191 @@
+"""The floor of a whole building: one map for each layer, side by side in the plane (:mod:`planning.plane`)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import cached_property
+from itertools import combinations
+from pathlib import Path
+from typing import Final, cast
+
+import numpy as np
+import shapely
+from numpy.typing import ArrayLike
+
+from planning.arrays import Floats
+from planning.building import OVERLAP_M, Building, Position
+from planning.environment.environment import Environment
+from planning.environment.named_rooms import Room
+from planning.environment.sight_across import tabulate
+
+RIDE_M: Final = 20.0
+"""A path counts a ride in a lift like a walk of this length."""
+
+LANDING_M: Final = 0.6
+"""A layer's floor is the part that lies this far in front of its first gate."""
+
+
+HELD_BACK_M: Final = 0.3
+"""Wheels stay so far in front of a flight, besides their margin."""
+
+
+class BuildingRooms(tuple[Room, ...]):
+    """The named rooms of all storeys. They know their building, so that whoever names a place can name its storey."""
+
+    building: Building
+
+
+class BuildingFloor(Environment):
+    """Free space in several parts, one for each layer. Paths pass from one to another through :attr:`portals`.
+
+    :meth:`line_of_sight` is true only within one layer, where a body can also go straight. :meth:`sees` includes what
+    is seen along a flight. ``outer`` is the outer ring of the first layer, and ``holes`` has all other rings.
+    ``polygon`` is a MultiPolygon.
+
+    Args:
+        layers: the map of each layer that has any free space, in the plane.
+        building: says which layer is what.
+        name: what people call the building.
+        drawn: the map of each storey as its file has it, in the building's frame; none if this floor is derived.
+        assumptions: as for any map.
+    """
+
+    building: Building
+
+    def __init__(
+        self,
+        layers: Sequence[Environment],
+        building: Building,
+        name: str = "",
+        *,
+        drawn: Sequence[Environment] = (),
+        assumptions: Sequence[str] = (),
+    ) -> None:
+        unwalled = walkable = None
+        if any(layer.unwalled is not None for layer in layers):
+            unwalled = BuildingFloor([layer.unwalled or layer for layer in layers], building, name)
+        if any(layer.walkable is not None for layer in layers):
+            walkable = BuildingFloor([layer.walkable or layer for layer in layers], building, name)
+        rooms = BuildingRooms(room for layer in layers for room in layer.rooms)
+        rooms.building = building
+        outer, *others = (ring for layer in layers for ring in layer.rings)
+        self.__dict__.update(
+            outer=outer,
+            holes=tuple(others),
+            name=name,
+            source="; ".join(dict.fromkeys(layer.source for layer in layers if layer.source)),
+            assumptions=tuple(assumptions),
+            unwalled=unwalled,
+            cut_off=(),
+            tolerance_m=max(layer.tolerance_m for layer in layers),
+            rooms=rooms,
+            plan=None,
+            doubts=(),
+            see_through=tuple(area for layer in layers for area in layer.see_through),
+            walkable=walkable,
+            building=building,
+            drawn=tuple(drawn),
+            _layers=tuple(layers),
+        )
+
+    @property
+    def layers(self) -> tuple[Environment, ...]:
+        """The map of each layer that has any free space."""
+        return cast("tuple[Environment, ...]", self.__dict__["_layers"])
+
+    def number_of(self, layer: Environment) -> int:
+        """Which layer of the building one of :attr:`layers` is."""
+        return self.building.layer_of((float(layer.outer[0, 0]), 0.0))
+
+    def layer(self, number: int) -> Environment | None:
+        """The map of a layer of the building; None if it has no free space."""
+        return next((layer for layer in self.layers if self.number_of(layer) == number), None)
+
+    def remade(
+        self, make: Callable[[Environment, Position | None], Environment | None], containing: ArrayLike | None = None
+    ) -> BuildingFloor:
+        """Another floor of the same building.
+
+        Args:
+            make: takes the map of a layer and a position in the part of it that counts, or None if the largest part
+                counts. It returns the new map, or None if nothing is left.
+            containing: (2,) metres: that position for its own layer. The other layers get one at their first gate.
+        """
+        building, made = self.building, []
+        anchor = None if containing is None else cast("Position", tuple(np.asarray(containing, dtype=float).tolist()))
+        for layer in self.layers:
+            number = self.number_of(layer)
+            at_gates = (
+                gate.at(number, -LANDING_M if number == gate.storey else LANDING_M)
+                for gate in building.gates_of[number]
+            )
+            is_own = anchor is not None and building.layer_of(anchor) == number
+            if (new := make(layer, anchor if is_own else next(at_gates, None))) is not None:
+                made.append(new)
+        return BuildingFloor(made, building, self.name)
+
+    def without(self, areas: Sequence[shapely.Geometry], containing: ArrayLike | None = None) -> BuildingFloor:
+        """The same building less some areas of the plane. A layer that they part keeps what :meth:`remade` says."""
+        from planning.map_files.space_parts import NoSpace, find_part
+
+        cut = shapely.union_all(areas)
+
+        def make(layer: Environment, anchor: Position | None) -> Environment | None:
+            if not shapely.intersects(layer.polygon, cut):
+                return layer
+            try:
+                part = find_part(shapely.difference(layer.polygon, cut), anchor)
+            except NoSpace:
+                return None
+            return Environment(part.outer, part.holes, layer.name)
+
+        return self.remade(make, containing)
+
+    def without_lifts(self) -> BuildingFloor:
+        """Where robots that climb may be."""
+        cabins = [cabin for lift in self.building.lifts for cabin in self.building.cabins(lift)]
+        return self.without(cabins) if cabins else self
+
+    def without_flights(self, radius_m: float = 0.0) -> BuildingFloor:
+        """Where robots on wheels may be: on the storeys, and so far from the steps besides :data:`HELD_BACK_M`."""
+        storeys = [layer for layer in self.layers if self.number_of(layer) < len(self.building.storeys)]
+        steps = [
+            gate.strip(gate.storey, -HELD_BACK_M - radius_m, OVERLAP_M + 0.01, 0.01 + radius_m)
+            for gate in self.building.gates
+        ]
+        return BuildingFloor(storeys, self.building, self.name).without(steps)
+
+    def save(self, path: str | Path) -> None:
+        """Write a building that was read or stacked as the project's JSON, as any map is written."""
+        from planning.map_files.storeys.own_building import write_own_building
+
+        write_own_building(Path(path), self)
+
+    @cached_property
+    def _widened(self) -> Environment:
+        sight = BuildingFloor([layer.in_sight for layer in self.layers], self.building, self.name, drawn=self.drawn)
+        return sight._with(walkable=self)
+
+    def _make_polygon(self) -> shapely.Polygon:
+        return cast("shapely.Polygon", shapely.MultiPolygon([(one.outer, one.holes) for one in self.layers]))
+
+    @cached_property
+    def sides_m(self) -> tuple[float, float]:
+        """The size of the largest layer."""
+        return max(self.layers, key=lambda layer: layer.area).sides_m
+
+    @cached_property
+    def portals(self) -> Floats:
+        """(p, 5) float, metres: both ends of each jump that is in free space, and what it adds to a path."""
+        building = self.building
+        rows = [(*gate.at(gate.storey), *gate.at(gate.flight), 0.0) for gate in building.gates]
+        for lift in building.lifts:
+            stops = [building.place(lift.middle, storey) for storey in lift.storeys]
+            rows += [(*one, *other, RIDE_M) for one, other in combinations(stops, 2)]
+        portals = np.array(rows, dtype=np.float64).reshape(-1, 5)
+        return np.asarray(portals[self.contains(portals[:, :2]) & self.contains(portals[:, 2:4])])
+
+    @cached_property
+    def layer_table(self) -> Floats:
+        """The building as kernels take it (:mod:`planning.environment.sight_across`)."""
+        return tabulate(self.building)

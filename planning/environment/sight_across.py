@@ -1,0 +1,200 @@
+"""The straight line between two layers of a building: does it run along a flight, or through how many floors?
+
+A line runs *along* a flight if it passes the flight's gates, and its ends are on the flight or near its landings. From
+farther back, the top step or the ceiling is in the way. Any other line passes floors. Its walls are those of the first
+storey up to half way, and those of the second from there on.
+
+Positions are metres in the plane (:mod:`planning.plane`). ``table`` comes from :func:`tabulate`.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, TypeAlias
+
+import numpy as np
+
+from planning.arrays import Bools, Floats, Ints
+from planning.building import OVERLAP_M, Building
+from planning.building_limits import MOST_TURNS
+from planning.environment.line_of_sight import points_see
+from planning.environment.triangulation import Triangulation
+from planning.environment.wall_grid import count_walls
+from planning.kernel import callee, kernel
+from planning.plane import APART_M, PITCH_M
+
+LANDING_M: Final = 2.5
+"""A position on a storey sees along a flight only from so near to its gate. Chosen, not measured."""
+
+Line: TypeAlias = tuple[float, float, bool, tuple[float, float, float, float], tuple[float, float, float, float]]
+"""Its length in space, metres; the floors that it passes; whether it runs along a flight; the ends of its two pieces."""
+
+_POINTS, _FOOT, _HEAD, _LOW, _HIGH, _LOW_LEVEL, _HIGH_LEVEL, _WIDTH, _LENGTH, _PATH = range(10)
+_ROW: Final = _PATH + 2 * (MOST_TURNS + 2)
+
+
+def tabulate(building: Building) -> Floats:
+    """A building as one flat array: the middle of its frame along x, and then a row for each layer.
+
+    A row has the number of points of a flight's path, or 0; its lower and its upper storey, their elevations, and their
+    levels, which count the storeys from below; its width, its length, and its path.
+    """
+    elevations_m = [storey.elevation_m for storey in building.storeys]
+    levels = [sorted({*elevations_m}).index(elevation_m) for elevation_m in elevations_m]
+    rows = np.zeros((building.layers, _ROW))
+    for layer, row in enumerate(rows):
+        flight = building.flight_of(layer)
+        foot, head = (layer, layer) if flight is None else (flight.foot, flight.head)
+        row[_FOOT:_WIDTH] = foot, head, elevations_m[foot], elevations_m[head], levels[foot], levels[head]
+        if flight is not None:
+            row[_POINTS], row[_WIDTH], row[_LENGTH] = len(flight.path), flight.width_m, flight.length_m
+            row[_PATH : _PATH + 2 * len(flight.path)] = np.ravel(flight.path)
+    return np.concatenate([[building.middle_x_m], rows.ravel()])
+
+
+@callee
+def _find_layer(x: float, table: Floats) -> int:
+    return min(max(math.floor((x - table[0]) / PITCH_M + 0.5), 0), (len(table) - 1) // _ROW - 1)
+
+
+@callee
+def _find_share(x: float, y: float, row: int, table: Floats) -> float:
+    """How far up a flight a point of the building's frame is, from 0 to 1; 0 on a storey."""
+    least, share, passed = math.inf, 0.0, 0.0
+    for k in range(row + _PATH, row + _PATH + 2 * int(table[row + _POINTS]) - 2, 2):
+        u, v, dx, dy = table[k + 2] - table[k], table[k + 3] - table[k + 1], x - table[k], y - table[k + 1]
+        length = math.sqrt(u * u + v * v)
+        along = min(max((dx * u + dy * v) / length, 0.0), length)
+        off = (dx - along * u / length) ** 2 + (dy - along * v / length) ** 2
+        if off < least:
+            least, share = off, (passed + along) / table[row + _LENGTH]
+        passed += length
+    return share
+
+
+@callee
+def _pass_gate(ax: float, ay: float, bx: float, by: float, row: int, storey: int, table: Floats) -> float:
+    """At which share a line from a, on a storey, to b passes that storey's gate of a flight; -1 if it does not."""
+    if storey != int(table[row + _FOOT]) and storey != int(table[row + _HEAD]):
+        return -1.0
+    is_foot = storey == int(table[row + _FOOT])
+    end = row + _PATH + (0 if is_foot else 2 * int(table[row + _POINTS]) - 2)
+    onward = end + (2 if is_foot else -2)
+    x, y, u, v = table[end], table[end + 1], table[onward] - table[end], table[onward + 1] - table[end + 1]
+    length = math.sqrt(u * u + v * v)
+    a_inside, b_inside = ((ax - x) * u + (ay - y) * v) / length, ((bx - x) * u + (by - y) * v) / length
+    if a_inside > OVERLAP_M or b_inside < -OVERLAP_M or (ax - x) ** 2 + (ay - y) ** 2 > LANDING_M**2:
+        return -1.0
+    # An end that has just crossed the gate is in both layers.
+    share = 0.0 if a_inside >= 0.0 else 1.0 if b_inside <= 0.0 else a_inside / (a_inside - b_inside)
+    left = ((ay + share * (by - ay) - y) * u - (ax + share * (bx - ax) - x) * v) / length
+    return share if abs(left) <= 0.5 * table[row + _WIDTH] else -1.0
+
+
+@callee
+def trace_line(px: float, py: float, qx: float, qy: float, table: Floats) -> Line:
+    """The line between two positions of a building; the same in both directions. O(f) for f flights."""
+    if qx < px:
+        px, py, qx, qy = qx, qy, px, py
+    a, b = _find_layer(px, table), _find_layer(qx, table)  # so a is a storey if either is
+    a_row, b_row, ax, bx = 1 + a * _ROW, 1 + b * _ROW, px - a * PITCH_M, qx - b * PITCH_M
+    a_share, b_share = _find_share(ax, py, a_row, table), _find_share(bx, qy, b_row, table)
+    rise = table[b_row + _LOW] + b_share * (table[b_row + _HIGH] - table[b_row + _LOW])
+    rise -= table[a_row + _LOW] + a_share * (table[a_row + _HIGH] - table[a_row + _LOW])
+    floors = table[b_row + _LOW_LEVEL] + b_share * (table[b_row + _HIGH_LEVEL] - table[b_row + _LOW_LEVEL])
+    floors -= table[a_row + _LOW_LEVEL] + a_share * (table[a_row + _HIGH_LEVEL] - table[a_row + _LOW_LEVEL])
+    u, v = bx - ax, qy - py
+    first = last = 0.5
+    is_along = a == b
+    if not is_along and table[a_row + _POINTS] == 0.0:
+        if table[b_row + _POINTS] > 0.0:
+            share = _pass_gate(ax, py, bx, qy, b_row, a, table)
+            if share >= 0.0:
+                first, last, is_along = share, share, True
+        else:
+            for row in range(1, len(table), _ROW):
+                if table[row + _POINTS] == 2.0:
+                    there, back = _pass_gate(ax, py, bx, qy, row, a, table), _pass_gate(bx, qy, ax, py, row, b, table)
+                    if there >= 0.0 and back >= 0.0:
+                        first, last, is_along = there, 1.0 - back, True
+    if not is_along:  # the walls round a flight are those of the storey at its nearer end
+        a, b = (
+            int(table[a_row + (_HEAD if a_share > 0.5 else _FOOT)]),
+            int(table[b_row + (_HEAD if b_share > 0.5 else _FOOT)]),
+        )
+    near = ax + a * PITCH_M, py, ax + first * u + a * PITCH_M, py + first * v
+    far = ax + last * u + b * PITCH_M, py + last * v, bx + b * PITCH_M, qy
+    if a == b:
+        near, far = (near[0], near[1], far[2], far[3]), (far[2], far[3], far[2], far[3])
+    return math.sqrt(u * u + v * v + rise * rise), 0.0 if is_along else abs(floors), is_along, near, far
+
+
+@callee
+def count_walls_on(line: Line, walls: Floats, enough: int) -> int:
+    """The walls on both pieces of a line, given a :attr:`~planning.environment.Environment.wall_grid`."""
+    near, far = line[3], line[4]
+    count = count_walls(near[0], near[1], near[2], near[3], walls, enough)
+    if far[0] != far[2] or far[1] != far[3]:
+        count += count_walls(far[0], far[1], far[2], far[3], walls, enough)
+    return count
+
+
+@kernel
+def sees_across(px: float, py: float, qx: float, qy: float, triangles: Triangulation, table: Floats) -> bool:
+    """Whether two positions in different layers see each other along a flight."""
+    _, _, is_along, near, far = trace_line(px, py, qx, qy, table)
+    return (
+        is_along
+        and points_see(near[0], near[1], near[2], near[3], triangles)
+        and points_see(far[0], far[1], far[2], far[3], triangles)
+    )
+
+
+@kernel
+def pairs_see_across(p: Floats, q: Floats, triangles: Triangulation, table: Floats) -> Bools:
+    """Which ``p[i]`` and ``q[i]``, each (n, 2), are in different layers and see each other: (n,) bool."""
+    seen = np.zeros(len(p), np.bool_)
+    for i in range(len(p)):
+        if abs(q[i, 0] - p[i, 0]) > APART_M:
+            seen[i] = sees_across(p[i, 0], p[i, 1], q[i, 0], q[i, 1], triangles, table)
+    return seen
+
+
+@kernel
+def places_see_across(points: Floats, others: Floats, triangles: Triangulation, table: Floats) -> Bools:
+    """Which ``points`` (m, 2) see which ``others`` (n, 2) of another layer: (m, n) bool."""
+    seen, columns = np.zeros((len(points), len(others)), np.bool_), _list_near_flights(others, table)
+    for i in _list_near_flights(points, table):
+        for j in columns:
+            if abs(others[j, 0] - points[i, 0]) > APART_M:
+                seen[i, j] = sees_across(points[i, 0], points[i, 1], others[j, 0], others[j, 1], triangles, table)
+    return seen
+
+
+@callee
+def _list_near_flights(points: Floats, table: Floats) -> Ints:
+    """The rows of the points (n, 2) that are on a flight, or near enough to a gate to see along one."""
+    rows, count = np.empty(len(points), np.int64), 0
+    for i in range(len(points)):
+        layer = _find_layer(points[i, 0], table)
+        is_near, x, y = table[1 + layer * _ROW + _POINTS] > 0.0, points[i, 0] - layer * PITCH_M, points[i, 1]
+        for row in range(1, len(table), _ROW):
+            last = 2 * int(table[row + _POINTS]) - 2
+            if last > 0 and (layer == int(table[row + _FOOT]) or layer == int(table[row + _HEAD])):
+                end = row + _PATH + (0 if layer == int(table[row + _FOOT]) else last)
+                is_near = is_near or (x - table[end]) ** 2 + (y - table[end + 1]) ** 2 <= LANDING_M**2
+        if is_near:
+            rows[count] = i
+            count += 1
+    return rows[:count]
+
+
+@kernel
+def trace_lines(p: Floats, q: Floats, table: Floats) -> Floats:
+    """For ``p[i]`` and ``q[i]``, each (n, 2): (n, 10) with length, floors, and x and y of the ends of both pieces."""
+    lines = np.empty((len(p), 10))
+    for i in range(len(p)):
+        lines[i, 0], lines[i, 1], _, near, far = trace_line(p[i, 0], p[i, 1], q[i, 0], q[i, 1], table)
+        for k in range(4):
+            lines[i, 2 + k], lines[i, 6 + k] = near[k], far[k]
+    return lines

@@ -1,0 +1,1 @@
+"""How do the maps of several storeys become one building?"""

@@ -1,0 +1,130 @@
+"""Cuts stairs and lifts into the maps of the storeys, and lays all layers side by side in the plane."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+import numpy as np
+import shapely
+from shapely.affinity import translate
+
+from planning.building import OVERLAP_M, Building, Gate
+from planning.environment.building_floor import BuildingFloor
+from planning.environment.environment import Environment
+from planning.environment.named_rooms import Room
+from planning.map_files.space_parts import NoSpace, find_part
+from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey
+from planning.map_files.storeys.joints import RAIL_M, number_building
+from planning.plane import PITCH_M
+
+SILL_M: Final = 0.3
+"""The floor may end so far in front of a flight, as it does where a plan draws the stairs as an obstacle."""
+
+LANDING_M: Final = 0.8
+"""There has to be floor up to so far in front of a flight."""
+
+LOST_M2: Final = 1.0
+"""Floor that stairs cut off is mentioned from this area on."""
+
+
+def stack(drawn: DrawnBuilding) -> BuildingFloor:
+    """The floor of a building. A flight is an obstacle on both its storeys, and each cabin is floor.
+
+    Raises:
+        BadBuilding: stairs end in a wall, a lift does not reach a floor, or as :func:`number_building`.
+    """
+    building, said = number_building(drawn), list(drawn.assumptions)
+    storeys = []
+    for number, storey in enumerate(drawn.storeys):
+        layer, lost_m2 = _lay_storey(building, number, storey.floor)
+        storeys.append(layer)
+        said += [f"{storey.name}: {assumption}" for assumption in storey.floor.assumptions]
+        if lost_m2 >= LOST_M2:
+            said.append(f"{storey.name}: left out: {lost_m2:,.0f} m² that the stairs cut off from the rest")
+    flights = [_lay_flight(building, layer, storeys) for layer in range(len(storeys), building.layers)]
+    floors = [storey.floor for storey in drawn.storeys]
+    return BuildingFloor([*storeys, *flights], building, drawn.name, drawn=floors, assumptions=said)
+
+
+def unstack(floor: BuildingFloor) -> DrawnBuilding:
+    """What :func:`stack` has made a floor from, except the assumptions."""
+    building = floor.building
+    names = [storey.name for storey in building.storeys]
+    storeys = (
+        DrawnStorey(one.name, one.elevation_m, own) for one, own in zip(building.storeys, floor.drawn, strict=True)
+    )
+    stairs = (
+        DrawnStairs(
+            ends=((*one.path[0], names[one.foot]), (*one.path[-1], names[one.head])),
+            turns=one.path[1:-1],
+            width_m=one.width_m,
+        )
+        for one in building.flights
+    )
+    lifts = (
+        DrawnLift(outline=one.outline, storeys=tuple(names[stop] for stop in one.storeys)) for one in building.lifts
+    )
+    return DrawnBuilding(floor.name, tuple(storeys), tuple(stairs), tuple(lifts))
+
+
+def _lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Environment, float]:
+    """The layer of a storey, and the area that it has lost behind its stairs, m²."""
+    gates, shift_m, name = building.gates_of[number], number * PITCH_M, building.storeys[number].name
+    own = [flight for flight in building.flights if number in (flight.foot, flight.head)]
+    wells = translate(shapely.union_all([flight.outline(RAIL_M) for flight in own]), shift_m)
+    floor = shapely.difference(translate(drawn.polygon, shift_m), wells)
+    for gate in gates:
+        if not shapely.covers(floor, gate.strip(number, -LANDING_M, -SILL_M, -0.4 * gate.width_m)):
+            raise BadBuilding(
+                f"{_name_end(building, gate)} in a wall or off the map; put that end on the middle of its step, with "
+                f"{LANDING_M:g} m of floor in front of it"
+            )
+    cabins = []
+    for index, lift in enumerate(building.lifts):
+        if number in lift.storeys:
+            cabins.append(building.cabins(lift)[lift.storeys.index(number)])
+            if not shapely.area(shapely.intersection(cabins[-1], floor)) or shapely.intersects(cabins[-1], wells):
+                raise BadBuilding(
+                    f"lifts[{index}] does not reach the floor of '{name}', or lies on stairs; let its outline include "
+                    "its doorway, or leave that storey out of its storeys"
+                )
+    added = [*cabins, *(gate.strip(number, -SILL_M - RAIL_M, OVERLAP_M) for gate in gates)]
+    inside = gates[0].at(number, -SILL_M) if gates else None
+
+    def cut(space: Environment, unwalled: Environment | None) -> tuple[Environment, Sequence[shapely.Polygon]]:
+        try:
+            part = find_part(shapely.union_all([translate(space.polygon, shift_m).difference(wells), *added]), inside)
+        except NoSpace:
+            raise BadBuilding(f"the stairs leave no floor on '{name}'; check their ends and their width_m") from None
+        return Environment(part.outer, part.holes, name, source=drawn.source, unwalled=unwalled), part.rest
+
+    layer, rest = cut(drawn, drawn.unwalled and cut(drawn.unwalled, None)[0])
+    for gate in gates:
+        if not shapely.contains_xy(layer.polygon, *gate.at(number, -SILL_M)):
+            raise BadBuilding(
+                f"{_name_end(building, gate)} where the other stairs of that storey cannot be reached; move the "
+                "stairs that bar the way, or make their width_m smaller"
+            )
+    covered = shapely.union_all([shapely.buffer(shape, RAIL_M, join_style="mitre") for shape in (wells, *added)])
+    open_areas = shapely.get_parts([translate(area, shift_m).difference(covered) for area in drawn.see_through])
+    rooms = [Room(room.name, room.outline + np.array([shift_m, 0.0])) for room in drawn.rooms]
+    layer = layer.with_rooms(rooms).with_see_through([area for area in open_areas if area.area > 0.0])
+    return layer, sum(part.area for part in rest)
+
+
+def _name_end(building: Building, gate: Gate) -> str:
+    place = f"[{gate.middle[0]:g}, {gate.middle[1]:g}] on '{building.storeys[gate.storey].name}'"
+    return f"stairs[{gate.flight - len(building.storeys)}] end at {place}"
+
+
+def _lay_flight(building: Building, layer: int, storeys: Sequence[Environment]) -> Environment:
+    """The layer of a flight, with the floor in front of both its ends."""
+    pieces = [building.steps_of(layer)]
+    for gate in building.gates_of[layer]:
+        landing = shapely.intersection(gate.strip(gate.storey, -OVERLAP_M, RAIL_M), storeys[gate.storey].polygon)
+        pieces.append(translate(landing, (layer - gate.storey) * PITCH_M))
+    # Moving has rounded the corners, so the pieces would leave steps of less than a nanometre between them.
+    joined = shapely.simplify(shapely.union_all(pieces, grid_size=1e-6), 1e-5)
+    part = find_part(joined, building.gates_of[layer][0].at(layer, SILL_M))
+    return Environment(part.outer, part.holes, building.name_layer(layer))

@@ -1,0 +1,81 @@
+"""The plane in which the layers of a building lie side by side, so that a position needs no third coordinate.
+
+A *layer* is a storey or a flight of stairs. Layer k is drawn in the building's frame, and then moved along x by k times
+:data:`PITCH_M`. So a step from one layer to another is a *jump* by a multiple of the pitch, which has no length. A
+single floor is layer 0, and is not moved.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+from numpy.typing import ArrayLike
+
+from planning.arrays import Floats
+
+PITCH_M: Final = 1009.0
+"""Distance between two layers. It is no round number, so that no straight path on a long floor looks like a jump."""
+
+APART_M: Final = 0.5 * PITCH_M
+"""In a building, two positions are in different layers if their x differ by more."""
+
+JUMP_M: Final = 1e-6
+"""The ends of a jump are the same place within this distance."""
+
+
+def shift_m(from_x: float, to_x: float) -> float:
+    """What to add to the first x, metres, to bring it into the layer of the second."""
+    return PITCH_M * math.floor((to_x - from_x) / PITCH_M + 0.5)
+
+
+def beside(position: tuple[float, float], other: tuple[float, float]) -> tuple[float, float]:
+    """A position as it lies above or below the layer of another one, metres."""
+    return position[0] + shift_m(position[0], other[0]), position[1]
+
+
+def all_beside(points: ArrayLike, others: ArrayLike) -> Floats:
+    """:func:`beside` for points (..., 2) and others (..., 2), metres, whose shapes broadcast: a new array."""
+    places, near = np.broadcast_arrays(np.asarray(points, dtype=np.float64), np.asarray(others, dtype=np.float64))
+    moved = places.copy()
+    moved[..., 0] += PITCH_M * np.floor((near[..., 0] - places[..., 0]) / PITCH_M + 0.5)
+    return moved
+
+
+def step_m(start: tuple[float, float], end: tuple[float, float]) -> float:
+    """The length of a short step as seen from above, metres, even if it leads into another layer."""
+    return math.dist(start, beside(end, start))
+
+
+def between(start: ArrayLike, end: ArrayLike, share: ArrayLike) -> Floats:
+    """Positions (..., 2) at some shares (...) of short steps. One that changes the layer does so half way."""
+    first, last = np.asarray(start, dtype=np.float64), np.asarray(end, dtype=np.float64)
+    shares = np.asarray(share, dtype=np.float64)[..., None]
+    return all_beside(first + shares * (all_beside(last, first) - first), np.where(shares < 0.5, first, last))
+
+
+def mean_place(points: Floats, weights: Floats | None = None) -> Floats:
+    """The mean (2,) of points (n, 2), metres, with weights (n,) that add up to 1: of those in the weightiest layer."""
+    if np.ptp(points[:, 0]) <= APART_M:
+        return np.asarray(points.mean(axis=0) if weights is None else weights @ points)
+    layers = np.floor((points[:, 0] - points[:, 0].min()) / PITCH_M + 0.5).astype(np.int64)
+    is_in = layers == np.bincount(layers, weights).argmax()
+    return np.asarray(np.average(points[is_in], axis=0, weights=None if weights is None else weights[is_in]))
+
+
+def find_jumps(path: ArrayLike) -> list[int]:
+    """The indices i at which a path (m, 2), metres, jumps from its point i to its point i + 1."""
+    steps = np.diff(np.asarray(path, dtype=np.float64).reshape(-1, 2), axis=0)
+    layers = np.round(steps[:, 0] / PITCH_M)
+    is_jump = (layers != 0.0) & (np.abs(steps[:, 0] - PITCH_M * layers) + np.abs(steps[:, 1]) <= JUMP_M)
+    return [int(index) for index in np.flatnonzero(is_jump)]
+
+
+def split_at_layers(track: ArrayLike) -> list[Floats]:
+    """The pieces (k, 2) of a path or of a track of short steps (m, 2), metres, that each lie in one layer."""
+    points = np.asarray(track, dtype=np.float64).reshape(-1, 2)
+    steps = np.diff(points, axis=0)
+    layers = np.round(steps[:, 0] / PITCH_M)
+    changes = (layers != 0.0) & (np.hypot(steps[:, 0] - PITCH_M * layers, steps[:, 1]) < 0.02 * PITCH_M)
+    return np.split(points, np.flatnonzero(changes) + 1)

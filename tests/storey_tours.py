@@ -1,0 +1,101 @@
+"""Tours over three storeys, on floors of the shared data: the measure of what a team does in a building."""
+
+from functools import cache
+from pathlib import Path
+from typing import NamedTuple
+
+import numpy as np
+
+from agents.simulated.person.drawing_places import draw_places
+from launcher.scenario_file.ground import read_with_map
+
+
+class TourBuilding(NamedTuple):
+    maps: tuple[str, str, str]
+    height_m: float
+    stairs: tuple[tuple[tuple[float, float], tuple[float, float]], ...]
+    """The foot and the head of the flight from each storey to the next."""
+    base: tuple[float, float]
+    start: tuple[float, float]
+
+
+BUILDINGS = {
+    "floors": TourBuilding(
+        tuple(f"maps/floors/floor{number}.json" for number in (11, 12, 15)), 3.5,
+        (((24.5, 19.5), (29.5, 19.5)), ((31.5, 17.5), (36.5, 17.5))), (6.6, 5.7), (8.5, 5.7),
+    ),
+    "hotel": TourBuilding(
+        tuple(f"maps/buildings/hotel.building.yaml#L{number}" for number in (1, 2, 3)), 3.5,
+        (((19.0, -20.5), (19.0, -15.5)),) * 2, (18.0, -31.0), (16.0, -30.0),
+    ),
+}  # fmt: skip
+
+STOREYS = ("ground", "first", "second")
+
+TEAMS = ("climbing", "wheels", "sight")
+"""By radio with six robots that climb, or with three on wheels on each storey; by sight with ten that climb."""
+
+
+def write_tour(folder: Path, data: Path, building: str, team: str, seed: int, more: str = "") -> Path:
+    """The file of a tour. Its person walks to one or two places on a storey, and then takes the stairs up or down."""
+    free = _read_floor(folder, data, building).inflated(0.45)
+    chance, goals, storey = np.random.default_rng(seed), [], 0
+    places = draw_places(free, chance, 2000)
+    for _ in range(12):
+        storey += 1 if storey == 0 else -1 if storey == 2 else int(chance.choice([-1, 1, 1]))
+        own = places[free.building.layers_of(places) == storey]
+        goals += [_text(free, place) for place in chance.choice(own, chance.integers(1, 3))]
+    robots = f"count = {6 if team == 'climbing' else 10}\nclimbs = true"
+    if team == "wheels":
+        robots = f"starts = [{', '.join(_text(free, place) for place in _wait_at_stairs(free, building))}]"
+    radio = 'model = "sight"' if team == "sight" else 'model = "path-loss"\nlinks = "radio"'
+    ranging = "" if team == "sight" else '[ranging]\ntag = "helmet"\n[ranging.simulated]\nmodel = "building"\n'
+    person = (
+        f'behaviour = "script"\npause_s = 1.0\ngoals = [{", ".join(goals)}]\nheeds = {str(team == "sight").lower()}'
+    )
+    file = folder / f"{building}_{team}_{seed}.toml"
+    file.write_text(_describe(data, building, seed, person + more, robots) + f"[radio]\n{radio}\n{ranging}")
+    return file
+
+
+def _describe(data: Path, name: str, seed: int, person: str, robots: str) -> str:
+    building = BUILDINGS[name]
+    text = f'name = "tour"\nduration_s = 150\nseed = {seed}\n'
+    for number, (storey, file) in enumerate(zip(STOREYS, building.maps, strict=True)):
+        text += f'[storeys.{storey}]\nmap = "{data / file}"\nelevation_m = {number * building.height_m}\n'
+    for number, (foot, head) in enumerate(building.stairs):
+        text += f"[[stairs]]\nends = {[[*foot, STOREYS[number]], [*head, STOREYS[number + 1]]]}\n"
+    text += f"[base]\nposition = {[*building.base]}\n[agent]\nstart = {[*building.start]}\n{person}\n"
+    text += "announces = false\nspeed_m_s = 1.3\nradius_m = 0.17\n"
+    return text + f'[robots]\n{robots}\nspeed_m_s = 1.5\nradius_m = 0.17\nbody = "differential"\npose_noise_m = 0.02\n'
+
+
+@cache
+def _read_floor(folder: Path, data: Path, building: str):
+    file = folder / f"{building}.toml"
+    file.write_text(_describe(data, building, 0, 'behaviour = "tour"', "count = 1"))
+    return read_with_map(file)[1].environment
+
+
+def _wait_at_stairs(free, name: str) -> list[np.ndarray]:
+    """Three starts on each storey: at the base station and on the way to the stairs, and upstairs near these."""
+    from planning.paths.geodesic import GeodesicMap
+    from planning.paths.polyline import length, walk
+
+    building, paths = free.building, GeodesicMap(free)
+    way = paths.path(paths.nearest(BUILDINGS[name].base), building.gates[0].at(0, -1.5))
+    starts = [*walk(way, np.array([0.15, 0.55, 0.95]) * length(way))]
+    places = draw_places(free, np.random.default_rng(0), 6000)
+    for gate in building.gates[1::2]:
+        away_m = paths.lengths(gate.at(gate.storey, -1.0), places)
+        own = places[(building.layers_of(places) == gate.storey) & (away_m > 1.5)]
+        own = own[np.argsort(paths.lengths(gate.at(gate.storey, -1.0), own))]
+        for _ in range(3):
+            starts.append(own[0])
+            own = own[np.hypot(*(own - own[0]).T) > 1.5]
+    return starts
+
+
+def _text(free, place) -> str:
+    x, y = free.building.in_frame(tuple(place))
+    return f'[{x:.2f}, {y:.2f}, "{STOREYS[free.building.layer_of(tuple(place))]}"]'
