@@ -114,6 +114,8 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     simulated: bool = True
     device: bool = False
     heeds: bool = False
+    barometer: bool = False
+    """Whether the person and the base station have barometers, which tell the storey."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     priority: int = 0
@@ -303,6 +305,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Whether a real person carries a peer, which takes advice and data."""
     heeds: bool = False
     """Whether the simulated person follows the advice (:mod:`agents.simulated.person.heeding`)."""
+    barometer: bool = False
+    """Whether the person and the base station have barometers, which tell the storey."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     anchor: GeographicAnchor | None = None
@@ -470,6 +474,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             person.name: PersonTraits(
                 behaviour=self.behaviour, radius_m=self.agent_radius_m, speed_m_s=self.agent_speed_m_s,
                 announces=self.announces, simulated=self.agent_simulated, device=self.agent_device, heeds=self.heeds,
+                barometer=self.barometer,
                 manners=self.manners, says=self.says,
             )
             for person in self.persons
@@ -493,6 +498,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             announces=all(one.announces for one in everybody),
             agent_simulated=any(one.simulated for one in everybody),
             agent_device=any(one.device for one in everybody),
+            barometer=any(one.barometer for one in everybody),
             heeds=any(one.heeds for one in everybody),
             says=tuple(remark for one in everybody for remark in one.says),
         )

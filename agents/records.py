@@ -226,6 +226,8 @@ class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """Peers with equal fingerprints for the same time have equal sets; none if it cannot be computed any more."""
     agent: str = "agent"
     """The person whose set this is."""
+    storeys: tuple[str, ...] = ()
+    """In a building, the names of the storeys on which the person may be; the first is that of ``center``."""
 
 
 class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hearing"):

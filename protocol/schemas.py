@@ -81,6 +81,7 @@ SPEAKERS: Final = {
     "range_digest": ("base station, robots", "once a second"),
     "range_base": ("base station, robots", "when another peer lacks ranges that no peer stores any more"),
     "tag_ranges": ("a person", "at `ranging.rate_hz`, if the tag measures the ranges"),
+    "pressure": ("a person with a barometer, and the base station", "twice a second, in a building"),
     "tag_radios": ("the leader", "twice a second, if the tag cannot range all radios at a time"),
     "estimate": ("the leader; the base station while there is no leader", "twice a second"),
     "chain": ("as for `estimate`", "twice a second, and with every change"),

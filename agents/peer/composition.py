@@ -7,7 +7,7 @@ whole mission and the true floor.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from functools import partial
 from pathlib import Path
@@ -27,6 +27,7 @@ from agents.peer.quick.quick_minds import compose_quick
 from agents.peer.voter_factory import VoterFactory, VoterParts
 from agents.policies.roadmap import Roadmap
 from agents.role import Role
+from agents.sensing.height import HeightWatch
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.tag_side import TagSide
 from agents.simulated.ground_truth import GroundTruth
@@ -194,6 +195,9 @@ class Casting:
         if simulated and not briefing.radio.is_relayed:  # else peers know their links by what they hear
             answers = self.truth.teammate_answers(self._mission, name, meter, reports.state)
             parts.insert(parts.index(rangers[simulated[0].name]), answers)
+        traits = self._mission.person_traits.values()
+        if name == briefing.team.base and any(one.barometer and one.simulated for one in traits):
+            parts += self.truth.barometer(self._mission, name, partial(_tell_heights, parts))
         before = parts.index(meter)
         parts[before:before] = self.truth.signal_strengths(self._mission, name, meter)
         for person in simulated:
@@ -228,3 +232,10 @@ class Casting:
         planner = self.voters.atlas.plan.planner
         planner.prepare()
         return planner
+
+
+def _tell_heights(parts: Sequence[Part], pressure_pa: float, now_s: float) -> None:
+    """Hand a reading of the base station's barometer to its own parts, which do not hear what it publishes."""
+    for part in parts:
+        if isinstance(part, HeightWatch):
+            part.note_base(pressure_pa, now_s)

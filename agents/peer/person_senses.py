@@ -10,6 +10,7 @@ from agents.mapping.known_bodies import LocatedPerson
 from agents.mapping.map_tables import MapTables
 from agents.mind import Part
 from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.height import HeightWatch
 from agents.sensing.radio_checks import RadioChecks
 from agents.sensing.ranging import Ranger
 from agents.sensing.shared_estimate import SharedEstimate
@@ -59,6 +60,8 @@ class PersonSenses:
         self.tracker: AnnouncedTracker | RangedTracker
         self.in_view: AgentInView
         self.parts: list[Part]
+        self.height: HeightWatch | None = None
+        building = tables().world.free.building
         """The components that take events, in their order."""
         if person.announces:
             self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m)
@@ -69,15 +72,20 @@ class PersonSenses:
             team, person, ranging, name, incarnation, self.sight, seed=briefing.seed,
             begun_s=now_s, is_calm=is_calm,
         )  # fmt: skip
-        self._has_regions = ranging.tag is not None or tables().world.free.building is not None
+        self._has_regions = ranging.tag is not None or building is not None
+        if building is not None:
+            self.height = HeightWatch(
+                building, person, team.base, lambda: estimate.recorded.rings if estimate.recorded else ()
+            )
+            estimate.storeys_of = self.height.storeys
         self.ranger = self._build_ranger(estimate)
         self.tracker = tracker = RangedTracker(
-            team, person, ranging, name, reports, estimate, tables, briefing.planning
+            team, person, ranging, name, reports, estimate, tables, briefing.planning, self.height
         )
         if self._has_regions:
             estimate.position_in = tracker.likely_position
-        self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate)
-        self.parts = [estimate, self.ranger, tracker]
+        self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate, self.height)
+        self.parts = [estimate, self.ranger, tracker, *([self.height] if self.height else [])]
 
     def _build_ranger(self, estimate: SharedEstimate) -> Ranger:
         team, ranging, name = self._briefing.team, self._briefing.ranging, self._name
@@ -116,7 +124,9 @@ class PersonSenses:
                 ranging, radio, self._name, lambda: self._tables().hidden[person.name], self.estimate,
                 self._reports.heard_at, is_led,
             )  # fmt: skip
-        hazards = HazardFinder(robot, person, ranging, self.source, silent, has_shadows=radio.is_relayed)
+        hazards = HazardFinder(
+            robot, person, ranging, self.source, silent, has_shadows=radio.is_relayed, height=self.height
+        )
         return WatchedPerson(PersonLookout(robot, person, ranging, self.tracker), hazards, is_near)
 
     @property

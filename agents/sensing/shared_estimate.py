@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -141,6 +141,8 @@ class SharedEstimate:
         """Says whether the set is recorded at a time. That of a person who has left would only grow."""
         self.position_in: Callable[[TargetSet], Point] = lambda target: target.center
         """Returns the position that is reported with the present set. A tracker may know a likelier one."""
+        self.storeys_of: Callable[[Sequence[Sequence[Point]], Point, float], tuple[str, ...]] = lambda *_: ()
+        """Returns the names of the storeys that the rings of a set allow at a time, given that position."""
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
         self._ages_s: deque[float] = deque(maxlen=2)
         self._newest_s = -math.inf
@@ -353,8 +355,10 @@ class SharedEstimate:
     def _describe(self, target: TargetSet, now_s: float) -> Estimate:
         ranges = self._ranges
         compared_s = float(math.floor(now_s - SETTLED_S))
+        position = self.position_in(target)
         return Estimate(
-            center=self.position_in(target),
+            center=position,
+            storeys=self.storeys_of(target.rings, position, now_s),
             area_m2=target.area_m2,
             age_s=now_s - target.newest_s,
             rings=target.rings,

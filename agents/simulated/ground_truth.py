@@ -15,8 +15,10 @@ from agents.hardware.simulated_scanner import RAYS, REACH_M, SimulatedScanner
 from agents.hardware.simulator_body import SimulatorBody
 from agents.mind import Part
 from agents.mission import Mission, PersonTraits, Replay, brief
+from agents.sensing.height import Barometer
 from agents.sensing.ranging import Ranger
 from agents.sensing.tag_side import TagSide
+from agents.simulated.barometers import SimulatedBarometer
 from agents.simulated.bystanders import Bystander, bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.detours import Detours, ReachableGoals
@@ -189,9 +191,18 @@ class GroundTruth:
             walking = self._walker(briefing, name, person, now_s, heeding)
         talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s)] if person.says else []
         radio: list[Part] = [] if person.announces else [self._tag(mission, name)]
+        radio += self.barometer(mission, name) if person.barometer else []
         team = briefing.team
         others = partial(self._places_of, team, [other for other in (*team.robots, *team.persons) if other != name])
         return [Visit(team, briefing.rates, name, walking, radio, others), *talker]
+
+    def barometer(
+        self, mission: Mission, name: str, tell: Callable[[float, float], None] = lambda *_: None
+    ) -> list[Part]:
+        """The barometer of a peer, which also hands each reading to ``tell``; none on a single floor."""
+        if (building := self.floor.building) is None:
+            return []
+        return [Barometer(SimulatedBarometer(building, f"{mission.seed}/{name}/barometer").read, tell)]
 
     def _tag(self, mission: Mission, name: str) -> Part:
         """The component that plays a person's tag: it answers the radios, or ranges them itself."""

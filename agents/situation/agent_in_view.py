@@ -8,9 +8,11 @@ from dataclasses import dataclass
 from typing import Final, Protocol
 
 import numpy as np
+import shapely
 
 from agents.briefing import Ranging
 from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.height import HeightWatch
 from agents.sensing.shared_estimate import SharedEstimate
 from planning.arrays import Bools
 from planning.links.link_model import LinkModel
@@ -29,6 +31,8 @@ class AgentRegion:
     """How long ago the person was last ranged or heard."""
     area_m2: float = 0.0
     outline: tuple[tuple[Point, ...], ...] = ()
+    storeys: tuple[str, ...] = ()
+    """In a building, the names of those on which the person may be; the first is that of ``center``."""
 
 
 class AgentInView(Protocol):
@@ -74,7 +78,9 @@ class AnnouncedInView:
         if known is None:
             return None
         place, spoke_s = known
-        return AgentRegion(place, max(0.0, now_s - spoke_s))
+        building = self._links().sight.building
+        storeys = () if building is None else (building.storeys[building.storey_of(place)].name,)
+        return AgentRegion(place, max(0.0, now_s - spoke_s), storeys=storeys)
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:  # noqa: ARG002 - the place says it all
         """By the link to that position, unless the person is silent."""
@@ -100,7 +106,14 @@ class RangedInView:
         estimate: the shared estimate.
     """
 
-    def __init__(self, ranging: Ranging, links: Callable[[], LinkModel], estimate: SharedEstimate) -> None:
+    def __init__(
+        self,
+        ranging: Ranging,
+        links: Callable[[], LinkModel],
+        estimate: SharedEstimate,
+        height: HeightWatch | None = None,
+    ) -> None:
+        self._height = height
         self._links, self._estimate = links, estimate
         self._silent_s = 2.5 / ranging.rate_hz if ranging.tag is None else math.inf
         """A worn tag may be silent in plain sight, and where the radio for messages still carries."""
@@ -116,7 +129,12 @@ class RangedInView:
         if target is None:
             return None
         position = self._estimate.position_in(target)
-        return AgentRegion(position, max(0.0, now_s - target.newest_s), target.area_m2, target.rings)
+        age_s, height = max(0.0, now_s - target.newest_s), self._height
+        if height is None:
+            return AgentRegion(position, age_s, target.area_m2, target.rings)
+        rings = tuple(tuple(ring) for ring, _, _ in height.narrow(target.rings, now_s))
+        area_m2 = target.area_m2 if len(rings) == len(target.rings) else _enclosed_m2(rings)
+        return AgentRegion(position, age_s, area_m2, rings, height.storeys(rings, position, now_s))
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
         """By the peer's latest ranges, if walls stop its radio; otherwise by links to the whole region."""
@@ -140,3 +158,8 @@ class RangedInView:
     def answered(self, peer: str, now_s: float) -> float:
         """The share of a peer's recent ranges that the person has answered."""
         return self._estimate.answered(peer, now_s)
+
+
+def _enclosed_m2(rings: tuple[tuple[Point, ...], ...]) -> float:
+    """The area within the outlines of parts and of their holes."""
+    return float(shapely.build_area(shapely.union_all([shapely.LinearRing(one) for one in rings if len(one) > 2])).area)

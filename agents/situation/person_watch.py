@@ -105,7 +105,7 @@ class PersonWatch:
         return EstimateReport(
             epoch=epoch, agent=self.name, center=_short(region.center), area_m2=region.area_m2, age_s=region.age_s,
             outline=tuple(tuple(map(_short, ring)) for ring in region.outline if len(ring) > 2),
-            rooms=rooms_touched(region.center, region.outline, self._rooms),
+            rooms=rooms_touched(region.center, region.outline, self._rooms), storeys=region.storeys,
         )  # fmt: skip
 
     def concerns(

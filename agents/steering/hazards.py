@@ -33,6 +33,7 @@ import shapely
 
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.height import HeightWatch
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.walked_region import WalkedRegion
@@ -101,7 +102,9 @@ class HazardFinder:
         radio: PersonRadio | None,
         *,
         has_shadows: bool,
+        height: HeightWatch | None = None,
     ) -> None:
+        self._height = height
         self._source, self._radio, self._has_radio = source, radio, robot.ranges
         self._touch_m, self._pose_error_m = robot.radius_m + person.radius_m, robot.pose_error_m
         self._speed_m_s, self._period_s = person.speed_m_s, 1.0 / ranging.rate_hz
@@ -174,6 +177,11 @@ class HazardFinder:
         steps = building.steps_of(gate.flight)
         if known is not None and not shapely.intersects(known[0].shape, steps):
             return False
+        if known is not None and self._height is not None:
+            low_m, high_m = self._height.bounds_m(now_s)
+            elevations_m = building.elevations_m(shapely.get_coordinates(shapely.intersection(known[0].shape, steps)))
+            if high_m < elevations_m.min() or low_m > elevations_m.max():
+                return False
         source, to_gate_m = self._source, math.dist(position, gate.at(gate.storey))
         if not isinstance(source, SharedEstimate) or not self._is_asked or not self._is_silent(source, position, now_s):
             return True

@@ -12,6 +12,7 @@ A worn tag answers through walls, and then reads long. Each particle then learns
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Final, NamedTuple
 
@@ -22,7 +23,7 @@ from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
 from agents.tracking.range_bias import fit_range
 from agents.tracking.track import ParticleTrack, RadioBias
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.building_limits import STAIRS_M_S
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
@@ -135,7 +136,12 @@ class ParticleFilter:
         self._environment, self._goals, self._speed_m_s, self._period_s = self._links.sight, goals, speed_m_s, period_s
 
     def follow(
-        self, before: ParticleTrack | None, target: TargetSet, heard: LatestRanges, silent: Floats
+        self,
+        before: ParticleTrack | None,
+        target: TargetSet,
+        heard: LatestRanges,
+        silent: Floats,
+        allows: Callable[[Floats], Bools] | None = None,
     ) -> ParticleTrack:
         """The estimate at the time of a feasible set.
 
@@ -166,6 +172,8 @@ class ParticleFilter:
             fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
         else:
             fit += self._fit_biased(self._tag, moved, velocities, heard, biases)
+        if allows is not None:
+            fit += math.log(UNLIKELY) * ~allows(tracks[:, -1])
         total = np.cumsum(np.exp(fit - fit.max()))
         kept = np.searchsorted(total, (np.arange(PARTICLES) + 0.5) * total[-1] / PARTICLES)
         biases = {peer: one.of_rows(kept) for peer, one in biases.items() if one.time_s > now_s - STALE_S}

@@ -12,6 +12,7 @@ from __future__ import annotations
 import math
 from collections import deque
 from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Final, Protocol
 
 import numpy as np
@@ -19,6 +20,7 @@ import shapely
 
 from agents.briefing import Person, PlanningChoices, Ranging, Team
 from agents.role import Compute, Effect, Event, Heard, JobDone, Woken
+from agents.sensing.height import HeightWatch
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.target_set import TargetSet
 from agents.team.latest_reports import LatestReports
@@ -30,7 +32,7 @@ from agents.tracking.standing import WINDOW_S, StandingWatch
 from agents.tracking.target import Glance, Target
 from agents.tracking.track import ParticleTrack
 from planning.arrays import Floats
-from planning.plane import beside
+from planning.plane import beside, mean_place
 from planning.world.world import World
 from protocol.messages import Point, State
 
@@ -134,7 +136,9 @@ class RangedTracker:
         estimate: SharedEstimate,
         tables: Callable[[], TrackingTables],
         planning: PlanningChoices,
+        height: HeightWatch | None = None,
     ) -> None:
+        self._height = height
         self._person, self._name, self._reports, self._estimate = person, name, reports, estimate
         self._voters, self._chains = team.voters.voters, planning.redundancy
         self._finds_standing = planning.motion == "steering"
@@ -223,8 +227,16 @@ class RangedTracker:
         places = self.track.places[:: len(self.track.places) // COMPARED or 1]
         places = places[shapely.contains_xy(shape, places[:, 0], places[:, 1])]
         if not len(places):
-            return region.center
+            return region.center if self._height is None else self._nearest_allowed(self._height, region)
         x, y = places[np.linalg.norm(places[:, None] - places, axis=2).sum(axis=1).argmin()].tolist()
+        return x, y
+
+    def _nearest_allowed(self, height: HeightWatch, region: TargetSet) -> Point:
+        """The sample of a set in a building that agrees with the barometers, and is nearest to the track."""
+        assert self.track is not None
+        samples = np.array(region.samples)
+        samples = samples[height.allows(samples, region.time_s)]
+        x, y = samples[np.hypot(*(samples - mean_place(self.track.places)).T).argmin()].tolist()
         return x, y
 
     def _update(self, now_s: float) -> TargetSet | None:
@@ -259,7 +271,7 @@ class RangedTracker:
             return
         estimate, time_s = self._estimate, region.time_s
         if (seen := self.sightings.track(time_s)) is not None:
-            x, y = seen.places.mean(axis=0).tolist()
+            x, y = mean_place(seen.places).tolist()
             if self._may_be_at((x, y), time_s):
                 self._standby = None
                 self._follow(self._filter.on_floor(seen), region)
@@ -269,7 +281,9 @@ class RangedTracker:
         silent = [position for name in asking if (position := self._position_of(name)) is not None]
         before = self.track if self._standby is None else self._filter.begin(self._standby)
         self._standby = None
-        self._follow(self._filter.follow(before, region, estimate.latest(time_s), np.reshape(silent, (-1, 2))), region)
+        allows = None if self._height is None else partial(self._height.allows, now_s=time_s)
+        eyes = np.reshape(silent, (-1, 2))
+        self._follow(self._filter.follow(before, region, estimate.latest(time_s), eyes, allows), region)
 
     def _follow(self, track: ParticleTrack, region: TargetSet) -> None:
         time_s = region.time_s

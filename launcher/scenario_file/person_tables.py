@@ -67,6 +67,8 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Of the driver."""
     heeds: bool = False
     """Whether the simulated person follows the team's advice."""
+    barometer: bool = False
+    """Whether the person and the base station have barometers, which tell the storey."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""

@@ -82,6 +82,7 @@ from protocol.messages.moving import (
 from protocol.messages.operating import OperatorOrder, OrderReply, UnreadableOrder
 from protocol.messages.ranging import (
     MOST_TAG_RANGES,
+    AirPressure,
     ConvexPiece,
     HeardRanges,
     KnownRadios,
@@ -161,6 +162,7 @@ __all__ = [
     "STANDING_KINDS",
     "STANDS_FOR_S",
     "Advice",
+    "AirPressure",
     "Alarm",
     "AlarmReport",
     "AnyBody",

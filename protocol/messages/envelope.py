@@ -23,7 +23,16 @@ from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
 from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
 from protocol.messages.operating import OperatorOrder, OrderReply, UnreadableOrder
-from protocol.messages.ranging import RangeBase, RangeDigest, RangeReply, RangeRequest, Ranges, TagRadios, TagRanges
+from protocol.messages.ranging import (
+    AirPressure,
+    RangeBase,
+    RangeDigest,
+    RangeReply,
+    RangeRequest,
+    Ranges,
+    TagRadios,
+    TagRanges,
+)
 from protocol.messages.situation import AlarmReport, ChainReport, EstimateReport, MapReport
 from protocol.messages.tree import Auction, Bid, Confirmation, Topology
 from protocol.messages.wire_types import Correlation, Count, MessageBody, Name
@@ -55,6 +64,7 @@ AnyBody: TypeAlias = (
     | RangeBase
     | TagRanges
     | TagRadios
+    | AirPressure
     | EstimateReport
     | ChainReport
     | AlarmReport
@@ -95,6 +105,7 @@ BODIES: dict[str, type[MessageBody]] = {
         RangeBase,
         TagRanges,
         TagRadios,
+        AirPressure,
         EstimateReport,
         ChainReport,
         AlarmReport,
@@ -121,7 +132,7 @@ PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
         "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
-        "grants", "coverage", "tag_radios",
+        "grants", "coverage", "tag_radios", "pressure",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""

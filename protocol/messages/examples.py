@@ -6,6 +6,7 @@ from typing import Final
 
 from protocol.messages import (
     Advice,
+    AirPressure,
     Alarm,
     AlarmReport,
     AnyBody,
@@ -275,6 +276,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
     ),
     TagRanges(time_s=51.25, ranges=(TagRange(radio="robot1", range_m=5.13, bound_m=0.35),)),
     TagRadios(epoch=3, radios=("robot2", "robot1", "robot4", "base"), valid_for_s=1.5),
+    AirPressure(pressure_pa=100912.4),
     EstimateReport(
         epoch=3,
         agent="agent",

@@ -78,6 +78,13 @@ class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
     """The person who wears the tag."""
 
 
+class AirPressure(MessageBody, frozen=True, kw_only=True, tag="pressure"):
+    """What the barometer of a person or of the base station reads. Their difference tells the person's storey."""
+
+    pressure_pa: Annotated[float, msgspec.Meta(ge=3e4, le=1.2e5)]
+    """Pascals. The two barometers need not agree: the team finds their difference where it knows the storey."""
+
+
 class RangeCheck(msgspec.Struct, frozen=True, kw_only=True):
     """A calibration measurement: a range to a team member that stood still at a known position."""
 

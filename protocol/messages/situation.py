@@ -46,6 +46,9 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     rooms: Annotated[tuple[Text, ...], msgspec.Meta(max_length=2001)] = ()
     """The names of all rooms that the region touches, the one with most of it first. An empty name at the end stands
     for floor outside the named rooms. The list is empty if the region touches no named room."""
+    storeys: Annotated[tuple[Text, ...], msgspec.Meta(max_length=10)] = ()
+    """In a building, the names of the storeys on which the person may be; the first is that of ``center``. The team is
+    sure if there is one. A flight counts for the storey at its nearer end."""
 
 
 class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
