@@ -44,7 +44,7 @@ AT_START_S: Final = 2.0
 """A person who has just come in is taken to be at the height of their start for so long."""
 
 KNOWN_READINGS, LEAST_READINGS = 120, 3
-"""The difference of the barometers is the median of at most so many readings on a known storey, and at least so many."""
+"""The difference of the barometers is the median of readings on a known storey: at most and at least so many."""
 
 
 class Barometer:

@@ -79,10 +79,16 @@ class StoreySteps(OneSidedSteps):
         reached, onward = set(parts), list(parts)
         while onward:
             layer = onward.pop()
-            nexts = [other for gate, other in self._gates_of(layer) if near.intersects(gate.strip(0, -SEAM_M, SEAM_M))]
+            nexts = [
+                other
+                for gate, other in self._gates_of(layer)
+                if shapely.intersects(near, gate.strip(0, -SEAM_M, SEAM_M))
+            ]
             for lift in self._building.lifts:
                 nexts += (
-                    lift.storeys if layer in lift.storeys and near.intersects(shapely.Polygon(lift.outline)) else ()
+                    lift.storeys
+                    if layer in lift.storeys and shapely.intersects(near, shapely.Polygon(lift.outline))
+                    else ()
                 )
             onward += [other for other in dict.fromkeys(nexts) if other not in reached]
             reached.update(nexts)

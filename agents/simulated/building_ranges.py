@@ -21,6 +21,7 @@ from typing import Final
 import numpy as np
 
 from agents.briefing import Tag
+from planning.plane import beside
 from planning.radio.shadowing import CORRELATED_M, Shadowing
 from protocol.messages import Point
 
@@ -69,7 +70,7 @@ class BuildingRanges:
 
     def follow(self, position: Point) -> None:
         """Note where the tag is now; metres, map frame. Its wearer turns to where they walk."""
-        x, y = self._stepped = self._stepped or position
+        x, y = self._stepped = beside(self._stepped or position, position)
         if math.dist((x, y), position) >= STEP_M:
             self._stepped, self._heading_rad = position, math.atan2(position[1] - y, position[0] - x)
 

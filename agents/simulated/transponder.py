@@ -8,6 +8,8 @@ from functools import cache
 from random import Random
 from typing import Final
 
+import numpy as np
+
 from agents.mission import Mission
 from agents.role import Effect, Event, Heard, Publish, Woken
 from agents.simulated.building_ranges import BuildingRanges
@@ -91,26 +93,34 @@ class Transponder:
         if self._distance_m(anchor, position) > self._reach_m:
             return False
         if self._building is not None:
-            return self._building.error_m(anchor, position, self._walls(anchor, position)) is not None
+            return self._draw_error_m(self._building, anchor, position) is not None
         return self._ranging.simulated.through_walls or self._sees(anchor, position)
 
     def _reply(self, asker: str, request: RangeRequest, range_m: float) -> RangeReply:
         bound_m = self._errors_m(asker)[0]
         return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=bound_m)
 
+    def _draw_error_m(self, ranges: BuildingRanges, anchor: Point, position: Point) -> float | None:
+        """The error that the building adds. Across storeys, the position counts as being at its distance in space."""
+        walls = self._walls(anchor, position)
+        if (building := self._floor.building) is not None:
+            x, y = building.as_seen_from(anchor, np.array([position]))[0].tolist()
+            position = x, y
+        return ranges.error_m(anchor, position, walls)
+
     def _walls(self, anchor: Point, position: Point) -> int:
         """The number of walls between two positions. Things that hide one from the other count as one."""
         if self._sees(anchor, position):
             return 0
         _, walls, floors, _ = trace_links(self._floor, anchor, position)
-        return max(int(walls[0]) + round(WALLS_PER_FLOOR * floors[0]), 1)
+        return max(int(walls[0]) + round(WALLS_PER_FLOOR * float(floors[0])), 1)
 
     def _error_m(self, asker: str, anchor: Point, position: Point) -> float | None:
         """By how much a range is too long, besides its scale; None: there is no answer."""
         faults = self._ranging.simulated
         bias_m = faults.bias_m.get(asker, 0.0) + self._own_bias_m
         if self._building is not None and self._distance_m(anchor, position) <= self._reach_m:
-            drawn_m = self._building.error_m(anchor, position, self._walls(anchor, position))
+            drawn_m = self._draw_error_m(self._building, anchor, position)
             return None if drawn_m is None else drawn_m + bias_m
         if not self.answers(anchor, position):
             return None

@@ -101,7 +101,7 @@ def permit(stairs: Stairs, stops: Floats, radius_m: float) -> list[tuple[Bools, 
                 enters = is_before & (inside_m > np.maximum(inside_m[..., :1], -radius_m - STOPS_M) + 1e-9)
             else:
                 enters = is_before & (inside_m > 0.0) & (stops[..., 3] > stairs.climb_m_s + 1e-9)
-            found.append((~enters.any(axis=2), stairs.barred.get(gate.flight)))
+            found.append((np.asarray(~enters.any(axis=2)), stairs.barred.get(gate.flight)))
     return found
 
 

@@ -150,6 +150,7 @@ class ParticleFilter:
             target: the feasible set.
             heard: the latest ranges; those since the last estimate count.
             silent: (k, 2) float, metres: positions of the peers that have asked in vain twice.
+            allows: says which of some positions (n, 2) agree with a barometer.
 
         Complexity: O(n r) for n particles and r ranges, O(n) lines of sight for each peer, and O(n) shortest paths.
         """

@@ -27,7 +27,7 @@ LANDING_M: Final = 2.5
 """A position on a storey sees along a flight only from so near to its gate. Chosen, not measured."""
 
 Line: TypeAlias = tuple[float, float, bool, tuple[float, float, float, float], tuple[float, float, float, float]]
-"""Its length in space, metres; the floors that it passes; whether it runs along a flight; the ends of its two pieces."""
+"""Its length in space, metres; the floors that it passes; whether it runs along a flight; its two pieces."""
 
 _POINTS, _FOOT, _HEAD, _LOW, _HIGH, _LOW_LEVEL, _HIGH_LEVEL, _WIDTH, _LENGTH, _PATH = range(10)
 _ROW: Final = _PATH + 2 * (MOST_TURNS + 2)
@@ -54,7 +54,7 @@ def tabulate(building: Building) -> Floats:
 
 @callee
 def _find_layer(x: float, table: Floats) -> int:
-    return min(max(math.floor((x - table[0]) / PITCH_M + 0.5), 0), (len(table) - 1) // _ROW - 1)
+    return min(max(math.floor(float(x - table[0]) / PITCH_M + 0.5), 0), (len(table) - 1) // _ROW - 1)
 
 
 @callee

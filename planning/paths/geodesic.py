@@ -87,8 +87,7 @@ class GeodesicMap:
         """Whether a path leads from the free point nearest to p to that nearest to q, each (2,), metres."""
         if self.environment.building is None:
             return True
-        ends = *self.nearest(p).tolist(), *self.nearest(q).tolist()
-        return bool(0.0 <= find_bends(*ends, self.environment.triangles, self.paths)[0] < math.inf)
+        return self.length(self.nearest(p), self.nearest(q)) < math.inf
 
     def lengths(self, p: ArrayLike, points: ArrayLike) -> Floats:
         """Lengths of the shortest paths from p (2,) to each of ``points`` (n, 2), metres: (n,) float.

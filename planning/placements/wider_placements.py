@@ -65,9 +65,10 @@ def widen(
 
     Args:
         graph: N placements on points.
-        more_m: metres, above 0.
+        more_m: metres, at least 0.
         containing: (2,) metres, map frame: the robots are in the part of their space that is nearest to this point.
         lanes: where they can be besides, in narrow doors.
+        wheels_m: the clear radius of robots that take no stairs, in a building; None if they do.
 
     Raises:
         NothingLeft: there is no room for such a robot in sight of that point.

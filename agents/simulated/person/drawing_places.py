@@ -16,4 +16,4 @@ def draw_places(free: Environment, chance: np.random.Generator, number: int) -> 
     boxes = np.array([one.bounds for one in free.layers if building.layers_of(one.outer[0]) < len(building.storeys)])
     drawn = boxes[chance.integers(len(boxes), size=number)]
     places = chance.uniform(drawn[:, :2], drawn[:, 2:])
-    return places[free.contains(places) & (building.settle_all(places) == places).all(axis=1)]
+    return np.asarray(places[free.contains(places) & (building.settle_all(places) == places).all(axis=1)])
