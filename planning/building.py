@@ -9,6 +9,7 @@ Whoever crosses it changes the layer.
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import pairwise
@@ -18,6 +19,7 @@ import numpy as np
 import shapely
 from numpy.typing import ArrayLike
 from shapely.affinity import translate
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats, Ints
 from planning.building_limits import FLIGHT_WIDTH_M
@@ -213,6 +215,15 @@ class Building:
                 return position[0] + (other - layer) * PITCH_M, position[1]
         return position
 
+    def step_on(self, position: Position) -> Position:
+        """A position on a storey as it is meant: on a flight that touches that storey, if it lies in its well."""
+        layer = self.layer_of(position)
+        for gate in sorted(self.gates_of[layer], key=lambda one: math.dist(one.at(layer), position)):
+            there = position[0] + (gate.flight - layer) * PITCH_M, position[1]
+            if layer == gate.storey and shapely.contains_xy(self.steps_of(gate.flight), *there):
+                return there
+        return position
+
     def settle_all(self, positions: Floats) -> Floats:
         """:meth:`settle` for positions (n, 2): a new array."""
         settled, layers = positions.copy(), self.layers_of(positions)
@@ -240,6 +251,15 @@ class Building:
                 is_there &= (np.abs(arms @ (u, v)) <= OVERLAP_M) & (np.abs(arms @ (-v, u)) <= 0.5 * gate.width_m)
                 mirrored = np.where(is_there[..., None], points + np.array([(layer - other) * PITCH_M, 0.0]), mirrored)
         return mirrored
+
+    def across_gates(self, shapes: Sequence[shapely.Geometry]) -> list[BaseGeometry]:
+        """The parts of some shapes that lie where two layers overlap, each moved into the other of these layers."""
+        moved = []
+        for gate in self.gates if len(shapes) else ():
+            for layer, other in ((gate.storey, gate.flight), (gate.flight, gate.storey)):
+                parts = shapely.get_parts(shapely.intersection(shapes, gate.strip(layer, -OVERLAP_M, OVERLAP_M)))
+                moved += [translate(part, (other - layer) * PITCH_M) for part in parts if part.area > 0.0]
+        return moved
 
     def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
         """Positions (n, 2) moved into the layer of an anchor, and away from it to their distance in space; metres."""

@@ -38,7 +38,7 @@ TEAMS = ("climbing", "wheels", "sight")
 
 def write_tour(folder: Path, data: Path, building: str, team: str, seed: int, more: str = "") -> Path:
     """The file of a tour. Its person walks to one or two places on a storey, and then takes the stairs up or down."""
-    free = _read_floor(folder, data, building).inflated(0.45)
+    free = _read_floor(folder, data, building).inflated(0.36)
     chance, goals, storey = np.random.default_rng(seed), [], 0
     places = draw_places(free, chance, 2000)
     for _ in range(12):

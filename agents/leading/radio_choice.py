@@ -130,9 +130,13 @@ class RadioChoice:
         team = self._team
         found = {radio: team.base_position if radio == team.base else self._position_of(radio) for radio in team.radios}
         positions = {radio: position for radio, position in found.items() if position is not None}
-        weights, near = {}, []
+        weights, near, floor = {}, [], self._floor()
+        seen = {radio: floor.sees(position, person) for radio, position in positions.items()}
+        if floor.building is not None:
+            around = floor.building.as_seen_from(person, np.array([*positions.values()])).tolist()
+            positions = {radio: (x, y) for radio, (x, y) in zip(positions, around, strict=True)}
         for radio, position in positions.items():
-            distance_m, sees = math.dist(position, person), self._floor().line_of_sight(position, person)
+            distance_m, sees = math.dist(position, person), seen[radio]
             weights[radio] = (1.0 if sees else HIDDEN) / (1.0 + (distance_m / FADES_M) ** 2)
             weights[radio] *= 1e-3 if radio in resting else KEEPS if radio in self._chosen_s else 1.0
             if radio != team.base and radio not in resting and np.hypot(*(possible - position).T).min() < NEAR_M:

@@ -159,10 +159,14 @@ class RadioSurvey:
         if abs(known.wall_db - self._told_wall_db) >= max(NEWS_DB, 2.0 * known.wall_doubt_db):
             yield f"a wall costs the radio about {known.wall_db:.0f} dB, not {self._told_wall_db:.0f}"
             self._told_wall_db = known.wall_db
+        if abs(known.floor_db - self._told_floor_db) >= max(NEWS_DB, 2.0 * known.floor_doubt_db):
+            yield f"a floor costs the radio about {known.floor_db:.0f} dB, not {self._told_floor_db:.0f}"
+            self._told_floor_db = known.floor_db
+        rooms = self._floor().rooms if self._floor().building else ()
         for p, q, beyond_db in surprises:
             if all(max(math.dist(p, one), math.dist(q, other)) > SAME_PLACE_M for one, other in self._told_links):
                 self._told_links += [(p, q), (q, p)]
-                ends = f"{describe_place(p)} and {describe_place(q)}"
+                ends = f"{describe_place(p, rooms)} and {describe_place(q, rooms)}"
                 yield f"the link between {ends} loses about {beyond_db:.0f} dB more than expected: plans avoid it"
 
 
@@ -185,9 +189,13 @@ def survey(
         closes: whether the readings will be forgotten.
     """
     assert links.radio is not None
-    known, (left, bottom, right, top) = links.radio.known, floor.bounds
+    known, boxes = links.radio.known, [layer.bounds for layer in floor.layers]
     # A peer may claim to be anywhere, and the work grows with the length of a link.
-    readings = [one for one in readings if all(left <= x <= right and bottom <= y <= top for x, y in (one.p, one.q))]
+    readings = [
+        one
+        for one in readings
+        if all(any(x0 <= x <= x1 and y0 <= y <= y1 for x0, y0, x1, y1 in boxes) for x, y in (one.p, one.q))
+    ]
     if readings:
         learned = learn(links.radio.radio, floor, before, readings)
         if closes or _differ(links.radio, floor, learned, readings):

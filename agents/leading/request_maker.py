@@ -61,9 +61,10 @@ class RequestMaker:
         before, self._explained = self._explained, links
         for router in sorted(links.silent_routers - before.silent_routers):
             yield _warning(f"no messages arrive via {router}: plans avoid it where possible")
+        rooms = links.sight.rooms if links.sight.building else ()
         for one, other in links.dead:
             if (one, other) not in before.dead:
-                places = f"{describe_place(one)} and {describe_place(other)}"
+                places = f"{describe_place(one, rooms)} and {describe_place(other, rooms)}"
                 despite = "despite line of sight" if links.radio is None else "although the radio should carry"
                 yield _warning(f"no radio contact between {places} {despite}: plans avoid this link where possible")
 

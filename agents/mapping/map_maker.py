@@ -103,7 +103,10 @@ class MapMaker:
         link_watch: LinkWatch,
         estimates: Sequence[SharedEstimate],
     ) -> None:
-        self._needs_sight, self._has_tag = ranging.needs_sight, ranging.tag is not None
+        self._needs_sight, self._reads_long = (
+            ranging.needs_sight,
+            ranging.tag is not None or atlas.plan.world.free.building is not None,
+        )
         self._team, self._atlas, self._map, self._allegiance = team, atlas, team_map, allegiance
         self._position_of, self._link_watch = position_of, link_watch
         self._estimates = estimates if has_plan(atlas.plan.world.free) else ()
@@ -185,7 +188,7 @@ class MapMaker:
 
     def _check_walls(self, term: _Term, now_s: float) -> None:
         for estimate, check in zip(self._estimates, term.walls, strict=True):
-            if self._has_tag or not check.is_due(estimate.newest_s, now_s):  # a long range refutes no wall
+            if self._reads_long or not check.is_due(estimate.newest_s, now_s):  # a long range refutes no wall
                 continue
             walls, ranges = self._map.tables.world.possible, estimate.latest(now_s).ranges
             shape = check.look(walls, ranges, stopped_by_walls=estimate.radios.stopped_by_walls)

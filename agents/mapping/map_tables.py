@@ -27,7 +27,7 @@ from planning.mapping.raster import CELL_M, edges_of
 from planning.mapping.scan_grid import CLEAR
 from planning.mapping.things import fits_between_rays
 from planning.paths.geodesic_table import GeodesicTable
-from planning.world.corrected_floor import CorrectedFloor, part_at
+from planning.world.corrected_floor import CorrectedFloor, floor_like
 from planning.world.corrected_world import corrected_world
 from planning.world.world import World
 from protocol.messages import MapArea, MapCorrections
@@ -63,7 +63,7 @@ class Atlas:
         plan = self.roadmap.world
         if not doubted:
             return plan.possible
-        return part_at(shapely.union_all([plan.possible.polygon, *map(shape_of, doubted)]), plan.anchor, plan.free.name)
+        return floor_like(plan.free, shapely.union_all([plan.possible.polygon, *map(shape_of, doubted)]), plan.anchor)
 
     def _find_agent_sight(self, doubted: tuple[MapArea, ...], name: str) -> AgentSight:
         """Only the plan's walls count: what scanners see may be a door. Unexplored space hides nobody for certain."""
@@ -145,9 +145,12 @@ class MapTables:
             routes = self.roadmap.routes(robot)
             alike = (one for one in self._floors.values() if one.routes is routes)
             floor = self._floors[robot] = next(alike, None) or steered_floor(
-                self._team, self._radio, self.world, routes, climbs=len(routes.environment.portals) > 0
+                self._team, self._radio, self.world, routes, climbs=self._climbs(robot)
             )
         return floor
+
+    def _climbs(self, robot: str) -> bool:
+        return self.world.free.building is None or self.roadmap.fleet[robot].climb_m_s is not None
 
     @cached_property
     def nominal_links(self) -> LinkModel:

@@ -210,7 +210,11 @@ class VoterBuilder:
             parts.append(surveyor)
         for tracker in (one.tracker for one in self.senses.values() if isinstance(one.tracker, RangedTracker)):
             tracker.sightings.watch(self.robot)
-        return [*parts, *([NodeDropper(name, self.orders)] if team.nodes_per_robot else []), self.robot]
+        return [
+            *parts,
+            *([NodeDropper(name, self.orders, self.tables().world.free.rooms)] if team.nodes_per_robot else []),
+            self.robot,
+        ]
 
     def _steered_robot(self, held: HeldGround, watched: dict[str, WatchedPerson]) -> tuple[SteeredRobot, Surveyor]:
         briefing, name, orders = self.briefing, self.allegiance.name, self.orders

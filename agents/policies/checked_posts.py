@@ -48,8 +48,8 @@ class _Check:
             if not site.joins(before, place):
                 lacks = "out of reach of" if site.environment.line_of_sight(before, place) else "out of sight of"
                 raise UnfitPosts(
-                    f"{self._who} sends {name} to {describe_place(place)}, {lacks} the previous chain member at "
-                    f"{describe_place(before)}: choose positions that see each other, as Site.chain does"
+                    f"{self._who} sends {name} to {self._name_place(place)}, {lacks} the previous chain member at "
+                    f"{self._name_place(before)}: choose positions that see each other, as Site.chain does"
                 )
         placements = [Placement(robot=name, position=place) for name, place in relays.items()]
         placements += self._spares(situation, posts, relays.values())
@@ -125,10 +125,14 @@ class _Check:
         is_near = math.dist(inside, (x, y)) <= self._site.placements.radius_m
         if not (is_near or (math.isfinite(x + y) and self._site.may_be_floor((x, y)))):
             raise UnfitPosts(
-                f"{self._who} sends {name} to {describe_place((x, y))}, where no robot can stand: choose a placement, "
+                f"{self._who} sends {name} to {self._name_place((x, y))}, where no robot can stand: choose a placement, "
                 "or a position that Site.inside returns"
             )
         return inside
+
+    def _name_place(self, place: Point) -> str:
+        floor = self._site.environment
+        return describe_place(place, floor.rooms if floor.building else ())
 
     def _unknown(self, name: str, situation: Situation) -> UnfitPosts:
         return UnfitPosts(

@@ -171,10 +171,9 @@ class AgentSight:
         return self._regions((pitch_m * round(place[0] / pitch_m), pitch_m * round(place[1] / pitch_m)))
 
     def _region(self, place: Point) -> shapely.Geometry:
+        floor = self.environment.layer_at(place)
         region: shapely.Geometry = (
-            seen_from_near(self.environment, place, self._blur_m)
-            if self.pose_error_m
-            else visible_region(self.environment, place)
+            seen_from_near(floor, place, self._blur_m) if self.pose_error_m else visible_region(floor, place)
         )
         shapely.prepare(region)
         return region

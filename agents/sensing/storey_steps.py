@@ -62,12 +62,7 @@ class StoreySteps(OneSidedSteps):
 
     def as_met(self, shape: shapely.Geometry) -> shapely.Geometry:
         """A region with its parts near gates in both layers, so that a robot on either side keeps clear of them."""
-        mirrored = [
-            _moved(part, other - layer)
-            for layer, own in self._by_layer(shape).items()
-            for gate, other in self._gates_of(layer)
-            if not shapely.is_empty(part := areas(shapely.intersection(own, gate.strip(layer, -OVERLAP_M, OVERLAP_M))))
-        ]
+        mirrored = self._building.across_gates([shape])
         return areas(shapely.union_all([shape, *mirrored])) if mirrored else shape
 
     def leap(self, held: RangedRegion, distance_m: float) -> RangedRegion:

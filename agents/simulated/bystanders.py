@@ -11,6 +11,7 @@ from bisect import bisect_right
 from typing import Final
 
 import numpy as np
+import shapely
 
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.scenery import BYSTANDER_RADIUS_M, BYSTANDER_SPEED_M_S, Scenery
@@ -84,4 +85,10 @@ def bystanders_of(floor: ChangingFloor, scenery: Scenery, seed: int) -> tuple[By
     if not scenery.bystanders:
         return ()
     world = World(floor.among(range(len(floor.things))), scenery.starts[0])
-    return tuple(Bystander(world, np.array(scenery.starts), (seed, number)) for number in range(scenery.bystanders))
+    worlds = [world]
+    if (building := world.free.building) is not None:  # each stays on one storey
+        storeys = [one for one in world.free.layers if building.layers_of(one.outer[0]) < len(building.storeys)]
+        inside = shapely.get_coordinates([shapely.maximum_inscribed_circle(one.polygon, 0.1) for one in storeys])[::2]
+        worlds = [World(one, (x, y)) for one, (x, y) in zip(storeys, inside.tolist(), strict=True)]
+    starts = np.array(scenery.starts)
+    return tuple(Bystander(worlds[one % len(worlds)], starts, (seed, one)) for one in range(scenery.bystanders))

@@ -17,6 +17,7 @@ import shapely
 from agents.simulated.scenery import Thing
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.radio.coverage import Coverage, LossyThings
 
@@ -107,6 +108,10 @@ def sides_of(shape: shapely.Polygon) -> Floats:
 
 def _cut_out(floor: Environment, shapes: shapely.Geometry, unwalled: Environment | None) -> Environment:
     """A floor with holes for some shapes, in one piece."""
+    if isinstance(floor, BuildingFloor):
+        both = shapely.union_all([shapes, *floor.building.across_gates([shapes])])
+        around = unwalled.layer if isinstance(unwalled, BuildingFloor) else lambda _: None
+        return floor.remade(lambda layer, _: _cut_out(layer, both, around(floor.number_of(layer))))
     # Growing joins shapes that touch in a point, which the rings of an environment must not do.
     grown = shapely.buffer(shapes, 0.1 * CHINK_M, join_style="mitre")
     holes = shapely.intersection(grown, shapely.buffer(floor.polygon, -CHINK_M, join_style="mitre"))

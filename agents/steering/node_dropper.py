@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from agents.records import LogLine
 from agents.role import DropNode, Effect, Event, Record
 from agents.team.standing_orders import StandingOrders
 from agents.wording import describe_place
+from planning.environment.named_rooms import Room
 
 
 class NodeDropper:
@@ -17,13 +18,14 @@ class NodeDropper:
     Args:
         name: of the robot.
         orders: the leader's orders.
+        rooms: of the map, to name the place.
     """
 
     hears = frozenset({"deployment"})
     next_s = math.inf
 
-    def __init__(self, name: str, orders: StandingOrders) -> None:
-        self._prefix, self._orders = f"{name}_node", orders
+    def __init__(self, name: str, orders: StandingOrders, rooms: Sequence[Room] = ()) -> None:
+        self._prefix, self._orders, self._rooms = f"{name}_node", orders, rooms
         self._dropped: set[str] = set()
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - an order to drop does not age
@@ -33,5 +35,5 @@ class NodeDropper:
         if node is None or node.name in self._dropped or not node.name.startswith(self._prefix):
             return ()
         self._dropped.add(node.name)
-        text = f"dropped {node.name} at {describe_place(node.position)}"
+        text = f"dropped {node.name} at {describe_place(node.position, self._rooms)}"
         return (DropNode(node.name), Record(LogLine(level="info", text=text)))

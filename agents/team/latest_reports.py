@@ -15,6 +15,7 @@ import msgspec
 
 from agents.role import Effect, Event, Heard, Woken
 from agents.team.allegiance import Allegiance
+from planning.plane import APART_M, find_jumps
 from protocol.messages import Intent, Point, State
 
 MOST_WAYPOINTS: Final = 1000
@@ -152,7 +153,7 @@ class LatestReports:
 def _ahead(way: tuple[Point, ...], walked_m: float) -> tuple[Point, ...]:
     """What is left of a way after so many metres; its end at least. O(n) for n waypoints."""
     for number, (one, other) in enumerate(pairwise(way), 1):
-        length_m = math.dist(one, other)
+        length_m = 0.0 if abs(other[0] - one[0]) > APART_M and find_jumps((one, other)) else math.dist(one, other)
         if walked_m < length_m:
             share = walked_m / length_m
             return (one[0] + share * (other[0] - one[0]), one[1] + share * (other[1] - one[1])), *way[number:]

@@ -50,22 +50,23 @@ def check_robots_suffice(
         places = {place: point for place, point in places.items() if roadmap.world.free.contains([point])[0]}
     relays = roadmap.relays_needed([*places.values()]).tolist() if places else []
     for (place, point), needed in zip(places.items(), relays, strict=True):
+        where = f"{place} {text_of(point, roadmap.world.free.building)}"
         if needed == NO_CHAIN and explores:
             continue
         if needed == NO_CHAIN and is_limited and mission.placements == "cells":
             return (
-                f"no chain over cells reaches {place} {text_of(point)}{at_reach}, since a cell has room for one relay "
+                f"no chain over cells reaches {where}{at_reach}, since a cell has room for one relay "
                 'however long it is: set planning.placements = "points"',
             )
         if needed == NO_CHAIN:
             raise ScenarioFault(
-                f"{file}: {place} {text_of(point)} cannot be connected to base.position by any chain of robots"
+                f"{file}: {where} cannot be connected to base.position by any chain of robots"
                 f"{at_reach}; move it{or_longer}, or make robots.radius_m smaller"
             )
         if needed > most_relays:
             enough = math.ceil(needed / (1 + scenario.robots.nodes))
             raise ScenarioFault(
-                f"{file}: {place} {text_of(point)} needs {counted(needed, 'robot')} between the base station and the "
+                f"{file}: {where} needs {counted(needed, 'robot')} between the base station and the "
                 f"person{at_reach}, and {there_are}; make robots.count at least {enough}{or_longer}, or choose a "
                 "position nearer to the base station"
             )

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 import shapely
+from msgspec import structs
 
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, read_scenario
 from launcher.scenario_file.storey_maps import join_storeys, read_storeys
@@ -37,7 +38,8 @@ class Ground:
 
     def check_inside(self, place: str, point: Point, radius_m: float = 0.0, length: str = "its radius") -> None:
         """Raise unless a disc at this place lies in free space; ``length`` says what its radius stands for."""
-        inside = bool(self.environment.contains([point])[0])
+        building = self.environment.building
+        inside = bool(self.environment.contains([point])[0]) and (building is None or building.settle(point) == point)
         clearance = shapely.distance(self.environment.polygon.boundary, shapely.Point(point))
         if inside and clearance >= radius_m:
             return
@@ -46,7 +48,9 @@ class Ground:
             x0, y0, x1, y1 = self._drawn_at(point).bounds
             what = f"inside a wall or off the map (x {x0:g} to {x1:g}, y {y0:g} to {y1:g})"
             unwalled = self.environment.unwalled
-            if unwalled is not None and unwalled.contains([point])[0]:
+            if building is not None and building.step_on(point) != point:
+                what = "on the stairs"
+            elif unwalled is not None and unwalled.contains([point])[0]:
                 what = "in unexplored space, which does not count as floor"
         raise ScenarioFault(
             f"{self.file}: {self._which}{place} {self.text_of(point)} is {what}; {self._remedy(point, radius_m)}"
@@ -86,7 +90,12 @@ class Ground:
 
     def _remedy(self, point: Point, radius_m: float) -> str:
         """Suggest a place nearby where the disc fits."""
-        roomy = self.environment.polygon.buffer(-radius_m - 0.05)
+        from planning.environment.building_floor import BuildingFloor  # loads the kernels
+
+        floor = self.environment
+        roomy = (floor.without_flights() if isinstance(floor, BuildingFloor) else floor).polygon.buffer(
+            -radius_m - 0.05
+        )
         if roomy.is_empty:
             return self._too_small(radius_m) or "no part of this map is wide enough: make the radius smaller"
         near = shapely.get_coordinates(shapely.shortest_line(roomy, shapely.Point(point)))[0]
@@ -132,6 +141,24 @@ class Ground:
                 raise ScenarioFault(
                     f"{self.file}: {self._which}{place} {self.text_of(point)} cannot be reached from {origin_place} "
                     f"{self.text_of(origin)} with a radius of {radius_m:g} m; move it, or make {key} smaller"
+                )
+
+    def check_way(self, key: str, places: dict[str, Point], radius_m: float, origin: Point, origin_place: str) -> None:
+        """Check that stairs or lifts lead to some places that :meth:`check_walk` has accepted.
+
+        Raises:
+            ScenarioFault: one is on a storey to which there is no way.
+        """
+        if self.environment.building is None:
+            return
+        from planning.paths.geodesic import GeodesicMap
+
+        paths = GeodesicMap(self.room(key, radius_m, origin, origin_place))
+        for place, point in places.items():
+            if not paths.joins(origin, point):
+                raise ScenarioFault(
+                    f"{self.file}: {self._which}no stairs or lift lead from {origin_place} to {place} "
+                    f"{self.text_of(point)}; add [[stairs]] that are wide enough, or move it"
                 )
 
     def room(
@@ -191,7 +218,9 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
             ground = Ground(file, join_storeys(file, scenario, read_map(map_file)))
         else:
             ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
-    if ground.environment.building is not None:
+    if (building := ground.environment.building) is not None:
+        routers = tuple(map(building.step_on, scenario.radio.routers))
+        scenario = structs.replace(scenario, radio=structs.replace(scenario.radio, routers=routers))
         ground.check_inside("base.position", scenario.base.position)
         if fault := misplanned_in_building(scenario):
             raise ScenarioFault(f"{file}: {fault}")

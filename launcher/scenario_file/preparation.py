@@ -52,6 +52,7 @@ from launcher.scenario_file.robot_tables import braking, is_outpaced
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.scenario_file.scenery_checks import check_scenery, scenery_of
 from launcher.scenario_file.starts import checked_starts, explores
+from launcher.scenario_file.storey_reach import check_storeys
 from launcher.scenario_file.true_floor import check_openings, read_true_floor
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
@@ -122,7 +123,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
     warm_up(announce, _kernel_parts_of_scenario(scenario))
     for assumption in (*ground.environment.assumptions, *describe_doubts(ground.environment.doubts)):
-        announce(f"{Path(scenario.map or '').name}: {assumption}")
+        announce(assumption if scenario.storeys else f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
     ground, starts = checked_starts(scenario, ground, truth)
     environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
@@ -152,6 +153,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         announce(f"{mission.voters.describe_majority()}.")
     warnings += (
         *check_openings(ground, truth, casting.scenery.things),
+        *check_storeys(scenario, casting.roadmap),
         *_check_pace(scenario),
         *_check_speeds(scenario),
         *_check_real_speeds(scenario),

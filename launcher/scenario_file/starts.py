@@ -61,6 +61,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
         # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
         for floor in filter(None, (ground if truth is None and person.simulated else possible, truth)):
             floor.check_walk(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
+            floor.check_way(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
     sizes = _sizes(scenario)
     for (place, start), (key, radius_m) in zip(named("robots.starts", robots.starts).items(), sizes, strict=False):
         drawn.check_walk(key, {place: start}, radius_m, base, "base.position", scenario.door_radii)
@@ -160,6 +161,8 @@ def places_around(floor: Environment, free: Environment, base: Point, radius_m: 
         radius_m: that a robot keeps clear.
         count: of the robots; the grid reaches farther for more.
     """
+    from planning.environment.building_floor import BuildingFloor  # loads the kernels
+
     pitch = (2 + GAP) * radius_m
     x0, y0, x1, y1 = floor.bounds
     reach = min(float(np.hypot(x1 - x0, y1 - y0)), pitch * (6 + 2 * count**0.5))
@@ -169,4 +172,6 @@ def places_around(floor: Environment, free: Environment, base: Point, radius_m: 
     order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
     places: Floats = np.array(base) + offsets[order][distances[order] > pitch / 2]
     places = places[free.contains(places)]
+    if isinstance(free, BuildingFloor):  # no robot starts at the stairs
+        places = places[free.without_flights(2.0 * radius_m).contains(places)]
     return places[floor.line_of_sight(np.array(base), places)]

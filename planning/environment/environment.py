@@ -186,6 +186,10 @@ class Environment:
         """The map of each storey and flight of a building; for a single floor, this map."""
         return (self,)
 
+    def layer_at(self, position: tuple[float, float]) -> Environment:
+        """The one of :attr:`layers` that a position, metres, is in or nearest to."""
+        return min(self.layers, key=lambda layer: abs(layer.outer[0, 0] - position[0]))
+
     @cached_property
     def portals(self) -> Floats:
         """(p, 5) float, metres: the jumps from one layer to another; a single floor has none."""

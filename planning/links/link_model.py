@@ -21,6 +21,7 @@ from planning.environment.places_in_view import visible_places
 from planning.environment.sight_across import places_see_across
 from planning.links.link_kernels import LinkTables, pairs_carry
 from planning.links.radio_links import KEPT, RadioLinks, heard_places, pairs_spare_db
+from planning.plane import all_beside
 from planning.radio.path_loss import fading_margin_db, surviving_share
 from planning.radio.radio_map import RadioMap
 
@@ -124,6 +125,11 @@ class LinkModel:
     def _refuses(self) -> bool:
         """Whether :meth:`carries` refuses any link."""
         return self.max_length_m < math.inf or bool(self.dead)
+
+    def lengths_m(self, p: ArrayLike, q: ArrayLike) -> Floats:
+        """The lengths of links from p to q as seen from above, also between storeys. Shapes (..., 2) broadcast."""
+        arms = np.subtract(q if self.sight.building is None else all_beside(q, p), p)
+        return np.asarray(np.hypot(arms[..., 0], arms[..., 1]))
 
     def spare_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """What links by radio from p to q have beyond their margin, dB; below 0 if they lack it. Shapes broadcast."""

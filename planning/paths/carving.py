@@ -13,7 +13,6 @@ from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
 from planning.environment import Environment
-from planning.environment.building_floor import BuildingFloor
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.paths.geodesic import GeodesicMap
 
@@ -38,16 +37,14 @@ def carve(
             disc that would cover a start shrinks until it does not.
         radius_m: of the robots, metres.
         starts: (n, 2) float, metres: where the robots are. If several components remain, the one with the most robots
-            is taken.
+            is taken. Of a building, only the layer of the first remains.
 
     Returns:
         Shortest paths in the remaining space; ``geodesics`` itself if nothing remains, or no disc is in the way.
 
     Complexity: one overlay, and a new graph of the reflex vertices unless one of the last few spaces was the same.
     """
-    free = geodesics.environment
-    if isinstance(free, BuildingFloor):
-        return _carve_layer(geodesics, free, discs, radius_m, starts)
+    free = geodesics.environment.layer_at((starts[0, 0], starts[0, 1])) if len(starts) else geodesics.environment
     points = shapely.points(starts)
     lines = [np.array(way, dtype=np.float64).reshape(-1, 2) for way, _ in discs]
     shapes = [shapely.Point(way[0]) if len(way) == 1 else shapely.LineString(way) for way in lines]
@@ -70,18 +67,6 @@ def carve(
         except InvalidEnvironment:
             continue
     return geodesics
-
-
-def _carve_layer(
-    geodesics: GeodesicMap,
-    free: BuildingFloor,
-    discs: Sequence[tuple[ArrayLike, float]],
-    radius_m: float,
-    starts: Floats,
-) -> GeodesicMap:
-    """The same in a building, but only the layer of the first start remains."""
-    layer = free.layer(free.building.layer_of((float(starts[0, 0]), 0.0)))
-    return geodesics if layer is None else carve(GeodesicMap(layer), discs, radius_m, starts)
 
 
 @lru_cache(maxsize=KEPT)

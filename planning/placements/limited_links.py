@@ -10,7 +10,6 @@ from planning.arrays import Bools, Floats, Ints
 from planning.links.link_model import LinkModel
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.placement_sight import PlacementSight, PointSight
-from planning.plane import all_beside
 
 
 @dataclass(frozen=True, eq=False)
@@ -81,7 +80,7 @@ class HeardPlacements:
 
     def direct(self, p: Floats, points: Floats) -> Floats:
         """By radio. O(m) links."""
-        return np.where(self.links.between(p, points)[0], self.sight.weigh(_lengths_m(p, points, self.links)), np.inf)
+        return np.where(self.links.between(p, points)[0], self.sight.weigh(self.links.lengths_m(p, points)), np.inf)
 
     @property
     def probes(self) -> Floats:
@@ -113,13 +112,7 @@ def _link_anew(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
     sight = graph.sight.sight if isinstance(graph.sight, HeardPlacements) else graph.sight
     if not isinstance(sight, PointSight):
         raise ValueError("links by radio join points, and these placements are cells: use points")
-    lengths_m = _lengths_m(graph.positions[:, None], graph.positions, links)
+    lengths_m = links.lengths_m(graph.positions[:, None], graph.positions)
     weights = np.where(links.matrix(graph.positions), sight.weigh(lengths_m), np.inf)
     np.fill_diagonal(weights, 0.0)
     return graph.relinked(HeardPlacements(sight, links), weights)
-
-
-def _lengths_m(p: Floats, q: Floats, links: LinkModel) -> Floats:
-    """The lengths of links as seen from above. Shapes (..., 2) broadcast."""
-    arms = (q if links.sight.building is None else all_beside(q, p)) - p
-    return np.asarray(np.hypot(arms[..., 0], arms[..., 1]))

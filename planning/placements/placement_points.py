@@ -112,7 +112,7 @@ def _choose_in_layers(environment: Environment, free: BuildingFloor, spacing_m: 
         number = free.number_of(layer)
         gates = building.gates_of[number]
         if (flight := building.flight_of(number)) is None:
-            own = next(one for one in environment.layers if one.contains(layer.outer[:1])[0])
+            own = environment.layer_at((layer.outer[0, 0], 0.0))
             points = choose_points(own, layer, spacing_m)[0]
             found += [point for point in map(tuple, points.tolist()) if building.settle(point) == point]
             found += [gate.at(number, -away_m, left * gate.width_m) for gate in gates for away_m, left in LANDING]

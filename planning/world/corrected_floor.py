@@ -12,6 +12,7 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.mapping.raster import edges_of
 
@@ -113,6 +114,35 @@ def frontier_distances_m(frontier: Floats, positions: Floats) -> Floats:
     offsets = positions[..., None, :] - starts
     shares = np.clip((offsets * spans).sum(axis=-1) / (spans * spans).sum(axis=-1), 0.0, 1.0)
     return np.asarray(np.linalg.norm(offsets - shares[..., None] * spans, axis=-1).min(axis=-1))
+
+
+def floor_like(
+    plan: Environment, shape: BaseGeometry, position: tuple[float, float], unwalled: Environment | None = None
+) -> Environment:
+    """The map that a shape leaves of a plan: its part at a position, and in a building one part of each other layer.
+
+    Raises:
+        InvalidEnvironment: no part holds the position.
+    """
+    if not isinstance(plan, BuildingFloor):
+        return part_at(shape, position, plan.name, unwalled)
+    building, parts = plan.building, shapely.get_parts(shape)
+    parts = parts[shapely.area(parts) > 0.0]
+    layers = building.layers_of(shapely.bounds(parts)[:, :2])
+
+    def make(layer: Environment, anchor: tuple[float, float] | None) -> Environment | None:
+        number = plan.number_of(layer)
+        own = parts[layers == number]
+        if anchor != position and (anchor is None or not shapely.contains_xy(own, *anchor).any()):
+            if not len(own):
+                return None
+            x, y = shapely.get_coordinates(shapely.point_on_surface(own[shapely.area(own).argmax()]))[0].tolist()
+            anchor = x, y
+        assert anchor is not None
+        around = unwalled.layer(number) if isinstance(unwalled, BuildingFloor) else None
+        return part_at(shapely.multipolygons(own), anchor, layer.name, around)
+
+    return plan.remade(make, position)
 
 
 def part_at(

@@ -8,7 +8,7 @@ import shapely
 
 from planning.arrays import Floats
 from planning.environment import Environment
-from planning.world.corrected_floor import SEAM_M, CorrectedFloor, part_at
+from planning.world.corrected_floor import SEAM_M, CorrectedFloor, floor_like
 from planning.world.world import World
 
 GUESSED_M: Final = 3.0
@@ -26,8 +26,8 @@ def corrected_world(
     Raises:
         InvalidEnvironment: no floor is left at the anchor.
     """
-    free = part_at(floor.floor, anchor, floor.plan.name, possible)
-    drivable = None if floor.drivable is floor.floor else part_at(floor.drivable, anchor, floor.plan.name)
+    free = floor_like(floor.plan, floor.floor, anchor, possible)
+    drivable = None if floor.drivable is floor.floor else floor_like(floor.plan, floor.drivable, anchor)
     is_own = shapely.dwithin(free.polygon, shapely.points(floor.frontier.mean(axis=1)), SEAM_M)
     frontier = floor.frontier[is_own]
     guessed = _guess(free, frontier, anchor) if len(frontier) else None
@@ -45,4 +45,4 @@ def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> 
     guessed = shapely.intersection(
         shapely.simplify(shapely.union(beyond, sill), WALL_THICK_M / 2.0), (free.unwalled or free).polygon
     )
-    return part_at(shapely.union(free.polygon, guessed), anchor, free.name)
+    return floor_like(free, shapely.union(free.polygon, guessed), anchor)

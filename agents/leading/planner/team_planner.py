@@ -100,14 +100,13 @@ class TeamPlanner:
 
     def object_to(self, place: Point, robot: str | None) -> str:
         """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
+        where = describe_place(place, self.roadmap.graph.free.rooms)
         if nearest_free(self.roadmap.graph, place) is None:
-            return f"no robot can reach {describe_place(place)}: it is inside a wall, or no path leads there"
+            return f"no robot can reach {where}: it is inside a wall, or no path leads there"
         if robot is not None and nearest_free(self.roadmap.fleet[robot].graph, place) is None:
-            return f"{robot} is too wide to reach {describe_place(place)}: send a smaller robot"
+            return f"{robot} is too wide to reach {where}: send a smaller robot"
         if robot is not None and not self.roadmap.fleet[robot].graph.geodesics.joins(self._team.starts[robot], place):
-            return (
-                f"{robot} cannot leave its storey, and {describe_place(place)} is on another: send a robot that climbs"
-            )
+            return f"{robot} cannot leave its storey, and {where} is on another: send a robot that climbs"
         return ""
 
     def _make_plausible(self, request: PlanRequest) -> PlausibleRequest:

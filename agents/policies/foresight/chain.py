@@ -7,7 +7,6 @@ read one after the other, and each may branch off from those before.
 
 from __future__ import annotations
 
-import math
 from collections.abc import Collection, Mapping, Sequence
 from itertools import pairwise
 
@@ -23,6 +22,7 @@ from agents.team.link_sight import places_on
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.placements.placement_sight import PointSight
+from planning.plane import step_m
 from protocol.messages import Branch, ChainReason, NamedEdge, Placement, Plan, Point, Router
 
 
@@ -68,7 +68,7 @@ class ChainReader:
         needed = min(len(relays), len(relays) if relays_needed is None else relays_needed)
         weight = self._weigh(rows) if serves else 0.0
         starts = dict(zip(self._goals, self._scene.team.positions.tolist(), strict=True))
-        driven_m, prices = sum(math.dist(starts[name], self._goals[name]) for name in relays), DEPLOYMENTS.chain
+        driven_m, prices = sum(step_m(starts[name], self._goals[name]) for name in relays), DEPLOYMENTS.chain
         return Plan(
             placements=tuple(placements),
             edges=tuple(pairwise(chain)),
@@ -140,8 +140,9 @@ class ChainReader:
         graph, last = self._scene.model.graph, self._positions[rows[-2]]
         end = self._possible[np.argmax(self._scene.network.links.direct(last, self._possible))]
         stops = [*self._positions[list(rows[:-1])], end]
-        if self._scene.network.links.radio is not None and isinstance(graph.sight, PointSight):
-            return float(graph.sight.weigh(np.hypot(*np.diff(stops, axis=0).T)).sum())  # as if no wall were between
+        links = self._scene.network.links
+        if (links.radio is not None or links.sight.building is not None) and isinstance(graph.sight, PointSight):
+            return float(graph.sight.weigh(links.lengths_m(stops[:-1], stops[1:])).sum())  # as if no wall were between
         return float(sum(graph.direct_weights(one, [other])[0] for one, other in pairwise(stops)))
 
 

@@ -93,4 +93,4 @@ def count_repeats(radio: RadioModel, links: LinkModel, starts: Floats, ends: Flo
     """The same for any two positions, as if they had a link. One by radio counts as bad as its margin allows for."""
     if links.radio is not None:
         return 1.0 / links.sure_share(starts[:, None], ends) - 1.0
-    return transmissions(radio, np.linalg.norm(starts[:, None] - ends, axis=2)) - 1.0
+    return transmissions(radio, links.lengths_m(starts[:, None], ends)) - 1.0

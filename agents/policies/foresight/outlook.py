@@ -12,7 +12,6 @@ from collections.abc import Sequence
 from typing import Final
 
 import numpy as np
-from scipy.spatial.distance import cdist
 
 from agents.policies.foresight.constants import FORESIGHT_COSTS, Urgency
 from agents.policies.foresight.network import StopNetwork
@@ -70,7 +69,7 @@ class Outlook:
         self._due_s, self._walks, self._places, self._speed_m_s = due_s, forecast.places, places, speed_m_s
         self._from_agent_s = due_s / speed_ratio
         agent = forecast.during(slice(1)).middle
-        last_leg_m = LAST_LEG * np.hypot(*(places - agent).T)
+        last_leg_m = LAST_LEG * to_agent.lengths_m(agent, places)
         self._last_leg_m = np.where(to_agent.direct(agent, places), last_leg_m, np.inf)
         self._counts = np.exp(-due_s * max(speed_ratio - 1.0, 0.0) / FORESIGHT_COSTS.made_up_s)
         lasts_s, chances = np.gradient(later_s) * np.exp(-later_s / urgency.fading_s), forecast.chances[:, None]
@@ -94,7 +93,8 @@ class Outlook:
         """
         hidden = ~np.asarray(self.reaches[chain].any(axis=0))[self._which]
         due = np.arange(len(hidden)), np.maximum(hidden.argmax(axis=1), FORESIGHT_COSTS.lag_from)
-        legs_s = (cdist(self._places, self._walks[due]) / self._speed_m_s).astype(np.float32)
+        legs_m = self._network.links.lengths_m(self._places[:, None], self._walks[due])
+        legs_s = (legs_m / self._speed_m_s).astype(np.float32)
         legs_s[~self._near[:, self._which[due]]] = np.inf
         have_s = self._due_s[due] + FORESIGHT_COSTS.set_off_m / self._speed_m_s
         lags_s = [np.clip(least_sums(np.sqrt(own), legs_s) - have_s, 0.0, NEVER_S) for own in costs_s2]
@@ -113,7 +113,11 @@ class Outlook:
         drives_s = _time_s(efforts_to_see(np.array([costs[chosen] for costs, chosen in spares]), self.reaches))
         prices = []
         network = self._network
-        straight = network.direct if network.links.radio is None else network.stops.visible
+        straight = (
+            network.direct
+            if network.links.radio is None and network.links.sight.building is None
+            else network.stops.visible
+        )
         along_m = follow_chain(self._places, straight, network.linked[chain], self._last_leg_m, FORESIGHT_COSTS.astray)
         along_s = np.minimum((along_m + FORESIGHT_COSTS.set_off_m) / self._speed_m_s, NEVER_S)
         for (costs, chosen), moments in zip(
@@ -123,6 +127,8 @@ class Outlook:
             need_s = _time_s(efforts_to_see(costs, self.reaches[:, self._which[due]]))
             to_agent_s = along_s[costs.argmin(axis=1)] + _time_s(costs.min(axis=1))  # from the goal of each move
             trail_s = to_agent_s[:, None] + self._from_agent_s[due]
+            if network.links.sight.building is not None and to_agent_s[chosen] >= NEVER_S:
+                trail_s = need_s  # the chain leads through a floor, where no robot can follow it
             need_s += FORESIGHT_COSTS.trail * (need_s[chosen] > self._from_agent_s[due]) * (trail_s - need_s)
             weights = self._reserve * self._chances * self._counts[due] * (moments >= 0)
             late_s = _late_s(need_s, FORESIGHT_COSTS.early * self._have_s[due])

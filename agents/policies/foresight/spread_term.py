@@ -77,9 +77,10 @@ class RangingSpread(CostTerm):
         """The chance (r, n) that the ranges from each of r positions leave each of n points."""
         ranging, guesses = self.scene.ranging, self._guesses[rows]
         sees = self.scene.network.target_links.between(radios, self._person)
-        distances_m = np.linalg.norm(radios[:, None] - self._person, axis=2)
+        lengths_m = self.scene.network.links.lengths_m
+        distances_m = lengths_m(radios[:, None], self._person)
         answers = 1.0 / (1.0 + (distances_m / np.where(sees, HALF_M, 0.5 * HALF_M)) ** 4)
-        beyond_m = np.linalg.norm(radios[:, None] - self._points[rows], axis=2) - distances_m[:, guesses]
+        beyond_m = lengths_m(radios[:, None], self._points[rows]) - distances_m[:, guesses]
         slack_m, sees = ranging.bound_m + WALKED_M, sees[:, guesses]
         is_cut = (beyond_m > slack_m + WALL_M * ~sees) | (sees & (-beyond_m > slack_m + ranging.longer_m))
         return np.asarray(1.0 - is_cut * answers[:, guesses])

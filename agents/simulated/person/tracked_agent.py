@@ -167,7 +167,7 @@ class TrackedAgent:
         known = self._answers.get(asked)
         if known is not None:
             return (Publish(known),)
-        where = describe_place(goal.goal)
+        where = describe_place(goal.goal, self._free.rooms)
         if self._free.contains([goal.goal])[0]:
             reply = GoalReply(correlation=goal.correlation, accepted=True)
             log = Record(LogLine(level="info", text=f"{operator} sends the person to {where}"))
@@ -278,7 +278,7 @@ class TrackedAgent:
             self._follower.go(position, goal)
             self._mode = "moving"
         except Unreachable as problem:
-            self._log("warning", f"abandoned the goal {describe_place(goal)}: {problem}")
+            self._log("warning", f"abandoned the goal {describe_place(goal, self._free.rooms)}: {problem}")
             self._rest(now_s)
             self._idle_until_s = now_s + NOTHING_TO_DO_S
 

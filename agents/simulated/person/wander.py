@@ -60,7 +60,7 @@ class Wanderer:
     def _in_sight(self, position: Point) -> Point | None:
         """A place that the position sees, uniform by area; None if no draw hits one."""
         here = np.asarray(position, dtype=np.float64)
-        west, south, east, north = min(self._free.layers, key=lambda one: abs(one.outer[0, 0] - here[0])).bounds
+        west, south, east, north = self._free.layer_at(position).bounds
         for _ in range(_TRIES):
             places = self._chance.uniform((west, south), (east, north), (_DRAWS, 2))
             goal = self._first(places, self._free.contains(places), here, hidden=False)

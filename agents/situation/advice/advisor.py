@@ -34,6 +34,7 @@ from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, Mem
 from agents.situation.advice.given_advice import GivenAdvice
 from agents.situation.advice.lost_place import LostPlace
 from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_return
+from agents.situation.advice.stairs_advice import advise_at_stairs
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
@@ -41,6 +42,7 @@ from agents.team.surroundings import OwnBody
 from agents.tracking.target import Target
 from planning.links.link_model import LinkModel
 from planning.paths.polyline import length
+from planning.plane import beside, find_jumps
 from planning.steering.rollouts import MOMENT_S
 from protocol.messages import Advice, DeploymentOrder, DrivingReport, Point, State
 
@@ -250,6 +252,8 @@ class Advisor:
             has_spare = order is None or any(one.spare for one in order.placements)
             can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
             counsel, is_risky = "slow" if can_follow else "wait", True
+        at_stairs = self._advise_at_stairs("wait" if is_risky else counsel, request) if can_follow else None
+        counsel = counsel if at_stairs is None else at_stairs[0]
         branch = None if self._orders.latest is None else self._orders.latest.branch(self._person.name)
         scarce = None if branch is None else _SCARCE.get(branch.state)
         if scarce is not None:
@@ -261,6 +265,8 @@ class Advisor:
         driving_s = [length(np.array(one.path)) / one.speed_m_s for one in request.members if one.speed_m_s]
         if scarce is not None and counsel == scarce[0]:
             text = scarce[1]
+        elif at_stairs is not None and counsel == at_stairs[0]:
+            _, text, for_s = at_stairs
         elif counsel == "wait" and not can_follow:
             text = AT_THE_END
         elif counsel == "wait" and driving_s:
@@ -279,6 +285,12 @@ class Advisor:
             agent=self._person.name,
         )
         return (Publish(advice),)
+
+    def _advise_at_stairs(self, counsel: Counsel, request: AdviceRequest) -> tuple[Counsel, str, float | None] | None:
+        if (building := request.links.sight.building) is None:
+            return None
+        robots = [member.path[0] for member in request.members[1:]]
+        return advise_at_stairs(building, counsel, request.position, robots, self._team.envelope.climb_m_s)
 
     def _order(self) -> DeploymentOrder | None:
         """The person's part of the last order."""
@@ -300,5 +312,7 @@ def _follow_intention(state: State, driving: DrivingReport) -> MemberCourse:
         return MemberCourse((state.position,))
     intended = (state.position, *driving.intention)
     intended_m = length(np.array(intended))
-    rest = (point for end, point in enumerate(state.path, 1) if length(np.array(state.path[:end])) > intended_m)
+    rest = [point for end, point in enumerate(state.path, 1) if length(np.array(state.path[:end])) > intended_m]
+    if rest and (across := beside(intended[-1], rest[0])) != intended[-1] and find_jumps(state.path):
+        rest.insert(0, across)  # the intention has led it across a gate
     return MemberCourse((*intended, *rest), intended_m / (MOMENT_S * len(driving.intention)))
