@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-import math
 from bisect import bisect_right
 from typing import TYPE_CHECKING, Final
 
 import msgspec
-import numpy as np
 
 from agents.team.self_report import silence_s
 from launcher.review.report_estimate import held_agent
+from launcher.trace.across_gates import in_space_m
 
 if TYPE_CHECKING:
     from agents.records import Track
-    from launcher.trace.mission_trace import MissionTrace, Trail
-    from protocol.messages import Point
+    from launcher.trace.mission_trace import MissionTrace
+    from planning.building import Building
 
 THERE_M: Final = 0.3
 """A relay that is no farther from its place has arrived."""
@@ -42,7 +41,7 @@ class TeamBelief(msgspec.Struct, frozen=True, kw_only=True):
     """Its true distance from the person, as the crow flies."""
 
 
-def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
+def belief_at(trace: MissionTrace, at_s: float, building: Building | None = None) -> TeamBelief | None:
     """Look up what the team went by; None if it had neither ranged the agent nor planned.
 
     Complexity: O(log n) for n records, and O(n) for each relay's track.
@@ -63,14 +62,15 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
             if relay.robot in trails and escorts.get(relay.robot) is None:
                 # A robot that steers itself may have a newer task than the last decision.
                 goal = steered[relay.robot].target if relay.robot in steered else None
-                short_m = math.dist(_place(trails[relay.robot], at_s), goal or relay.position)
+                short_m = in_space_m(trails[relay.robot].position_at(at_s), goal or relay.position, building)
                 missing |= {relay.robot: short_m} if short_m > THERE_M else {}
     agent = trails.get(trace.first_person)
-    inside = None
+    inside = off_m = None
     if believed is not None and agent is not None:
         inside = held_agent(believed, trace.estimates[estimates - 1][0], agent, trace.control_hz)
+        off_m = in_space_m(believed.center, agent.position_at(at_s), building)
     away_m = {
-        robot: math.dist(steered[robot].position, _place(agent, at_s))
+        robot: in_space_m(steered[robot].position, agent.position_at(at_s), building)
         for robot, person in escorts.items()
         if person == trace.first_person and agent is not None
     }
@@ -78,7 +78,7 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
     return TeamBelief(
         inside=inside,
         region_m2=None if believed is None else believed.area_m2,
-        off_m=None if believed is None or agent is None else math.dist(believed.center, _place(agent, at_s)),
+        off_m=off_m,
         planned_s=planned_s,
         relays=relays,
         missing=missing,
@@ -92,11 +92,6 @@ def _track_at(trace: MissionTrace, robot: str, at_s: float) -> Track | None:
     tracks = trace.steered[robot]
     count = bisect_right(tracks, at_s, key=lambda one: one[0])
     return tracks[count - 1][1] if count and at_s <= tracks[count - 1][0] + silence_s(trace.control_hz) else None
-
-
-def _place(trail: Trail, at_s: float) -> Point:
-    x, y = (float(np.interp(at_s, trail.times_s, axis)) for axis in trail.positions.T)
-    return x, y
 
 
 def describe_belief(one: TeamBelief) -> str:

@@ -9,8 +9,11 @@ import numpy as np
 
 from agents.simulated.scenery import BYSTANDER_RADIUS_M
 from launcher.review.contacts import STANDING_M_S, TOUCHING_M
+from launcher.trace.across_gates import arms_between
 from launcher.trace.mission_trace import MissionTrace
+from launcher.trace.shown_positions import in_frame, on_storey, storey_at
 from planning.arrays import Floats
+from planning.plane import all_beside
 
 STOOD_S: Final = 1.0
 """A bystander counts as standing after so long: a robot needs that time to see the bystander stop, and to brake."""
@@ -28,6 +31,8 @@ class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):
     robot_drove: bool
     """Whether the robot moved towards the bystander."""
     bystander_stood: bool
+    storey: str = ""
+    """In a building, the name of the storey or the flight of ``position``."""
 
 
 def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...] | None:
@@ -37,20 +42,22 @@ def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...]
     from agents.simulated.bystanders import bystanders_of  # loads compiled code, which other reviews do without
     from agents.simulated.changing_floor import ChangingFloor
 
-    found = []
+    found, building = [], trace.true_floor.building
     bystanders = bystanders_of(ChangingFloor(trace.true_floor, trace.scenery.things), trace.scenery, trace.seed)
     for trail in (trail for trail in trace.trails if trail.role == "robot" and len(trail.times_s)):
         times_s = trail.times_s.tolist()
         for number, bystander in enumerate(bystanders, 1):
-            towards = np.array([bystander.place(time_s) for time_s in times_s]) - trail.positions
+            towards = arms_between(trail.positions, np.array([bystander.place(time_s) for time_s in times_s]), building)
             touches = np.hypot(*towards.T) < trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
             for row in (np.flatnonzero(touches[1:] & ~touches[:-1]) + 1).tolist():
-                at_s, step = times_s[row], trail.positions[row] - trail.positions[row - 1]
+                at_s, before = times_s[row], trail.positions[row - 1]
+                step = all_beside(trail.positions[row], before) - before
                 contact = BystanderContact(
                     robot=trail.peer,
                     bystander=number,
                     at_s=at_s,
-                    position=(float(trail.positions[row, 0]), float(trail.positions[row, 1])),
+                    position=in_frame(trail.position(row), building),
+                    storey=storey_at(trail.position(row), building),
                     robot_drove=_along_m(step, towards[row - 1]) > STANDING_M_S * (at_s - times_s[row - 1]),
                     bystander_stood=bystander.place(at_s - STOOD_S) == bystander.place(at_s),
                 )
@@ -62,7 +69,7 @@ def bystander_failures(contacts: tuple[BystanderContact, ...] | None) -> list[st
     """A sentence for each time that a robot drove into a bystander who stood."""
     return [
         f"{one.robot} drove into a bystander who stood, at {one.at_s:.1f} s, "
-        f"at ({one.position[0]:.1f}, {one.position[1]:.1f}) m"
+        f"at ({one.position[0]:.1f}, {one.position[1]:.1f}) m{on_storey(one.storey)}"
         for one in contacts or ()
         if one.robot_drove and one.bystander_stood
     ]

@@ -4,7 +4,8 @@ What the team believed is looked up by :mod:`launcher.review.beliefs`.
 
 What was missing is the shortest way that a single robot would have had to be farther on, to see both the agent and
 somebody who was still joined to the base station, at the worst moment of the break: at the first, next to nothing is
-missing. It is measured as the crow flies, so the true way may be longer.
+missing. It is measured as the crow flies, so the true way may be longer. In a building, only positions on the storey
+or the flight of the agent are tried.
 """
 
 from __future__ import annotations
@@ -19,15 +20,18 @@ import shapely
 
 from launcher.review.beliefs import TeamBelief, describe_belief
 from launcher.review.contacts import STANDING_M_S
+from launcher.trace.mission_trace import MissionTrace, Trail, step_lengths_m
 from launcher.trace.robot_waits import RobotWait, describe_wait, main_hold_up
+from launcher.trace.shown_positions import on_storey, storey_at
 from launcher.wording import in_prose, is_named
 from planning.arrays import Bools, Floats
 from planning.environment.named_rooms import Room, room_at
+from planning.plane import beside
 from protocol.keys import AGENT
 
 if TYPE_CHECKING:
     from launcher.review.true_links import TrueLinks
-    from launcher.trace.mission_trace import MissionTrace, Trail
+    from planning.building import Building
 
 BEFORE_S: Final = 3.0
 """It is told how long the robot that came too late had stood in so many seconds before."""
@@ -68,6 +72,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """The person who lost contact."""
     room: str = ""
     """The name of the room in which that person was; empty if it has none."""
+    storey: str = ""
+    """In a building, the name of the storey or the flight on which that person was."""
     held_up: tuple[RobotWait, ...] = ()
     """What held up ``late`` and the robots of ``link`` most, from 3 s before the break until its end; the longest
     first. Only robots that steer themselves record that."""
@@ -131,12 +137,13 @@ def find_breaks(
             late="" if late is None else trails[late[0]].peer,
             short_m=None if late is None else late[1],
             stood_s=stood_s,
-            in_sight=bool(moved) and bool(then.floor.line_of_sight(places[now, a], places[now, b])),
+            in_sight=bool(moved) and bool(then.floor.sees(places[now, a], places[now, b])),
             by_radio=not links.needs_sight,
             gone=tuple(trails[index].peer for index in (a, b) if not there[now, index]),
             shut=bool(moved) and bool(before.direct(*ends)[0] and not then.direct(*ends)[0]),
             agent=trails[agent].peer,
             room="" if room is None else room.name,
+            storey=storey_at(places[last, agent].tolist(), links.floor.building),
         )
 
 
@@ -189,10 +196,21 @@ def _find_late(
         for robot, trail in enumerate(trails):
             if trail.role != "robot" or not there[robot] or robot in way or both.is_empty:
                 continue
-            short_m = float(shapely.distance(shapely.points(places[robot]), both))
-            if best is None or short_m < best[1]:
+            short_m = _short_m(trail, places[robot], both, links.floor.building)
+            if short_m is not None and (best is None or short_m < best[1]):
                 best = robot, short_m
     return best
+
+
+def _short_m(robot: Trail, place: Floats, region: shapely.Geometry, building: Building | None) -> float | None:
+    """The distance in space from a robot's place to a region in one layer; None if it cannot get into that layer."""
+    if building is None:
+        return float(shapely.distance(shapely.points(place), region))
+    position, corner = place.tolist(), shapely.get_coordinates(region)[0].tolist()
+    if not robot.climbs and building.layer_of(position) != building.layer_of(corner):
+        return None
+    nearest = shapely.get_coordinates(shapely.shortest_line(region, shapely.Point(beside(position, corner))))[0]
+    return building.distance_m(position, nearest.tolist())
 
 
 def _linked_region(links: TrueLinks, place: Floats) -> shapely.Geometry:
@@ -205,7 +223,7 @@ def _linked_region(links: TrueLinks, place: Floats) -> shapely.Geometry:
 
 def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats) -> float:
     """How long a robot stood in its last :data:`BEFORE_S`."""
-    speeds_m_s = np.hypot(*np.diff(places, axis=0).T) / np.diff(times_s)
+    speeds_m_s = step_lengths_m(places) / np.diff(times_s)
     recent = times_s[1:] > times_s[-1] - BEFORE_S
     return float(lengths_s[1:][recent & (speeds_m_s < STANDING_M_S)].sum())
 
@@ -213,11 +231,11 @@ def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats) -> float:
 def describe_cause(one: ChainBreak) -> str:
     """Which link broke, why, and in which room the person was."""
     cause, person = _describe_link(one), in_prose(one.agent)
-    if not one.room:
+    if not (where := f"{f'in {one.room}' if one.room else ''}{on_storey(one.storey)}".lstrip()):
         return cause
     if cause.startswith(f"{person} went "):
-        return f"{person}, in {one.room},{cause.removeprefix(person)}"
-    return f"{cause} while {person} was in {one.room}"
+        return f"{person}, {where},{cause.removeprefix(person)}"
+    return f"{cause} while {person} was {where}"
 
 
 def _describe_link(one: ChainBreak) -> str:
@@ -243,7 +261,7 @@ def describe_break(one: ChainBreak) -> str:
     if one.by_radio:
         missing = "no other link made up for it"
     elif one.short_m is None:
-        missing = "no single robot could have closed the gap"
+        missing = f"no single robot could have closed the gap{on_storey(one.storey)}"
     else:
         short = f"{one.short_m:.1f} m" if one.short_m >= 0.05 else "less than 0.1 m"
         missing = f"{one.late} was {short} from a position that would have closed the gap"

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import combinations, product
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import msgspec
 import numpy as np
 
+from launcher.trace.across_gates import arms_between
+from launcher.trace.mission_trace import Trail, step_lengths_m
 from planning.arrays import Bools, Floats
-
-if TYPE_CHECKING:
-    from launcher.trace.mission_trace import Trail
-
+from planning.building import Building
+from planning.plane import all_beside
 
 TOUCHING_M: Final = 1e-5
 """Smaller overlaps do not count: certificates are no more exact than this."""
@@ -58,7 +58,12 @@ class _Contact:
 
 
 def find_overlaps(
-    trails: tuple[Trail, ...], places: Floats, there: Bools, times_s: Floats, lengths_s: Floats
+    trails: tuple[Trail, ...],
+    places: Floats,
+    there: Bools,
+    times_s: Floats,
+    lengths_s: Floats,
+    building: Building | None = None,
 ) -> Iterator[Overlap]:
     """Find pairs of robots and agent whose discs certainly overlapped. The base station takes no room.
 
@@ -73,24 +78,30 @@ def find_overlaps(
         there: (t, n) bool: whether each position is known.
         times_s: (t,) float, mission time of each row.
         lengths_s: (t,) float: seconds that each row stands for.
+        building: if the floor has storeys, so that bodies meet across its gates.
 
     Complexity: O(t n²).
     """
     bodies = [index for index, trail in enumerate(trails) if trail.role != "base_station"]
     pairs = [(i, j) for i, j in combinations(bodies, 2) if "robot" in (trails[i].role, trails[j].role)]
-    for contact in _find_contacts(trails, places, there, times_s, pairs):
+    for contact in _find_contacts(trails, places, there, times_s, pairs, building):
         yield _sum_up(trails, contact, contact.episodes(), lengths_s)
 
 
 def find_agent_contacts(
-    trails: tuple[Trail, ...], places: Floats, there: Bools, times_s: Floats, lengths_s: Floats
+    trails: tuple[Trail, ...],
+    places: Floats,
+    there: Bools,
+    times_s: Floats,
+    lengths_s: Floats,
+    building: Building | None = None,
 ) -> AgentContacts:
     """Tell apart the overlaps with persons among those of :func:`find_overlaps`, with the same arguments."""
     persons = [index for index, trail in enumerate(trails) if trail.role == "tracked_agent"]
     robots = [index for index, trail in enumerate(trails) if trail.role == "robot"]
     drove: list[Overlap] = []
     walked: list[Overlap] = []
-    for contact in _find_contacts(trails, places, there, times_s, product(persons, robots)):
+    for contact in _find_contacts(trails, places, there, times_s, product(persons, robots), building):
         begun: dict[bool, list[tuple[int, int]]] = {True: [], False: []}
         for episode in contact.episodes():
             # They touched some rows before the overlap was certain, and the robot may have stopped since.
@@ -109,16 +120,23 @@ def _approach(steps: Floats, target: Floats, times_s: Floats) -> float:
     """Speed, m/s, at which a body that goes from one place to another, (2, 2), nears a target (2,); 0 for one place."""
     if len(steps) < 2:
         return 0.0
+    steps = all_beside(steps, target)
     towards = target - steps[0]
     return float((steps[1] - steps[0]) @ towards / max(float(np.hypot(*towards)), TOUCHING_M) / np.diff(times_s)[0])
 
 
 def _find_contacts(
-    trails: tuple[Trail, ...], places: Floats, there: Bools, times_s: Floats, pairs: Iterable[tuple[int, int]]
+    trails: tuple[Trail, ...],
+    places: Floats,
+    there: Bools,
+    times_s: Floats,
+    pairs: Iterable[tuple[int, int]],
+    building: Building | None,
 ) -> Iterator[_Contact]:
     doubts_m = np.column_stack([_doubt(trail, times_s) for trail in trails])
     for i, j in pairs:
-        gaps_m = np.hypot(*(places[:, i] - places[:, j]).T) - (trails[i].radius_m + trails[j].radius_m - TOUCHING_M)
+        arms = arms_between(places[:, i], places[:, j], building)
+        gaps_m = np.hypot(*arms.T) - (trails[i].radius_m + trails[j].radius_m - TOUCHING_M)
         both = there[:, i] & there[:, j]
         sure = (gaps_m < -doubts_m[:, i] - doubts_m[:, j]) & both
         if sure.any():
@@ -137,7 +155,7 @@ def _doubt(trail: Trail, times_s: Floats) -> Floats:
     """How far a peer may have been from the straight line between two records: (t,) float, metres."""
     if len(trail.times_s) < 2:
         return np.zeros(len(times_s))
-    straight_m = np.hypot(*np.diff(trail.positions, axis=0).T)
+    straight_m = step_lengths_m(trail.positions)
     farthest_m = np.maximum(trail.speed_m_s * np.diff(trail.times_s), straight_m)
     # A body that is where it was has not moved: a control period is too short to go and come back.
     beside_m = np.where(straight_m > 0.0, 0.5 * np.sqrt(farthest_m**2 - straight_m**2), 0.0)

@@ -11,6 +11,7 @@ from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import PersonFigures, tell_person
 from launcher.review.report_estimate import EstimateFigures
 from launcher.review.report_lateness import LatenessFigures
+from launcher.review.report_storeys import tell_storeys
 from launcher.review.report_trees import describe_trees
 from launcher.review.wall_contacts import WallContact
 from launcher.trace.charges import describe_battery
@@ -18,6 +19,7 @@ from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import describe_mayday
 from launcher.trace.robot_waits import describe_shares, describe_wait
+from launcher.trace.shown_positions import on_storey
 from launcher.wording import LEFT_OUT, counted, printable
 
 MOST_BREAKS: Final = 5
@@ -102,6 +104,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *([] if metrics.quick else [("tree", describe_trees(metrics.trees))]),
         *_describe_driving(metrics),
         *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
+        *((title.lower(), text) for title, text in tell_storeys([metrics])),
         *([] if metrics.quick else [("leaders", _describe_leaders(metrics.reigns))]),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
         *(("driver", text) for text in metrics.driver_troubles),
@@ -290,9 +293,8 @@ def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str)
         first = min(contacts, key=lambda contact: contact.first_s)
         times, (x, y) = counted(sum(contact.episodes for contact in contacts), "time"), first.first_position
         seconds = sum(contact.seconds for contact in contacts)
-        text = (
-            f"{times}, {seconds:.1f} s in total; first {first.robot} at {first.first_s:.1f} s, at ({x:.1f}, {y:.1f}) m"
-        )
+        where = f"({x:.1f}, {y:.1f}) m{on_storey(first.storey)}"
+        text = f"{times}, {seconds:.1f} s in total; first {first.robot} at {first.first_s:.1f} s, at {where}"
     return [(f"robots that hit {what}", text)]
 
 

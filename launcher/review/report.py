@@ -35,13 +35,14 @@ from launcher.review.report_person import (
     measure_waiting,
 )
 from launcher.review.report_trees import SettledProposal, settled_proposals
+from launcher.review.stair_conduct import judge_stairs
 from launcher.review.true_links import TrueLinks
 from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts, reported_collisions
 from launcher.trace.charges import BatteryFigures, measure_batteries
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import MaydayCall, list_maydays
-from launcher.trace.mission_trace import MissionTrace, Trail
+from launcher.trace.mission_trace import MissionTrace, Trail, step_lengths_m
 from launcher.trace.robot_waits import DrivingFigures, measure_driving
 from launcher.trace.wall_entries import wall_entries
 from launcher.wording import counted, in_prose, named_persons
@@ -149,6 +150,13 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Robots that things stopped. None: the world has no things."""
     bystander_contacts: tuple[BystanderContact, ...] | None = None
     """None: the world has no bystanders."""
+    falls: int | None = None
+    """How often a robot that does not climb came over the first step of a flight. None on a single floor, like the next
+    two."""
+    shared_flights: int | None = None
+    """How often a robot entered a flight on which a person truly was. None also if a person is real."""
+    lift_entries: int | None = None
+    """How often a robot came into a lift."""
     reported: ReportedContact | None = None
     """None where the true links are known: with a simulated person on one machine."""
     waiting: WaitingFigures | None = None
@@ -204,7 +212,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     middles_s, lengths_s = 0.5 * (edges_s[1:] + edges_s[:-1]), np.diff(edges_s)
     there, places = sample(trace, middles_s)
     standing, everywhere = add_routers(trace, there, places, middles_s)
-    links = TrueLinks(trace, environment)
+    links, building = TrueLinks(trace, environment), environment.building
     sights = links.over_time(everywhere, standing, middles_s)
     seen = None
     if not links.needs_sight:
@@ -223,7 +231,9 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             middles_s[rows], lengths_s[rows], links, environment.rooms,
         )  # fmt: skip
         breaks[name] = [
-            structs.replace(one, believed=belief_at(view, one.at_s), held_up=find_held_up(view, one, environment.rooms))
+            structs.replace(
+                one, believed=belief_at(view, one.at_s, building), held_up=find_held_up(view, one, environment.rooms)
+            )
             for one in found
         ]
     connection = ContactSeries.of_all([*connections.values()])
@@ -233,17 +243,18 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     distance_m = {trail.peer: _distance_m(trail, trace.control_hz) for trail in trace.trails}
     robots = [trail.peer for trail in trace.trails if trail.role == "robot"]
     driven_m = sum(distance_m[peer] for peer in robots)
-    contacts = tuple(find_overlaps(trace.trails, places, there, middles_s, lengths_s))
-    told_apart = find_agent_contacts(trace.trails, places, there, middles_s, lengths_s)
+    contacts = tuple(find_overlaps(trace.trails, places, there, middles_s, lengths_s, building))
+    told_apart = find_agent_contacts(trace.trails, places, there, middles_s, lengths_s, building)
     overlaps = tuple(contact for contact in contacts if set(contact.peers) <= set(robots))
     known = trace.are_persons_known
     walked_m = sum(distance_m[name] for name in views) if known else None
     persons = {
-        name: measure_person(view, connections[name], breaks[name], told_apart, distance_m[name])
+        name: measure_person(view, connections[name], breaks[name], told_apart, distance_m[name], building)
         for name, view in views.items()
     }
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
+    stairs = building and judge_stairs(trace, building)
     return Metrics(
         duration_s=trace.duration_s,
         first_deployment_s=first_s,
@@ -290,6 +301,9 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         wall_contacts=find_wall_contacts(trace),
         thing_contacts=find_thing_contacts(trace),
         bystander_contacts=bystanders,
+        falls=stairs.falls if stairs else None,
+        shared_flights=stairs.shared_flights if stairs else None,
+        lift_entries=stairs.lift_entries if stairs else None,
         reported=measure_reports(trace),
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
@@ -314,6 +328,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *wall_entries(trace, environment),
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
+            *(stairs.failures if stairs else ()),
             *trace.breaches,
             *(failure for name, figures in persons.items() for failure in failures_of(figures.estimate, name)),
             *_failed_jobs(trace),
@@ -374,11 +389,11 @@ def _places(trail: Trail, times_s: Floats) -> Floats:
     """Positions of the peer: (t, 2) metres; meaningless while it was absent."""
     if len(trail.times_s) == 0:
         return np.zeros((len(times_s), 2))
-    return np.column_stack([np.interp(times_s, trail.times_s, trail.positions[:, axis]) for axis in (0, 1)])
+    return trail.positions_at(times_s)
 
 
 def _distance_m(trail: Trail, control_hz: float) -> float:
-    steps_m = np.hypot(*np.diff(trail.positions, axis=0).T)
+    steps_m = step_lengths_m(trail.positions)
     return float(steps_m[np.diff(trail.times_s) <= silence_s(control_hz)].sum())
 
 

@@ -10,7 +10,7 @@ import msgspec
 from launcher.review.chain_breaks import ChainBreak
 from launcher.review.connection import ContactSeries, Shares
 from launcher.review.contacts import AgentContacts, Overlap
-from launcher.review.report_estimate import EstimateFigures, measure_estimates
+from launcher.review.report_estimate import EstimateFigures, describe_storeys, measure_estimates
 from launcher.review.report_person import (
     ReportedContact,
     WaitingFigures,
@@ -22,6 +22,7 @@ from launcher.review.report_person import (
 from launcher.trace.hold_ups import find_hold_ups
 from launcher.trace.mission_trace import MissionTrace
 from launcher.wording import counted
+from planning.building import Building
 
 
 class PersonFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -63,6 +64,7 @@ def measure_person(
     breaks: Sequence[ChainBreak],
     touches: AgentContacts,
     walked_m: float,
+    building: Building | None,
 ) -> PersonFigures:
     """The figures of the person of a trace (:meth:`MissionTrace.for_person`). ``touches`` may be those of all."""
     name, known = trace.first_person, trace.are_persons_known
@@ -86,7 +88,7 @@ def measure_person(
         longest_hold_up_s=max(held_s, default=0.0) if known else None,
         reported=measure_reports(trace),
         waiting=measure_waiting(trace),
-        estimate=measure_estimates(trace),
+        estimate=measure_estimates(trace, building=building),
     )
 
 
@@ -129,4 +131,6 @@ def tell_person(name: str, one: PersonFigures) -> list[tuple[str, str]]:
                 f"{estimate.records} estimates"
             )
         rows.append(("", text))
+        if storeys := describe_storeys([estimate]):
+            rows.append(("", f"storey: {storeys}"))
     return rows

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import math
 from collections import Counter
 from collections.abc import Sequence
 from functools import cache
+from statistics import fmean
 from typing import Final
 
 import msgspec
@@ -13,16 +13,22 @@ import numpy as np
 
 from agents.records import Estimate
 from agents.sensing.target_set import MISSED_S, RECORD_S, SIMPLER_M
+from launcher.trace.across_gates import in_space_m
 from launcher.trace.mission_trace import MissionTrace, Trail
-from launcher.wording import in_prose
+from launcher.wording import counted, in_prose
+from planning.building import Building
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.room_outlines import RoomOutlines
+from planning.plane import beside
 from protocol.keys import AGENT
 from protocol.messages import Point
 
 AT_THE_END_S: Final = 1.5
 """A peer without records for this long at the end is gone, and is not expected to have the latest ranges."""
+
+WRONG_S: Final = 1.0
+"""The team may be sure of a wrong storey for so long: a barometer is read twice a second, and its reading travels."""
 
 
 class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -30,8 +36,8 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
 
     records: int
     error_median_m: float | None
-    """Distance from the centre of a set to the person. None, like the next one and ``contained``: the person is real,
-    so the true position is unknown."""
+    """Distance in space from the centre of a set to the person. None, like the next one and ``contained``: the person
+    is real, so the true position is unknown."""
     error_p95_m: float | None
     area_median_m2: float
     area_p95_m2: float
@@ -57,28 +63,41 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     is simulated and wears a tag."""
     right_room: float | None = None
     """Share of sets whose centre was in the person's room, from 0 to 1. Doors divide the floor into rooms."""
+    right_storey: float | None = None
+    """Share of sets that named the person's storey first, from 0 to 1, while the person was not on stairs. None on a
+    single floor, like the next three, and for a real person, like the last two."""
+    sure_storey: float | None = None
+    """Share of the same sets that named one storey only; for a real person, of all sets."""
+    sure_and_wrong: int | None = None
+    """Sets that named one storey only, and not the person's. On stairs, the storeys at both their ends are right."""
+    longest_wrong_s: float | None = None
+    """The longest time for which one peer's sets did so."""
 
 
-def measure_estimates(trace: MissionTrace, floor: Environment | None = None) -> EstimateFigures | None:
+def measure_estimates(
+    trace: MissionTrace, floor: Environment | None = None, building: Building | None = None
+) -> EstimateFigures | None:
     """Compute the figures; None if nobody recorded an estimate while the person was present.
 
-    The right room is judged on the true floor, or else on ``floor``, the team's map.
+    The right room is judged on the true floor, or else on ``floor``, the team's map. Storeys are judged if that map,
+    or else ``building``, has any.
     """
+    building = building if floor is None else floor.building
     trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
     judged = [
-        (time_s, peer, estimate, truth)
+        (time_s, peer, estimate, truths)
         for time_s, peer, estimate in trace.estimates
-        if (truth := _place(trails[estimate.agent], time_s, trace.control_hz)) is not None
+        if (truths := _places(trails[estimate.agent], time_s, trace.control_hz))
         or not trace.persons[estimate.agent].is_known
     ]
     if not judged:
         return None
-    placed = [(estimate.center, truth) for *_, estimate, truth in judged if truth is not None]
-    errors_m = [math.dist(*pair) for pair in placed]
+    placed = [(estimate.center, truths[0]) for *_, estimate, truths in judged if truths]
+    errors_m = [in_space_m(*pair, building) for pair in placed]
     held = [
-        (at_s, (peer, one.agent), _holds(one.rings, truth, _tolerance_m(trails[one.agent], trace.control_hz)))
-        for at_s, peer, one, truth in judged
-        if truth is not None
+        (at_s, (peer, one.agent), _holds_any(one, truths, trails[one.agent], trace.control_hz))
+        for at_s, peer, one, truths in judged
+        if truths
     ]
     outside_s = [at_s for at_s, _, inside in held if not inside]
     is_tagged, floor = trace.has_tags and bool(placed), trace.true_floor or floor
@@ -89,7 +108,7 @@ def measure_estimates(trace: MissionTrace, floor: Environment | None = None) -> 
     made = _made(trace.estimates)
     at_end = [estimate for time_s, estimate in last.values() if time_s > ends_s - AT_THE_END_S]
     lacking = [max(made[estimate.agent] - estimate.heard, 0) / max(made[estimate.agent], 1) for estimate in at_end]
-    return EstimateFigures(
+    figures = EstimateFigures(
         records=len(judged),
         error_median_m=error_m,
         error_p95_m=worst_error_m,
@@ -106,6 +125,45 @@ def measure_estimates(trace: MissionTrace, floor: Environment | None = None) -> 
         longest_miss_s=_longest_miss_s(held) if is_tagged else None,
         right_room=_right_room(floor, placed) if is_tagged and floor is not None else None,
     )
+    return figures if building is None else _with_storeys(figures, judged, building)
+
+
+def _with_storeys(
+    figures: EstimateFigures, judged: Sequence[tuple[float, str, Estimate, tuple[Point, ...]]], building: Building
+) -> EstimateFigures:
+    """Add the figures on storeys, from (time, peer, estimate, the result of :func:`_places`), sorted by time."""
+    right, sure, held = [], [], []
+    for time_s, peer, estimate, truths in judged:
+        layers = [building.layer_of(truth) for truth in truths]
+        flight = next(filter(None, map(building.flight_of, layers)), None)
+        names = {building.storeys[one].name for one in (layers if flight is None else (flight.foot, flight.head))}
+        is_right, is_sure = not names.isdisjoint(estimate.storeys[:1]), len(estimate.storeys) == 1
+        if flight is None:
+            sure.append(is_sure)
+            right += [is_right] if truths else []
+        if truths:
+            held.append((time_s, (peer, estimate.agent), is_right or not is_sure))
+    return msgspec.structs.replace(
+        figures,
+        right_storey=fmean(right) if right else None,
+        sure_storey=fmean(sure) if sure else None,
+        sure_and_wrong=sum(not is_honest for *_, is_honest in held) if held else None,
+        longest_wrong_s=_longest_miss_s(held) if held else None,
+    )
+
+
+def describe_storeys(missions: Sequence[EstimateFigures]) -> str:
+    """How well the team knew the storey in some missions, on average; empty on a single floor."""
+    if not (sure := [one.sure_storey for one in missions if one.sure_storey is not None]):
+        return ""
+    if not (right := [one.right_storey for one in missions if one.right_storey is not None]):
+        return f"the team was sure {100.0 * fmean(sure):.1f} % of the time"
+    wrong = "never sure and wrong"
+    if records := sum(one.sure_and_wrong or 0 for one in missions):
+        longest_s = max(one.longest_wrong_s or 0.0 for one in missions)
+        wrong = f"sure and wrong in {counted(records, 'estimate')}, for up to {longest_s:.1f} s"
+    shares = f"right {100.0 * fmean(right):.1f} % and sure {100.0 * fmean(sure):.1f} % of the time off the stairs"
+    return f"{shares}; {wrong}"
 
 
 def _longest_miss_s(held: Sequence[tuple[float, tuple[str, str], bool]]) -> float:
@@ -129,8 +187,12 @@ def _right_room(floor: Environment, placed: Sequence[tuple[Point, Point]]) -> fl
 
 def held_agent(estimate: Estimate, time_s: float, agent: Trail, control_hz: float) -> bool | None:
     """Whether the set that was recorded at that time contained the person; None if their position is unknown."""
-    truth = _place(agent, time_s, control_hz)
-    return None if truth is None else _holds(estimate.rings, truth, _tolerance_m(agent, control_hz))
+    truths = _places(agent, time_s, control_hz)
+    return _holds_any(estimate, truths, agent, control_hz) if truths else None
+
+
+def _holds_any(estimate: Estimate, truths: Sequence[Point], agent: Trail, control_hz: float) -> bool:
+    return any(_holds(estimate.rings, truth, _tolerance_m(agent, control_hz)) for truth in truths)
 
 
 def _tolerance_m(agent: Trail, control_hz: float) -> float:
@@ -138,13 +200,16 @@ def _tolerance_m(agent: Trail, control_hz: float) -> float:
     return SIMPLER_M + 0.5 * agent.speed_m_s / control_hz
 
 
-def _place(trail: Trail, time_s: float, control_hz: float) -> Point | None:
-    """The person's position, if it was recorded before and after that moment without a gap."""
+def _places(trail: Trail, time_s: float, control_hz: float) -> tuple[Point, ...]:
+    """The person's position, if it was recorded before and after that moment without a gap.
+
+    If the person changed the layer between these records, it is given in both layers, the likelier one first.
+    """
     after = int(np.searchsorted(trail.times_s, time_s))
     if not 0 < after < len(trail.times_s) or trail.times_s[after] - trail.times_s[after - 1] > 2.0 / control_hz:
-        return None
-    x, y = (float(np.interp(time_s, trail.times_s, trail.positions[:, axis])) for axis in (0, 1))
-    return x, y
+        return ()
+    place = trail.position_at(time_s)
+    return tuple(dict.fromkeys((place, *(beside(place, trail.position(row)) for row in (after - 1, after)))))
 
 
 def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -> bool:
@@ -185,7 +250,15 @@ def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> Counter[str]:
 
 def failures_of(figures: EstimateFigures | None, person: str = AGENT) -> tuple[str, ...]:
     """What must not happen to the estimate of a person and did, a sentence each."""
-    if figures is None or figures.contained in (None, 1.0):
+    if figures is None:
+        return ()
+    wrong_s = figures.longest_wrong_s or 0.0
+    wrong = f"the team was sure of a wrong storey of {in_prose(person)} for {wrong_s:.1f} s on end"
+    return *_misses_of(figures, person), *([wrong] if wrong_s > WRONG_S else [])
+
+
+def _misses_of(figures: EstimateFigures, person: str) -> tuple[str, ...]:
+    if figures.contained in (None, 1.0):
         return ()
     if (longest_s := figures.longest_miss_s) is not None:
         text = f"{in_prose(person)} was outside the estimate for {longest_s:.1f} s on end"

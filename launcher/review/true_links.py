@@ -75,6 +75,8 @@ class TrueLinks:
             times_s: (t,) float, mission time.
         """
         t, n = there.shape
+        if (building := self.floor.building) is not None:  # between two records, a gate is seldom crossed half way
+            places = building.settle_all(places.reshape(-1, 2)).reshape(places.shape)
         linked = np.zeros((t, n, n), dtype=np.bool_)
         linked[:, range(n), range(n)] = True
         periods = np.searchsorted(self._floors.changes_s, times_s, side="right")

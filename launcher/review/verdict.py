@@ -11,6 +11,7 @@ from launcher.review.figures_in_words import OVERLOADED_S
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import describe_person
 from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
+from launcher.review.report_storeys import tell_storeys
 from launcher.trace.charges import describe_batteries
 from launcher.trace.maydays import MaydayCall, describe_mayday
 from launcher.trace.robot_waits import describe_shares, describe_wait
@@ -26,8 +27,8 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most thirteen lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
-    lines = _maydays, _detail, _contact, _waiting, _person, _batteries, _leader, _troubles
+    """At most fifteen lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
+    lines = _maydays, _detail, _contact, _storeys, _waiting, _person, _batteries, _leader, _troubles
     return [line for tell in lines for line in tell(missions)]
 
 
@@ -110,6 +111,10 @@ def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {why}"
     elif any(metrics.chain_made_s is not None for metrics in missions.values()):
         yield "Breaks", "none"
+
+
+def _storeys(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    return tell_storeys(missions.values())
 
 
 def _waiting(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:

@@ -18,7 +18,9 @@ from agents.hardware.wheel_limits import TICK_S
 from agents.simulated.scenery import Thing
 from agents.simulator import THING, WALL, Testimony
 from launcher.trace.mission_trace import MissionTrace, Trail
+from launcher.trace.shown_positions import in_frame, storey_at
 from planning.arrays import Floats
+from planning.building import Building
 
 AT_WALL_M: Final = 0.5 * CLEARANCE_M
 """A body is at a wall if it is this near to where it cannot go on. No planned path comes so near."""
@@ -40,6 +42,8 @@ class WallContact(msgspec.Struct, frozen=True, kw_only=True):
     """Mission time of the first contact."""
     first_position: tuple[float, float]
     """Where the robot's centre was then; metres, map frame."""
+    storey: str = ""
+    """In a building, the name of the storey or the flight there."""
 
 
 def find_wall_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
@@ -58,7 +62,7 @@ def find_wall_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
         world = world or World(trace.true_floor, (x, y))
         room = world.space(max(trail.radius_m - CLEARANCE_M, 0.0), (x, y)).free
         gaps_m = np.asarray(shapely.distance(room.polygon.boundary, shapely.points(trail.positions)))
-        found += _contacts(trail, gaps_m, trace.control_hz)
+        found += _contacts(trail, gaps_m, trace.control_hz, trace.true_floor.building)
     return tuple(found)
 
 
@@ -73,7 +77,7 @@ def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
         if trail.role == "robot" and len(trail.times_s):
             centres = np.asarray(shapely.points(trail.positions))
             gaps_m = np.min([_gaps_m(thing, trail, centres) for thing in trace.scenery.things], axis=0)
-            found += _contacts(trail, gaps_m, trace.control_hz)
+            found += _contacts(trail, gaps_m, trace.control_hz, trace.true_floor and trace.true_floor.building)
     return tuple(found)
 
 
@@ -86,18 +90,19 @@ def _gaps_m(thing: Thing, trail: Trail, centres: NDArray[np.object_]) -> Floats:
     return np.where(is_there & has_been_clear, gaps_m, np.inf)
 
 
-def _contacts(trail: Trail, gaps_m: Floats, control_hz: float) -> list[WallContact]:
+def _contacts(trail: Trail, gaps_m: Floats, control_hz: float, building: Building | None) -> list[WallContact]:
     """The summary of a robot's contacts, if it had any, from its gap (n,) at each of its records."""
     touching = np.flatnonzero(gaps_m < AT_WALL_M)
     if not len(touching):
         return []
-    x, y = trail.positions[touching[0]].tolist()
+    first = trail.position(touching[0])
     contact = WallContact(
         robot=trail.peer,
         episodes=len(np.unique(np.cumsum(gaps_m > CLEAR_M)[touching])),
         seconds=len(touching) / control_hz,
         first_s=float(trail.times_s[touching[0]]),
-        first_position=(x, y),
+        first_position=in_frame(first, building),
+        storey=storey_at(first, building),
     )
     return [contact]
 

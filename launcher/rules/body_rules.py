@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import math
 from typing import Final
 
 from agents.mission import Mission
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
+from launcher.trace.across_gates import apart_m
+from planning.building import Building
 from protocol.messages import Point
 
 LOOK_S: Final = 0.1
@@ -22,10 +23,11 @@ class BodyRules:
     Args:
         mission: of the team; says how large robots are.
         team: has not begun.
+        building: if the floor has storeys, so that bodies meet across its gates.
     """
 
-    def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
-        self._team = team
+    def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
+        self._team, self._building = team, building
         self._robots = [team.peers[robot.name] for robot in mission.robots]
         self._radii_m = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
         self._places: dict[str, Point] = {}
@@ -44,6 +46,6 @@ class BodyRules:
     def _judge(self, name: str, place: Point) -> None:
         for other, where in self._places.items():
             touch_m = self._radii_m[name] + self._radii_m[other] - ROUNDING_M
-            if other != name and (apart_m := math.dist(place, where)) < touch_m:
-                text = f"{name} and {other} are {apart_m:.3f} m apart, centre to centre"
+            if other != name and (gap_m := apart_m(place, where, self._building)) < touch_m:
+                text = f"{name} and {other} are {gap_m:.3f} m apart, centre to centre"
                 raise BrokenRule("robots do not touch", text)

@@ -29,6 +29,7 @@ from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Kill, Timetable
 from launcher.simulation import SimulatedTeam
 from launcher.simulation.simulated_peer import SimulatedPeer, holds_lease, read_shared
+from planning.building import Building
 from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.keys import route
@@ -69,9 +70,12 @@ class Invariants:
         team: has not begun; its peers are watched from now on.
         faults: that happen to it. Where a disk is lost, two terms may have the same epoch one after the other, and
             what is numbered by epochs is not judged.
+        building: if the floor has storeys.
     """
 
-    def __init__(self, mission: Mission, team: SimulatedTeam, faults: Timetable) -> None:
+    def __init__(
+        self, mission: Mission, team: SimulatedTeam, faults: Timetable, building: Building | None = None
+    ) -> None:
         mission = mission.as_run()
         keeps_disks = not any(isinstance(fault, Kill) and fault.disk == "lost" for fault in faults.faults)
         self._team, self._further_persons = team, len(mission.persons) - 1
@@ -87,12 +91,12 @@ class Invariants:
             motions = MotionRules(team.peers, dict.fromkeys(team.peers, mission.margin_m))
             self._rules += (motions, LostRules(mission, team.peers))
         if not mission.announces:
-            self._rules += (SetRules(mission, team),)
+            self._rules += (SetRules(mission, team, building),)
         self._looks = [rules.look for rules in self._rules]
         self._found: BrokenRule | None = None
         for peer in team.peers.values():
             peer.said, peer.watch = self._hear, self._look
-        BodyRules(mission, team)
+        BodyRules(mission, team, building)
         team.time.call_at(COUNT_S, self._look_at_memory)
 
     def _hear(self, peer: SimulatedPeer, key: str, payload: bytes) -> None:

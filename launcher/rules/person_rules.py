@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from itertools import product
 from typing import Final
 
@@ -12,6 +11,9 @@ from agents.simulated.visit import is_there
 from launcher.rules.body_rules import LOOK_S, ROUNDING_M
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
+from launcher.trace.across_gates import apart_m
+from launcher.trace.shown_positions import tell_position
+from planning.building import Building
 from protocol.messages import Point
 
 NEARING_M_S: Final = 0.05
@@ -29,9 +31,11 @@ class PersonRules:
     Args:
         mission: of the team; says how large robots and persons are.
         team: has not begun.
+        building: if the floor has storeys, so that bodies meet across its gates.
     """
 
-    def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
+    def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
+        self._building = building
         self._mission, self._team, self._persons = mission, team, brief(mission).team.persons
         self._touch_m = {
             (robot.name, person): mission.build_of(robot.name).robot_radius_m + traits.radius_m - ROUNDING_M
@@ -42,7 +46,7 @@ class PersonRules:
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
-        mission, team = self._mission, self._team
+        mission, team, building = self._mission, self._team, self._building
         names = [
             *(robot.name for robot in mission.robots),
             *(name for name, person in self._persons.items() if is_inside(team, person)),
@@ -51,11 +55,11 @@ class PersonRules:
         for (robot, person), touch_m in self._touch_m.items():
             if person not in now or person not in before:
                 continue
-            apart_m = math.dist(before[robot], before[person])
-            nearing_m_s = (apart_m - math.dist(now[robot], before[person])) / LOOK_S
-            if math.dist(now[robot], now[person]) < touch_m <= apart_m and nearing_m_s > NEARING_M_S:
-                x, y = now[robot]
-                text = f"{robot} hit {person} at ({x:.2f}, {y:.2f}) with {nearing_m_s:.2f} m/s"
+            before_m = apart_m(before[robot], before[person], building)
+            nearing_m_s = (before_m - apart_m(now[robot], before[person], building)) / LOOK_S
+            if apart_m(now[robot], now[person], building) < touch_m <= before_m and nearing_m_s > NEARING_M_S:
+                where = tell_position(now[robot], building, 2, "")
+                text = f"{robot} hit {person} at {where} with {nearing_m_s:.2f} m/s"
                 raise BrokenRule("no robot drives into a person", text)
         self._before = now
         team.time.call_at(team.time.now_s + LOOK_S, self._look)

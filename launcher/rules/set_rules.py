@@ -16,7 +16,9 @@ from launcher.rules.person_rules import is_inside
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
 from launcher.simulation.simulated_peer import SimulatedPeer
+from launcher.trace.shown_positions import tell_position
 from launcher.wording import is_named
+from planning.building import Building
 from protocol.messages import Envelope, Point
 
 EVERY: Final = 8
@@ -47,9 +49,11 @@ class SetRules:
     Args:
         mission: of the team; at least one person does not announce.
         team: has not begun.
+        building: if the floor has storeys.
     """
 
-    def __init__(self, mission: Mission, team: SimulatedTeam) -> None:
+    def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
+        self._building = building
         self._team, self._persons = team, brief(mission).team.persons
         self._estimates: dict[str, tuple[object, dict[str, SharedEstimate]]] = {}
         """By peer: its present role, and the estimates in that."""
@@ -93,6 +97,5 @@ class SetRules:
             self._missed_s.pop((peer.name, person), None)
         elif self._is_strict or now_s > self._missed_s.setdefault((peer.name, person), now_s) + MISSED_S:
             who = f"{person} at " if is_named(person) else ""
-            raise BrokenRule(
-                "the person is inside every estimate", f"{who}({x:.1f}, {y:.1f}) is outside that of {peer.name}"
-            )
+            where = tell_position((x, y), self._building, unit="")
+            raise BrokenRule("the person is inside every estimate", f"{who}{where} is outside that of {peer.name}")

@@ -11,6 +11,7 @@ from agents.simulated.changing_floor import ChangingFloor
 from launcher.rules.body_rules import LOOK_S
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
+from launcher.trace.shown_positions import tell_position
 
 NOTICE_S: Final = 1.0
 """A thing counts when it has been there for so long: a robot needs that time to see it, and to brake."""
@@ -44,7 +45,6 @@ class ThingRules:
                 if gap_m >= self._radii_m[robot.name]:
                     self._clear.add((robot.name, thing))
                 elif (robot.name, thing) in before:
-                    raise BrokenRule(
-                        "robots drive into no thing", f"{robot.name} hit thing {thing} at ({x:.2f}, {y:.2f})"
-                    )
+                    where = tell_position((x, y), self._floor.bare.building, 2, "")
+                    raise BrokenRule("robots drive into no thing", f"{robot.name} hit thing {thing} at {where}")
         self._team.time.call_at(now_s + LOOK_S, self._look)

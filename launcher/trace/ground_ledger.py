@@ -7,6 +7,9 @@ It shares no code with the robots or the leader. It keeps its own ledger of grou
 - A grant overlaps the ground of another robot, and deeper than the robot that gets it, or its way out, does already.
 
 Positions are metres in the map frame. A capsule is x and y of two ends, and a radius.
+
+In a building, all ground of a robot is kept in the layer in which the robot truly is, and moves with it across a gate.
+Ground near a gate also meets the ground on its other side.
 """
 
 from __future__ import annotations
@@ -16,10 +19,16 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
+from launcher.trace.shown_positions import tell_position
+from planning.building import OVERLAP_M, Building, Gate
+from planning.plane import APART_M, shift_m
 from protocol.messages import Capsule, Grants, GroundReport, Point
 
 ROUNDING_M: Final = 0.01
 """Claims are rounded to centimetres."""
+
+NEAR_M: Final = 4.0
+"""A grant for the layer that a robot has left may still be made when the robot is so far beyond the gate."""
 
 
 @dataclass(eq=False)
@@ -35,6 +44,8 @@ class _Entry:
     kept: tuple[Capsule, ...] = ()
     unanswered: dict[tuple[int, int], tuple[Capsule, ...]] = field(default_factory=dict)
     """Epoch and sequence → a grant that no report names yet."""
+    position: Point | None = None
+    """Where it truly was last."""
 
     @property
     def ground(self) -> list[Capsule]:
@@ -46,33 +57,37 @@ class GroundLedger:
 
     Args:
         robots: name → the radius of its body, and the greatest error of its pose, metres.
+        building: in which they drive, if the floor has storeys.
     """
 
-    def __init__(self, robots: Mapping[str, tuple[float, float]]) -> None:
+    def __init__(self, robots: Mapping[str, tuple[float, float]], building: Building | None = None) -> None:
+        self._building = building
         self.breaches: dict[tuple[str, str], str] = {}
         """Robot and rule → a sentence on the first breach."""
         self._entries = {name: _Entry(*sizes) for name, sizes in robots.items()}
 
     def put(self, robot: str, position: Point) -> None:
         """Note that a robot has come to a position by no command: it starts there, or was pushed."""
+        self._follow(self._entries[robot], position)
         self._entries[robot].anchor = position
 
     def see(self, robot: str, position: Point, now_s: float) -> None:
         """Judge a robot's true position."""
-        entry = self._entries[robot]
+        self._follow(entry := self._entries[robot], position)
         if entry.anchor is None or position == entry.anchor:
             return
         if any(_off_axis(position, one) + entry.radius_m <= one[4] for one in entry.ground):
             entry.anchor = position
         elif math.dist(position, entry.anchor) + entry.radius_m > max(entry.stands_on_m, entry.radius_m + ROUNDING_M):
-            x, y = position
-            self._note(robot, "every robot is on its ground", f"left its ground at ({x:.2f}, {y:.2f})", now_s)
+            where = tell_position(position, self._building, 2, "")
+            self._note(robot, "every robot is on its ground", f"left its ground at {where}", now_s)
 
     def hear_report(self, robot: str, report: GroundReport, now_s: float) -> None:
         """Take a robot's report at the moment at which it is made."""
         if not report.holds:
             return
-        entry, (disc, *kept) = self._entries[robot], report.holds
+        entry = self._entries[robot]
+        disc, *kept = self._as_held(report.holds, entry.position)
         for capsule in {*kept} - {*entry.kept}:
             if not any(_contains(one, capsule) for one in entry.ground):
                 self._note(robot, "robots hold only what was granted", "holds ground that it was not granted", now_s)
@@ -84,24 +99,71 @@ class GroundLedger:
         """Take a leader's message at the moment at which it is made, with the true positions of the robots."""
         on_floor = {one.robot for one in grants.holdings}
         for robot, entry in self._entries.items() if on_floor else ():
+            if robot in on_floor:
+                self._follow(entry, positions[robot])
             entry.anchor = (entry.anchor or positions[robot]) if robot in on_floor else None
         for holding in (one for one in grants.holdings if one.granted):
             entry = self._entries[holding.robot]
+            granted = self._as_held(holding.granted, entry.position)
             for other in sorted(on_floor - {holding.robot}):
                 ground = self._entries[other].ground
                 ground.append((*positions[other], *positions[other], self._entries[other].radius_m))
-                if (depth_m := _overlap(holding.granted, ground)) <= ROUNDING_M:
+                ground += self._across_gates(ground, positions[other], positions[holding.robot])
+                if (depth_m := _overlap(granted, ground)) <= ROUNDING_M:
                     continue
                 # The leader knows the robot's position only as its pose has it.
                 x, y = positions[holding.robot]
-                reach_m = entry.stands_on_m + entry.pose_error_m + math.dist((x, y), holding.granted[0][:2])
+                reach_m = entry.stands_on_m + entry.pose_error_m + math.dist((x, y), granted[0][:2])
                 if depth_m > _overlap([(x, y, x, y, reach_m), *entry.ground], ground) + ROUNDING_M:
                     text = f"was granted ground that reaches {depth_m:.2f} m into that of {other}"
                     self._note(holding.robot, "no two robots are granted the same ground", text, now_s)
-            entry.unanswered[grants.authority.epoch, grants.authority.sequence] = holding.granted
+            entry.unanswered[grants.authority.epoch, grants.authority.sequence] = granted
+
+    def _follow(self, entry: _Entry, position: Point) -> None:
+        """Move a robot's ground with it, if it has crossed a gate."""
+        before, entry.position = entry.position, position
+        if before is not None and abs(position[0] - before[0]) > APART_M:
+            entry.kept = self._as_held(entry.kept, position)
+            entry.unanswered = {number: self._as_held(one, position) for number, one in entry.unanswered.items()}
+            if entry.anchor is not None:
+                entry.anchor = self._as_held(((*entry.anchor, *entry.anchor, 0.0),), position)[0][:2]
+
+    def _as_held(self, ground: tuple[Capsule, ...], position: Point | None) -> tuple[Capsule, ...]:
+        """Ground in the layer of a robot, as far as it is in a layer that a gate near the robot leads to."""
+        if position is None or all(abs(one[0] - position[0]) <= APART_M for one in ground):
+            return ground
+        return tuple(
+            _moved(one, position) if self._building is None or self._gate(one[:2], position) else one for one in ground
+        )
+
+    def _across_gates(self, ground: Iterable[Capsule], holder: Point, position: Point) -> list[Capsule]:
+        """The part of a robot's ground that another one at a position meets across a gate, moved into its layer."""
+        if (building := self._building) is None:
+            return []
+        layers, found = (building.layer_of(holder), building.layer_of(position)), []
+        for gate in building.gates_of[layers[0]]:
+            if {gate.storey, gate.flight} == {*layers}:
+                half_m = 0.5 * gate.width_m
+                line = *gate.at(layers[0], 0.0, -half_m), *gate.at(layers[0], 0.0, half_m), 0.0
+                found += [_moved(one, position) for one in ground if _between_axes(one, line) <= OVERLAP_M]
+        return found
+
+    def _gate(self, other: Point, position: Point) -> Gate | None:
+        """The gate near a position that leads into the layer of another one."""
+        assert self._building is not None
+        own, onward = self._building.layer_of(position), self._building.layer_of(other)
+        gates = (gate for gate in self._building.gates_of[own] if {gate.storey, gate.flight} == {own, onward})
+        return next((gate for gate in gates if math.dist(position, gate.at(own)) <= NEAR_M + gate.width_m), None)
 
     def _note(self, robot: str, rule: str, text: str, now_s: float) -> None:
         self.breaches.setdefault((robot, rule), f"{robot} {text} after {now_s:.1f} s")
+
+
+def _moved(capsule: Capsule, position: Point) -> Capsule:
+    """A capsule in the layer of a position."""
+    ax, ay, bx, by, radius_m = capsule
+    by_m = shift_m(ax, position[0])
+    return ax + by_m, ay, bx + by_m, by, radius_m
 
 
 def _off_axis(position: Point, capsule: Capsule) -> float:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import math
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+from planning.plane import step_m
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -45,7 +45,7 @@ def _hold_ups_of(person: PersonTrace, end_s: float) -> list[HoldUp]:
         at_s, position = from_s, record.position
         if found:
             last = found[-1]
-            if math.dist(position, last.position) < HEADWAY_M and from_s < last.at_s + last.lasted_s + AGAIN_S:
+            if step_m(position, last.position) < HEADWAY_M and from_s < last.at_s + last.lasted_s + AGAIN_S:
                 at_s, _, position = found.pop()
         found.append(HoldUp(at_s, max(until_s, from_s) - at_s, position))
     return found

@@ -11,6 +11,7 @@ import msgspec
 from agents.situation.whereabouts import PersonDisc, describe_disc, disc_around
 from launcher.mayday_answers import acknowledgement_of, ending_of, is_answer
 from launcher.trace.mission_trace import MissionTrace
+from launcher.trace.shown_positions import building_of, in_frame, storey_at
 from launcher.wording import in_prose
 from planning.environment.named_rooms import Room, room_at
 from protocol.carrying.channels import MAYDAY
@@ -33,6 +34,8 @@ class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
     """The caller was at most this far from that centre at the time of the call."""
     room: str | None
     """The named room that holds the centre. The caller may have been in another one."""
+    storey: str = ""
+    """In a building, the name of the storey or the flight that holds the centre. The same doubt applies."""
     where: str = ""
     """The position in words, with the bound and all rooms that the caller's region touched."""
     arrived_s: float | None
@@ -64,14 +67,15 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
         answers = ((time_s, one) for time_s, peer, one in trace.maydays if peer == base and one.text in texts)
         return next((time_s for time_s, one in answers if one.agent in ("", caller)), None)
 
-    found = []
+    found, building = [], building_of(rooms)
     for at_s, caller, text, reached_s in sorted(calls, key=lambda call: call[0]):
         if not is_answer(text):
             disc = _locate(trace, caller, at_s)
             room = disc and room_at(rooms, disc.center)
             found.append(
                 MaydayCall(
-                    caller=caller, at_s=at_s, text=text, center=disc.center if disc else None,
+                    caller=caller, at_s=at_s, text=text, center=in_frame(disc.center, building) if disc else None,
+                    storey=storey_at(disc.center, building) if disc else "",
                     within_m=disc.radius_m if disc else None, room=room.name if room else None,
                     where=describe_disc(disc), arrived_s=reached_s,
                     acknowledged_s=answered_s(acknowledgement_of, caller, at_s),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Literal
 
 import numpy as np
@@ -33,6 +34,7 @@ from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from launcher.trace.person_trace import PersonTrace
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.plane import APART_M, all_beside, between
 from planning.radio.radio_model import RadioModel
 from protocol.messages import (
     ChainReport,
@@ -40,6 +42,7 @@ from protocol.messages import (
     EstimateReport,
     LearnedRadio,
     MapCorrections,
+    Point,
     ReliefReport,
     RoleName,
 )
@@ -57,7 +60,39 @@ class Trail:
     times_s: Floats
     """(n,) float, mission time, ascending."""
     positions: Floats
-    """(n, 2) float, metres, map frame."""
+    """(n, 2) float, metres, map frame; in a building, points of the plane (:mod:`planning.plane`)."""
+    climbs: bool = False
+    """Whether it is a robot that takes stairs."""
+
+    def position(self, row: int) -> Point:
+        """The position of one record, metres."""
+        x, y = self.positions[row].tolist()
+        return x, y
+
+    def positions_at(self, times_s: Floats) -> Floats:
+        """Positions (t, 2), metres, at mission times (t,), in a trail that is not empty.
+
+        They lie evenly between two records, and in the layer of the nearer one.
+        """
+        if not self._changes_layer:
+            return np.column_stack([np.interp(times_s, self.times_s, axis) for axis in self.positions.T])
+        rows = np.interp(times_s, self.times_s, np.arange(len(self.times_s)))
+        before = np.minimum(rows.astype(np.int64), len(self.times_s) - 2)
+        return between(self.positions[before], self.positions[before + 1], rows - before)
+
+    def position_at(self, time_s: float) -> Point:
+        """:meth:`positions_at` for one time."""
+        x, y = self.positions_at(np.array([time_s]))[0].tolist()
+        return x, y
+
+    @cached_property
+    def _changes_layer(self) -> bool:
+        return bool((np.abs(np.diff(self.positions[:, 0])) > APART_M).any())
+
+
+def step_lengths_m(positions: Floats) -> Floats:
+    """The lengths (n - 1,) of the short steps between positions (n, 2) as seen from above, metres, in any layers."""
+    return np.asarray(np.hypot(*(all_beside(positions[1:], positions[:-1]) - positions[:-1]).T))
 
 
 @dataclass(frozen=True, eq=False)
@@ -181,6 +216,7 @@ class MissionTrace:
                 *_radius_and_speed(mission, entry.name),
                 np.array([time_s for time_s, _ in tracks[entry.name]], dtype=np.float64),
                 np.array([track.position for _, track in tracks[entry.name]], dtype=np.float64).reshape(-1, 2),
+                climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
             )
             for entry in mission.roster
         )

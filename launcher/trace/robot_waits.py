@@ -14,7 +14,9 @@ from msgspec import structs
 
 from agents.wording import describe_hold_up, hold_up_of, is_standing
 from launcher.trace.intervals import SILENT_S
+from launcher.trace.shown_positions import building_of, in_frame, on_storey, storey_at
 from planning.environment.named_rooms import Room, room_at
+from planning.plane import step_m
 from protocol.messages import DrivingReport, Point
 
 if TYPE_CHECKING:
@@ -29,6 +31,7 @@ LEAST_S: Final = 0.25
 _CAUSES: Final = {
     "teammate": "teammates",
     "person": "a person",
+    "stairs": "a person on stairs",
     "ground": "the leader's grants",
     "lease": "a leader",
     "operator": "a task",
@@ -51,6 +54,8 @@ class RobotWait(msgspec.Struct, frozen=True, kw_only=True):
     """Of the robot at its middle; metres, map frame."""
     room: str = ""
     """The name of the room there; empty if it has none."""
+    storey: str = ""
+    """In a building, the name of the storey or the flight there."""
     driving: DrivingReport
     """What the robot reported there, without its intention."""
 
@@ -125,7 +130,8 @@ def main_hold_up(
 
 def describe_wait(wait: RobotWait) -> str:
     """Such as "robot3 waited for robot5 in the door (1.2 s)"."""
-    return f"{describe_hold_up(wait.robot, wait.driving, wait.room, past=True)} ({wait.lasted_s:.1f} s)"
+    text = describe_hold_up(wait.robot, wait.driving, wait.room, past=True)
+    return f"{text}{on_storey(wait.storey)} ({wait.lasted_s:.1f} s)"
 
 
 def describe_shares(shares: Sequence[Mapping[str, float]], most: int | None = None) -> str:
@@ -162,7 +168,7 @@ def _waits_for_teammates(periods: Sequence[_Period]) -> list[list[_Period]]:
             if (
                 wait is None
                 or period.from_s > wait[-1].until_s + AGAIN_S
-                or math.dist(period.position, wait[0].position) > HEADWAY_M
+                or step_m(period.position, wait[0].position) > HEADWAY_M
             ):
                 waits.append(wait := [])
                 latest[period.driving.waits_for] = wait
@@ -172,12 +178,13 @@ def _waits_for_teammates(periods: Sequence[_Period]) -> list[list[_Period]]:
 
 def _as_wait(periods: Sequence[_Period], lasted_s: float, rooms: Sequence[Room]) -> RobotWait:
     middle = periods[len(periods) // 2]
-    room = room_at(rooms, middle.position)
+    room, building = room_at(rooms, middle.position), building_of(rooms)
     return RobotWait(
         robot=middle.robot,
         at_s=periods[0].from_s,
         lasted_s=lasted_s,
-        position=middle.position,
+        position=in_frame(middle.position, building),
+        storey=storey_at(middle.position, building),
         room="" if room is None else room.name,
         driving=structs.replace(middle.driving, intention=()),
     )
