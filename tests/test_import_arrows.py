@@ -124,7 +124,7 @@ MAY_USE = {
     " protocol/*",
     "launcher/review": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment protocol/*"
     " planning/links planning/map_files planning/radio planning/world",
-    "launcher/pages": "launcher launcher/trace launcher/review agents agents/team planning/environment"
+    "launcher/pages": "launcher launcher/trace launcher/review agents agents/peer agents/team planning/environment"
     " agents/mapping agents/situation planning/map_files planning/world protocol/messages",
     "launcher/offline": "launcher launcher/scenario_file planning/* protocol/messages",
     "launcher/studies": "maps launcher launcher/* agents agents/* planning/* estimation estimation/* protocol"

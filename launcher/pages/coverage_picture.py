@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+import math
+from collections.abc import Iterable, Iterator, Mapping
 from html import escape
 from typing import TYPE_CHECKING
 
@@ -14,6 +15,7 @@ from agents.team.known_radio import map_of
 from agents.wording import describe_position
 from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import draw_peer
+from launcher.pages.storey_sheet import sheets_of
 from launcher.pages.ways_picture import LONG_SIDE
 from launcher.wording import counted
 
@@ -27,23 +29,32 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
     told = [(at_s, report) for at_s, report in trace.coverages if report.epoch]
     if not told:
         return
-    (at_s, report), sheet = told[-1], MapSheet(floor, np.reshape(floor.bounds, (2, 2)), LONG_SIDE)
+    (at_s, report), corners = told[-1], np.reshape(floor.bounds, (2, 2))
+    sheets: Iterable[MapSheet] = (
+        sheets_of(floor, corners, LONG_SIDE, math.inf) if floor.building else [MapSheet(floor, corners, LONG_SIDE)]
+    )
     known, believed = map_of(report.learned), trace.radio.known
     covered, lossy = covered_floor(report, floor.polygon), lossy_floor(report.learned)
     yield "<section class='map'><h2>Radio</h2>"
     yield f"<p>The team expected a wall to cost {believed.wall_db:.1f} dB."
     yield f"After {counted(known.readings, 'measured link')} it takes {known.wall_db:.1f} dB,"
     yield f"with a standard deviation of {known.wall_doubt_db:.1f} dB."
+    if floor.building is not None:
+        yield f"It expected a floor between two storeys to cost {believed.floor_db:.1f} dB, and takes"
+        yield f"{report.learned.floor_db:.1f} dB, with a standard deviation of {report.learned.floor_doubt_db:.1f} dB."
     if places := [describe_position(place, floor.rooms) for place in known.lossy_places]:
         yield f"It suspects something that radio passes badly {escape('; '.join(places))}."
     yield f"At {at_s:.0f} s the team covered {100.0 * shapely.area(covered) / floor.area:.0f} % of the floor.</p>"
-    yield f'<figure><svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
-    yield f'aria-label="The map, with the floor that the team covers">{sheet.floor(floor)}'
-    yield f'<path class="covered" fill-rule="evenodd" d="{sheet.outline(covered)}"/>'
-    yield f'<path class="lossy" d="{sheet.outline(lossy)}{sheet.hatch(lossy, 6.0)}"/>{sheet.names(floor)}'
-    for trail in (one for one in trace.trails if len(one.times_s)):
-        at = sheet.point([np.interp(at_s, trail.times_s, axis) for axis in trail.positions.T])
-        yield draw_peer(trail.peer, at, "agent" * (trail.peer in trace.persons), colours[trail.peer])
-    yield "</svg></figure><p class='note'>Green: where the team expected a person to be in contact, with its margin."
+    positions = {trail.peer: trail.position_at(at_s) for trail in trace.trails if len(trail.times_s)}
+    for sheet in sheets:
+        yield f'<figure>{sheet.heading()}<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" '
+        yield f'role="img" aria-label="The map, with the floor that the team covers">{sheet.floor(floor)}'
+        yield f'<path class="covered" fill-rule="evenodd" d="{sheet.outline(covered)}"/>{sheet.stairs()}'
+        yield f'<path class="lossy" d="{sheet.outline(lossy)}{sheet.hatch(lossy, 6.0)}"/>{sheet.names(floor)}'
+        for peer, position in positions.items():
+            if sheet.has(position):
+                yield draw_peer(peer, sheet.point(position), "agent" * (peer in trace.persons), colours[peer])
+        yield "</svg></figure>"
+    yield "<p class='note'>Green: where the team expected a person to be in contact, with its margin."
     yield "Hatched: places that the team suspects of a loss. It can locate one only where its links have crossed.</p>"
     yield "</section>"

@@ -40,6 +40,9 @@ class MapSheet:
         bounds: least x and y, and greatest x and y, of what may be shown, metres; None: those of the map.
     """
 
+    title = ""
+    """The name of the storey; empty for a single floor."""
+
     def __init__(
         self,
         environment: Environment,
@@ -59,6 +62,18 @@ class MapSheet:
     def point(self, place: Sequence[float] | Floats) -> tuple[float, float]:
         """Where a place is in the picture."""
         return self._scale * (place[0] - self._west), self._scale * (self._north - place[1])
+
+    def has(self, _place: Sequence[float] | Floats, /) -> bool:
+        """Whether somebody at a place belongs in this picture. On a single floor, everybody does."""
+        return True
+
+    def heading(self) -> str:
+        """What stands above the picture: the name of its storey, if it has one."""
+        return f"<h4>Storey <bdi>{escape(self.title)}</bdi></h4>" if self.title else ""
+
+    def stairs(self, _letter: float = 12.0, /) -> str:
+        """The flights and lifts of a storey, to be drawn after the floor. A single floor has none."""
+        return ""
 
     def place(self, point: tuple[float, float]) -> tuple[float, float]:
         """Where a point of the picture is on the map."""

@@ -11,10 +11,12 @@ import numpy as np
 
 from launcher.pages.found_map import FoundMap
 from launcher.pages.map_sheet import MapSheet
+from launcher.pages.storey_sheet import sheets_of
 from launcher.review.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.chain_breaks import ways_from
 from launcher.wording import in_prose, is_named
 from planning.environment import Environment
+from planning.plane import beside
 from protocol.messages import Point
 
 RADIUS: Final = 7.5
@@ -32,6 +34,9 @@ KEY: Final = (
 CREW_KEY: Final = KEY.replace("A: the person.", "Squares: persons.").replace("the person's", "that person's")
 """The same for a crew."""
 
+STOREY_KEY: Final = "A dotted ring is above or below somebody on another storey, to whom a link leads."
+"""What is added to either in a building."""
+
 
 def draw_moment(
     environment: Environment,
@@ -42,6 +47,8 @@ def draw_moment(
 ) -> str:
     """Draw who was joined to either end of the broken link, that link, and the person's path around that moment.
 
+    In a building there is a picture for the storey of the person, and for that of either end of the link.
+
     Args:
         environment: the map.
         moment: when the chain broke.
@@ -51,21 +58,45 @@ def draw_moment(
     """
     places = moment.places
     shown = np.array([*places.values(), *moment.way])
-    sheet = MapSheet(environment, shown, bounds=found.bounds(shown) if found else None)
+    if environment.building is None:
+        sheet = MapSheet(environment, shown, bounds=found.bounds(shown) if found else None)
+        return _draw_sheet(environment, sheet, moment, link, colours, found)
+    concerned = [places[name] for name in (*link, moment.persons[0]) if name in places] or [*places.values()]
+    return "".join(
+        one.heading() + _draw_sheet(environment, one, moment, link, colours, found)
+        for one in sheets_of(environment, shown)
+        if any(map(one.has, concerned))
+    )
+
+
+def _draw_sheet(
+    environment: Environment,
+    sheet: MapSheet,
+    moment: BrokenMoment,
+    link: tuple[str, str],
+    colours: Mapping[str, str] | None,
+    found: FoundMap | None,
+) -> str:
+    places = moment.places
+    own = {name: place for name, place in places.items() if sheet.has(place)}
+    links = [("sight", ends) for ends in _sights(environment, moment, link)]
+    links += [("broken", link)] if set(link) <= places.keys() else []
+    links = [(kind, ends) for kind, ends in links if own.keys() & ends]
     parts = [
         f'<svg viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" aria-label="When the chain broke">',
         found.draw(sheet) if found else sheet.floor(environment),
+        sheet.stairs(8.0),
         sheet.names(environment, 9.0),
-        *(f'<path class="sight" d="{sheet.line(ends)}"/>' for ends in _sights(environment, moment, link)),
+        *(f'<path class="{kind}" d="{sheet.line([places[name] for name in ends])}"/>' for kind, ends in links),
     ]
-    if set(link) <= places.keys():
-        parts.append(f'<path class="broken" d="{sheet.line([places[name] for name in link])}"/>')
     parts.append(f'<path class="way" d="{sheet.way(np.array(moment.way))}"/>')
-    parts += draw_peers(environment, sheet, places, moment.gone, colours, moment.persons)
+    beyond = {name for _, ends in links for name in ends} - own.keys()
+    parts += [draw_peer(name, sheet.point(places[name]), "beyond") for name in sorted(beyond)]
+    parts += draw_peers(environment, sheet, own, moment.gone, colours, moment.persons)
     return "".join(parts) + "</svg>"
 
 
-def _sights(environment: Environment, moment: BrokenMoment, link: tuple[str, str]) -> Iterator[tuple[Point, Point]]:
+def _sights(environment: Environment, moment: BrokenMoment, link: tuple[str, str]) -> Iterator[tuple[str, str]]:
     """The fewest links that join everybody to an end of the link who was joined to it."""
     names = [name for name in moment.places if name not in moment.gone]
     places = [moment.places[name] for name in names]
@@ -79,7 +110,7 @@ def _sights(environment: Environment, moment: BrokenMoment, link: tuple[str, str
     for end in link:
         if end in names:
             drawn |= {way[-2:] for way in ways_from(names.index(end), sees).values() if len(way) > 1}
-    yield from ((places[one], places[other]) for one, other in sorted(drawn))
+    yield from ((names[one], names[other]) for one, other in sorted(drawn))
 
 
 def draw_peers(
@@ -113,7 +144,8 @@ def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environmen
         if any(math.dist((x, y), other) < 2.0 * RADIUS for other in taken):
             continue
         is_shown = 0.0 <= x <= sheet.width and 0.0 <= y <= sheet.height
-        if not step or (is_shown and environment.line_of_sight(place, sheet.place((x, y)))):
+        there = sheet.place((x, y)) if environment.building is None else beside(sheet.place((x, y)), place)
+        if not step or (is_shown and environment.line_of_sight(place, there)):
             return x, y
     return wish
 

@@ -76,6 +76,10 @@ article h3 small { display: block }
 main svg g.rooms text { fill: var(--soft); font-weight: 400; text-anchor: middle; dominant-baseline: central;
   unicode-bidi: plaintext; stroke: var(--sheet); stroke-width: 3; stroke-linejoin: round; paint-order: stroke }
 .wall { stroke: var(--wall); fill: none; stroke-linejoin: round }
+.steps { fill: var(--code); stroke: var(--wall); stroke-width: .7 }
+.beyond { fill: var(--sheet); stroke: var(--soft); stroke-dasharray: 2 2 }
+.beyond + text { fill: var(--soft) }
+h4 { font-size: 14px; margin: 10px 0 4px }
 .sight { stroke: var(--sight); fill: none; opacity: .6 }
 .broken { stroke: var(--red); fill: none; stroke-dasharray: 7 5; stroke-width: 2 }
 .gone { fill-opacity: .35 }

@@ -11,7 +11,7 @@ from msgspec import structs
 
 from launcher.pages.coverage_picture import draw_coverage
 from launcher.pages.found_map import FoundMap
-from launcher.pages.moment_picture import CREW_KEY, KEY, draw_moment
+from launcher.pages.moment_picture import CREW_KEY, KEY, STOREY_KEY, draw_moment
 from launcher.pages.page_style import STYLE
 from launcher.pages.run_style import RUN_STYLE
 from launcher.pages.timeline import Timeline, listed_breaks
@@ -128,6 +128,11 @@ class RunPage:
         if metrics.estimate is not None and metrics.estimate.error_median_m is not None:
             whose = "a person's" if metrics.persons else "the person's"
             yield f"{metrics.estimate.error_median_m:.2f} m", f"median error of {whose} estimated position"
+        if metrics.estimate is not None and metrics.estimate.right_storey is not None:
+            yield (
+                f"{100.0 * metrics.estimate.right_storey:.1f} %",
+                "right storey, as a share of the time off the stairs",
+            )
         if metrics.batteries:
             least = min(one.least_charge for one in metrics.batteries.values())
             reliefs = sum(len(one.reliefs_s) for one in metrics.batteries.values())
@@ -141,7 +146,7 @@ class RunPage:
 
     def _strip(self) -> Iterator[str]:
         yield "<section><h2>Timeline</h2>"
-        yield from Timeline(self._trace, self._metrics, self._colours).draw()
+        yield from Timeline(self._trace, self._metrics, self._colours, self._run.environment.building).draw()
         yield f'<p class="note">{" ".join(self._remarks())}</p></section>'
 
     def _remarks(self) -> Iterator[str]:
@@ -153,6 +158,11 @@ class RunPage:
             yield "The person's true position is unknown, so it is also unknown whether the chain held."
         else:
             yield "Chain: a thin line while the person was in contact, and red during a break."
+        if self._run.environment.building is not None:
+            if any(person.is_known for person in self._trace.persons.values()):
+                yield f"Storey: where {who} truly was; grey on stairs."
+            if self._trace.estimates:
+                yield "Shown: the storey that the team named; grey while it could not rule out others."
         if self._trace.estimates:
             yield f"Region: the area of the team's estimate of {who}'s position."
         elif self._run.mission.announces:
@@ -196,7 +206,8 @@ class RunPage:
         pictured = sorted(self._breaks, key=lambda one: -one.lasted_s)[:MOST_PICTURED]
         yield "<div class='cards'>"
         yield from (self._card(number, one) for number, one in enumerate(self._breaks, 1) if one in pictured)
-        yield f"</div><p class='note'>{CREW_KEY if self._metrics.persons else KEY}</p>"
+        storeys = f" {STOREY_KEY}" if self._run.environment.building else ""
+        yield f"</div><p class='note'>{CREW_KEY if self._metrics.persons else KEY}{storeys}</p>"
         if len(pictured) < len(self._breaks):
             yield f"<details><summary>{counted(len(self._breaks) - len(pictured), 'shorter break')}</summary><ul>"
             for number, one in enumerate(self._breaks, 1):

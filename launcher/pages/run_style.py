@@ -27,6 +27,9 @@ h1 { overflow-wrap: anywhere }
 .row .lost:not(:empty) { min-width: 12px }
 .row .led { background: var(--c); color: var(--on); padding: 0 6px; line-height: 24px; border-radius: 3px;
   text-overflow: ellipsis }
+.row .storey { background: var(--hue0); color: var(--on); padding: 0 6px; line-height: 24px; text-overflow: ellipsis;
+  border-left: 1px solid var(--sheet) }
+.row .storey.unsure { background: var(--line); color: var(--ink) }
 .row b { font-weight: 500 }
 .row .fault { background: var(--hue1); border-radius: 3px; min-width: 5px }
 .row .told { padding-left: 8px; line-height: 24px; text-overflow: ellipsis }

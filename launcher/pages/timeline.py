@@ -1,4 +1,4 @@
-"""A strip over the time of a mission: contact, how well persons were located, batteries, who led, and what failed.
+"""A strip over the time of a mission: contact, storeys, how well persons were located, batteries, leaders and faults.
 
 It is made of boxes whose places are shares of the time, so that its text keeps its size on any screen.
 """
@@ -9,7 +9,7 @@ import math
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
-from itertools import compress
+from itertools import compress, groupby
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from launcher.review.report_crew import PersonFigures
     from launcher.trace.mission_trace import MissionTrace
     from planning.arrays import Floats
+    from planning.building import Building
 
 MOST_TICKS: Final = 8
 
@@ -47,9 +48,13 @@ class Timeline:
         trace: of the mission.
         metrics: its figures.
         colours: of the peers.
+        building: if the floor has storeys.
     """
 
-    def __init__(self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str]) -> None:
+    def __init__(
+        self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str], building: Building | None = None
+    ) -> None:
+        self._building = building
         self._trace, self._metrics, self._colours = trace, metrics, colours
         self._duration_s = max(metrics.duration_s, 1e-3)
 
@@ -62,6 +67,9 @@ class Timeline:
         for name, one in metrics.persons.items():
             yield _row(escape(name), "".join(self._person(one)), colour=self._colours[name])
         regions = {name: estimates_of_one(self._trace.for_person(name)) for name in self._trace.persons}
+        if self._building is not None:
+            for name, estimates in regions.items():
+                yield from self._storeys(name, estimates, self._building)
         if regions := {name: estimates for name, estimates in regions.items() if estimates}:
             yield _row("region", self._region(regions), "tall")
         if metrics.batteries:
@@ -110,6 +118,24 @@ class Timeline:
                 text = str(number) if len(numbered) <= MOST_NUMBERS else ""
                 until_s = one.at_s + one.lasted_s
                 yield self._box("lost", one.at_s, until_s, f"{number}. {describe_break(one)}", text, f"break{number}")
+
+    def _storeys(self, name: str, estimates: Sequence[tuple[float, Estimate]], building: Building) -> Iterator[str]:
+        """A row for the storeys and flights on which a person was, and one for the storeys that the team named."""
+        trail, person = next(one for one in self._trace.trails if one.peer == name), self._trace.persons[name]
+        inside = person.is_inside(trail.times_s)
+        layers = zip(trail.times_s[inside].tolist(), building.layers_of(trail.positions[inside]).tolist(), strict=True)
+        truly = [(at_s, building.name_layer(layer), building.flight_of(layer) is None) for at_s, layer in layers]
+        shown = [(at_s, " or ".join(one.storeys), len(one.storeys) == 1) for at_s, one in estimates]
+        whose = f"{name}: " if is_named(name) else ""
+        for title, states in (("storey", truly), ("shown", shown)):
+            changes = [next(same) for _, same in groupby(states, lambda state: state[1])]
+            ends_s = [*(at_s for at_s, *_ in changes[1:]), min(person.inside_s[1], self._duration_s)]
+            boxes = "".join(
+                self._box(f"storey{' unsure' * (not is_one)}", at_s, end_s, f"{whose}{text}, from {at_s:.1f} s", text)
+                for (at_s, text, is_one), end_s in zip(changes, ends_s, strict=False)
+            )
+            if boxes:
+                yield _row(title, boxes, colour=self._colours[name] if whose else "")
 
     def _region(self, regions: Mapping[str, list[tuple[float, Estimate]]]) -> str:
         """The area of the set in which each person was known to be, on a logarithmic scale."""

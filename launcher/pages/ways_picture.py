@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from itertools import cycle, product
 from typing import TYPE_CHECKING, Final
@@ -14,6 +14,7 @@ from agents.team.self_report import silence_s
 from launcher.pages.map_sheet import MapSheet
 from launcher.pages.moment_picture import draw_peer
 from launcher.pages.page_style import HUES, PERSON_HUES
+from launcher.pages.storey_sheet import sheets_of
 from launcher.pages.timeline import estimates_of_one, ticks_of
 from launcher.wording import in_prose, named_persons
 
@@ -64,26 +65,35 @@ class WaysPicture:
         ways = [*(trail.positions for trail in self._trails), *self._believed.values()]
         west, south, east, north = environment.bounds
         places = np.concatenate(ways or [np.array([(west, south), (east, north)])])
-        if found is None:
-            self._sheet = MapSheet(environment, places, LONG_SIDE, AROUND_M)
+        self._sheets: Sequence[MapSheet]
+        if environment.building is not None:
+            self._sheets = [*sheets_of(environment, places, LONG_SIDE, AROUND_M if ways and not found else math.inf)]
+        elif found is None:
+            self._sheets = [MapSheet(environment, places, LONG_SIDE, AROUND_M)]
         else:
-            self._sheet = MapSheet(environment, places, LONG_SIDE, math.inf, found.bounds(places))
+            self._sheets = [MapSheet(environment, places, LONG_SIDE, math.inf, found.bounds(places))]
 
     def draw(self, breaks: tuple[ChainBreak, ...]) -> str:
-        """The picture; where the agent was at each break is marked with the number of the break."""
-        sheet = self._sheet
+        """The picture, or one for each storey; where the agent was at each break is marked with its number."""
+        return "".join(sheet.heading() + self._draw(sheet, breaks) for sheet in self._sheets)
+
+    def _draw(self, sheet: MapSheet, breaks: tuple[ChainBreak, ...]) -> str:
         parts = [
             f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
             'aria-label="The map, with the paths of the robots and the person">',
             self._found.draw(sheet) if self._found else sheet.floor(self._environment),
+            sheet.stairs(),
             sheet.names(self._environment),
-            *(f'<g class="of{place}">{self._way(trail)}</g>' for place, trail in enumerate(self._trails)),
+            *(f'<g class="of{place}">{self._way(sheet, trail)}</g>' for place, trail in enumerate(self._trails)),
         ]
         for name, way in self._believed.items():
             parts.append(f'<path class="believed" style="--c:{self._colours[name]}" d="{sheet.way(way)}"/>')
-            parts.append(draw_peer(name, sheet.point(way[-1]), "agent gone", self._colours[name]))
-        parts += [*self._times(), *self._marks(breaks)]
+            if sheet.has(way[-1]):
+                parts.append(draw_peer(name, sheet.point(way[-1]), "agent gone", self._colours[name]))
+        parts += [*self._times(sheet), *self._marks(sheet, breaks)]
         for place, trail in enumerate(self._trails):
+            if not sheet.has(trail.positions[-1]):
+                continue
             at = sheet.point(trail.positions[-1])
             gone = self._trace.duration_s - trail.times_s[-1] > silence_s(self._trace.control_hz)
             kind = " ".join(["agent"] * (trail.peer in self._trace.persons) + ["gone"] * bool(gone))
@@ -103,34 +113,36 @@ class WaysPicture:
         )
         return f'<style>{rules}</style><div class="peers">{boxes}</div>'
 
-    def _way(self, trail: Trail) -> str:
+    def _way(self, sheet: MapSheet, trail: Trail) -> str:
         """The way in pieces, as far as it is known, and where it began."""
         if float(np.hypot(*(trail.positions - trail.positions[0]).T).max()) < STROLL_M:
             return ""
         gaps = np.flatnonzero(np.diff(trail.times_s) > silence_s(self._trace.control_hz)) + 1
-        path = "".join(self._sheet.way(piece) for piece in np.split(trail.positions, gaps))
-        x, y = self._sheet.point(trail.positions[0])
+        path = "".join(sheet.way(piece) for piece in np.split(trail.positions, gaps))
+        x, y = sheet.point(trail.positions[0])
         kind = "trail agents" if trail.role == "tracked_agent" else "trail"
-        return (
-            f'<path class="{kind}" style="stroke:{self._colours[trail.peer]}" d="{path}"/>'
-            f'<circle class="start" style="stroke:{self._colours[trail.peer]}" cx="{x:.1f}" cy="{y:.1f}" r="4"/>'
-        )
+        stroke = f'style="stroke:{self._colours[trail.peer]}"'
+        start = f'<circle class="start" {stroke} cx="{x:.1f}" cy="{y:.1f}" r="4"/>'
+        return f'<path class="{kind}" {stroke} d="{path}"/>{start * sheet.has(trail.positions[0])}'
 
-    def _times(self) -> Iterator[str]:
+    def _times(self, sheet: MapSheet) -> Iterator[str]:
         """When each person was where, at the ticks of the strip."""
         shown: list[tuple[float, float]] = []
         for agent, at_s in product(self._persons.values(), ticks_of(self._trace.duration_s)[1:]):
-            x, y = self._sheet.point([np.interp(at_s, agent.times_s, axis) for axis in agent.positions.T])
+            if not sheet.has(place := agent.position_at(at_s)):
+                continue
+            x, y = sheet.point(place)
             if agent.times_s[0] <= at_s <= agent.times_s[-1] and all(math.dist((x, y), one) > APART for one in shown):
                 shown.append((x, y))
                 yield f'<circle class="time" style="--c:{self._colours[agent.peer]}" cx="{x:.1f}" cy="{y:.1f}" r="3"/>'
                 yield f'<text class="time" x="{x + 6:.1f}" y="{y + 14:.1f}">{at_s} s</text>'
 
-    def _marks(self, breaks: tuple[ChainBreak, ...]) -> Iterator[str]:
+    def _marks(self, sheet: MapSheet, breaks: tuple[ChainBreak, ...]) -> Iterator[str]:
         """Where the person was whose chain broke."""
         for number, one in enumerate(breaks, 1):
-            agent = self._persons[one.agent]
-            x, y = self._sheet.point([np.interp(one.at_s, agent.times_s, axis) for axis in agent.positions.T])
+            if not sheet.has(place := self._persons[one.agent].position_at(one.at_s)):
+                continue
+            x, y = sheet.point(place)
             yield f'<a href="#break{number}"><path class="cross" d="M{x - 5:.1f} {y - 5:.1f}l10 10m0-10l-10 10"/>'
             yield f'<text class="number" x="{x + 8:.1f}" y="{y - 5:.1f}">{number}</text></a>'
 

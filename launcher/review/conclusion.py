@@ -106,7 +106,7 @@ def _add_findings(folder: RunFolder, mission: Mission, environment: Environment,
     """Record who truly saw whom, and which way words travelled, as far as no peer could know it."""
     file = folder.path / RECORDINGS / f"{REFEREE}.rrd"
     recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=REFEREE)
-    recorder.know(mission)
+    recorder.know(mission, environment)
     if needs_referee(mission, trace.true_floor):
         record_verdicts(trace, environment, recorder)
     record_hops(trace, recorder)

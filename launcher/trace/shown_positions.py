@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from planning.building import Building
-from planning.environment.building_floor import BuildingRooms
 from planning.environment.named_rooms import Room
 from protocol.messages import Point
 
 
 def building_of(rooms: Sequence[Room]) -> Building | None:
     """The building whose rooms these are; None for those of a single floor."""
-    return rooms.building if isinstance(rooms, BuildingRooms) else None
+    return getattr(rooms, "building", None)
 
 
 def in_frame(position: Point, building: Building | None) -> Point:
@@ -26,11 +25,11 @@ def storey_at(position: Point, building: Building | None) -> str:
 
 
 def on_storey(storey: str) -> str:
-    """What follows a place: `` on first``, or `` on the stairs from ground to first``; empty on a single floor."""
-    return f" on {'the ' * storey.startswith('stairs from ')}{storey}" if storey else ""
+    """What follows a place: `` on storey first``, `` on the stairs from ground to first``, or nothing."""
+    return f" on {'the' if storey.startswith('stairs from ') else 'storey'} {storey}" if storey else ""
 
 
 def tell_position(position: Point, building: Building | None, digits: int = 1, unit: str = " m") -> str:
-    """A position of the plane, metres, as ``(12.1, 4.0) m``, or ``(12.1, 4.0) m on first``."""
+    """A position of the plane, metres, as ``(12.1, 4.0) m``, or ``(12.1, 4.0) m on storey first``."""
     x, y = in_frame(position, building)
     return f"({x:.{digits}f}, {y:.{digits}f}){unit}{on_storey(storey_at(position, building))}"

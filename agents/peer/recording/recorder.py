@@ -8,7 +8,7 @@ entity                  what is there
 ======================  ==============================================================================
 ``world``               mirrors the map frame (y up) into the viewer's (y down); holds all that follows
 ``world/map/...``       ``free`` (picture), ``cells``, ``placements``, ``walls``, ``true_walls``, ``routers``,
-                        ``frontier`` (where unexplored space begins); static
+                        ``frontier`` (where unexplored space begins); in a building ``storeys`` and ``stairs``; static
 ``world/map/found/...`` each revision of the map: ``areas`` (picture), their ``outlines``, and seen ``walls``
 ``world/map/radio/...`` with links by radio: the ``covered`` floor, and ``lossy`` places
 ``world/sight``         all lines of sight between peers
@@ -22,6 +22,7 @@ entity                  what is there
 ``tree``                the deployment tree as a graph, in columns by hops from the base station
 ``connected``           person visible, chain connected, team connected: 0 or 1 each; in a crew, of all persons
 ``contact/<person>``    of each person of a crew: in contact, no contact, unknown, or outside
+``storey/<person>``     in a building, where the person is; ``storey/shown/<person>``: what the base station names
 ``charge/<robot>``      of its battery, per cent
 ``lambda2``             algebraic connectivity of the team's visibility graph
 ``planning_ms``         how long each planning job took
@@ -37,6 +38,9 @@ entity                  what is there
 ``task/<robot>``        whom such a robot escorts, or whether it has a goal or holds
 ``log/<peer>``          log lines, and the leader's decisions with their reasons
 ======================  ==============================================================================
+
+The storeys of a building are drawn side by side (:mod:`agents.peer.recording.storey_panels`). The journal has positions
+of the plane (:mod:`planning.plane`).
 
 Times are on the timeline ``run_time``: seconds of mission time, rounded to nanoseconds. The recorder never waits for a
 network or a viewer: it writes only to a file, in a thread of rerun's. Records of every control period are gathered and
@@ -56,12 +60,12 @@ import rerun as rr
 from numpy.typing import NDArray
 
 from agents.mission import Mission, needs_referee
+from agents.peer.recording.corrections_picture import draw_corrections
 from agents.peer.recording.map_picture import draw_map
 from agents.peer.recording.recorder_columns import (
     Columns,
     body_columns,
     journal_columns,
-    line_columns,
     links_columns,
     places_columns,
     scalar_columns,
@@ -70,10 +74,20 @@ from agents.peer.recording.recorder_crew import CrewDrawing
 from agents.peer.recording.recorder_driving import DrivingDrawing
 from agents.peer.recording.recorder_estimate import clear_estimates, draw_estimate, style_estimates
 from agents.peer.recording.recorder_file import RecordingFile, Served
-from agents.peer.recording.recorder_layout import MOVE_COSTS, lay_out_views
-from agents.peer.recording.recorder_map import draw_borders, draw_coverage, draw_picture, draw_revision, draw_rooms
+from agents.peer.recording.recorder_layout import MOVE_COSTS, STOREY, lay_out_views
+from agents.peer.recording.recorder_map import (
+    FOUND,
+    draw_borders,
+    draw_coverage,
+    draw_found_lines,
+    draw_picture,
+    draw_rooms,
+    place_walls,
+)
 from agents.peer.recording.recorder_radio import Hops, draw_hops, style_hops
+from agents.peer.recording.recorder_storeys import draw_found_areas, draw_storeys
 from agents.peer.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, colours_of, faded, style
+from agents.peer.recording.storey_panels import StoreyPanels, panels_of
 from agents.peer.recording.tree_layout import lay_out
 from agents.records import (
     Advance,
@@ -166,6 +180,8 @@ class RerunRecorder:
         self._has_referee = False
         self._motion: OrderedMotion | None = None
         self._last: dict[str, Track] = {}
+        self._storeys: dict[str, str] = {}
+        """The entity of a lane of storeys → its present words."""
 
     def log_map(
         self,
@@ -180,13 +196,19 @@ class RerunRecorder:
             cell_polygons: (m, 2) float rings, metres, map frame.
             placements: (n, 2) float, metres, map frame: places where relays can stand.
         """
-        self._plan = environment
+        self._plan, self._file.panels = environment, panels_of(environment)
+        panels = self._file.panels
         self._static("world", rr.Transform3D(scale=(1.0, -1.0, 1.0)))
         if not has_plan(environment):  # the cells of the first patch of floor say nothing about the building
             cell_polygons, placements = (), None
-        draw_picture(self._file, "world/map/free", draw_map(environment, cell_polygons), -20.0, static=True)
+        if isinstance(panels, StoreyPanels):
+            draw_storeys(self._file, environment, panels)
+            if placements is not None:
+                placements = np.array([panels.point((x, y)) for x, y in placements.tolist()])
+        else:
+            draw_picture(self._file, "world/map/free", draw_map(environment, cell_polygons), -20.0, static=True)
         if len(cell_polygons):
-            outlines = [np.vstack([ring, ring[:1]]) for ring in cell_polygons]
+            outlines = panels.shapes([np.vstack([ring, ring[:1]]) for ring in cell_polygons])
             self._static("world/map/cells", rr.LineStrips2D(outlines, colors=CELL, radii=-0.5, draw_order=-10.0))
         if placements is not None:
             self._static("world/map/placements", rr.Points2D(placements, colors=CELL, radii=-1.5, draw_order=-8.0))
@@ -208,11 +230,14 @@ class RerunRecorder:
         if mission.is_relayed:
             style_hops(self._file)
         bounds = self._plan.bounds if self._plan is not None and has_plan(self._plan) else None
-        self._file.open_with(lay_out_views(mission, bounds, without))
+        if isinstance(panels := self._file.panels, StoreyPanels):
+            bounds = panels.bounds
+        self._file.open_with(lay_out_views(mission, bounds, without, has_storeys=isinstance(panels, StoreyPanels)))
 
     def know(self, mission: Mission, plan: Environment | None = None) -> None:
         """Learn every peer's role, and the plan: any voter may come to lead, and then draws the tree and revisions."""
-        self._plan = plan or self._plan
+        if plan is not None:
+            self._plan, self._file.panels = plan, panels_of(plan)
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
         self._colours, self._crew = colours_of(mission), tuple(mission.crew)
@@ -222,7 +247,7 @@ class RerunRecorder:
         """Leave the drawing of links to the referee where peers cannot know them; draw the true walls if ``draws``."""
         self._has_referee = needs_referee(mission, true_floor)
         if draws and true_floor is not None:
-            rings = [np.concatenate((ring, ring[:1])) for ring in (true_floor.outer, *true_floor.holes)]
+            rings = place_walls(self._file, true_floor, [np.concatenate((ring, ring[:1])) for ring in true_floor.rings])
             colour = TRUE_WALL if self._plan is None or has_plan(self._plan) else faded(TRUE_WALL, 0x10)
             self._static("world/map/true_walls", rr.LineStrips2D(rings, colors=colour, radii=-1.0, draw_order=-6.0))
 
@@ -253,7 +278,7 @@ class RerunRecorder:
                         self._gather(now_ns, f"{MOVE_COSTS}/{robot}/{term}", scalar_columns, [cost])
             case Told(body=MapCorrections() as found) if self._plan is not None and found.revision > self._revision:
                 self._revision = found.revision
-                draw_revision(self._file, self._plan, found)
+                self._draw_revision(self._plan, found)
             case Told(body=CoverageReport() as report) if self._plan is not None and report.epoch:
                 draw_coverage(self._file, self._plan, report)
             case Mishap():
@@ -261,6 +286,8 @@ class RerunRecorder:
             case Estimate() if record.agent not in self._gone:
                 first = self._roles.get(peer) == "base_station"
                 draw_estimate(self._file, now_ns, peer, record, base_station=first, in_crew=bool(self._crew))
+                if first and record.storeys:
+                    self._name_storey(f"shown/{self._label(record.agent)}", " or ".join(record.storeys))
             case Attended() | Charge() | Told(body=ChainReport() | ReliefReport()):
                 self._draw_crew(now_ns, peer, record)
             case TopologyChange():
@@ -301,13 +328,31 @@ class RerunRecorder:
     def _gather(self, now_ns: int, entity: str, columns: Columns, value: Any) -> None:
         self._file.gather(now_ns, entity, columns, value)
 
+    def _label(self, person: str) -> str:
+        return person if person in self._crew else "person"
+
+    def _name_storey(self, lane: str, words: str) -> None:
+        if self._storeys.get(lane) != words:
+            self._storeys[lane] = words
+            self._log(f"{STOREY}/{lane}", rr.StateChange(state=words))
+
+    def _draw_revision(self, plan: Environment, found: MapCorrections) -> None:
+        if not found.areas:
+            self._log(FOUND, rr.Clear(recursive=True))
+            return
+        if isinstance(panels := self._file.panels, StoreyPanels):
+            draw_found_areas(self._file, plan, found.areas, panels)
+        else:
+            draw_picture(self._file, f"{FOUND}/areas", draw_corrections(plan, found.areas), -4.0)
+        draw_found_lines(self._file, found.areas)
+
     def _draw_track(self, now_ns: int, peer: str, track: Track) -> None:
         before = self._last.get(peer)
         self._last[peer] = track
-        home = f"world/peers/{peer}"
+        home, panels = f"world/peers/{peer}", self._file.panels
         colour = self._colours.get(peer, ROLE_COLOURS[track.role])
         if before is None:
-            label = "person" if track.role == "tracked_agent" and peer not in self._crew else peer
+            label = self._label(peer) if track.role == "tracked_agent" else peer
             self._static(f"{home}/trail", rr.LineStrips2D.from_fields(colors=faded(colour, 0x70), radii=-1.0))
             self._static(f"{home}/path", rr.LineStrips2D.from_fields(colors=colour, radii=-0.5))
             self._static(f"{home}/target", rr.Ellipses2D.from_fields(colors=faded(colour, 0xA0), line_radii=-0.5))
@@ -320,15 +365,21 @@ class RerunRecorder:
             size = rr.Ellipses2D.from_fields(half_sizes=[(track.radius_m,) * 2])
             self._file.log(f"{home}/body", size, static=peer not in self._crew)  # a static disc could not leave
         if before is None or _body(before) != _body(track):
-            self._gather(now_ns, f"{home}/body", body_columns, track)
+            shown = track
+            if isinstance(panels, StoreyPanels):
+                shown = msgspec.structs.replace(track, position=panels.point(track.position))
+                if track.role == "tracked_agent":
+                    layer = panels.building.layer_of(track.position)
+                    self._name_storey(self._label(peer), panels.building.name_layer(layer))
+            self._gather(now_ns, f"{home}/body", body_columns, shown)
         if before is None or before.mode != track.mode:
             self._log(f"mode/{peer}", rr.StateChange(state=track.mode))
         if before is not None and before.position != track.position:
-            self._gather(now_ns, f"{home}/trail", line_columns, (before.position, track.position))
+            self._gather(now_ns, f"{home}/trail", links_columns, panels.ways([(before.position, track.position)]))
         if before is None or before.path != track.path:
-            self._gather(now_ns, f"{home}/path", line_columns, track.path)
+            self._gather(now_ns, f"{home}/path", links_columns, panels.ways([track.path]))
         if before is None or before.target != track.target:
-            centres = [] if track.target is None else [track.target]
+            centres = [] if track.target is None else [panels.point(track.target)]
             sizes = [(track.radius_m, track.radius_m)] * len(centres)
             self._log(f"{home}/target", rr.Ellipses2D.from_fields(centers=centres, half_sizes=sizes))
         self._driving_drawing.draw(now_ns, peer, track, before, () if self._plan is None else self._plan.rooms)
@@ -407,9 +458,12 @@ class RerunRecorder:
     def _draw_connectivity(self, now_ns: int, connectivity: Connectivity) -> None:
         in_sight = {frozenset(link) for link in connectivity.links}
         in_tree = {link: frozenset(link) in in_sight for link in connectivity.tree_links}
-        self._gather(now_ns, "world/sight", links_columns, connectivity.links)
-        self._gather(now_ns, "world/chain/in_sight", links_columns, [link for link, seen in in_tree.items() if seen])
-        self._gather(now_ns, "world/chain/broken", links_columns, [link for link, seen in in_tree.items() if not seen])
+        for entity, links in (
+            ("world/sight", connectivity.links),
+            ("world/chain/in_sight", [link for link, seen in in_tree.items() if seen]),
+            ("world/chain/broken", [link for link, seen in in_tree.items() if not seen]),
+        ):
+            self._gather(now_ns, entity, links_columns, self._file.panels.ways(links))
         shown = (connectivity.agent_visible, connectivity.chain_connected, connectivity.team_connected)
         if shown != (None, None, None):
             known = [math.nan if value is None else float(value) for value in shown]

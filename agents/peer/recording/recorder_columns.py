@@ -38,13 +38,8 @@ def _arrow(track: Track) -> Point:
     return track.radius_m * math.cos(track.heading_rad), track.radius_m * math.sin(track.heading_rad)
 
 
-def line_columns(lines: list[tuple[Point, ...]]) -> Iterable[Any]:
-    """One line per row; a line without points removes the previous one."""
-    return links_columns([[line] if len(line) > 1 else [] for line in lines])
-
-
 def links_columns(rows: list[Sequence[tuple[Point, ...]]]) -> Iterable[Any]:
-    """Any number of lines per row."""
+    """Any number of lines per row; a row without any removes the previous ones."""
     strips: Any = [line for row in rows for line in row]
     if len({len(line) for line in strips}) == 1:  # as a rule: rerun converts an array at once, a list line by line
         strips = np.array(strips, dtype=np.float32)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 import rerun as rr
 
-from agents.peer.recording.recorder_columns import line_columns
+from agents.peer.recording.recorder_columns import links_columns
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import LIMIT, TASK
 from agents.peer.recording.recorder_style import ROBOT
@@ -36,7 +36,7 @@ class DrivingDrawing:
             self._file.log(entity, rr.LineStrips2D.from_fields(colors=ROBOT, radii=-2.0, draw_order=7.0), static=True)
         if last is None or last.intention != driving.intention:
             line = (track.position, *driving.intention) if driving.intention else ()
-            self._file.gather(now_ns, entity, line_columns, line)
+            self._file.gather(now_ns, entity, links_columns, self._file.panels.ways([line]))
         room = room_at(rooms, track.position) if hold_up_of(driving) else None
         hold_up = describe_hold_up("", driving, "" if room is None else room.name)
         self._enter(f"{LIMIT}/{robot}", hold_up or ("rests" if driving.activity == "resting" else "drives freely"))

@@ -78,12 +78,12 @@ def draw_estimate(
 ) -> None:
     """Replace the drawing of a peer's estimate."""
     rings, own = [(*ring, ring[0]) for ring in estimate.rings], _path(estimate.agent if in_crew else "", peer)
-    file.gather(now_ns, f"{HOME}/{own}/outline", links_columns, rings)
+    file.gather(now_ns, f"{HOME}/{own}/outline", links_columns, file.panels.shapes(rings))
     file.gather(now_ns, f"{AREA}/{own}", scalar_columns, [estimate.area_m2])
     file.gather(now_ns, f"{AGE}/{own}", scalar_columns, [estimate.age_s])
     if base_station:
-        file.gather(now_ns, f"{HOME}/{own}/area", links_columns, hatch(estimate.rings))
-        file.gather(now_ns, f"{HOME}/{own}/center", places_columns, [estimate.center])
+        file.gather(now_ns, f"{HOME}/{own}/area", links_columns, file.panels.shapes(hatch(estimate.rings)))
+        file.gather(now_ns, f"{HOME}/{own}/center", places_columns, [file.panels.point(estimate.center)])
 
 
 def clear_estimates(file: RecordingFile, person: str) -> None:

@@ -12,6 +12,7 @@ import rerun.blueprint as rrb
 
 from agents.peer.recording.recorder_columns import Columns, journal_columns
 from agents.peer.recording.recorder_layout import TIMELINE
+from agents.peer.recording.storey_panels import Panels
 
 APPLICATION: Final = "sightline"
 
@@ -65,6 +66,8 @@ class RecordingFile:
         self._stream.send_recording_name(team)
         self.open = True
         """Whether the file is still open for writing."""
+        self.panels = Panels()
+        """Says where positions are drawn."""
         self._now_ns = 0
         self._rows: dict[tuple[str, Columns], list[tuple[int, Any]]] = {}
         self._flushed_at = self._drawn_at = time.monotonic()

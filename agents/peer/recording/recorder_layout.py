@@ -36,6 +36,7 @@ MOVE_COSTS: Final = "move_costs"
 
 CONTACT: Final = "contact"
 CHARGE: Final = "charge"
+STOREY: Final = "storey"
 
 AREA: Final = "estimate_area"
 AGE: Final = "estimate_age"
@@ -48,7 +49,11 @@ ESTIMATE_CURVES: Final = (
 
 
 def lay_out_views(
-    mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str] = ()
+    mission: Mission,
+    bounds: tuple[float, float, float, float] | None,
+    without: Collection[str] = (),
+    *,
+    has_storeys: bool = False,
 ) -> rrb.Blueprint:
     """The tab "Mission", which is open at first, and the tab "Developer".
 
@@ -56,9 +61,10 @@ def lay_out_views(
         mission: its roster, and whether the person announces a position.
         bounds: of the map, metres: least x and y, greatest x and y.
         without: entities of curves that this recording does not have.
+        has_storeys: whether the map is that of a building.
     """
     return rrb.Blueprint(
-        rrb.Tabs(_mission_tab(mission, bounds, without), _developer_tab(mission, without), active_tab=0),
+        rrb.Tabs(_mission_tab(mission, bounds, without, has_storeys), _developer_tab(mission, without), active_tab=0),
         rrb.TimePanel(timeline=TIMELINE, state="collapsed"),
         rrb.SelectionPanel(state="hidden"),
         rrb.BlueprintPanel(state="hidden"),
@@ -66,7 +72,7 @@ def lay_out_views(
 
 
 def _mission_tab(
-    mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str]
+    mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str], has_storeys: bool
 ) -> rrb.Container:
     """The map, beside it contact, the estimate and the batteries, and below them the log and the robots' limits."""
     recent = rrb.VisibleTimeRange(
@@ -90,6 +96,8 @@ def _mission_tab(
     beside: list[rrb.View] = [contact, *([] if mission.announces else _curves(ESTIMATE_CURVES, without))]
     if mission.crew and CONTACT not in without:  # the lanes say more than the curves of all, and need their room
         beside = [rrb.StateTimelineView(origin=f"/{CONTACT}", name="Contact of each person"), *beside[1:2]]
+    if has_storeys:
+        beside.insert(1, rrb.StateTimelineView(origin=f"/{STOREY}", name="Storey"))
     if mission.battery_s is not None:
         beside.append(_charges())
     log = rrb.TextLogView(origin="/log", name="Log", columns=rrb.TextLogColumns(text_log_columns=["loglevel", "body"]))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 import numpy as np
@@ -9,15 +10,17 @@ import rerun as rr
 import shapely
 
 from agents.mapping.areas import seen_walls
-from agents.peer.recording.corrections_picture import draw_corrections
 from agents.peer.recording.map_picture import MapPicture
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_style import AREA_COLOURS, COVERED, FRONTIER, LOSSY, WALL
+from agents.peer.recording.storey_panels import Line
 from agents.situation.shown_coverage import covered_floor, lossy_floor
 from agents.situation.shown_floor import ShownFloor
+from planning.arrays import Floats
+from planning.building import OVERLAP_M
 from planning.environment import Environment
 from planning.environment.room_labels import find_spaces
-from protocol.messages import CoverageReport, MapCorrections
+from protocol.messages import CoverageReport, MapArea
 
 FOUND: Final = "world/map/found"
 RADIO: Final = "world/map/radio"
@@ -43,36 +46,51 @@ def draw_borders(file: RecordingFile, plan: Environment) -> None:
     if plan.unwalled is not None:
         shown = ShownFloor(plan)
         walls = [shapely.get_coordinates(line) for line in shapely.get_parts(shown.walls)]
-        frontier = rr.LineStrips2D(list(shown.corrected.frontier), colors=FRONTIER, radii=0.03, draw_order=-5.5)
+        edges = file.panels.shapes(list(shown.corrected.frontier))
+        frontier = rr.LineStrips2D(edges, colors=FRONTIER, radii=0.03, draw_order=-5.5)
         file.log("world/map/frontier", frontier, static=True)
-    file.log("world/map/walls", rr.LineStrips2D(walls, colors=WALL, radii=-1.0, draw_order=-5.0), static=True)
+    lines = place_walls(file, plan, walls)
+    file.log("world/map/walls", rr.LineStrips2D(lines, colors=WALL, radii=-1.0, draw_order=-5.0), static=True)
+
+
+def place_walls(file: RecordingFile, floor: Environment, walls: Sequence[Floats]) -> Sequence[Line]:
+    """Where the walls of a floor, each (m, 2) metres, are drawn.
+
+    In a building, those of flights are left out, and so are the lines at which a storey's layer ends on a flight.
+    """
+    if (building := floor.building) is None:
+        return walls
+    own = [wall for wall in walls if building.flight_of(building.layer_of((wall[0, 0], wall[0, 1]))) is None]
+    ends = shapely.union_all([gate.strip(gate.storey, 0.0, OVERLAP_M + 0.01, -0.01) for gate in building.gates])
+    lines = shapely.get_parts(shapely.difference([shapely.LineString(wall) for wall in own], ends))
+    return file.panels.shapes([shapely.get_coordinates(line) for line in lines if not line.is_empty])
 
 
 def draw_rooms(file: RecordingFile, plan: Environment) -> None:
     """Mark each named room. The viewer's labels keep their size at any zoom, so it shows them only if they are few."""
     if spaces := find_spaces(plan.rooms, plan.polygon):
         marks = rr.Points2D(
-            [space.position for space in spaces], labels=[space.name for space in spaces], colors=ROOM, radii=-1.5,
-            show_labels=len(spaces) <= MOST_LABELS, draw_order=-6.0,
+            [file.panels.point(space.position) for space in spaces], labels=[space.name for space in spaces],
+            colors=ROOM, radii=-1.5, show_labels=len(spaces) <= MOST_LABELS, draw_order=-6.0,
         )  # fmt: skip
         file.log("world/map/rooms", marks, static=True)
 
 
-def draw_revision(file: RecordingFile, plan: Environment, corrections: MapCorrections) -> None:
-    """Replace the drawing of the corrections."""
-    areas = corrections.areas
-    if not areas:
-        file.log(FOUND, rr.Clear(recursive=True))
-        return
-    draw_picture(file, f"{FOUND}/areas", draw_corrections(plan, areas), -4.0)
+def draw_found_lines(file: RecordingFile, areas: Sequence[MapArea]) -> None:
+    """Replace the walls and the outlines of the corrections."""
     walls = np.concatenate([np.empty((0, 2, 2)), *(seen_walls(area) for area in areas if area.walls)])
-    file.log(f"{FOUND}/walls", rr.LineStrips2D(walls, colors=WALL, radii=-1.0, draw_order=-3.0))
-    marked = [area for area in areas if area.kind in AREA_COLOURS]
+    file.log(f"{FOUND}/walls", rr.LineStrips2D(file.panels.shapes([*walls]), colors=WALL, radii=-1.0, draw_order=-3.0))
+    marked = [
+        (line, AREA_COLOURS[area.kind])
+        for area in areas
+        if area.kind in AREA_COLOURS
+        for line in file.panels.shapes([np.array([*area.outline, area.outline[0]])])
+    ]
     file.log(
         f"{FOUND}/outlines",
         rr.LineStrips2D(
-            [np.array([*area.outline, area.outline[0]]) for area in marked],
-            colors=np.array([AREA_COLOURS[area.kind] for area in marked], dtype=np.uint32),
+            [line for line, _ in marked],
+            colors=np.array([colour for _, colour in marked], dtype=np.uint32),
             radii=-0.75,
             draw_order=-2.0,
         ),
@@ -86,4 +104,6 @@ def draw_coverage(file: RecordingFile, plan: Environment, report: CoverageReport
         ("lossy", lossy_floor(report.learned), LOSSY),
     ):
         rings = [shapely.get_coordinates(ring) for ring in shapely.get_rings(shapely.get_parts(shape))]
-        file.log(f"{RADIO}/{name}", rr.LineStrips2D(rings, colors=colour, radii=-1.5, draw_order=-2.5))
+        file.log(
+            f"{RADIO}/{name}", rr.LineStrips2D(file.panels.shapes(rings), colors=colour, radii=-1.5, draw_order=-2.5)
+        )

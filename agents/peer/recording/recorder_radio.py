@@ -44,9 +44,9 @@ def style_hops(file: RecordingFile) -> None:
 
 def draw_hops(file: RecordingFile, now_ns: int, hops: Hops) -> None:
     """Replace the drawing of the hops."""
-    file.gather(now_ns, f"{HOME}/links", links_columns, hops.links)
-    file.gather(now_ns, f"{HOME}/from_base", _arrow_columns, hops.from_base)
-    file.gather(now_ns, f"{HOME}/from_leader", _arrow_columns, hops.from_leader)
+    file.gather(now_ns, f"{HOME}/links", links_columns, file.panels.ways(hops.links))
+    file.gather(now_ns, f"{HOME}/from_base", _arrow_columns, file.panels.ways(hops.from_base))
+    file.gather(now_ns, f"{HOME}/from_leader", _arrow_columns, file.panels.ways(hops.from_leader))
 
 
 def _arrow_columns(rows: list[Sequence[Hop]]) -> Iterable[Any]:

@@ -86,7 +86,7 @@ def style(file: RecordingFile, mission: Mission) -> None:
         static=True,
     )
     if mission.routers:
-        places, names = list(mission.routers.values()), list(mission.routers)
+        places, names = [*map(file.panels.point, mission.routers.values())], list(mission.routers)
         file.log("world/map/routers", rr.Points2D(places, colors=BASE_STATION, radii=-3.0, labels=names), static=True)
 
 

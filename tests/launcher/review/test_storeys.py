@@ -38,7 +38,7 @@ def test_a_ride_in_a_lift_has_no_length_and_breaks_the_chain_on_the_storey_where
     metrics = measured(lambda t: at(1.0, 7.0, GROUND if t < 4.0 else FIRST))
     (broken,) = metrics.chain_breaks
     assert metrics.agent_distance_m == 0.0 and broken.at_s == pytest.approx(3.95, abs=0.06)
-    assert "in Hall on ground" in dict(tell_verdict({0: metrics}))["Breaks"]
+    assert "in Hall on storey ground" in dict(tell_verdict({0: metrics}))["Breaks"]
 
 
 def test_a_robot_that_drives_into_a_person_beyond_a_gate_is_found():
@@ -55,7 +55,7 @@ def test_bodies_above_each_other_do_not_touch():
 def test_wheels_over_the_first_step_are_a_fall(stops_x, falls):
     metrics = measured(AWAY, lambda t: upwards(min(3.03 + t, stops_x)), climb_m_s=None)
     assert metrics.falls == falls
-    text = "robot1 does not climb, and drove onto stairs, first at 0.8 s, at (3.8, 2.0) m on ground"
+    text = "robot1 does not climb, and drove onto stairs, first at 0.8 s, at (3.8, 2.0) m on storey ground"
     assert metrics.failures == (text,) * falls
 
 
@@ -71,7 +71,7 @@ def test_a_shared_flight_is_a_failure_after_a_second(enters_s, shared, fails):
 
 def test_a_robot_in_a_lift_is_a_failure():
     metrics = measured(AWAY, lambda t: at(max(3.03 - t, 1.0), 7.0, FIRST))
-    assert metrics.failures == ("robot1 was in a lift, first at 1.1 s, at (1.9, 7.0) m on first",)
+    assert metrics.failures == ("robot1 was in a lift, first at 1.1 s, at (1.9, 7.0) m on storey first",)
     assert "robots entered a lift 1 time" in dict(tell_verdict({0: metrics}))["Stairs"]
 
 
