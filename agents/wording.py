@@ -6,10 +6,12 @@ Everywhere else, reasons are values (:class:`protocol.messages.ChainReason`,
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from typing import Final
 
 from planning.arrays import Floats
+from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
 from protocol.keys import AGENT
 from protocol.messages import ChainReason, DeploymentOrder, DrivingReport, Plan, Point
@@ -24,8 +26,8 @@ LONGEST = 500
 """Most characters of a text in a message."""
 
 
-def describe_plan(plan: Plan) -> str:
-    """Why a plan has this chain, or none."""
+def describe_plan(plan: Plan, rooms: Sequence[Room] = ()) -> str:
+    """Why a plan has this chain, or none. Of the rooms of the map, only their building is used."""
     why, relays = plan.why, len(plan.relays)
     manned = count_relays(relays) if relays else "no relay needed"
     if plan.branches:
@@ -36,9 +38,9 @@ def describe_plan(plan: Plan) -> str:
         who = "the relays stay, and the other robots search" if plan.edges else "all robots leave the chain to search"
         text = f"the person is out of sight: {who}"
     elif why.meets and why.agent is not None and relays >= plan.relays_needed:
-        text = f"{manned} to meet the person at {describe_place(why.agent)}"
+        text = f"{manned} to meet the person at {describe_point(why.agent, rooms)}"
     elif plan.serves:
-        text = f"{manned} {_describe_sight(why)}{_describe_search(why)}"
+        text = f"{manned} {_describe_sight(why, rooms)}{_describe_search(why)}"
     elif is_on_its_way(plan):
         text = (
             f"{count_relays(plan.relays_needed)} needed: the robots are on their way, and the chain is not complete yet"
@@ -47,7 +49,7 @@ def describe_plan(plan: Plan) -> str:
         missing = plan.relays_needed - len(plan.placements)
         text = f"{count_relays(plan.relays_needed)} needed and {missing} missing: the chain does not reach the person"
     else:
-        text = _describe_miss(plan, why)
+        text = _describe_miss(plan, why, rooms)
     if plan.routers and plan.serves:
         text += f", via {' and '.join(router.name for router in plan.routers)}"
     if plan.second:
@@ -81,9 +83,9 @@ def _describe_tree(plan: Plan) -> str:
     return f"{count_relays(len(plan.relays))} in all ({'; '.join(parts)})"
 
 
-def _describe_miss(plan: Plan, why: ChainReason) -> str:
+def _describe_miss(plan: Plan, why: ChainReason, rooms: Sequence[Room]) -> str:
     """Why a plan that lacks no robots has no link to the person."""
-    person = "the person" if why.agent is None else f"the person at {describe_place(why.agent)}"
+    person = "the person" if why.agent is None else f"the person at {describe_point(why.agent, rooms)}"
     if why.off_map:
         return f"{person} is outside the map: all robots wait"
     if plan.relays:  # a policy may lead its chain elsewhere, as the thesis does to the person's goal
@@ -91,11 +93,11 @@ def _describe_miss(plan: Plan, why: ChainReason) -> str:
     return f"no chain of relays reaches {person}"
 
 
-def _describe_sight(why: ChainReason) -> str:
+def _describe_sight(why: ChainReason, rooms: Sequence[Room]) -> str:
     """The places that the chain is for, and the share of them that its end sees."""
     seen = "" if why.seen == 1.0 else f" ({why.seen:.0%} in sight)"
     if why.agent is not None and why.estimate_m2 is None:
-        here = describe_place(why.agent)
+        here = describe_point(why.agent, rooms)
         if why.ahead_m == 0.0:
             return f"for the person at {here}{seen}"
         if why.whole:
@@ -103,12 +105,12 @@ def _describe_sight(why: ChainReason) -> str:
         return f"for the person's route {why.ahead_m:.1f} m ahead of {here}{seen}"
     target = "a person whose position is not known yet"
     if why.agent is not None and why.estimate_m2 is not None:
-        target = f"the estimate of {describe_area(why.estimate_m2)} around {describe_place(why.agent)}"
+        target = f"the estimate of {describe_area(why.estimate_m2)} around {describe_point(why.agent, rooms)}"
     if not why.whole:
         ahead = f", {why.ahead_m:.1f} m ahead" if why.ahead_m or why.way_end else ""
         return f"for most of {target}{ahead}{seen}"
     if why.way_end is not None:
-        return f"for {target} and the predicted path to {describe_place(why.way_end)}"
+        return f"for {target} and the predicted path to {describe_point(why.way_end, rooms)}"
     return f"for {target}" + (f" and everything within {why.ahead_m:.1f} m of it" if why.ahead_m else "")
 
 
@@ -131,10 +133,11 @@ def describe_cost(order: DeploymentOrder) -> str:
     return f"cost {cost_m:.1f} m, lower bound {bound_m:.1f} m"
 
 
-def describe_left_out(robots: Mapping[str, Point]) -> str:
+def describe_left_out(robots: Mapping[str, Point], rooms: Sequence[Room] = ()) -> str:
     """The robots that were left out of a plan, given their reported places; empty: none."""
     return "; ".join(
-        f"{name} reports the position {describe_place(place)}, where no robot can be" for name, place in robots.items()
+        f"{name} reports the position {describe_point(place, rooms)}, where no robot can be"
+        for name, place in robots.items()
     )
 
 
@@ -169,10 +172,32 @@ def count_relays(number: int) -> str:
     return f"{number} relay{'' if number == 1 else 's'}"
 
 
+def building_of(rooms: Sequence[Room]) -> Building | None:
+    """The building that the rooms of a map belong to; None on a single floor."""
+    return getattr(rooms, "building", None)  # to import BuildingRooms would load the kernels of maps
+
+
+def describe_layer(building: Building, position: Point) -> str:
+    """``on storey first``, or ``on the stairs from ground to first``, for a position of the plane."""
+    layer = building.layer_of(position)
+    return f"on {'storey' if building.flight_of(layer) is None else 'the'} {building.name_layer(layer)}"
+
+
+def describe_point(point: Point | Floats, rooms: Sequence[Room]) -> str:
+    """A position without its room: ``(12.1, 4.0) m``, and in a building ``(12.1, 4.0) m on storey first``."""
+    position, layer = (float(point[0]), float(point[1])), ""
+    if (building := building_of(rooms)) is not None and math.isfinite(position[0]):
+        position, layer = building.in_frame(position), f" {describe_layer(building, position)}"
+    x, y = (round(value, 1) + 0.0 for value in position)  # adding zero turns -0.0 into 0.0
+    return (f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m") + layer
+
+
 def describe_place(point: Point | Floats, rooms: Sequence[Room] = ()) -> str:
-    """A position in metres, with one decimal, after its room if that has a name: ``Office 3 at (12.1, 4.0) m``."""
-    x, y = (round(float(value), 1) + 0.0 for value in point)  # adding zero turns -0.0 into 0.0
-    text = f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m"
+    """A position in metres, with one decimal, after its room if that has a name: ``Office 3 at (12.1, 4.0) m``.
+
+    If the rooms are a building's, the position is given in the building's frame, and its storey or flight follows.
+    """
+    text = describe_point(point, rooms)
     room = room_at(rooms, (point[0], point[1]))
     return text if room is None else f"{room.name} at {text}"
 
@@ -180,7 +205,7 @@ def describe_place(point: Point | Floats, rooms: Sequence[Room] = ()) -> str:
 def describe_position(point: Point | Floats, rooms: Sequence[Room]) -> str:
     """A position with its preposition: ``in Office 3 at (12.1, 4.0) m``, or ``at (12.1, 4.0) m``."""
     text = describe_place(point, rooms)
-    return f"at {text}" if text == describe_place(point) else f"in {text}"
+    return f"at {text}" if text == describe_point(point, rooms) else f"in {text}"
 
 
 def describe_area(area_m2: float) -> str:
@@ -195,6 +220,7 @@ _HOLD_UPS: Final = {
     "scan": "a free scan",
     "person": PERSON,
     "ground": "the leader's grant",
+    "stairs": f"{PERSON} on the stairs",
     "choice": "a link or for room",
 }
 """The cause of a hold-up → what the robot waits for if it names nobody. The console's ``driving.js`` has the same."""
@@ -240,6 +266,7 @@ def describe_hold_up(robot: str, driving: DrivingReport, room: str = "", *, past
     else:
         verbs = ("waits", "waited") if is_standing(driving) else ("slows down", "slowed down")
         named = None if driving.waits_for == AGENT else driving.waits_for
+        named = f"{named} on the stairs" if named and cause == "stairs" else named
         does = f"{verbs[past]} for {named or _HOLD_UPS.get(cause, f'its limit {cause!r}')}"
-    where = "" if cause in ("lease", "operator") else "the door" if driving.in_door else room
+    where = "" if cause in ("lease", "operator", "stairs") else "the door" if driving.in_door else room
     return f"{robot} {does}{f' in {where}' if where else ''}".lstrip()

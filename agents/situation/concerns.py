@@ -13,7 +13,7 @@ from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
 from agents.situation.situation_words import describe_region, describe_time
-from agents.wording import count_relays, describe_hold_up, describe_place, describe_position, hold_up_of
+from agents.wording import building_of, count_relays, describe_hold_up, describe_place, describe_position, hold_up_of
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
 from protocol.messages import DeploymentOrder, Instruction, MapArea, Plan, Point, State
@@ -77,7 +77,7 @@ def chain_concerns(
         remedy = "check that the base station is on and within network range; the robots continue without it"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
     elif chain.holds is False and last is not None:
-        near = min(chain.joined, key=lambda name: math.dist(places[name], last.center))
+        near = min(chain.joined, key=lambda name: _nearness(places[name], last.center, rooms))
         where = describe_position(places[near], rooms)
         remedy = f"ask {agent} to wait, or to go towards {near} {where}, which is in contact"
         broken = Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s)
@@ -105,6 +105,14 @@ def chain_concerns(
             remedy += ", or send more robots"
         concerns.append(_under_orders(Concern("out_of_reach", text, remedy), instructions))
     return concerns
+
+
+def _nearness(place: Point, person: Point, rooms: Sequence[Room]) -> tuple[float, float]:
+    """Sorts places by how near they are to a person: by the height between their storeys, and then by distance."""
+    if (building := building_of(rooms)) is None:
+        return 0.0, math.dist(place, person)
+    one_m, other_m = (building.storeys[building.storey_of(one)].elevation_m for one in (place, person))
+    return abs(one_m - other_m), building.distance_m(place, person)
 
 
 def priority_concerns(plan: Plan, person: str) -> list[Concern]:
@@ -157,10 +165,11 @@ def way_concerns(
     goals = {one.robot: one.place for one in order.instructions if one.robot and one.place}
     if any(one.what == "meet" for one in order.instructions):
         goals |= {relay.robot: relay.position for relay in order.placements if not relay.spare}
-    concerns = []
+    building = building_of(rooms)
+    concerns, distance_m = [], math.dist if building is None else building.distance_m
     for robot, goal in goals.items():
         place = standing.get(robot)
-        if place is None or math.dist(place, goal) < THERE_M or math.dist(place, last.center) > BESIDE_M:
+        if place is None or distance_m(place, goal) < THERE_M or distance_m(place, last.center) > BESIDE_M:
             continue
         where, there = describe_position(place, rooms), describe_place(goal, rooms)
         text = f"{robot} is on its way to {there}, but stands {where} and cannot get past {agent}"

@@ -91,7 +91,7 @@ class PersonWatch:
             links=chain.links,
             last_place=None if last is None else _short(last.center),
             last_place_s=None if last is None else last.age_s,
-            last_within_m=None if last is None else reach_m(_short(last.center), last.outline),
+            last_within_m=None if last is None else _reach_m(last),
             text=describe_chain(
                 chain.holds, since_s, chain.links, self.name, last, silent=None if chain.joined else self._base,
                 dead=chain.dead, by_map=chain.by_map, called=self._called, rooms=self._rooms,
@@ -140,6 +140,10 @@ class PersonWatch:
         if holds is None:
             return None
         return LinkFinding(holds, "ranged", round(self._in_view.answered(peer, now_s), 2) if holds else 0.0)
+
+
+def _reach_m(region: AgentRegion) -> float:
+    return reach_m(_short(region.center), region.outline, has_layers=bool(region.storeys))
 
 
 def _short(place: Point) -> Point:

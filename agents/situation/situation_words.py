@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from agents.situation.agent_in_view import AgentRegion
-from agents.situation.whereabouts import PersonDisc, describe_disc, reach_m, rooms_touched
-from agents.wording import LONGEST, PERSON, describe_position
+from agents.situation.whereabouts import describe_disc, enclose, rooms_touched
+from agents.wording import LONGEST, PERSON, building_of, describe_position
 from planning.environment.named_rooms import Room
 from protocol.messages import ChainLink, NamedEdge
 
@@ -67,7 +67,8 @@ def describe_region(region: AgentRegion, rooms: Sequence[Room]) -> str:
     center, outline = region.center, region.outline
     if not outline:
         return describe_position(center, rooms)
-    return describe_disc(PersonDisc(center, reach_m(center, outline), rooms_touched(center, outline, rooms)))
+    touched = rooms_touched(center, outline, rooms)
+    return describe_disc(enclose(center, outline, touched, region.storeys, building_of(rooms)))
 
 
 def describe_time(time_s: float) -> str:

@@ -5,10 +5,10 @@ A robot before somebody in its way stands, creeps and tries again. So its speed 
 
 from __future__ import annotations
 
-import math
 from collections.abc import Mapping
 from typing import Final
 
+from planning.plane import step_m
 from protocol.messages import Point
 
 STANDS_S: Final = 5.0
@@ -32,6 +32,6 @@ class Standstill:
             now_s: the present time.
         """
         for robot, place in places.items():
-            if math.dist(self._since.setdefault(robot, (place, now_s))[0], place) > HARDLY_M:
+            if step_m(self._since.setdefault(robot, (place, now_s))[0], place) > HARDLY_M:
                 self._since[robot] = place, now_s
         return {robot: place for robot, place in places.items() if now_s >= self._since[robot][1] + STANDS_S}

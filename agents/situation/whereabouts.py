@@ -9,7 +9,9 @@ from typing import Final
 
 import shapely
 
+from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
+from planning.plane import beside, step_m
 from protocol.messages import EstimateReport, Point
 
 WALL_M: Final = 0.05
@@ -22,12 +24,15 @@ NEAR_M: Final = 1.0
 """A person who can have walked farther since the estimate may have left its rooms."""
 
 MOST_NAMED: Final = 4
-"""Greatest number of rooms in a text. With more, the text names one fewer than this and counts the others."""
+"""Greatest number of rooms, or of storeys, in a text. With more, it names one fewer and counts the others."""
 
 
 @dataclass(frozen=True, slots=True)
 class PersonDisc:
-    """A disc that contains the team's whole estimate of where the person is. Metres, map frame."""
+    """A disc that contains the team's whole estimate of where the person is. Metres, map frame.
+
+    In a building, the centre is a position of the plane, and the disc contains the estimate as seen from above.
+    """
 
     center: Point
     radius_m: float
@@ -35,6 +40,17 @@ class PersonDisc:
     """As in the estimate."""
     walked_m: float = 0.0
     """The part of the radius that the person can have walked since the estimate."""
+    storeys: tuple[str, ...] = ()
+    """As in the estimate; none on a single floor."""
+    flight: str = ""
+    """The name of the flight on which the whole estimate lies, if it does."""
+    middle_x_m: float = 0.0
+    """Of the building, in its own frame. It tells the layer of the centre."""
+
+    @property
+    def in_frame(self) -> Point:
+        """The centre in the building's frame."""
+        return beside(self.center, (self.middle_x_m, 0.0)) if self.storeys else self.center
 
 
 def rooms_touched(center: Point, outline: Sequence[Sequence[Point]], rooms: Sequence[Room]) -> tuple[str, ...]:
@@ -57,40 +73,73 @@ def rooms_touched(center: Point, outline: Sequence[Sequence[Point]], rooms: Sequ
     return tuple(sorted(areas_m2, key=lambda name: -areas_m2[name]))
 
 
-def reach_m(center: Point, outline: Sequence[Sequence[Point]]) -> float:
-    """The distance from a point to the farthest corner of a region; 0 without an outline."""
-    return max((math.dist(center, corner) for ring in outline for corner in ring), default=0.0)
+def reach_m(center: Point, outline: Sequence[Sequence[Point]], *, has_layers: bool = True) -> float:
+    """The distance from a point to the farthest corner of a region, as seen from above; 0 without an outline.
+
+    ``has_layers`` is False for a single floor, which may be wider than the layers of a building are apart.
+    """
+    distance_m = step_m if has_layers else math.dist
+    return max((distance_m(center, corner) for ring in outline for corner in ring), default=0.0)
 
 
-def disc_around(estimate: EstimateReport, speed_m_s: float, later_s: float) -> PersonDisc | None:
+def enclose(
+    center: Point,
+    outline: Sequence[Sequence[Point]],
+    rooms: tuple[str, ...],
+    storeys: tuple[str, ...],
+    building: Building | None,
+    walked_m: float = 0.0,
+) -> PersonDisc:
+    """The disc around a region, wider by what the person can have walked. The other arguments are an estimate's."""
+    radius_m = reach_m(center, outline, has_layers=bool(storeys)) + walked_m
+    if building is None:
+        return PersonDisc(center, radius_m, rooms, walked_m, storeys)
+    layer = building.layer_of(center)
+    is_on_flight = building.flight_of(layer) and all(building.layer_of(ring[0]) == layer for ring in outline)
+    flight = building.name_layer(layer) if is_on_flight else ""
+    return PersonDisc(center, radius_m, rooms, walked_m, storeys, flight, building.middle_x_m)
+
+
+def disc_around(
+    estimate: EstimateReport, speed_m_s: float, later_s: float, building: Building | None = None
+) -> PersonDisc | None:
     """The disc that contains the person some time after an estimate; None if the team has not found the person.
 
     Args:
         estimate: the team's report.
         speed_m_s: the person's greatest speed.
         later_s: time since the report; negative for a moment before it.
+        building: of an estimate that names storeys. Without it, no flight is named, and the building is taken to lie
+            within 500 m of the origin of its frame.
     """
     if (center := estimate.center) is None:
         return None
     # The team lets a region grow until it reports it, but not an announced position.
     walked_m = speed_m_s * abs(later_s + (0.0 if estimate.outline else estimate.age_s or 0.0))
-    return PersonDisc(center, reach_m(center, estimate.outline) + walked_m, estimate.rooms, walked_m)
+    return enclose(center, estimate.outline, estimate.rooms, estimate.storeys, building, walked_m)
 
 
 def describe_disc(disc: PersonDisc | None) -> str:
     """Such as "in Office 3 or Lab, within 1.3 m of (12.1, 4.0)". Rounding keeps the bound.
 
+    In a building, "on storey first, " comes before that, or "on storey first or second, " if the team is not sure.
     The console's ``whereabouts.js`` has the same words.
     """
     if disc is None:
         return "at an unknown position"
-    x, y = (round(value, 1) + 0.0 for value in disc.center)
-    bound_m = max(math.ceil(10.0 * (disc.radius_m + math.dist(disc.center, (x, y))) - 1e-9), 1) / 10.0
-    bound = f"within {bound_m:.1f} m of ({x:.1f}, {y:.1f})"
-    if not disc.rooms:
-        return bound
-    names = [name or "an unnamed area" for name in disc.rooms]
+    center, is_old, parts = disc.in_frame, disc.walked_m > NEAR_M, []
+    if disc.storeys:
+        layer = f"the {disc.flight}" if disc.flight else f"storey {_either(disc.storeys, 'storeys')}"
+        parts.append(f"{'last on' if is_old else 'on'} {layer}")
+    if disc.rooms:
+        rooms = _either([name or "an unnamed area" for name in disc.rooms], "rooms")
+        parts.append(f"{'in or near' if is_old else 'in'} {rooms}")
+    x, y = (round(value, 1) + 0.0 for value in center)
+    bound_m = max(math.ceil(10.0 * (disc.radius_m + math.dist(center, (x, y))) - 1e-9), 1) / 10.0
+    return ", ".join([*parts, f"within {bound_m:.1f} m of ({x:.1f}, {y:.1f})"])
+
+
+def _either(names: Sequence[str], plural: str) -> str:
     if len(names) > MOST_NAMED:
-        names[MOST_NAMED - 1 :] = [f"{len(names) - MOST_NAMED + 1} other rooms"]
-    listed = " or ".join(filter(None, (", ".join(names[:-1]), names[-1])))
-    return f"{'in or near' if disc.walked_m > NEAR_M else 'in'} {listed}, {bound}"
+        names = [*names[: MOST_NAMED - 1], f"{len(names) - MOST_NAMED + 1} other {plural}"]
+    return " or ".join(filter(None, (", ".join(names[:-1]), names[-1])))

@@ -19,6 +19,7 @@ from launcher.live.person_view import (
     replaces,
 )
 from launcher.wording import is_named
+from planning.building import Building
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import AGENT, parse
@@ -122,6 +123,8 @@ class TeamView:
     mission: Mission
     goal: Point | None = None
     deployment: DeploymentOrder | None = None
+    building: Building | None = None
+    """None on a single floor."""
     _known: dict[str, _Known] = field(default_factory=dict)
     _persons: dict[str, PersonView] = field(default_factory=dict)
     _contact: ContactView = field(default_factory=ContactView)
@@ -137,7 +140,7 @@ class TeamView:
     def __post_init__(self) -> None:
         self._known = {entry.name: _Known() for entry in self.mission.roster}
         self._persons = {
-            name: PersonView(name, traits.speed_m_s, announces=traits.announces)
+            name: PersonView(name, traits.speed_m_s, announces=traits.announces, building=self.building)
             for name, traits in self.mission.person_traits.items()
         }
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from agents.situation.whereabouts import PersonDisc, disc_around
+from planning.building import Building
 from protocol.messages import ChainReport, EstimateReport, Point, ReliefReport
 
 SILENT_AFTER_S: Final = 2.0
@@ -85,10 +86,12 @@ class PersonView:
         name: of the person.
         speed_m_s: their greatest speed.
         announces: whether they announce their position, which makes the estimate needless.
+        building: None on a single floor.
     """
 
-    def __init__(self, name: str, speed_m_s: float, *, announces: bool) -> None:
+    def __init__(self, name: str, speed_m_s: float, *, announces: bool, building: Building | None = None) -> None:
         self.goal: Point | None = None
+        self._building = building
         self._name, self._speed_m_s, self._announces = name, speed_m_s, announces
         self._contact = ContactView()
         self._estimate: tuple[EstimateReport, float] | None = None
@@ -112,7 +115,7 @@ class PersonView:
         if self._estimate is None:
             return None
         estimate, heard_s = self._estimate
-        return disc_around(estimate, self._speed_m_s, now_s - heard_s)
+        return disc_around(estimate, self._speed_m_s, now_s - heard_s, self._building)
 
 
 def replaces(report: Report, before: tuple[Report, float] | None, now_s: float) -> bool:

@@ -136,7 +136,7 @@ def run(
     names = [entry.name for entry in mission.roster]
     bodies = BodyPlaces(folder.path / BODIES, mission.bodies, create=True)
     links = LinkTable(folder.path / LINKS, names, create=True)
-    view = TeamView(mission)
+    view = TeamView(mission, building=preparation.environment.building)
     clock = MissionClock(folder.path, mission.epoch_unix_s)
     journal = Journal(mission, folder.path, console, clock.now_s)
     supervisor = Supervisor(

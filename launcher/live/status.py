@@ -13,7 +13,7 @@ from rich.text import Text
 
 from agents.mission import Mission
 from agents.situation.whereabouts import describe_disc
-from agents.wording import describe_escort, describe_hold_up, hold_up_of, is_standing
+from agents.wording import building_of, describe_escort, describe_hold_up, describe_layer, hold_up_of, is_standing
 from launcher.live.observer import PeerStatus, Status
 from launcher.live.person_view import STATES, PersonStatus
 from launcher.terminal import tell
@@ -145,10 +145,10 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
         if peer.mode == "lost":
             task = f"see logs/{peer.name}.log"
         # As Text, because rich takes brackets in a string for markup, and the names of rooms may have any.
-        position = Text(_place(peer.position) + _room(peer.position, rooms))
+        position = Text(_place(peer.position, rooms) + _room(peer.position, rooms))
         table.add_row(peer.name, Text(peer.mode, _COLOURS.get(peer.mode, "")), position, Text(task))
     for name in named_persons(tasks):
-        table.add_row(name, "no device", _place(None), Text(tasks[name]))
+        table.add_row(name, "no device", _place(None, rooms), Text(tasks[name]))
     return table
 
 
@@ -192,7 +192,7 @@ def _leads(status: Status, mission: Mission) -> str:
 def _person(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> str:
     """What is known of the person: the announced goal, or the rooms of the region and its bound."""
     if mission.person_traits[person.name].announces:
-        return f"walks to ({_place(person.goal)}){_room(person.goal, rooms)}" if person.goal else "has no goal"
+        return f"walks to ({_place(person.goal, rooms)}){_room(person.goal, rooms)}" if person.goal else "has no goal"
     if (known := person.whereabouts) is None:
         # The first report of contact can arrive before the first estimate.
         return "not located yet" if person.contact is not None and person.contact.holds else "not found yet"
@@ -200,10 +200,15 @@ def _person(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> st
 
 
 def _room(point: Point | None, rooms: Sequence[Room]) -> str:
-    """What follows a position whose room has a name."""
-    room = None if point is None else room_at(rooms, point)
-    return "" if room is None else f" in {room.name}"
+    """What follows a position: its room, if that has a name, and in a building its storey or flight."""
+    if point is None:
+        return ""
+    room, building = room_at(rooms, point), building_of(rooms)
+    return ("" if room is None else f" in {room.name}") + (f" {describe_layer(building, point)}" if building else "")
 
 
-def _place(point: Point | None) -> str:
-    return f"{point[0]:.1f}, {point[1]:.1f}" if point is not None else "–"
+def _place(point: Point | None, rooms: Sequence[Room]) -> str:
+    if point is None:
+        return "–"
+    x, y = point if (building := building_of(rooms)) is None else building.in_frame(point)
+    return f"{x:.1f}, {y:.1f}"
