@@ -242,6 +242,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             delivery=lambda: None if relaying is None else relaying.delivery,
             send_data=data.put,
             battery=battery,
+            building=casting.environment.building,
         )
         shell.start()
         loop = PeerLoop(shell, relaying, inbox, records, now, wake)

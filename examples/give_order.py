@@ -1,7 +1,8 @@
 """Give a running team an order: python examples/give_order.py runs/latest/mission.json hold .
 
 Or: go_on; leave robot3; go robot3 12.5,4; go_on robot3; meet 12.5,4; close 3,1 5,1 5,2 3,2 (the corners of a
-polygon); open 3,1 5,1 5,2 3,2. Needs only eclipse-zenoh. Exit status 1: no.
+polygon); open 3,1 5,1 5,2 3,2. In a building, a position ends with the number of its storey: meet 12.5,4,1.
+Needs only eclipse-zenoh. Exit status 1: no.
 """
 
 import json
@@ -27,7 +28,9 @@ config.insert_json5("scouting/multicast/enabled", "false")
 began_ms, replies = int(time.time() * 1000), queue.SimpleQueue()
 order = {"kind": "order", "correlation": str(began_ms), "what": what}
 order["robot"] = next((word for word in words if "," not in word), None)
-if points := [[float(number) for number in word.split(",")] for word in words if "," in word]:
+if points := [
+    [*map(float, numbers[:2]), *map(int, numbers[2:])] for word in words if len(numbers := word.split(",")) > 1
+]:
     order |= {"area": points} if what in ("close", "open") else {"place": points[0]}
 envelope = {"schema": 1, "sender": "visitor", "incarnation": began_ms, "sent_at_s": time.time(), "body": order}
 with zenoh.open(config) as session:

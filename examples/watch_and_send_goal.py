@@ -96,8 +96,8 @@ def read_options() -> argparse.Namespace:
     """The command line, completed by the mission file."""
 
     def point(text: str) -> list:
-        x, y = text.split(",")
-        return [float(x), float(y)]
+        x, y, *layer = text.split(",")  # in a building, the number of the storey may follow
+        return [float(x), float(y), *map(int, layer)]
 
     def mission(path: str) -> dict:
         try:

@@ -8,6 +8,8 @@ from functools import partial
 from os import PathLike, fspath
 from pathlib import Path
 
+from msgspec import structs
+
 from launcher.review.recorded_simulation import record_simulation
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.drivers import check_virtual
@@ -18,6 +20,9 @@ from launcher.simulation.listening import Listener, run_listening
 from launcher.simulation.quick_team import check_quick
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from launcher.terminal import LONGEST_S
+from planning.building import Building
+from protocol.messages import Envelope
+from protocol.messages.layers import in_layers
 
 __all__ = ["Metrics", "ScenarioFault", "simulate_scenario"]
 
@@ -40,8 +45,8 @@ def simulate_scenario(
         seed: instead of the scenario's.
         duration_s: instead of the scenario's; 60 s if neither is given.
         on_message: is called with each message when a peer sends it, whether or not the radio delivers it. Its
-            ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. What the function raises
-            ends the mission, and is raised here.
+            ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. In a building its
+            positions are (x, y, layer), as on the wire. What the function raises ends the mission, and is raised here.
         record: a rerun file (``.rrd``) to write.
         quick: whether to make a quick tour, without messages and elections. The result's ``quick`` says so.
 
@@ -64,6 +69,8 @@ def simulate_scenario(
     check_virtual(file, preparation.mission)
     for warning in preparation.warnings:
         warnings.warn(f"{file}: {warning}", stacklevel=2)
+    if on_message is not None and (building := preparation.environment.building) is not None:
+        on_message = partial(_tell_in_layers, on_message, building)
     return simulate_prepared(
         preparation,
         preparation.mission.seed if seed is None else int(seed),
@@ -72,6 +79,10 @@ def simulate_scenario(
         conduct=None if on_message is None else partial(run_listening, on_message),
         quick=quick,
     )
+
+
+def _tell_in_layers(listener: Listener, building: Building, time_s: float, envelope: Envelope) -> None:
+    listener(time_s, structs.replace(envelope, body=in_layers(envelope.body, building.middle_x_m)))
 
 
 def simulate_prepared(

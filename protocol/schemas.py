@@ -18,7 +18,7 @@ from collections.abc import Iterator
 from functools import cache
 from importlib import import_module
 from pathlib import Path
-from typing import Any, Final, NamedTuple
+from typing import Annotated, Any, Final, NamedTuple, get_args, get_origin, get_type_hints
 
 import msgspec
 
@@ -39,6 +39,7 @@ from protocol.messages import (
     Goal,
     GoalReply,
     Intent,
+    Layer,
     MessageBody,
     OperatorOrder,
     OrderReply,
@@ -50,6 +51,8 @@ from protocol.messages import (
     body_key,
 )
 from protocol.messages.examples import BODY_EXAMPLES, EXAMPLES
+from protocol.messages.layers import marks_of
+from protocol.messages.wire_types import InLayers
 
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
@@ -162,6 +165,17 @@ Each payload is one envelope ([schema]({envelope}.schema.json)), at most {limit}
 Messages can be lost or arrive twice, and messages of different kinds can arrive out of order.
 To tell old from new, compare (`incarnation`, `sequence`) with the last message of the same sender *and kind*.
 
+## Buildings
+
+In a [building with storeys](../storeys.md), each position ends with the number of its *layer*: `[8.0, 9.0, 2]`. The
+storeys count from 0 in the order in which they are listed, and the flights of stairs follow in theirs. x and y are in
+the frame that all storeys share. A position that you send without a layer is on the storey that is listed first.
+On a single floor, no position has a layer.
+
+A path changes its layer between two points with the same x and y. Draw no line between points of different layers.
+Velocities have no layer. A few fields are only for peers, which keep the layers side by side, 1009 m apart along x;
+their meanings below say so. `protocol.messages.decode` returns all positions in that form, as (x + 1009 · layer, y).
+
 ## Bodies
 
 {bodies}
@@ -241,10 +255,31 @@ def _schema(struct: type[msgspec.Struct]) -> str:
     for name, definition in schema["$defs"].items():
         definition["description"] = _plain(definition["description"])
         meanings = {field: meaning for field, _, meaning in _fields(getattr(messages, name))}
+        hints = get_type_hints(getattr(messages, name), include_extras=True)
         for field, content in definition["properties"].items():
+            _allow_layers(content, hints.get(field))
             if meanings.get(field):
                 content["description"] = meanings[field]
     return json.dumps(schema, indent=2, ensure_ascii=False) + "\n"
+
+
+def _allow_layers(schema: dict[str, Any], hint: Any) -> None:
+    """Let each list of numbers that holds positions end with their layers, in the schema of a field of some type."""
+    parts = get_args(hint)
+    if (marks := marks_of(hint)) is not None:
+        schema["prefixItems"] += [msgspec.json.schema(Layer)] * len(marks.groups)
+        schema["maxItems"] += len(marks.groups)
+    elif get_origin(hint) is Annotated:
+        _allow_layers(schema, parts[0])
+    elif "anyOf" in schema:
+        for option in schema["anyOf"]:
+            if option.get("type") == "array":
+                _allow_layers(option, parts[0])
+    elif "prefixItems" in schema:
+        for item, part in zip(schema["prefixItems"], parts, strict=True):
+            _allow_layers(item, part)
+    elif "items" in schema:
+        _allow_layers(schema["items"], parts[0])
 
 
 def _page() -> str:
@@ -383,6 +418,9 @@ def _type(annotation: ast.expr) -> str:
     match annotation:
         case ast.BinOp(left=left, right=right):
             return f"{_type(left)} or {_type(right)}"
+        case ast.Subscript(slice=ast.Tuple(elts=[kind, ast.Call(func=ast.Name(id="InLayers"), args=arguments)])):
+            layers = ", Layer" * len(InLayers(*map(ast.literal_eval, arguments)).groups)
+            return f"{_type(kind)}; in a building {_type(kind).removesuffix(']')}{layers}]"
         case ast.Subscript(value=ast.Name(id="Annotated"), slice=ast.Tuple(elts=[kind, ast.Call(keywords=limits)])):
             return f"{_type(kind)} ({', '.join(map(_limit, limits))})"
         case ast.Subscript(value=ast.Name(id="Literal"), slice=choices):

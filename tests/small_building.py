@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 from planning.building import Building, Flight, Storey
-from planning.environment.building_floor import BuildingRooms
+from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor, BuildingRooms
 from planning.environment.named_rooms import Room
+from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
+from planning.map_files.storeys.stacking import stack
 
 STOREYS = Storey("ground", 0.0), Storey("first", 3.5)
 HOUSE = Building(STOREYS, (Flight(((8.0, 2.0), (8.0, 6.0)), 0, 1),), middle_x_m=5.0)
@@ -18,3 +23,13 @@ def rooms_of(building: Building) -> BuildingRooms:
     rooms = BuildingRooms([Room("Lab", corners)])
     rooms.building = building
     return rooms
+
+
+@cache
+def house_floor() -> BuildingFloor:
+    """The floor of the house. Both storeys have a Hall; the upper one has the Lab, too, and is 2 m longer along y."""
+    hall, lab = Room("Hall", ((4, 0), (7, 0), (7, 8), (4, 8))), Room("Lab", ((0, 0), (4, 0), (4, 4), (0, 4)))
+    ground = Environment([(0, 0), (10, 0), (10, 8), (0, 8)]).with_rooms([hall])
+    first = Environment([(0, 0), (10, 0), (10, 10), (0, 10)]).with_rooms([hall, lab])
+    storeys = DrawnStorey("ground", 0.0, ground), DrawnStorey("first", 3.5, first)
+    return stack(DrawnBuilding("house", storeys, (DrawnStairs(ends=((8.0, 2.0, "ground"), (8.0, 6.0, "first"))),), ()))

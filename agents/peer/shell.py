@@ -53,6 +53,7 @@ from agents.role import (
     Woken,
     Written,
 )
+from planning.building import Building
 from protocol.buses.bus import Bus, BusEvent, PeerAppeared, PeerVanished, Received, Refused
 from protocol.keys import Address, parse, route
 from protocol.messages import (
@@ -150,6 +151,7 @@ class PeerShell:
         delivery: the share of messages that arrive from each neighbour; None: radio reaches everybody.
         send_data: sends a payload over the chain, in a channel.
         battery: of a built-in body, which stands while that is empty; None: it has none.
+        building: in which the team is; None on a single floor.
     """
 
     def __init__(
@@ -175,6 +177,7 @@ class PeerShell:
         delivery: Callable[[], Mapping[str, float] | None] = lambda: None,
         send_data: Callable[[str, bytes], None] = lambda _channel, _payload: None,
         battery: SimulatedBattery | None = None,
+        building: Building | None = None,
     ) -> None:
         self.wake_at_s = math.inf
         """Mission time at which :meth:`wake` is due."""
@@ -191,7 +194,7 @@ class PeerShell:
         self._sensing = driver if isinstance(driver, SensingDriver) else None
         self._turning = driver if isinstance(driver, TurningBody) else None
         self._delivery, self._send_data, self._battery = delivery, send_data, battery
-        self._bus = bus
+        self._bus, self._middle_x_m = bus, None if building is None else building.middle_x_m
         self._name = name
         self._team = team
         self._incarnation = incarnation
@@ -409,7 +412,7 @@ class PeerShell:
 
     def _publish(self, body: AnyBody, *, repeats: bool) -> None:
         key = _key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body))
-        (self._repeat if repeats else self._bus.publish)(key, encode(self._enclose(body)))
+        (self._repeat if repeats else self._bus.publish)(key, encode(self._enclose(body), self._middle_x_m))
 
     def _enclose(self, body: AnyBody) -> Envelope:
         self._sequence += 1

@@ -6,6 +6,7 @@ import contextlib
 import shutil
 import sys
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal
 
@@ -14,7 +15,7 @@ import typer
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, read_point, tell
+from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, tell
 from launcher.wording import in_prose
 
 if TYPE_CHECKING:
@@ -69,7 +70,7 @@ def order(
             help="hold and go_on take a robot, or none for all. leave takes a robot, go a robot and a position, meet a "
             "position. close and open take two opposite corners of a rectangle, or the corners of a polygon. Metres. "
             "free takes a silent robot that you have taken off the floor, so that others may drive where it was. "
-            "The name of a room can stand for a position or an area. "
+            "The name of a room can stand for a position or an area. In a building, write X,Y,STOREY or ROOM,STOREY. "
             "In a crew, prefer and leave take a person, and go_on with that person takes both back.",
         ),
     ] = None,
@@ -83,36 +84,46 @@ def order(
     from launcher.scenario_file.run_folder import RunFolder
 
     with plainly():
-        instruction, area, room = read_room_order(what, words or (), lambda: floor_of(RunFolder.find(run)))
+        floor = cache(lambda: floor_of(RunFolder.find(run)))
+        instruction, area, room = read_room_order(what, words or (), floor)
+        building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         instruction = addressed(instruction, mission)
         clock = MissionClock(folder.path, mission.epoch_unix_s)
-        reply = send_order(mission, instruction, area, clock.unix_s, keeps_walls=bool(room))
+        reply = send_order(mission, instruction, area, clock.unix_s, keeps_walls=bool(room), building=building)
         if not reply.accepted:
             raise ScenarioFault(f"the team refused the order: {reply.reason}")
-        tell(f"Confirmed: {describe_order(instruction, room)}.")
+        tell(f"Confirmed: {describe_order(instruction, room, building)}.")
 
 
 def goal(
-    place: Annotated[str, typer.Argument(metavar="X,Y", help="The goal, in metres, or the name of a room.")],
+    place: Annotated[
+        str,
+        typer.Argument(metavar="X,Y", help="The goal, in metres, or the name of a room. In a building, add ,STOREY."),
+    ],
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
     person: Annotated[str | None, typer.Option(metavar="NAME", help="In a crew: the person who is to go.")] = None,
 ) -> None:
     """Send the simulated person of a running mission to a goal."""
     from agents.peer.mission_clock import MissionClock
+    from agents.wording import describe_layer
     from launcher.live.operator import send_goal
     from launcher.live.order_words import choose_person
     from launcher.live.room_words import floor_of, read_goal
     from launcher.scenario_file.run_folder import RunFolder
 
     with plainly():
-        (x, y), room = read_goal(place, lambda: floor_of(RunFolder.find(run)))
+        floor = cache(lambda: floor_of(RunFolder.find(run)))
+        point, room = read_goal(place, floor)
+        building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
+        x, y = point if building is None else building.in_frame(point)
         there = f"{room}{' at ' * bool(room)}({x:.1f}, {y:.1f})"
+        there += "" if building is None else f" {describe_layer(building, point)}"
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         name = choose_person(mission, person, [name for name, one in mission.person_traits.items() if one.simulated])
-        reply = send_goal(mission, (x, y), MissionClock(folder.path, mission.epoch_unix_s).unix_s, name)
+        reply = send_goal(mission, point, MissionClock(folder.path, mission.epoch_unix_s).unix_s, name, building)
         if not reply.accepted:
             raise ScenarioFault(f"{in_prose(name)} cannot go to {there}: {reply.reason}")
         tell(f"{in_prose(name, 'The')} goes to {there}.")
@@ -139,18 +150,20 @@ def fault(
         str | None,
         typer.Option(
             metavar="X,Y",
-            help="For start: the position of a replacement robot. If not given, the same robot continues.",
+            help="For start: the position of a replacement robot, in a building X,Y,STOREY. If not given, the same "
+            "robot continues.",
         ),
     ] = None,
 ) -> None:
     """Inject a fault into a running team (kill, pause, cut), or end a fault (heal, start)."""
     from launcher.live.fault_order import FaultOrder, give_order
+    from launcher.live.room_words import floor_of, read_position
     from launcher.scenario_file.run_folder import RunFolder
 
     with plainly():
         check_option("--for", for_s, 0.05, LONGEST_S, "seconds")
         folder = RunFolder.find(run)
-        place = None if at is None else read_point(at, "--at")
+        place = None if at is None else read_position(at, "--at", lambda: floor_of(folder))
         order = FaultOrder(action=action, who=tuple(who or ()), for_s=for_s, at=place)
         tell(give_order(folder, folder.read_mission(), order) + ".")
 

@@ -6,7 +6,7 @@ import secrets
 import socket
 import time
 from collections.abc import Callable, Collection, Sequence
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 import msgspec
 
@@ -34,6 +34,9 @@ from protocol.messages import (
     kind_of,
 )
 
+if TYPE_CHECKING:
+    from planning.building import Building
+
 REPEAT_S = 0.25
 ANSWER_WITHIN_S = 5.0
 
@@ -44,7 +47,11 @@ _Reply = TypeVar("_Reply", GoalReply, OrderReply)
 
 
 def send_goal(
-    mission: Mission, goal: Point, clock: Callable[[], float] = time.time, agent: str | None = None
+    mission: Mission,
+    goal: Point,
+    clock: Callable[[], float] = time.time,
+    agent: str | None = None,
+    building: Building | None = None,
 ) -> GoalReply:
     """Ask a simulated person to go somewhere, repeatedly until it answers.
 
@@ -53,6 +60,7 @@ def send_goal(
         goal: where to go.
         clock: seconds since 1970 by the team's clock.
         agent: the person of a crew who is to go; None: the first person.
+        building: in whose plane the goal is; None for a single floor, or for the storey that is listed first.
 
     Raises:
         KeyFault: the team has keys, and none here is for the launcher.
@@ -63,7 +71,7 @@ def send_goal(
         raise ScenarioFault(reason)
     name = agent or mission.tracked_agent.name
     request = Goal(goal=goal, correlation=secrets.token_hex(8), agent=name if is_named(name) else None)
-    reply = _ask(mission, request, GoalReply, [name], ANSWER_WITHIN_S, clock)
+    reply = _ask(mission, request, GoalReply, [name], ANSWER_WITHIN_S, clock, building)
     if reply is None:
         raise ScenarioFault(
             f"{in_prose(name, 'the simulated')} of team '{mission.team}' did not answer within "
@@ -79,6 +87,7 @@ def send_order(
     clock: Callable[[], float] = time.time,
     *,
     keeps_walls: bool = False,
+    building: Building | None = None,
 ) -> OrderReply:
     """Give the team an order, repeatedly until its leader answers.
 
@@ -88,6 +97,7 @@ def send_order(
         area: for ``close`` and ``open``: the 3 to 64 vertices of a polygon, metres, map frame.
         clock: seconds since 1970 by the team's clock.
         keeps_walls: for ``open``: the plan's walls in the area stay.
+        building: as for :func:`send_goal`.
 
     Raises:
         KeyFault: the team has keys, and none here is for the launcher.
@@ -104,7 +114,9 @@ def send_order(
         request = msgspec.convert(fields, OperatorOrder)
     except msgspec.ValidationError as problem:
         raise ScenarioFault(f"this is not a valid order: {problem}") from problem
-    reply = _ask(mission, request, OrderReply, [entry.name for entry in mission.roster], ORDER_WITHIN_S, clock)
+    reply = _ask(
+        mission, request, OrderReply, [entry.name for entry in mission.roster], ORDER_WITHIN_S, clock, building
+    )
     if reply is None:
         raise ScenarioFault(
             f"team '{mission.team}' did not answer within {ORDER_WITHIN_S:g} s; "
@@ -120,6 +132,7 @@ def _ask(
     speakers: Collection[str],
     within_s: float,
     clock: Callable[[], float],
+    building: Building | None,
 ) -> _Reply | None:
     """Repeat a request until one of the speakers replies. Return None if none does in time."""
     endpoints = mission.endpoints
@@ -141,7 +154,7 @@ def _ask(
                 sender=name, incarnation=incarnation, sequence=sequence, sent_at_s=clock(), body=request
             )
             sequence += 1
-            bus.publish(key, encode(envelope))
+            bus.publish(key, encode(envelope, None if building is None else building.middle_x_m))
             again_s = time.monotonic() + REPEAT_S
             while (left_s := again_s - time.monotonic()) > 0:
                 for event in inbox.wait(left_s):

@@ -8,9 +8,11 @@ from typing import Final
 import msgspec
 
 from agents.mission import Mission
+from agents.wording import describe_layer
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import read_point
 from launcher.wording import is_named, named_persons, printable
+from planning.building import Building
 from protocol.messages import Instruction, Point
 
 _AREA: Final = ((0,), range(2, 65), "two opposite corners, or the 3 to 64 corners of a polygon", "3,1 5,2.5")
@@ -116,7 +118,7 @@ def _no_person(mission: Mission, name: str) -> str:
     return f"team '{mission.team}' has no person '{printable(name[:40])}'; choose one of {known}"
 
 
-def describe_order(order: Instruction, room: str = "") -> str:
+def describe_order(order: Instruction, room: str = "", building: Building | None = None) -> str:
     """What an order that was accepted leads to; ``room`` names its position or area, if the operator did."""
     if order.agent is not None:
         return _PERSONS_EFFECTS.get(order.what, "the team keeps {} first").format(order.agent)
@@ -124,12 +126,15 @@ def describe_order(order: Instruction, room: str = "") -> str:
     if order.what in ("close", "open"):
         return f"{room or 'the area'} is {'closed' if order.what == 'close' else 'open'}"
     if order.what == "meet" and order.place is not None:
-        return f"the team builds its chain to {describe_place(order.place, room)}"
+        return f"the team builds its chain to {describe_place(order.place, room, building)}"
     if order.what == "go" and order.place is not None:
-        return f"{who} goes to {describe_place(order.place, room)}"
+        return f"{who} goes to {describe_place(order.place, room, building)}"
     return f"{who} {_EFFECTS.get(order.what, 'goes on')}"
 
 
-def describe_place(point: Point, room: str = "") -> str:
-    """A position, in metres, after the name of its room if that is given."""
-    return f"{room}{' at ' * bool(room)}{point[0]:.1f}, {point[1]:.1f}"
+def describe_place(point: Point, room: str = "", building: Building | None = None) -> str:
+    """A position, in metres, after the name of its room if that is given; in a building, with its storey."""
+    (x, y), layer = (
+        (point, "") if building is None else (building.in_frame(point), f" {describe_layer(building, point)}")
+    )
+    return f"{room}{' at ' * bool(room)}{x:.1f}, {y:.1f}{layer}"

@@ -56,9 +56,10 @@ class Replacements:
         return "" if self._processes.start(name, at) else f"{name} is already running"
 
     def _check_place(self, name: str, at: Point) -> None:
-        mission = self._mission
+        mission, building = self._mission, self._ground.environment.building
+        given, distance_m = f"{AT} {text_of(at, building)}", math.dist if building is None else building.distance_m
         if name not in {robot.name for robot in mission.robots}:
-            raise ScenarioFault(f"{AT} {text_of(at)} is for robots, and {name} is not a robot; leave it out")
+            raise ScenarioFault(f"{given} is for robots, and {name} is not a robot; leave it out")
         radii_m = {person: traits.radius_m for person, traits in mission.person_traits.items()}
         radii_m |= {robot.name: mission.build_of(robot.name).clear_radius_m for robot in mission.robots}
         base = mission.base_station.start
@@ -66,9 +67,9 @@ class Replacements:
         for entry in (*mission.persons, *mission.robots):
             place = self._find(entry.name) or entry.start
             least_m = radii_m[name] + radii_m[entry.name] + CLEAR_M
-            if entry.name != name and math.dist(at, place) < least_m:
+            if entry.name != name and distance_m(at, place) < least_m:
                 which = "every" if named_persons(mission.person_traits) else "the"
                 raise ScenarioFault(
-                    f"{AT} {text_of(at)} is {math.dist(at, place):.2f} m from {entry.name}, which may be driving; "
+                    f"{given} is {distance_m(at, place):.2f} m from {entry.name}, which may be driving; "
                     f"keep {least_m:.2f} m away from every robot and {which} person"
                 )

@@ -1,4 +1,4 @@
-"""Lets an operator name a room wherever an order takes a position or an area."""
+"""Lets an operator name a room wherever an order takes a position or an area, and the storey of either."""
 
 from __future__ import annotations
 
@@ -14,10 +14,12 @@ from launcher.live.order_words import read_order
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import read_point
+from launcher.wording import printable
 from planning.environment.named_rooms import Room, plain_name
 from protocol.messages import Instruction, Point
 
 if TYPE_CHECKING:
+    from planning.building import Building
     from planning.environment import Environment
 
 MOST_CORNERS: Final = 64
@@ -25,6 +27,7 @@ MOST_CORNERS: Final = 64
 
 _MOST_SUGGESTED: Final = 4
 _POSITION: Final = re.compile(r"[-+.\de ]*[,;][-+.,;\de ]*")
+_ON_STOREY: Final = re.compile(r"( *[-+.\d][-+.\de ]*, *[-+.\d][-+.\de ]*),([^,]+)")
 
 
 def read_room_order(
@@ -35,11 +38,15 @@ def read_room_order(
     Args:
         what: the kind of order.
         words: what follows it. The name of a room may be several words.
-        floor: loads the map; it is called only if the words may name a room.
+        floor: loads the map; it is called only if the words may name a room or a storey.
 
     Raises:
-        ScenarioFault: the words do not fit the order, or name no single room.
+        ScenarioFault: the words do not fit the order, or name no single room or storey.
     """
+    if any(map(_ON_STOREY.fullmatch, words)):
+        points = _read_on_storey([word for word in words if "," in word], what, floor())
+        names = [word for word in words if "," not in word]
+        return *read_order(what, [*names, *(f"{x!r},{y!r}" for x, y in points)]), ""
     robot, rest = (words[:1], words[1:]) if what == "go" else ((), words)
     if what not in ("go", "meet", "close", "open") or not rest or any(map(_is_position, words)):
         return *read_order(what, words), ""
@@ -51,11 +58,39 @@ def read_room_order(
 
 
 def read_goal(word: str, floor: Callable[[], Environment]) -> tuple[Point, str]:
-    """A position, given as ``X,Y`` or as a room, and that room's name or ""; see :func:`read_room_order`."""
-    if _is_position(word) or not (environment := floor()).rooms:
-        return read_point(word, "X,Y"), ""
+    """A position, given as ``X,Y``, ``X,Y,STOREY`` or a room, and that room's name or ""."""
+    if _is_position(word) or _ON_STOREY.fullmatch(word) or not (environment := floor()).rooms:
+        return read_position(word, "X,Y", floor), ""
     room = find_room(environment, word)
     return middle_of(environment, room), room.name
+
+
+def read_position(word: str, place: str, floor: Callable[[], Environment]) -> Point:
+    """A position of the plane, given as ``X,Y`` or as ``X,Y,STOREY``. ``place`` says in a fault where it was given."""
+    return _read_on_storey([word], place, floor())[0] if _ON_STOREY.fullmatch(word) else read_point(word, place)
+
+
+def _read_on_storey(words: Sequence[str], place: str, floor: Environment) -> list[Point]:
+    """Positions of the plane on one storey, which at least one of the words names."""
+    parts = [(found[1], found[2]) if (found := _ON_STOREY.fullmatch(word)) else (word, "") for word in words]
+    names = [*dict.fromkeys(name.strip() for _, name in parts if name)]
+    if (building := floor.building) is None:
+        word = next(word for word in words if _ON_STOREY.fullmatch(word))
+        raise ScenarioFault(f"{place}: '{word}' is not a position on a single floor; write it in metres as X,Y")
+    storeys = [_find_storey(building, name) for name in names]
+    if None in storeys:
+        name, known = names[storeys.index(None)], ", ".join(storey.name for storey in building.storeys)
+        raise ScenarioFault(f"{place}: the building has no storey '{printable(name[:40])}'; choose one of {known}")
+    if len(set(storeys)) > 1:
+        raise ScenarioFault(f"{place}: the positions are on {' and '.join(names)}; give one order for each storey")
+    return [building.place(read_point(text, place), storeys[0] or 0) for text, _ in parts]
+
+
+def _find_storey(building: Building, name: str) -> int | None:
+    """The number of the storey of a name, in any letter case."""
+    names = [storey.name for storey in building.storeys]
+    alike = (number for number, known in enumerate(names) if _key(known) == _key(name))
+    return names.index(name) if name in names else next(alike, None)
 
 
 def floor_of(folder: RunFolder) -> Environment:
@@ -71,25 +106,43 @@ def _is_position(word: str) -> bool:
 
 
 def find_room(floor: Environment, name: str) -> Room:
-    """The room of a name, in any letter case.
+    """The room of a name, in any letter case. In a building, a comma and the room's storey may follow the name.
 
     Raises:
         ScenarioFault: no room has the name, or several have it.
     """
-    name = plain_name(name)
-    found = [room for room in floor.rooms if room.name == name]
-    found = found or [room for room in floor.rooms if _key(room.name) == _key(name)]
+    (before, _, after), name, building = name.rpartition(","), plain_name(name), floor.building
+    found = _named(floor.rooms, name)
+    if building is not None and not found and (storey := _find_storey(building, after.strip())) is not None:
+        found = _named([room for room in floor.rooms if _storey_of(building, room) == storey], plain_name(before))
     if len(found) == 1:
         return found[0]
+    if building is not None and found and len({_storey_of(building, room) for room in found}) == len(found):
+        examples = " or ".join(f"'{name},{building.name_layer(_storey_of(building, one))}'" for one in found[:2])
+        raise ScenarioFault(f"{len(found)} storeys have a room '{name}'; add the storey, as in {examples}")
     if found:
         middles = (room.middle(floor.polygon) for room in found[:_MOST_SUGGESTED])
-        examples = " or ".join(f"{middle[0]:.1f},{middle[1]:.1f}" for middle in middles if middle)
+        examples = " or ".join(_as_typed(middle[:2], building) for middle in middles if middle)
         raise ScenarioFault(f"{len(found)} rooms are named '{name}'; give coordinates instead, such as {examples}")
     names = {_key(room.name): room.name for room in floor.rooms}
     near = [key for key in names if _key(name) in key] + difflib.get_close_matches(_key(name), names, _MOST_SUGGESTED)
     listed = ", ".join(f"'{names[key]}'" for key in list(dict.fromkeys(near or names))[:_MOST_SUGGESTED])
     remedy = f"the nearest names are {listed}" if near else f"its rooms have names such as {listed}"
     raise ScenarioFault(f"the map has no room '{name}'; {remedy}")
+
+
+def _named(rooms: Sequence[Room], name: str) -> list[Room]:
+    return [room for room in rooms if room.name == name] or [room for room in rooms if _key(room.name) == _key(name)]
+
+
+def _storey_of(building: Building, room: Room) -> int:
+    return building.storey_of((float(room.outline[0, 0]), float(room.outline[0, 1])))
+
+
+def _as_typed(position: Point, building: Building | None) -> str:
+    if building is None:
+        return f"{position[0]:.1f},{position[1]:.1f}"
+    return f"{_as_typed(building.in_frame(position), None)},{building.name_layer(building.storey_of(position))}"
 
 
 def middle_of(floor: Environment, room: Room) -> Point:

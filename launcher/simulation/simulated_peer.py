@@ -202,6 +202,7 @@ class SimulatedPeer:
             delivery=lambda: None if self._relaying is None else self._relaying.delivery,
             send_data=lambda channel, payload: None if self._data is None else self._data.put(channel, payload),
             battery=self._battery,
+            building=self._casting.environment.building,
         )
         shell.start()
         self._sleep()

@@ -131,6 +131,7 @@ from protocol.messages.wire_types import (
     Count,
     Evidence,
     Extent,
+    Layer,
     LinkVerdict,
     MapRevision,
     MessageBody,
@@ -145,6 +146,7 @@ from protocol.messages.wire_types import (
     Text,
     TreeMethod,
     TreeNumber,
+    Vector,
 )
 
 __all__ = [
@@ -212,6 +214,7 @@ __all__ = [
     "Intent",
     "KnownRadios",
     "LastHeard",
+    "Layer",
     "LearnedRadio",
     "LinkReport",
     "LinkVerdict",
@@ -274,6 +277,7 @@ __all__ = [
     "TreeNumber",
     "TreeProposal",
     "UnreadableOrder",
+    "Vector",
     "Vote",
     "VoteRequest",
     "Warrant",

@@ -9,10 +9,13 @@ from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
-from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Point, Seconds, Share, Signal, Text
+from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Seconds, Share, Signal, Text
 
 MOST_RAYS: Final = 10000
 """Of one scan."""
+
+Waypoint: TypeAlias = tuple[Coordinate, Coordinate]
+"""A position (x, y) in metres, in the map frame. In a building, it is on the robot's own storey or flight."""
 
 
 class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
@@ -83,7 +86,7 @@ class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
     number: Count
     """Increases with every ``waypoints`` and ``stop`` message, also across restarts of the robot's peer. Ignore a
     message whose number is lower than that of one you have obeyed."""
-    way: Annotated[tuple[Point, ...], msgspec.Meta(min_length=1)]
+    way: Annotated[tuple[Waypoint, ...], msgspec.Meta(min_length=1)]
     """The next waypoints. Follow the straight lines between them, and stop at the last one."""
     speed_m_s: Extent
     """The maximum speed."""

@@ -6,13 +6,19 @@ from typing import Annotated, TypeAlias
 
 import msgspec
 
-from protocol.messages.wire_types import Coordinate, Count, Extent, MessageBody
+from protocol.messages.wire_types import Coordinate, Count, Extent, InLayers, MessageBody
 
 Decibels: TypeAlias = Annotated[float, msgspec.Meta(ge=-100.0, le=100.0)]
 """A loss in dB. Below 0 it is a gain."""
 
 Loss: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0, le=100.0)]
 """A loss or a standard deviation, in dB."""
+
+LossyPlace: TypeAlias = Annotated[tuple[Coordinate, Coordinate, Decibels], InLayers(3)]
+"""x and y of the centre of a square of 1.5 m, and the loss of a link that crosses it."""
+
+Strip: TypeAlias = Annotated[tuple[Coordinate, Coordinate, Coordinate], InLayers(3, ((0, 1),))]
+"""x of the left and the right end of a strip of floor, and y of its middle, in metres."""
 
 
 class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -30,8 +36,8 @@ class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     """Of the errors of the offset and of a wall's loss."""
     spread_db: Loss
     """The standard deviation of a link's loss about what offset and walls explain."""
-    places: Annotated[tuple[tuple[Coordinate, Coordinate, Decibels], ...], msgspec.Meta(max_length=128)]
-    """x and y of the centre of each square of 1.5 m that differs, and the loss of a link that crosses it."""
+    places: Annotated[tuple[LossyPlace, ...], msgspec.Meta(max_length=128)]
+    """The squares that differ."""
     readings: Annotated[int, msgspec.Meta(ge=0, le=2**40)]
     """The number of measured links that all this rests on. A later message has at least as many."""
     floor_db: Loss = 16.0
@@ -49,6 +55,6 @@ class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
     """What all voters plan with."""
     pitch_m: Extent = 0.0
     """The height of a strip of ``covered``."""
-    covered: Annotated[tuple[tuple[Coordinate, Coordinate, Coordinate], ...], msgspec.Meta(max_length=1024)] = ()
-    """Where a person would be in contact with the planned margin, while the robots stay where they are. Each strip has
-    x of its left and its right end, and y of its middle. Strips reach into walls."""
+    covered: Annotated[tuple[Strip, ...], msgspec.Meta(max_length=1024)] = ()
+    """Where a person would be in contact with the planned margin, while the robots stay where they are. Strips reach
+    into walls."""

@@ -4,13 +4,15 @@ An envelope names the speaker (``sender``, ``incarnation``), the order of its me
 (``sent_at_s``). Its body is one of :data:`AnyBody`; the body's tag ``kind`` is also in the key (:mod:`protocol.keys`).
 Kinds can overtake one another on the way. So readers tell old from new by (incarnation, sequence) within a kind.
 
-Positions are metres in the map frame. Readers ignore unknown fields, so that an addition does not break older readers.
+Positions are metres in the map frame; in a building they name their layers (:mod:`protocol.messages.layers`).
+Readers ignore unknown fields, so that an addition does not break older readers.
 A change of meaning raises :data:`SCHEMA_VERSION`, and readers refuse a schema that they do not know.
 """
 
 from __future__ import annotations
 
-from typing import Final, Literal, TypeAlias
+from decimal import Decimal
+from typing import Any, Final, Literal, TypeAlias
 
 import msgspec
 
@@ -19,6 +21,7 @@ from protocol.messages.batteries import BatteryReport, ReliefReport
 from protocol.messages.contact import Advice, LinkReport, Mayday
 from protocol.messages.coverage import CoverageReport
 from protocol.messages.ground import Grants
+from protocol.messages.layers import NeedsDigits, NoLayer, in_layers, to_plane
 from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
 from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
@@ -213,18 +216,27 @@ def subject_of(body: MessageBody) -> str:
     return ""
 
 
-_encoder = msgspec.json.Encoder()
+_encoder = msgspec.json.Encoder(decimal_format="number")
 
 _decoder = msgspec.json.Decoder(Envelope)
 
+_with_digits = msgspec.json.Decoder(float_hook=Decimal)
 
-def encode(envelope: Envelope) -> bytes:
-    """JSON of an envelope."""
+
+def encode(envelope: Envelope, middle_x_m: float | None = None) -> bytes:
+    """JSON of an envelope.
+
+    Args:
+        envelope: in a building, with positions of the plane.
+        middle_x_m: the middle of the building along x, in its own frame; None on a single floor.
+    """
+    if middle_x_m is not None:
+        envelope = msgspec.structs.replace(envelope, body=in_layers(envelope.body, middle_x_m, exact=True))
     return _encoder.encode(envelope)
 
 
 def decode(payload: bytes) -> Envelope:
-    """Envelope of an untrusted payload.
+    """Envelope of an untrusted payload. Positions that name a layer become positions of the plane.
 
     Raises:
         MalformedMessage: the payload is too long, is no JSON, or does not fit the schema.
@@ -232,9 +244,32 @@ def decode(payload: bytes) -> Envelope:
     if len(payload) > MAXIMUM_PAYLOAD_BYTES:
         raise MalformedMessage(f"payload of {len(payload)} bytes, more than {MAXIMUM_PAYLOAD_BYTES}")
     try:
-        return _decoder.decode(payload)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
+        try:
+            return _decoder.decode(payload)
+        except msgspec.ValidationError:
+            if (envelope := _decode_layered(payload)) is None:
+                raise
+            return envelope
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError, NoLayer) as problem:
         raise MalformedMessage(str(problem)) from problem
+
+
+def _decode_layered(payload: bytes) -> Envelope | None:
+    """The envelope of a payload in which positions name their layers; None if none does."""
+    try:
+        content: Any = msgspec.json.decode(payload)
+        kind = BODIES[content["body"]["kind"]]
+    except (msgspec.DecodeError, UnicodeDecodeError, LookupError, TypeError):
+        return None
+    try:
+        found = to_plane(content["body"], kind)
+    except NeedsDigits:
+        try:
+            content = _with_digits.decode(payload)
+        except ArithmeticError:  # an exponent that no decimal has
+            return None
+        found = to_plane(content["body"], kind)
+    return msgspec.convert(content, Envelope) if found else None
 
 
 def decode_order(payload: bytes) -> Envelope:

@@ -7,10 +7,11 @@ from typing import Annotated, TypeAlias
 import msgspec
 
 from protocol.messages.leading import Authority
-from protocol.messages.wire_types import Coordinate, Count, Extent, MessageBody, Name, Point
+from protocol.messages.wire_types import Coordinate, Count, Extent, InLayers, MessageBody, Name, Point
 
-Capsule: TypeAlias = tuple[Coordinate, Coordinate, Coordinate, Coordinate, Extent]
-"""All positions within a radius of a segment: x and y of one end, x and y of the other, and the radius, in metres."""
+Capsule: TypeAlias = Annotated[tuple[Coordinate, Coordinate, Coordinate, Coordinate, Extent], InLayers(5, ((0,), (2,)))]
+"""All positions within a radius of a segment: x and y of one end, x and y of the other, and the radius, in metres.
+Each end has its own layer."""
 
 Capsules: TypeAlias = Annotated[tuple[Capsule, ...], msgspec.Meta(max_length=64)]
 """A piece of ground: the union of some capsules."""

@@ -6,7 +6,7 @@ from typing import Annotated, Final, Literal, TypeAlias
 
 import msgspec
 
-from protocol.messages.wire_types import Count, MapRevision, MessageBody, Point, Seconds
+from protocol.messages.wire_types import Count, MapRevision, MessageBody, Point, Seconds, Vector
 
 MOST_AREAS: Final = 1500
 MOST_TILES: Final = 64
@@ -72,7 +72,8 @@ class ScannedTile(msgspec.Struct, frozen=True, kw_only=True):
 
     column: TileNumber
     row: TileNumber
-    """The tile begins at x = 1.6 m times ``column``, and y = 1.6 m times ``row``."""
+    """The tile begins at x = 1.6 m times ``column``, and y = 1.6 m times ``row``. In a building, tiles are for
+    peers: that x is greater by 1009 m for each layer."""
     cells: Annotated[bytes, msgspec.Meta(max_length=1100)]
     """One byte for each cell, column by column, compressed with zlib. 0: unknown, 1: free, 2: occupied."""
 
@@ -83,5 +84,5 @@ class MapObservation(MessageBody, frozen=True, kw_only=True, omit_defaults=True,
     revision: MapRevision
     """The revision that is contradicted."""
     tiles: Annotated[tuple[ScannedTile, ...], msgspec.Meta(max_length=MOST_TILES)] = ()
-    blocked: tuple[Point, Point] | None = None
+    blocked: tuple[Point, Vector] | None = None
     """Where a robot without a scanner was stopped, and the velocity at which it wanted to drive on."""

@@ -22,6 +22,7 @@ from protocol.messages.wire_types import (
     RoleName,
     Share,
     Text,
+    Vector,
 )
 
 
@@ -59,7 +60,7 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """State of a robot or the base station. Sent at ``control_hz``, and when its progress changes."""
 
     position: Point
-    velocity: Point
+    velocity: Vector
     mode: Mode
     target: Point | None = None
     """The position that the robot is driving to. For an escort, it is the person's predicted position or that of the
@@ -102,7 +103,7 @@ class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
     """State and route of a person who announces them. Sent at ``control_hz``."""
 
     position: Point
-    velocity: Point
+    velocity: Vector
     mode: Mode
     goal: Point | None = None
     path: tuple[Point, ...] = ()

@@ -16,6 +16,7 @@ from protocol.messages.wire_types import (
     Point,
     Seconds,
     Share,
+    Vector,
 )
 
 MOST_TAG_RANGES: Final = 256
@@ -153,8 +154,9 @@ class RangeDigest(MessageBody, frozen=True, kw_only=True, tag="range_digest"):
 class ConvexPiece(msgspec.Struct, frozen=True, kw_only=True):
     """A convex part of the feasible set."""
 
-    corners: Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=16)]
-    """The vertices, counter-clockwise, relative to the set's origin."""
+    corners: Annotated[tuple[Vector, ...], msgspec.Meta(min_length=3, max_length=16)]
+    """The vertices, counter-clockwise, relative to the set's origin. In a building they are for peers: x is greater by
+    1009 m for each layer beyond the origin's."""
     checked_m: Extent
     """Width of the piece when it was last intersected with all stored rings."""
 
@@ -162,8 +164,8 @@ class ConvexPiece(msgspec.Struct, frozen=True, kw_only=True):
 class Ring(msgspec.Struct, frozen=True, kw_only=True):
     """The positions that agree with one range: the annulus between two circles."""
 
-    center: Point
-    """Relative to the set's origin."""
+    center: Vector
+    """Relative to the set's origin, as the corners of a piece are."""
     inner_m: Coordinate
     """Radius of the inner circle; negative: there is none."""
     outer_m: Extent
@@ -192,7 +194,8 @@ class SharedError(msgspec.Struct, frozen=True, kw_only=True):
     time_s: float
     """Time of the filter's last range."""
     mean: Annotated[tuple[Real, ...], msgspec.Meta(min_length=6, max_length=6)]
-    """The person's position and velocity, and the ranges' common offset and relative scale error."""
+    """The person's position and velocity, and the ranges' common offset and relative scale error. In a building it is
+    for peers: x is greater by 1009 m for each layer."""
     covariance: Annotated[tuple[Real, ...], msgspec.Meta(min_length=36, max_length=36)]
     """The 6 by 6 covariance matrix, row by row."""
     scatter_m2: Extent

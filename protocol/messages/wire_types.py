@@ -2,15 +2,36 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Literal, TypeAlias
+from typing import Annotated, Final, Literal, NamedTuple, TypeAlias
 
 import msgspec
+
+MOST_LAYERS: Final = 50
+"""Storeys and flights of a building."""
+
+
+class InLayers(NamedTuple):
+    """Marks a list of numbers that holds positions. In a building, their layers follow it on the wire."""
+
+    length: int
+    """Of the list without the layers."""
+    groups: tuple[tuple[int, ...], ...] = ((0,),)
+    """For each layer that follows, the indices of the numbers that are an x in it."""
+
 
 Coordinate: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e7, le=1e7)]
 """A coordinate. It is bounded, so that arithmetic on received values cannot overflow."""
 
-Point: TypeAlias = tuple[Coordinate, Coordinate]
-"""A position (x, y) in metres, or a velocity in metres per second, in the map frame."""
+Layer: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MOST_LAYERS - 1)]
+"""A storey or a flight of a building. The storeys count from 0 in the order in which they are listed, and the flights
+follow in theirs."""
+
+Point: TypeAlias = Annotated[tuple[Coordinate, Coordinate], InLayers(2)]
+"""A position (x, y) in metres, in the map frame. In a building that is the frame which all storeys share, and a
+position without a layer is on the storey that is listed first."""
+
+Vector: TypeAlias = tuple[Coordinate, Coordinate]
+"""A velocity in metres per second, or an offset in metres, along x and y of the map frame. It never has a layer."""
 
 Outline: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=50000)]
 """The vertices of a polygon, in order. The first vertex is not repeated at the end."""

@@ -10,6 +10,7 @@ from launcher.live.room_words import read_goal, read_room_order
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment
 from tests.named_floor import EAST, WEST, named_floor
+from tests.small_building import house_floor
 
 
 def floor() -> Environment:
@@ -55,3 +56,26 @@ def test_coordinates_need_no_map() -> None:
 def test_an_unknown_or_ambiguous_name_is_refused(names: tuple[str, ...], typed: str, fault: str) -> None:
     with pytest.raises(ScenarioFault, match=fault):
         read_room_order("meet", [typed], lambda: named_floor(*names))
+
+
+def test_a_position_or_a_room_may_name_its_storey() -> None:
+    assert read_goal("2.5,3,First", house_floor) == ((1011.5, 3.0), "")
+    assert read_goal("hall,first", house_floor) == ((1014.5, 4.0), "Hall")
+    order, _, room = read_room_order("go", ["robot1", "Lab"], house_floor)
+    assert describe_order(order, room, house_floor().building) == "robot1 goes to Lab at 2.0, 2.0 on storey first"
+    _, area, _ = read_room_order("close", ["1,1", "2,3,first"], house_floor)
+    assert area == ((1010.0, 1.0), (1011.0, 1.0), (1011.0, 3.0), (1010.0, 3.0))
+
+
+@pytest.mark.parametrize(
+    ("words", "where", "fault"),
+    [
+        (["1,1,attic", "2,2"], house_floor, "no storey 'attic'; choose one of ground, first"),
+        (["1,1,ground", "2,2,first"], house_floor, "on ground and first; give one order for each storey"),
+        (["Hall"], house_floor, "2 storeys have a room 'Hall'; add the storey, as in 'Hall,ground' or 'Hall,first'"),
+        (["1,1,first", "2,2"], floor, "'1,1,first' is not a position"),
+    ],
+)
+def test_a_storey_that_does_not_fit_is_refused(words, where, fault) -> None:
+    with pytest.raises(ScenarioFault, match=fault):
+        read_room_order("close", words, where)
