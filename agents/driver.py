@@ -53,7 +53,7 @@ class Ranged:
 
 @dataclass(frozen=True, slots=True)
 class Pose:
-    """Where a body is, in the frame of the map."""
+    """Where a body is, in the frame of the map. In a building, that is the frame which all storeys share."""
 
     x_m: float
     y_m: float
@@ -160,6 +160,18 @@ class Driver(Protocol):
 
     def battery(self) -> Battery | None:
         """The battery now; None if there is no new reading. The team relieves the robot in time to charge."""
+        return None
+
+    def set_storey(self, name: str, stairs_to: str) -> None:
+        """Learn where in a building the robot is. Called at first, and when its centre passes a first or last step.
+
+        Args:
+            name: of its storey; on stairs, of the one at their foot.
+            stairs_to: on stairs, the name of the storey at their head; else empty.
+        """
+
+    def air_pressure(self) -> float | None:
+        """The barometer's newest reading in pascals; None if there is no new one. Only asked of a tag and the base."""
         return None
 
     def blocked(self) -> str:

@@ -1,16 +1,27 @@
 """The radio of the base station, behind a driver that somebody else has written.
 
-The base station stands, so the driver only ranges. If it fails, the base station goes on without ranges of its own.
+The base station stands, so the driver only ranges, and may read a barometer. If it fails, the base station goes on
+without ranges of its own.
 """
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import Any, Final
 
 from agents.briefing import Briefing
+from agents.hardware.checked_answers import Wrong
+from agents.hardware.checked_pressure import checked_pressure
 from agents.hardware.guarded import FIRST_S, GuardedDriver
+from planning.environment import Environment
 from protocol.messages import Point
+
+FRESH_S: Final = 1.0
+"""An older reading of the barometer is dropped."""
+
+SILENT_S: Final = 8.0
+"""A barometer without a reading for so long is worth a word."""
 
 
 class BaseRadio(GuardedDriver):
@@ -20,17 +31,51 @@ class BaseRadio(GuardedDriver):
         briefing: has the names of the team, the rates, and the position of the base station.
         name: of the base station.
         build: makes the driver, which happens in its own thread.
+        building: the map of the mission if that has storeys.
     """
 
-    def __init__(self, briefing: Briefing, name: str, build: Callable[[], Any]) -> None:
-        super().__init__(briefing, name, build)
+    def __init__(
+        self, briefing: Briefing, name: str, build: Callable[[], Any], building: Environment | None = None
+    ) -> None:
+        super().__init__(briefing, name, build, building)
         self.lost = False  # never: it is where the mission says
+        self._pressures: deque[tuple[float | Wrong, float]] = deque(maxlen=1)
+        """The newest answer about the pressure that nobody has taken, and its time."""
+        self._pressure_s: float | None = None
+        """When the last reading was taken, or the first was asked for. Until then the driver is not asked."""
+
+    def read_pressure(self, _position: Point, _now_s: float) -> float | None:
+        """The barometer's newest reading that can be, pascals; None if there is none since the last call."""
+        now_s = self._now_s
+        self._pressure_s = now_s if self._pressure_s is None else self._pressure_s
+        answer, at_s = self._pressures.pop() if self._pressures else (None, now_s)
+        if isinstance(answer, float) and now_s <= at_s + FRESH_S:
+            self._pressure_s = now_s
+            self._troubles.judge("pressure", "", now_s)
+            return answer
+        if isinstance(answer, Wrong):
+            self._pressure_s = now_s
+            self._troubles.judge("pressure", f"{answer}; the answer is ignored", now_s)
+        elif now_s > self._pressure_s + SILENT_S:
+            silence = "air_pressure() gives no readings; check the barometer, or set barometer = false"
+            self._troubles.judge("pressure", silence, now_s)
+        return None
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
         """Nothing: it stands."""
 
     def close(self) -> None:
         """Nothing: it stands."""
+
+    def _see(self, now_s: float) -> Any:
+        look = super()._see(now_s)
+        is_asked = look is not None and self._pressure_s is not None
+        if is_asked and (answer := checked_pressure(self._try("air_pressure"))) is not None:
+            self._pressures.append((answer, now_s))
+        return look
+
+    def _tell_storey(self) -> None:
+        """Nothing: a radio needs no map, and only the team knows where a tag is."""
 
     def _take_pose(self, answer: Any, at_s: float) -> None:  # noqa: ARG002 - a radio need not know where it is
         self._troubles.judge("radio", "", self._now_s)

@@ -17,6 +17,8 @@ says ranges that cannot be                                  having no radio
 says scans that cannot be, or no more                       stuck, once it has given a scan
 says a charge that cannot be, or no more                    driving on its last charge, so it is sent home
 ==========================================================  ===================================================
+
+In a building, all checks are made in the driver's frame, and only their results are moved into the robot's layer.
 """
 
 from __future__ import annotations
@@ -47,13 +49,14 @@ from agents.hardware.checked_scans import checked_scan
 from agents.hardware.frames import carried, inverted
 from agents.hardware.loading import follows_clock
 from agents.hardware.localising_turn import LocalisingTurn
+from agents.hardware.own_layer import OwnLayer
 from agents.hardware.pose_checkpoint import PoseCheckpoint
 from agents.hardware.pose_judge import PoseJudge
 from agents.hardware.scanned import Scanned
 from agents.hardware.troubles import Troubles
 from agents.hardware.wheel_limits import WheelLimits
 from agents.records import LogLine, Mishap
-from agents.wording import describe_place
+from agents.wording import describe_point
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -117,7 +120,7 @@ class GuardedDriver:
         briefing: has the robot's traits, the names of the team, and the rates.
         name: of the robot.
         build: makes the driver, which happens in its own thread.
-        plan: the map by which scans judge the pose; None if there is none.
+        plan: the map by which scans judge the pose, and which may be a building's; None if there is none.
     """
 
     def __init__(
@@ -150,7 +153,12 @@ class GuardedDriver:
         """The driver, if it follows a given clock."""
         self._patience_s, self._virtual = patience_s(control_hz), False
         self._poses, self._ranges = PoseCheckpoint(robot), RangeCheckpoint(team, briefing.ranging, name)
-        self._judge = PoseJudge(plan, robot.pose_error_m)
+        self._layer = OwnLayer(plan, self.place, climbs=robot.climb_m_s is not None)
+        self._rooms = () if plan is None else plan.rooms
+        self._told_storey: tuple[str, str] | None = None
+        self._storey_fault = ""
+        """Why the driver could not be told its storey."""
+        self._judge = PoseJudge(self._layer.plan, robot.pose_error_m)
         self._measured: list[Ranged] = []
         self._scan: Scanned | None = None
         self.is_blocked = False
@@ -230,6 +238,7 @@ class GuardedDriver:
         self._turning_s(0.0)
         drives = way and speed_m_s > 0.0 and not self._turn.is_unsure
         back = inverted(self._judge.correction)  # the driver steers by its own pose
+        way = self._layer.way_out_of_plane(way)
         way = [carried(back, point) for point in way] if any(back) else way
         self._pass_on(_Command(tuple(way), speed_m_s, for_s, monotonic()) if drives else None)
 
@@ -275,13 +284,20 @@ class GuardedDriver:
             driver = self._build()
             if follows_clock(type(driver)):
                 self._does, self._clocked = "begin", cast(ClockedDriver, driver)
-                self._clocked.begin(*self.place)
+                self._clocked.begin(*self._layer.out_of_plane(self.place))
             self._driver = driver
             self._said_limits = self._try("wheel_limits") if callable(getattr(driver, "wheel_limits", None)) else None
         if self._clocked is not None:
             self._does = "advance"
             self._clocked.advance(now_s)
+        self._tell_storey()
         return _Look(*(self._try(method.name) for method in fields(_Look)))
+
+    def _tell_storey(self) -> None:
+        """Tell the driver a new layer, in its thread. If that fails, it is told again at the next look."""
+        if (names := self._layer.names) is not None and names != self._told_storey:
+            answer = self._try("set_storey", *names)
+            self._told_storey, self._storey_fault = (None, answer) if isinstance(answer, Wrong) else (names, "")
 
     def _try(self, method: str, *arguments: Any) -> Any:
         ask = getattr(self._driver, method, None)
@@ -336,8 +352,10 @@ class GuardedDriver:
         if not self._turn.settles:
             self._take_pose(Wrong(self._judge.doubt) if self._judge.doubt and self._turn.is_unsure else pose, at_s)
         if not self.lost:
-            ranges, wrong = self._ranges.check(seen.ranges, self.place, at_s)
-            self._measured += [replace(one, anchor=carried(self._judge.correction, one.anchor)) for one in ranges]
+            ranges, wrong = self._ranges.check(seen.ranges, self._layer.out_of_plane(self.place), at_s)
+            for one in ranges:
+                anchor = self._layer.into_plane(carried(self._judge.correction, one.anchor))
+                self._measured.append(replace(one, anchor=anchor))
             self._troubles.judge("ranges", f"{wrong}; such ranges are ignored" if wrong else "", now_s)
             self._take_scan(scan)
         obstacle = checked_obstacle(seen.blocked)
@@ -348,14 +366,20 @@ class GuardedDriver:
         self.signal_strengths, wrong = checked_signals(seen.signal_strengths, self._others)
         self._troubles.judge("signals", f"{wrong}; the answer is ignored" if wrong else "", now_s)
         self._take_battery(seen.battery)
+        self._troubles.judge("storey", self._storey_fault, now_s)
         self._troubles.judge("caveat", _sentence(seen.caveat), now_s)
 
     def _judged(self, seen: _Look, at_s: float) -> tuple[Pose | Wrong, Scanned | Wrong | None]:
         """The pose and the scan of a look, as the plan's walls correct them."""
         pose = checked_pose(seen.pose, math.inf)
         if isinstance(pose, Wrong):
-            return pose, checked_scan(seen.laser_scan, self.place)
+            return pose, checked_scan(seen.laser_scan, self._layer.out_of_plane(self.place))
         scan = checked_scan(seen.laser_scan, (pose.x_m, pose.y_m))
+        if (plan := self._layer.plan) is not None:
+            self._judge.use_plan(plan)
+        elif self._layer.names is not None:  # no map shows what a scanner sees on stairs
+            pose = self._judge.judge(pose, None, at_s)[0]
+            return pose, scan.carried(self._judge.correction) if isinstance(scan, Scanned) else scan
         pose, judged = self._judge.judge(pose, None if isinstance(scan, Wrong) else scan, at_s)
         return pose, judged or scan
 
@@ -370,7 +394,7 @@ class GuardedDriver:
         if isinstance(scan, Wrong):
             self._troubles.judge("scans", f"{scan}; such scans are ignored", self._now_s)
         elif scan is not None and not self._judge.doubt:
-            self._scan = scan
+            self._scan = scan.carried(frame) if any(frame := self._layer.frame) else scan
             self._troubles.judge("scans", "", self._now_s)
 
     def _take_pose(self, answer: Pose | Wrong, at_s: float) -> None:
@@ -381,13 +405,14 @@ class GuardedDriver:
         if isinstance(pose, Wrong):
             self._lose(pose)
             return
+        point = pose.x_m, pose.y_m
         if begins:
             self._take_limits(pose)
-        if begins and (off_m := math.dist(self.place, (pose.x_m, pose.y_m))) > self._near_m:
-            begun = f"the robot is {off_m:.2f} m from its start position {describe_place(self.place)}"
+        if begins and (off_m := math.dist(self._layer.out_of_plane(self.place), point)) > self._near_m:
+            begun = f"the robot is {off_m:.2f} m from its start position {describe_point(self.place, self._rooms)}"
             remedy = "put it there, or set robots.starts to its position"
             self._troubles.judge("start", f"{begun}; {remedy}", self._now_s)
-        self.place, self.heading_rad, self.lost = (pose.x_m, pose.y_m), pose.heading_rad, False
+        self.place, self.heading_rad, self.lost = self._layer.reach(point), pose.heading_rad, False
         for subject in ("pose", "place"):
             self._troubles.judge(subject, "", self._now_s)
 

@@ -94,8 +94,7 @@ class PoseJudge:
         """Why the last pose is not good enough, with a remedy after a semicolon; empty if scans have no part in it."""
         self.fit: ScanFit | None = None
         """The fit of the last scan; None if that showed nothing."""
-        self._plan, self._allowed_m = plan, allowed_m
-        self._walls = np.empty((0, 2, 2)) if plan is None else np.array((plan.in_sight.unwalled or plan.in_sight).walls)
+        self._plan, self._walls, self._allowed_m = plan, _walls_of(plan), allowed_m
         self._tolerated_m = max(TOLERATED_M, allowed_m + 0.2)
         self._belief: _Belief | None = None
         self._before: tuple[Place, Place] | None = None
@@ -109,6 +108,11 @@ class PoseJudge:
         self._searched_s, self._strikes = -math.inf, 0
         self._refuted, self._share_before = "", 1.0
         """Why scans have refuted the pose, and the share of their hits that lay on walls before."""
+
+    def use_plan(self, plan: Environment) -> None:
+        """Judge by the map of another storey from now on. Odometry carries the pose over."""
+        if plan is not self._plan:
+            self._plan, self._walls, self._scene = plan, _walls_of(plan), None
 
     def judge(self, pose: Pose, scan: Scanned | None, now_s: float) -> tuple[Pose, Scanned | None]:
         """The pose with the error that the evidence bounds, and the scan in the same frame.
@@ -234,6 +238,10 @@ class PoseJudge:
 
 
 _FITS_NOWHERE: Final = "its scans do not fit the map around its pose; give its localiser the robot's pose"
+
+
+def _walls_of(plan: Environment | None) -> Floats:
+    return np.empty((0, 2, 2)) if plan is None else np.array((plan.in_sight.unwalled or plan.in_sight).walls)
 
 
 def _found_off(off_m: float) -> str:

@@ -8,6 +8,7 @@ from typing import Any
 from agents.briefing import Briefing
 from agents.hardware.base_radio import BaseRadio
 from agents.hardware.checked_answers import Wrong
+from planning.environment import Environment
 
 
 class TagRadio(BaseRadio):
@@ -18,12 +19,18 @@ class TagRadio(BaseRadio):
         name: of the person.
         build: makes the driver, which happens in its own thread.
         chosen: returns the radios that the tag is to range now.
+        building: the map of the mission if that has storeys.
     """
 
     def __init__(
-        self, briefing: Briefing, name: str, build: Callable[[], Any], chosen: Callable[[], tuple[str, ...]]
+        self,
+        briefing: Briefing,
+        name: str,
+        build: Callable[[], Any],
+        chosen: Callable[[], tuple[str, ...]],
+        building: Environment | None = None,
     ) -> None:
-        super().__init__(briefing, name, build)
+        super().__init__(briefing, name, build, building)
         self._chosen = chosen
         self._told: frozenset[str] = frozenset()
 

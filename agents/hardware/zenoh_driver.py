@@ -1,8 +1,8 @@
 """A driver for bodies that are moved by another program, in any language: both speak JSON over zenoh.
 
-The program dials the driver and says ``pose``, ``range``, ``link``, ``scan`` and ``battery``; the driver says
-``waypoints`` or ``velocity``, and ``stop`` (:mod:`protocol.messages.bodies`). While the program is silent, nobody knows
-where the body is.
+The program dials the driver and says ``pose``, ``range``, ``link``, ``scan``, ``battery`` and ``pressure``; the driver
+says ``waypoints`` or ``velocity``, ``stop`` and ``storey`` (:mod:`protocol.messages.bodies`). While the program is
+silent, nobody knows where the body is.
 """
 
 from __future__ import annotations
@@ -26,9 +26,11 @@ from protocol.messages import (
     BodyLink,
     BodyMessage,
     BodyPose,
+    BodyPressure,
     BodyRange,
     BodyScan,
     BodyStop,
+    BodyStorey,
     BodyVelocity,
     BodyWaypoints,
     Point,
@@ -43,6 +45,9 @@ FIRST_PORT: Final = 17500
 
 MOST_RANGES: Final = 64
 """Most ranges that wait to be read."""
+
+STOREY_S: Final = 1.0
+"""The storey is repeated so often, for a program that connects late."""
 
 
 class ZenohDriver(Driver):
@@ -69,6 +74,9 @@ class ZenohDriver(Driver):
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
         self._scans: deque[BodyScan] = deque(maxlen=1)
         self._batteries: deque[BodyBattery] = deque(maxlen=1)
+        self._pressures: deque[BodyPressure] = deque(maxlen=1)
+        self._storey: tuple[BodyStorey, float] | None = None
+        """Where in a building the robot is, and when that was last said."""
         self._links: dict[str, tuple[BodyLink, float]] = {}
         """Peer → the quality of the link to it, and when that was said."""
         self._wrong: dict[str, str] = {}
@@ -86,6 +94,7 @@ class ZenohDriver(Driver):
             self._session.declare_subscriber(body_key(name, "link"), self._hear_link),
             self._session.declare_subscriber(body_key(name, "scan"), self._hear_scan),
             self._session.declare_subscriber(body_key(name, "battery"), self._hear_battery),
+            self._session.declare_subscriber(body_key(name, "pressure"), self._hear_pressure),
         ]
 
     @staticmethod
@@ -104,6 +113,8 @@ class ZenohDriver(Driver):
         Raises:
             LookupError: the program has said none for half a second, or none that can be read.
         """
+        if self._storey is not None and time.monotonic() >= self._storey[1] + STOREY_S:
+            self._say_storey(self._storey[0])
         if self._pose is None or time.monotonic() - self._pose[1] > SILENT_S:
             silence = (
                 f"nothing arrives on {body_key(self._name, 'pose')}; connect the robot's program to {self._listen}"
@@ -170,6 +181,20 @@ class ZenohDriver(Driver):
         said = self._batteries.pop()
         return Battery(said.charge, said.endurance_s, said.charging)
 
+    def air_pressure(self) -> float | None:
+        """The pressure, if the program has said it since the last call.
+
+        Raises:
+            ValueError: the program has said a pressure that is none.
+        """
+        if wrong := self._wrong.pop("pressure", ""):
+            raise ValueError(wrong)
+        return self._pressures.pop().pressure_pa if self._pressures else None
+
+    def set_storey(self, name: str, stairs_to: str) -> None:
+        """Say ``storey``."""
+        self._say_storey(BodyStorey(storey=name, stairs_to=stairs_to))
+
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
         """Say ``waypoints``."""
         self._number += 1
@@ -198,6 +223,10 @@ class ZenohDriver(Driver):
         """Leave the program alone."""
         self._session.close()
 
+    def _say_storey(self, storey: BodyStorey) -> None:
+        self._storey = storey, time.monotonic()
+        self._say("storey", storey)
+
     def _say(self, kind: str, message: BodyMessage) -> None:
         key, payload = body_key(self._name, kind), msgspec.json.encode(message)
         seal = None if self._identity is None else self._identity.seal(key, payload)
@@ -222,6 +251,10 @@ class ZenohDriver(Driver):
     def _hear_battery(self, sample: Any) -> None:
         if (battery := self._read(sample, "battery", BodyBattery)) is not None:
             self._batteries.append(battery)
+
+    def _hear_pressure(self, sample: Any) -> None:
+        if (pressure := self._read(sample, "pressure", BodyPressure)) is not None:
+            self._pressures.append(pressure)
 
     def _hear_link(self, sample: Any) -> None:
         link, now_s = self._read(sample, "link", BodyLink), time.monotonic()

@@ -27,7 +27,7 @@ from agents.peer.quick.quick_minds import compose_quick
 from agents.peer.voter_factory import VoterFactory, VoterParts
 from agents.policies.roadmap import Roadmap
 from agents.role import Role
-from agents.sensing.height import HeightWatch
+from agents.sensing.height import Barometer, HeightWatch
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.tag_side import TagSide
 from agents.simulated.ground_truth import GroundTruth
@@ -113,6 +113,7 @@ class Casting:
         promise: Term | None = None,
         instructed: Instructed | None = None,
         now_s: float = 0.0,
+        body: PeerBody | None = None,
     ) -> tuple[Role, PeerBody]:
         """Role and body of a peer.
 
@@ -122,12 +123,14 @@ class Casting:
             promise: the last promise on its disk.
             instructed: what operators had ordered, from there too.
             now_s: the present time by its clock.
+            body: that of an earlier process, if it lives on.
 
         Raises:
             KeyError: the roster does not have this name.
             ValueError: the map has no room for the peer's disc at its start, or the roster is invalid.
         """
-        mission, entry, briefing = self._mission, self._mission.entry(name), brief(self._mission)
+        mission, briefing = self._mission, brief(self._mission)
+        mission.entry(name)  # raises for a stranger
         team, radio = briefing.team, briefing.radio
         if (person := team.persons.get(name)) is not None:
             meter = LinkMeter(team, briefing.ranging, name, lambda: False, speaks=False)
@@ -147,16 +150,28 @@ class Casting:
                 now_s=now_s,
             )
             parts = self._with_radios(briefing, name, self.voters.compose(briefing, allegiance, incarnation, now_s))
+        body = body or self._make_body(briefing, name, incarnation, parts)
+        if isinstance(body, BaseRadio) and self._has_real_barometer(name):
+            parts.append(Barometer(body.read_pressure, partial(_tell_heights, parts)))
+        return Mind(parts), body
+
+    def _make_body(self, briefing: Briefing, name: str, incarnation: int, parts: Sequence[Part]) -> PeerBody:
+        mission, plan = self._mission, self.environment
         if (choice := mission.drivers.get(name)) is None:
-            return Mind(parts), self.truth.body(mission, name, incarnation)
-        driver = partial(build, choice, name, mission.keys)
+            return self.truth.body(mission, name, incarnation)
+        driver, building = partial(build, choice, name, mission.keys), None if plan.building is None else plan
         if side := next((part for part in parts if isinstance(part, TagSide)), None):
-            return Mind(parts), TagRadio(briefing, name, driver, lambda: side.radios)
-        if entry.role == "base_station":
-            return Mind(parts), BaseRadio(briefing, name, driver)
-        return Mind(parts), GuardedDriver(
-            briefing, name, driver, self.environment if has_plan(self.environment) else None
-        )
+            return TagRadio(briefing, name, driver, lambda: side.radios, building)
+        if name not in briefing.team.robots:
+            return BaseRadio(briefing, name, driver, building)
+        return GuardedDriver(briefing, name, driver, plan if building or has_plan(plan) else None)
+
+    def _has_real_barometer(self, name: str) -> bool:
+        """Whether the driver of a real person, or that of the base station for such a person, tells the pressure."""
+        mission = self._mission
+        real = [person for person, one in mission.person_traits.items() if one.barometer and not one.simulated]
+        is_needed = name in real or (name == mission.base_station.name and bool(real))
+        return is_needed and name in mission.drivers and self.environment.building is not None
 
     def cast_quick(
         self, starts_s: Mapping[str, float], has_majority: Callable[[], bool]
@@ -180,8 +195,9 @@ class Casting:
         """The person's device, and the person too if they are simulated."""
         device = Device(briefing.team, person, briefing.rates, now_s)
         if not person.simulated:
-            has_driver, looks_s = person.name in self._mission.drivers, 1.0 / briefing.rates.control_hz
-            return [device, *([TagSide(briefing.team, briefing.ranging, person.name, looks_s)] if has_driver else [])]
+            has_tag = person.name in self._mission.drivers and self._mission.ranging.at_tag
+            looks_s = 1.0 / briefing.rates.control_hz
+            return [device, *([TagSide(briefing.team, briefing.ranging, person.name, looks_s)] if has_tag else [])]
         is_first = incarnation == 0
         return [
             device,
@@ -196,7 +212,8 @@ class Casting:
             answers = self.truth.teammate_answers(self._mission, name, meter, reports.state)
             parts.insert(parts.index(rangers[simulated[0].name]), answers)
         traits = self._mission.person_traits.values()
-        if name == briefing.team.base and any(one.barometer and one.simulated for one in traits):
+        is_simulated = any(one.barometer and one.simulated for one in traits) and not self._has_real_barometer(name)
+        if name == briefing.team.base and is_simulated:
             parts += self.truth.barometer(self._mission, name, partial(_tell_heights, parts))
         before = parts.index(meter)
         parts[before:before] = self.truth.signal_strengths(self._mission, name, meter)

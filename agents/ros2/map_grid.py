@@ -12,7 +12,9 @@ import shapely
 from agents.ros2.messages import message
 from agents.situation.shown_floor import ShownFloor
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.map_files import grid_writer
+from planning.plane import PITCH_M
 from protocol.messages import MapArea
 
 FREE: Final = 0
@@ -32,7 +34,7 @@ OUTER_WALL_M: Final = 0.05
 """The outer wall of the building is so thick. Nothing is known of what lies behind it."""
 
 
-def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = ()) -> Any:
+def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = (), storey: int = 0) -> Any:
     """The message. Walls thinner than a cell are in it, too. Cells outside and in unexplored space are unknown.
 
     All that stops wheels is occupied. The cells of all revisions lie on one lattice, unless the map outgrows it.
@@ -41,9 +43,13 @@ def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = 
         environment: the plan.
         frame: its name.
         areas: the corrections of one revision.
+        storey: in a building, the number of the storey that is drawn, in the building's frame.
 
     Complexity: O(c log n) for c cells and n corners.
     """
+    if isinstance(floor := environment, BuildingFloor):
+        environment = next(layer for layer in floor.layers if floor.number_of(layer) == storey)
+        areas = [area for area in areas if floor.building.layer_of(area.outline[0]) == storey]
     shown = ShownFloor(environment, areas)
     ground = shown.corrected.ground
     inside = shapely.union(ground, shown.unexplored)
@@ -63,6 +69,6 @@ def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = 
         "resolution": cell_m,
         "width": data.shape[1],
         "height": data.shape[0],
-        "origin": {"position": {"x": float(low[0]), "y": float(low[1])}, "orientation": {"w": 1.0}},
+        "origin": {"position": {"x": float(low[0]) - storey * PITCH_M, "y": float(low[1])}, "orientation": {"w": 1.0}},
     }
     return message("nav_msgs/OccupancyGrid", header={"frame_id": frame}, info=info, data=data.ravel().tolist())

@@ -13,6 +13,7 @@ DEFINITIONS: Final[Mapping[str, str]] = {
     "builtin_interfaces/Duration": "int32 sec, uint32 nanosec",
     "std_msgs/Header": "builtin_interfaces/Time stamp, string frame_id",
     "std_msgs/Float64": "float64 data",
+    "std_msgs/String": "string data",
     "std_msgs/ColorRGBA": "float32 r, float32 g, float32 b, float32 a",
     "geometry_msgs/Point": "float64 x, float64 y, float64 z",
     "geometry_msgs/Vector3": "float64 x, float64 y, float64 z",
@@ -44,6 +45,7 @@ DEFINITIONS: Final[Mapping[str, str]] = {
     " float32 charge, float32 capacity, float32 design_capacity, float32 percentage, uint8 power_supply_status,"
     " uint8 power_supply_health, uint8 power_supply_technology, bool present, float32[] cell_voltage,"
     " float32[] cell_temperature, string location, string serial_number",
+    "sensor_msgs/FluidPressure": "std_msgs/Header header, float64 fluid_pressure, float64 variance",
     "sensor_msgs/CompressedImage": "std_msgs/Header header, string format, uint8[] data",
     "visualization_msgs/UVCoordinate": "float32 u, float32 v",
     "visualization_msgs/MeshFile": "string filename, uint8[] data",

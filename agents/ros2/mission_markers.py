@@ -7,6 +7,7 @@ from itertools import pairwise
 from typing import Any, Final, TypeAlias
 
 from agents.ros2.messages import message
+from planning.building import Building
 from protocol.messages import ChainReport, Envelope, EstimateReport, Intent, Point, State
 
 LINES: Final = 5
@@ -35,10 +36,13 @@ class MissionMarkers:
     Args:
         frame: that of the map.
         radius_m: of the spheres that stand for robots and persons.
+        building: None on a single floor.
+        storey: in a building, the number of the storey that is drawn, together with the flights that end on it.
     """
 
-    def __init__(self, frame: str, radius_m: float) -> None:
-        self._frame, self._radius_m = frame, radius_m
+    def __init__(self, frame: str, radius_m: float, building: Building | None = None, storey: int = 0) -> None:
+        self._frame, self._radius_m, self._building = frame, radius_m, building
+        self._layers = {storey, *(() if building is None else (gate.flight for gate in building.gates_of[storey]))}
         self._bodies: dict[str, tuple[Point, Color, float]] = {}
         """Peer → place, colour, when it said so."""
         self._estimates: dict[str, tuple[EstimateReport, float]] = {}
@@ -66,10 +70,12 @@ class MissionMarkers:
         bodies = {peer: (place, color) for peer, (place, color, at_s) in self._bodies.items() if at_s >= since_s}
         markers = []
         if estimates := [estimate for estimate, at_s in self._estimates.values() if at_s >= since_s]:
-            rings = [pairwise((*ring, ring[0])) for estimate in estimates for ring in estimate.outline]
+            outlines = [ring for estimate in estimates for ring in estimate.outline if self._is_shown(ring[0])]
+            rings = [pairwise(map(self._in_frame, (*ring, ring[0]))) for ring in outlines]
             sides = [(end, AGENT) for ring in rings for side in ring for end in side]
             markers.append(self._marker("estimate", LINES, sides, 0.05))
             bodies = {one.agent: (one.center, AGENT) for one in estimates if one.center is not None} | bodies
+        bodies = {peer: (self._in_frame(at), color) for peer, (at, color) in bodies.items() if self._is_shown(at)}
         if self._chain is not None and self._chain[1] >= since_s:
             links = [link for link in self._chain[0].links if bodies.keys() >= {*link.ends}]
             ends = [(bodies[end][0], SEES[link.sees]) for link in links for end in link.ends]
@@ -79,6 +85,12 @@ class MissionMarkers:
             self._name(number, _LABELS.get(peer, peer), bodies[peer][0]) for number, peer in enumerate(sorted(bodies))
         ]
         return message("visualization_msgs/MarkerArray", markers=markers)
+
+    def _is_shown(self, position: Point) -> bool:
+        return self._building is None or self._building.layer_of(position) in self._layers
+
+    def _in_frame(self, position: Point) -> Point:
+        return position if self._building is None else self._building.in_frame(position)
 
     def _marker(self, space: str, kind: int, points: Iterable[tuple[Point, Color]], size_m: float) -> dict[str, Any]:
         shown: Sequence[tuple[Point, Color]] = [*points]

@@ -59,6 +59,7 @@ class Ros2Options:
         battery_empty: the ``percentage`` at which the robot switches its motors off.
         wheel_m_s: the greatest speed of each wheel; None: only the robot's own speed is limited.
         axle_m: the distance between the wheels, which that limit needs.
+        pressure: for the base station, the topic of ``sensor_msgs/FluidPressure``; empty: none.
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -98,9 +99,10 @@ class Ros2Options:
     battery_empty: float = 0.0
     wheel_m_s: float | None = None
     axle_m: float | None = None
+    pressure: str = ""
 
     def __post_init__(self) -> None:
-        topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf"
+        topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure"
         for key in (*topics, "command", "frame", "base_frame", "interface", "zenoh_router"):
             if not isinstance(value := getattr(self, key), str):
                 raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")

@@ -17,10 +17,11 @@ from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
 from agents.ros2.laser import LaserReader
 from agents.ros2.locating import locator
 from agents.ros2.locating.locator import Locator
+from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.radio import RangeRadio
 from agents.ros2.ranging.topics import range_topics
-from agents.ros2.transport import open_node
+from agents.ros2.transport import Publisher, open_node
 from protocol.messages import Point
 
 SILENT_S: Final = locator.SILENT_S
@@ -71,6 +72,10 @@ class Ros2Driver(Driver):
         self._scans = node.subscription(scans, "sensor_msgs/LaserScan") if scans else None
         self._battery_topic = charges = options.resolve(options.battery)
         self._batteries = node.subscription(charges, "sensor_msgs/BatteryState") if charges else None
+        air = options.resolve(options.pressure)
+        self._pressures = node.subscription(air, "sensor_msgs/FluidPressure") if air else None
+        self._storey_topic = options.resolve("storey")
+        self._storeys: Publisher | None = None
         self._commands: Commands
         topic = options.commands_to
         if options.command == "path":
@@ -181,6 +186,21 @@ class Ros2Driver(Driver):
         with self._lock:
             said = None if self._batteries is None or self._ended.is_set() else self._batteries.take()
             return None if said is None else battery_of(said, self._battery_topic, *self._battery_scale)
+
+    def air_pressure(self) -> float | None:
+        """The latest pressure in pascals, if it is new."""
+        with self._lock:
+            said = None if self._pressures is None or self._ended.is_set() else self._pressures.take()
+            return None if said is None else float(said.fluid_pressure)
+
+    def set_storey(self, name: str, stairs_to: str) -> None:
+        """Publish the name of the storey, or ``stairs from ground to first``, on the latched topic ``storey``."""
+        with self._lock:
+            if not self._ended.is_set():
+                if self._storeys is None:
+                    self._storeys = self._node.publisher(self._storey_topic, "std_msgs/String", latched=True)
+                text = f"stairs from {name} to {stairs_to}" if stairs_to else name
+                self._storeys.write(message("std_msgs/String", data=text))
 
     def blocked(self) -> str:
         """Why no node receives the commands, with a remedy; empty if a node does."""

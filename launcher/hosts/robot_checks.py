@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
+from agents.hardware.own_layer import OwnLayer
 from agents.ros2.options import Ros2Options
 from agents.ros2.stopping import SILENCE_S, SPEED_M_S, Inconclusive, try_stopping
 from agents.ros2.transport import NoRosDomain, open_node
@@ -49,14 +50,17 @@ def _setup_of(preparation: Preparation, options: Ros2Options, robots: list[Ros2O
     scenario, graph = preparation.scenario, (options.domain, options.zenoh_router)
     own = scenario.by_robot[options.name]
     is_silent = any(not (one.simulated or one.is_announcing) for one in scenario.persons.values())
+    start, plan = preparation.mission.entry(options.name).start, preparation.environment
+    layer = OwnLayer(None if scenario.map is None and plan.building is None else plan, start, climbs=False)
     return RobotSetup(
         options=options,
-        start=preparation.mission.entry(options.name).start,
+        start=layer.out_of_plane(start),
+        storey="" if layer.names is None else layer.names[0],
         radius_m=own.robots.radius_m,
         margin_m=own.margin_m,
         door_width_m=2.0 * scenario.door_radii.least_m(own.clear_radius_m),
         pose_error_m=own.robots.pose_bound_m,
-        floor=None if scenario.map is None else preparation.environment,
+        floor=layer.plan,
         scanner=own.robots.scanner,
         must_range=is_silent and own.robots.ranges,
         teammates=[one for one in robots if one is not options and (one.domain, one.zenoh_router) == graph],

@@ -37,12 +37,12 @@ KINDS: Final = ("state", "intent", "estimate", "chain", "map_corrections")
 class _LatchedMap:
     """Publishes the plan, and then each later revision. A large grid takes seconds, so another thread draws it."""
 
-    def __init__(self, publisher: Publisher, plan: Environment, frame: str) -> None:
-        self._publisher, self._plan, self._frame = publisher, plan, frame
+    def __init__(self, publisher: Publisher, plan: Environment, frame: str, storey: int = 0) -> None:
+        self._publisher, self._plan, self._frame, self._storey = publisher, plan, frame, storey
         self._latest = self._drawn = MapCorrections()
         self._drawer = ThreadPoolExecutor(1, "draws the map")
         self._drawing: Future[Any] | None = None
-        publisher.write(map_grid(plan, frame))
+        publisher.write(map_grid(plan, frame, (), storey))
 
     def hear(self, envelope: Envelope) -> None:
         if isinstance(envelope.body, MapCorrections) and envelope.body.revision > self._latest.revision:
@@ -55,7 +55,7 @@ class _LatchedMap:
             self._drawing = None
         if self._drawing is None and self._latest is not self._drawn:
             self._drawn = self._latest
-            self._drawing = self._drawer.submit(map_grid, self._plan, self._frame, self._drawn.areas)
+            self._drawing = self._drawer.submit(map_grid, self._plan, self._frame, self._drawn.areas, self._storey)
 
     def close(self) -> None:
         self._drawer.shutdown()
@@ -70,7 +70,7 @@ def show_in_rviz(
     ended: threading.Event,
     zenoh_router: str = "",
 ) -> None:
-    """Say on ROS topics how the mission stands, until it is enough.
+    """Say on ROS topics how the mission stands, until it is enough. Each storey of a building has its own topics.
 
     Args:
         mission: the mission. It need not run yet.
@@ -92,10 +92,14 @@ def show_in_rviz(
         raise ScenarioFault(f"this needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
     except NoRosDomain as problem:
         raise ScenarioFault(str(problem)) from problem
-    grid = _LatchedMap(node.publisher(MAP, "nav_msgs/OccupancyGrid", latched=True), environment, frame)
-    tell(f"Showing the mission on {MAP} and {MARKERS}, in the frame '{frame}'. Ctrl-C ends it.")
-    pictures = node.publisher(MARKERS, "visualization_msgs/MarkerArray")
-    markers = MissionMarkers(frame, mission.robot_radius_m)
+    building, shown = environment.building, []
+    for storey in range(1 if building is None else len(building.storeys)):
+        what, ending = ("the mission", "") if building is None else (building.name_layer(storey), f"/storey{storey}")
+        grids = node.publisher(MAP + ending, "nav_msgs/OccupancyGrid", latched=True)
+        grid = _LatchedMap(grids, environment, frame, storey)
+        tell(f"Showing {what} on {MAP}{ending} and {MARKERS}{ending}, in the frame '{frame}'. Ctrl-C ends it.")
+        pictures = node.publisher(MARKERS + ending, "visualization_msgs/MarkerArray")
+        shown.append((grid, MissionMarkers(frame, mission.robot_radius_m, building, storey), pictures))
     inbox: Inbox[None] = Inbox()
     name = f"rviz_{secrets.token_hex(4)}"
     bus = ZenohBus.open(
@@ -103,14 +107,17 @@ def show_in_rviz(
     )
     try:
         while not ended.wait(DRAWS_S):
-            for envelope in _of_the_team(inbox, mission):
-                markers.hear(envelope, time.monotonic())
-                grid.hear(envelope)
-            grid.publish()
-            pictures.write(markers.draw(time.monotonic()))
+            heard = [*_of_the_team(inbox, mission)]
+            for grid, markers, pictures in shown:
+                for envelope in heard:
+                    markers.hear(envelope, time.monotonic())
+                    grid.hear(envelope)
+                grid.publish()
+                pictures.write(markers.draw(time.monotonic()))
     finally:
         bus.close()
-        grid.close()
+        for grid, _, _ in shown:
+            grid.close()
         node.close()
 
 

@@ -156,8 +156,9 @@ class SimulatedPeer:
         )
         instructed = read_instructions(self.disk.content)
         role, body = self._casting.cast(
-            self.name, incarnation=self.incarnation, promise=promise, instructed=instructed, now_s=self.now_s
-        )
+            self.name, incarnation=self.incarnation, promise=promise, instructed=instructed, now_s=self.now_s,
+            body=self._body,
+        )  # fmt: skip
         self._body = body = self._body or body
         body.pace = self._pace
         self.role = role

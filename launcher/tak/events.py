@@ -8,14 +8,18 @@ from __future__ import annotations
 import math
 from collections.abc import Collection
 from datetime import UTC, datetime
-from typing import Final
+from typing import Final, NamedTuple
 from xml.etree.ElementTree import Element, SubElement, tostring
+
+from msgspec import structs
 
 from agents.mission import GeographicAnchor, Mission
 from agents.situation.whereabouts import describe_disc
+from agents.wording import describe_layer
 from launcher.live.observer import Status
 from launcher.live.person_view import STATES, PersonStatus
 from launcher.wording import in_prose, is_named
+from planning.building import Building
 from planning.map_files.reference_systems import metres_per_radian
 from protocol.messages import Point
 
@@ -42,12 +46,35 @@ def to_degrees(anchor: GeographicAnchor, position: Point) -> tuple[float, float]
     ) % 360.0 - 180.0
 
 
+class GlobePoint(NamedTuple):
+    """A position for TAK, in WGS 84."""
+
+    latitude_deg: float
+    longitude_deg: float
+    height_m: float | None = None
+    """In a building, the elevation of the floor or the step; else it is not known."""
+
+
+def on_globe(anchor: GeographicAnchor, position: Point, building: Building | None) -> GlobePoint:
+    """Where a position of the map frame is, or one of a building's plane."""
+    if building is None:
+        return GlobePoint(*to_degrees(anchor, position))
+    in_frame = structs.replace(anchor, position=building.in_frame(anchor.position))
+    return GlobePoint(*to_degrees(in_frame, building.in_frame(position)), float(building.elevations_m([position])[0]))
+
+
 def describe_status(
-    status: Status, mission: Mission, anchor: GeographicAnchor, unix_s: float, calling: Collection[str] = ()
+    status: Status,
+    mission: Mission,
+    anchor: GeographicAnchor,
+    unix_s: float,
+    calling: Collection[str] = (),
+    building: Building | None = None,
 ) -> list[bytes]:
     """The events of one moment, each an XML document. Whose position is not known has none, and goes stale in TAK.
 
-    ``calling`` names the persons whose mayday stands.
+    ``calling`` names the persons whose mayday stands. In a ``building``, events have a height, and remarks name the
+    storey.
     """
     places = {peer.name: peer.position for peer in status.peers if peer.up and peer.position is not None}
     errors_m = {robot.name: mission.build_of(robot.name).pose_error_m for robot in mission.robots}
@@ -62,15 +89,21 @@ def describe_status(
     events, discs = [], {person.name: person.whereabouts for person in status.persons}
     for name, place in places.items():
         kind, error_m = TYPES[mission.entry(name).role], errors_m.get(name, 0.0)
-        events.append(_labelled(uid_of(mission, name), kind, labels[name], to_degrees(anchor, place), error_m, unix_s))
+        events.append(
+            _labelled(uid_of(mission, name), kind, labels[name], on_globe(anchor, place, building), error_m, unix_s)
+        )
         if (disc := discs.get(name)) is not None:
             SubElement(events[-1][-1], "remarks").text = f"The person is {describe_disc(disc)}."
+        elif building is not None:
+            SubElement(
+                events[-1][-1], "remarks"
+            ).text = f"{name_of(mission, name)} is {describe_layer(building, place)}."
     if status.deployment is not None:
         places |= {router.name: router.position for router in status.deployment.routers}
         for person in status.persons:  # a line in TAK cannot branch
             members = dict.fromkeys(end for ends in status.deployment.for_person(person.name).edges for end in ends)
             if members and members.keys() <= places.keys():
-                line = [to_degrees(anchor, places[name]) for name in members]
+                line = [on_globe(anchor, places[name], building) for name in members]
                 name = person.name
                 uid, chain = (f"chain.{name}", f"chain to {name}") if is_named(name) else ("chain", "chain")
                 label = f"{mission.team} {chain}: {_in_words(person)}"
@@ -97,15 +130,13 @@ def _in_words(person: PersonStatus) -> str:
     return f"{words}, {STATES[person.state]}" if person.state in STATES else words
 
 
-def make_event(
-    uid: str, kind: str, degrees: tuple[float, float], error_m: float | None, unix_s: float, lasts_s: float
-) -> Element:
+def make_event(uid: str, kind: str, point: GlobePoint, error_m: float | None, unix_s: float, lasts_s: float) -> Element:
     """An event whose last child is an empty ``detail``.
 
     Args:
         uid: its identifier.
         kind: its type in Cursor on Target.
-        degrees: latitude and longitude, WGS 84.
+        point: where it is.
         error_m: a bound on the error of that position; None: unknown.
         unix_s: the present time.
         lasts_s: time until it goes stale.
@@ -113,7 +144,16 @@ def make_event(
     now, stale = time_text(unix_s), time_text(unix_s + lasts_s)
     event = Element("event", version="2.0", uid=uid, type=kind, how="m-f", time=now, start=now, stale=stale)
     error = UNKNOWN if error_m is None else f"{math.ceil(10.0 * error_m) / 10.0:.1f}"  # rounded up, to stay a bound
-    SubElement(event, "point", lat=f"{degrees[0]:.7f}", lon=f"{degrees[1]:.7f}", hae=UNKNOWN, ce=error, le=UNKNOWN)
+    height = UNKNOWN if point.height_m is None else f"{point.height_m:.1f}"
+    SubElement(
+        event,
+        "point",
+        lat=f"{point.latitude_deg:.7f}",
+        lon=f"{point.longitude_deg:.7f}",
+        hae=height,
+        ce=error,
+        le=UNKNOWN,
+    )
     SubElement(event, "detail")
     return event
 
@@ -128,19 +168,18 @@ def as_document(event: Element) -> bytes:
     return bytes(tostring(event, encoding="UTF-8", xml_declaration=True))
 
 
-def _labelled(
-    uid: str, kind: str, label: str, degrees: tuple[float, float], error_m: float | None, unix_s: float
-) -> Element:
-    event = make_event(uid, kind, degrees, error_m, unix_s, STALE_S)
+def _labelled(uid: str, kind: str, label: str, point: GlobePoint, error_m: float | None, unix_s: float) -> Element:
+    event = make_event(uid, kind, point, error_m, unix_s, STALE_S)
     SubElement(event[-1], "contact", callsign=label)
     return event
 
 
-def _line(event: Element, line: list[tuple[float, float]], colour: int) -> Element:
+def _line(event: Element, line: list[GlobePoint], colour: int) -> Element:
     """The event as a drawn line of a colour, 0xRRGGBB."""
     detail = event[-1]
-    for latitude_deg, longitude_deg in line:
-        SubElement(detail, "link", point=f"{latitude_deg:.7f},{longitude_deg:.7f}")
+    for latitude_deg, longitude_deg, height_m in line:
+        height = "" if height_m is None else f",{height_m:.1f}"
+        SubElement(detail, "link", point=f"{latitude_deg:.7f},{longitude_deg:.7f}{height}")
     SubElement(detail, "strokeColor", value=str(colour - 0x1000000))  # opaque, as a signed number of 32 bits
     SubElement(detail, "strokeWeight", value="3.0")
     return event

@@ -19,6 +19,7 @@ from agents.peer.mission_clock import MissionClock
 from agents.peer.team_identity import identity_of
 from launcher.console.talk import Talk
 from launcher.live.observer import HEARD_KINDS, TeamView
+from launcher.live.room_words import floor_of
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.tak.events import describe_status
@@ -71,9 +72,9 @@ class _HeardTeam:
     """A running team as events for TAK."""
 
     def __init__(self, folder: RunFolder, mission: Mission, anchor: GeographicAnchor) -> None:
-        self._mission, self._anchor = mission, anchor
+        self._mission, self._anchor, self._building = mission, anchor, floor_of(folder).building
         self._clock = MissionClock(folder.path, mission.epoch_unix_s)
-        self._view, self._inbox = TeamView(mission), Inbox[None]()
+        self._view, self._inbox = TeamView(mission, building=self._building), Inbox[None]()
         identity = identity_of(mission, LAUNCHER, self._clock.unix_s)
         self._bus = ZenohBus.open(
             mission.team, f"tak_{secrets.token_hex(4)}", None, mission.endpoints, self._inbox.put, operator=True,
@@ -84,7 +85,7 @@ class _HeardTeam:
 
     def begin_anew(self) -> None:
         """Forget what TAK has been told."""
-        self._talk_events = TalkEvents(self._mission, self._anchor)
+        self._talk_events = TalkEvents(self._mission, self._anchor, self._building)
 
     async def listen(self) -> None:
         """Read the team's messages, without end. It goes on while TAK does not answer, so none is taken for new."""
@@ -97,7 +98,9 @@ class _HeardTeam:
     def events(self) -> list[bytes]:
         """What TAK must be told now."""
         now_s, unix_s, lines, told = self._clock.now_s(), self._clock.unix_s(), self._talk.lines, self._talk_events
-        status = describe_status(self._view.status(now_s), self._mission, self._anchor, unix_s, told.calling(lines))
+        status = describe_status(
+            self._view.status(now_s), self._mission, self._anchor, unix_s, told.calling(lines), self._building
+        )
         return [*status, *told.due(lines, lambda person: self._view.locate(person, now_s), unix_s)]
 
     def close(self) -> None:

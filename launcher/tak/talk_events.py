@@ -14,7 +14,8 @@ from xml.etree.ElementTree import Element, SubElement
 from agents.mission import GeographicAnchor, Mission
 from agents.situation.whereabouts import PersonDisc, describe_disc
 from launcher.console.frames import TextLine
-from launcher.tak.events import TYPES, as_document, make_event, name_of, time_text, to_degrees, uid_of
+from launcher.tak.events import TYPES, as_document, make_event, name_of, on_globe, time_text, uid_of
+from planning.building import Building
 from protocol.carrying.channels import MAYDAY
 from protocol.keys import AGENT
 
@@ -38,10 +39,11 @@ class TalkEvents:
     Args:
         mission: the team's.
         anchor: places its map.
+        building: None on a single floor.
     """
 
-    def __init__(self, mission: Mission, anchor: GeographicAnchor) -> None:
-        self._mission, self._anchor = mission, anchor
+    def __init__(self, mission: Mission, anchor: GeographicAnchor, building: Building | None = None) -> None:
+        self._mission, self._anchor, self._building = mission, anchor, building
         self._chatted: set[str] = set()
         self._cancels: dict[str, int] = {}
         """Caller → how often the end of their emergency has been sent."""
@@ -86,7 +88,7 @@ class TalkEvents:
     def _event(self, uid: str, kind: str, disc: PersonDisc | None, unix_s: float) -> tuple[Element, Element]:
         """An event and its detail. Without a position it stands at the base station, with an unknown error."""
         center, error_m = (self._mission.base_station.start, None) if disc is None else (disc.center, disc.radius_m)
-        event = make_event(uid, kind, to_degrees(self._anchor, center), error_m, unix_s, LASTS_S)
+        event = make_event(uid, kind, on_globe(self._anchor, center, self._building), error_m, unix_s, LASTS_S)
         return event, event[-1]
 
     def _emergency(self, caller: str, call: TextLine, disc: PersonDisc | None, unix_s: float) -> Element:

@@ -29,7 +29,7 @@ _DRIVER: Final = re.compile(r"(base|robot[0-9]{1,3})_driver")
 _SOCKET_SETTINGS: Final = frozenset({"iface", "bind", "dscp", "so_sndbuf", "so_rcvbuf"})
 """Settings behind the ``#`` of an endpoint that leave TLS alone. Others, such as ``enable_mtls``, replace ours."""
 
-_BODY_SAYS: Final = frozenset({"pose", "range", "link", "scan", "battery"})
+_BODY_SAYS: Final = frozenset({"pose", "range", "link", "scan", "battery", "pressure"})
 
 
 class KeyFault(ValueError):

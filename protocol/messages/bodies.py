@@ -80,6 +80,21 @@ class BodyBattery(msgspec.Struct, frozen=True, kw_only=True):
     charging: bool = False
 
 
+class BodyPressure(msgspec.Struct, frozen=True, kw_only=True):
+    """What the base station's barometer reads. Only if a real person has one, too. Send it at least twice a second."""
+
+    pressure_pa: Annotated[float, msgspec.Meta(ge=3e4, le=1.2e5)]
+
+
+class BodyStorey(msgspec.Struct, frozen=True, kw_only=True):
+    """Where in a building the robot is. Sent with every change, and once a second; never on a single floor."""
+
+    storey: Text
+    """The name of its storey; on stairs, of the one at their foot."""
+    stairs_to: Text = ""
+    """On stairs, the name of the storey at their head; else empty."""
+
+
 class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
     """A path to follow, which replaces the previous one. Sent about ten times a second while the robot is to drive."""
 
@@ -115,7 +130,16 @@ class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
 
 
 BodyMessage: TypeAlias = (
-    BodyPose | BodyRange | BodyLink | BodyScan | BodyBattery | BodyWaypoints | BodyVelocity | BodyStop
+    BodyPose
+    | BodyRange
+    | BodyLink
+    | BodyScan
+    | BodyBattery
+    | BodyPressure
+    | BodyStorey
+    | BodyWaypoints
+    | BodyVelocity
+    | BodyStop
 )
 
 BODY_MESSAGES: dict[str, type[BodyMessage]] = {
@@ -124,6 +148,8 @@ BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "link": BodyLink,
     "scan": BodyScan,
     "battery": BodyBattery,
+    "pressure": BodyPressure,
+    "storey": BodyStorey,
     "waypoints": BodyWaypoints,
     "velocity": BodyVelocity,
     "stop": BodyStop,

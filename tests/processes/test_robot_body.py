@@ -178,3 +178,15 @@ def test_a_program_with_wheels_is_told_velocities() -> None:
 def test_wheels_that_cannot_be_are_refused(wheels) -> None:
     with pytest.raises(ValueError, match="gain_m_s2"):
         ZenohDriver.check_options("robot2", wheels=wheels)
+
+
+def test_a_program_that_connects_late_learns_its_storey_and_gives_the_pressure(driver: tuple[ZenohDriver, str]) -> None:
+    robot, endpoint = driver
+    robot.set_storey("ground", "first")
+    told = []
+    with open_session(None, [endpoint]) as session:
+        session.declare_subscriber("body/v1/robot2/storey", lambda said: told.append(said.payload.to_bytes()))
+        wait_for(lambda: place(robot) or told)
+        assert json.loads(told[0]) == {"storey": "ground", "stairs_to": "first"}
+        session.put("body/v1/robot2/pressure", '{"pressure_pa": 100812.5}')
+        wait_for(lambda: robot.air_pressure() == 100812.5)

@@ -47,7 +47,7 @@ def judge_pose(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         yield wrong(name, f"has no pose, because {pose}")
         return
     frames = f" ({' > '.join(survey.frames)})" if survey.frames else ""
-    yield Finding(name, f"is at {_spell((pose.x_m, pose.y_m))} by {survey.pose_topic}{frames}")
+    yield Finding(name, f"is at {_spell((pose.x_m, pose.y_m), setup.storey)} by {survey.pose_topic}{frames}")
     yield _judge_error(setup, survey, pose)
     yield from _judge_position(setup, pose)
 
@@ -111,11 +111,12 @@ def _judge_position(setup: RobotSetup, pose: Pose) -> Iterator[Finding]:
     name, here = setup.options.name, (pose.x_m, pose.y_m)
     if setup.floor is not None and not setup.floor.contains([here])[0]:
         remedy = "give its localiser the right pose, and name the robot's own map in the scenario"
-        yield Finding(name, f"{_spell(here)} is inside a wall or outside the scenario's map", remedy)
+        yield Finding(name, f"{_spell(here, setup.storey)} is inside a wall or outside the scenario's map", remedy)
     elif (off_m := math.dist(here, setup.start)) > setup.radius_m + setup.margin_m:
-        fault = f"is {off_m:.2f} m from its start {_spell(setup.start)}"
-        yield Finding(name, fault, f"drive it there, or write {_spell(here)} into robots.starts")
+        fault = f"is {off_m:.2f} m from its start {_spell(setup.start, setup.storey)}"
+        yield Finding(name, fault, f"drive it there, or write {_spell(here, setup.storey)} into robots.starts")
 
 
-def _spell(position: Point) -> str:
-    return f"[{position[0]:.2f}, {position[1]:.2f}]"
+def _spell(position: Point, storey: str) -> str:
+    named = f', "{storey}"' if storey else ""
+    return f"[{position[0]:.2f}, {position[1]:.2f}{named}]"

@@ -36,7 +36,9 @@ class RobotSetup:
     """It passes doors that are wider."""
     pose_error_m: float
     floor: Environment | None
-    """None: the team has no plan."""
+    """In a building, that of the storey on which the robot starts. None: the team has no plan."""
+    storey: str = ""
+    """The name of that storey; empty on a single floor."""
     scanner: bool = False
     must_range: bool = False
     """Whether the team relies on its ranges: the robot has a ranging radio, and a real person announces nothing."""

@@ -69,6 +69,7 @@ class LightCasting:
         promise: Term | None = None,  # noqa: ARG002 - these have no vote,
         instructed: Instructed | None = None,  # noqa: ARG002 - and no operators
         now_s: float = 0.0,
+        body: DiscDriver | None = None,
     ) -> tuple[Role, DiscDriver]:
         mission, entry = self._mission, self._mission.entry(name)
         seed = f"{mission.seed}/{name}/{incarnation}"

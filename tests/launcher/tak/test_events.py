@@ -12,6 +12,7 @@ from agents.mission import GeographicAnchor
 from launcher.live.observer import Contact, PeerStatus, PersonDisc, Status
 from launcher.tak.events import describe_status, to_degrees
 from tests.missions import make_mission
+from tests.small_building import HOUSE
 
 
 def earth_centred_m(latitude_deg, longitude_deg):
@@ -50,3 +51,18 @@ def test_the_person_has_a_bound_and_who_is_down_has_no_event():
     assert (person.get("time"), person.get("stale")) == ("2026-01-01T00:00:00.250Z", "2026-01-01T00:00:05.250Z")
     assert (person.find("point").get("ce"), person.find("point").get("lon")) == ("1.3", "0.0000449")
     assert person.find("detail/contact").get("callsign") == "team person: IN CONTACT, by the map"
+
+
+def test_in_a_building_events_lie_above_each_other_and_name_the_storey():
+    mission = make_mission((5.0, 0.0), (5.0, 0.0), [(1.0, 0.0)], announces=False)
+    peers = PeerStatus("base", True, "arrived", (5.0, 0.0), False), PeerStatus("robot1", True, "", (1017.0, 3.0), False)
+    status = Status(peers, None, None, "base", PersonDisc((1014.0, 0.0), 1.21, storeys=("first",)), Contact(True, 0.0))
+    anchor = GeographicAnchor(latitude_deg=0.0, longitude_deg=0.0)
+    events = [*map(fromstring, describe_status(status, mission, anchor, 0.0, building=HOUSE))]
+    points = [(event.find("point").get("lon"), event.find("point").get("hae")) for event in events]
+    assert points == [("0.0000449", "0.0"), ("0.0000719", "3.5"), ("0.0000449", "3.5")]
+    assert [event.find("detail/remarks").text for event in events] == [
+        "team base is on storey ground.",
+        "team robot1 is on storey first.",
+        "The person is on storey first, within 1.3 m of (5.0, 0.0).",
+    ]

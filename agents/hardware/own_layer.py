@@ -1,0 +1,71 @@
+"""Keeps the layer of a body in a building, whose driver knows only the frame that all storeys share."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import groupby
+from typing import cast
+
+from agents.hardware.frames import Place
+from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
+from protocol.messages import Point
+
+
+class OwnLayer:
+    """Translates between a driver's frame and the plane (:mod:`planning.plane`). On a single floor they are the same.
+
+    Args:
+        plan: the map of the mission; None if there is none.
+        start: where the body is at first, in the plane. After a restart of its peer, that is where it was last.
+        climbs: whether the body takes stairs. Any other one stays on its storey, whatever its pose says.
+    """
+
+    def __init__(self, plan: Environment | None, start: Point, *, climbs: bool) -> None:
+        self._plan, self._climbs = plan, climbs
+        self._building = None if plan is None else plan.building
+        self._layer = 0 if self._building is None else self._building.layer_of(start)
+
+    @property
+    def names(self) -> tuple[str, str] | None:
+        """The arguments of :meth:`agents.driver.Driver.set_storey`; None on a single floor."""
+        if (building := self._building) is None:
+            return None
+        if (flight := building.flight_of(self._layer)) is None:
+            return building.storeys[self._layer].name, ""
+        return building.storeys[flight.foot].name, building.storeys[flight.head].name
+
+    @property
+    def plan(self) -> Environment | None:
+        """The map of the body's storey, in the driver's frame; None on a flight, which has no map."""
+        if self._building is None:
+            return self._plan
+        return None if self._building.flight_of(self._layer) else cast(BuildingFloor, self._plan).drawn[self._layer]
+
+    @property
+    def frame(self) -> Place:
+        """The driver's frame in the plane."""
+        return *self.into_plane((0.0, 0.0)), 0.0
+
+    def into_plane(self, point: Point) -> Point:
+        """A position of the driver that is near the body, in the body's layer."""
+        return point if self._building is None else self._building.place(point, self._layer)
+
+    def out_of_plane(self, position: Point) -> Point:
+        """A position of any layer in the driver's frame."""
+        return position if self._building is None else self._building.in_frame(position)
+
+    def way_out_of_plane(self, way: Sequence[Point]) -> Sequence[Point]:
+        """A way in the driver's frame, in which the two ends of a jump are one waypoint."""
+        if self._building is None:
+            return way
+        points = map(self.out_of_plane, way)
+        return [next(same) for _, same in groupby(points, lambda point: (round(point[0], 4), round(point[1], 4)))]
+
+    def reach(self, point: Point) -> Point:
+        """The position of the body in the plane, now that it is at a point of the driver's frame."""
+        if self._building is not None and self._climbs:
+            position = self.into_plane(point)
+            if (settled := self._building.settle(position)) != position:
+                self._layer = self._building.layer_of(settled)
+        return self.into_plane(point)
