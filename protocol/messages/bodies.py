@@ -9,10 +9,13 @@ from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
-from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Point, Seconds, Share, Signal, Text
+from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Seconds, Share, Signal, Text
 
 MOST_RAYS: Final = 10000
 """Of one scan."""
+
+Waypoint: TypeAlias = tuple[Coordinate, Coordinate]
+"""A position (x, y) in metres, in the map frame. In a building, it is on the robot's own storey or flight."""
 
 
 class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
@@ -77,13 +80,28 @@ class BodyBattery(msgspec.Struct, frozen=True, kw_only=True):
     charging: bool = False
 
 
+class BodyPressure(msgspec.Struct, frozen=True, kw_only=True):
+    """What the base station's barometer reads. Only if a real person has one, too. Send it at least twice a second."""
+
+    pressure_pa: Annotated[float, msgspec.Meta(ge=3e4, le=1.2e5)]
+
+
+class BodyStorey(msgspec.Struct, frozen=True, kw_only=True):
+    """Where in a building the robot is. Sent with every change, and once a second; never on a single floor."""
+
+    storey: Text
+    """The name of its storey; on stairs, of the one at their foot."""
+    stairs_to: Text = ""
+    """On stairs, the name of the storey at their head; else empty."""
+
+
 class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
     """A path to follow, which replaces the previous one. Sent about ten times a second while the robot is to drive."""
 
     number: Count
     """Increases with every ``waypoints`` and ``stop`` message, also across restarts of the robot's peer. Ignore a
     message whose number is lower than that of one you have obeyed."""
-    way: Annotated[tuple[Point, ...], msgspec.Meta(min_length=1)]
+    way: Annotated[tuple[Waypoint, ...], msgspec.Meta(min_length=1)]
     """The next waypoints. Follow the straight lines between them, and stop at the last one."""
     speed_m_s: Extent
     """The maximum speed."""
@@ -112,7 +130,16 @@ class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
 
 
 BodyMessage: TypeAlias = (
-    BodyPose | BodyRange | BodyLink | BodyScan | BodyBattery | BodyWaypoints | BodyVelocity | BodyStop
+    BodyPose
+    | BodyRange
+    | BodyLink
+    | BodyScan
+    | BodyBattery
+    | BodyPressure
+    | BodyStorey
+    | BodyWaypoints
+    | BodyVelocity
+    | BodyStop
 )
 
 BODY_MESSAGES: dict[str, type[BodyMessage]] = {
@@ -121,6 +148,8 @@ BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "link": BodyLink,
     "scan": BodyScan,
     "battery": BodyBattery,
+    "pressure": BodyPressure,
+    "storey": BodyStorey,
     "waypoints": BodyWaypoints,
     "velocity": BodyVelocity,
     "stop": BodyStop,

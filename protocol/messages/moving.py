@@ -22,6 +22,7 @@ from protocol.messages.wire_types import (
     RoleName,
     Share,
     Text,
+    Vector,
 )
 
 
@@ -43,7 +44,8 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     has not got on for some seconds. ``stuck``: its wheels were told to drive, and it has hardly moved."""
     limit: Annotated[str, msgspec.Meta(max_length=32)] = ""
     """The limit that allows the lowest speed, if that is below the robot's wish: ``lease``, ``operator``, ``walls``,
-    ``scan``, ``person`` or ``ground``. Empty if no limit binds."""
+    ``scan``, ``person``, ``ground`` or ``stairs``, where the robot stays off a flight on which a person may be. Empty
+    if no limit binds."""
     waits_for: Name | None = None
     """The person or teammate behind that limit; null if there is none."""
     in_door: bool = False
@@ -58,7 +60,7 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """State of a robot or the base station. Sent at ``control_hz``, and when its progress changes."""
 
     position: Point
-    velocity: Point
+    velocity: Vector
     mode: Mode
     target: Point | None = None
     """The position that the robot is driving to. For an escort, it is the person's predicted position or that of the
@@ -101,7 +103,7 @@ class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
     """State and route of a person who announces them. Sent at ``control_hz``."""
 
     position: Point
-    velocity: Point
+    velocity: Vector
     mode: Mode
     goal: Point | None = None
     path: tuple[Point, ...] = ()
