@@ -54,7 +54,7 @@ class Flight:
     head: int
     width_m: float = FLIGHT_WIDTH_M
 
-    @property
+    @cached_property
     def length_m(self) -> float:
         """As seen from above."""
         return sum(math.dist(one, other) for one, other in pairwise(self.path))
@@ -122,7 +122,7 @@ class Building:
     lifts: tuple[Lift, ...] = ()
     middle_x_m: float = 0.0
 
-    @property
+    @cached_property
     def layers(self) -> int:
         """The number of storeys and flights."""
         return len(self.storeys) + len(self.flights)
@@ -134,7 +134,11 @@ class Building:
     def layers_of(self, positions: ArrayLike) -> Ints:
         """:meth:`layer_of` for positions (..., 2), metres: (...) int."""
         x = np.asarray(positions, dtype=np.float64)[..., 0]
-        return np.clip(np.floor((x - self.middle_x_m) / PITCH_M + 0.5), 0, self.layers - 1).astype(np.int64)
+        return np.asarray(self._borders_m.searchsorted(x, side="right"))
+
+    @cached_property
+    def _borders_m(self) -> Floats:
+        return self.middle_x_m + PITCH_M * (np.arange(1, self.layers) - 0.5)
 
     def place(self, point: Position, layer: int) -> Position:
         """The position of a point of the building's frame in a layer."""
@@ -159,10 +163,14 @@ class Building:
         points = np.asarray(positions, dtype=np.float64).reshape(-1, 2)
         layers = self.layers_of(points)
         found: Floats = self._lowest_m[layers]
-        for layer in np.unique(layers[layers >= len(self.storeys)]).tolist():
-            line, rows = shapely.LineString(self.flights[layer - len(self.storeys)].path), layers == layer
-            shares = shapely.line_locate_point(line, shapely.points(points[rows] - (layer * PITCH_M, 0.0)), True)
-            found[rows] += shares * np.diff(self.heights_m(layer))
+        for layer in {*layers[layers >= len(self.storeys)].tolist()}:
+            rows, (low_m, high_m), gate = layers == layer, self.heights_m(layer), self.gates_of[layer][0]
+            if len((flight := self.flights[layer - len(self.storeys)]).path) == 2:
+                along_m = np.minimum(np.maximum((points[rows] - gate.at(layer)) @ gate.inward, 0.0), flight.length_m)
+            else:
+                in_frame = shapely.points(points[rows] - (layer * PITCH_M, 0.0))
+                along_m = shapely.line_locate_point(shapely.LineString(flight.path), in_frame)
+            found[rows] += along_m * ((high_m - low_m) / flight.length_m)
         return found
 
     @cached_property

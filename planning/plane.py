@@ -24,6 +24,8 @@ APART_M: Final = 0.5 * PITCH_M
 JUMP_M: Final = 1e-6
 """The ends of a jump are the same place within this distance."""
 
+_ALONG_X: Final = np.array([PITCH_M, 0.0])
+
 
 def shift_m(from_x: float, to_x: float) -> float:
     """What to add to the first x, metres, to bring it into the layer of the second."""
@@ -37,10 +39,8 @@ def beside(position: tuple[float, float], other: tuple[float, float]) -> tuple[f
 
 def all_beside(points: ArrayLike, others: ArrayLike) -> Floats:
     """:func:`beside` for points (..., 2) and others (..., 2), metres, whose shapes broadcast: a new array."""
-    places, near = np.broadcast_arrays(np.asarray(points, dtype=np.float64), np.asarray(others, dtype=np.float64))
-    moved = places.copy()
-    moved[..., 0] += PITCH_M * np.floor((near[..., 0] - places[..., 0]) / PITCH_M + 0.5)
-    return moved
+    places, near = np.asarray(points, dtype=np.float64), np.asarray(others, dtype=np.float64)
+    return np.asarray(places + np.floor((near[..., :1] - places[..., :1]) / PITCH_M + 0.5) * _ALONG_X)
 
 
 def step_m(start: tuple[float, float], end: tuple[float, float]) -> float:

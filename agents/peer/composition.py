@@ -201,7 +201,14 @@ class Casting:
         is_first = incarnation == 0
         return [
             device,
-            *self.truth.person(self._mission, person.name, now_s, lambda: device.advice.what, is_first=is_first),
+            *self.truth.person(
+                self._mission,
+                person.name,
+                now_s,
+                lambda: device.advice.what,
+                is_first=is_first,
+                waits_at=device.waits_at,
+            ),
         ]
 
     def _with_radios(self, briefing: Briefing, name: str, voter: VoterParts) -> list[Part]:

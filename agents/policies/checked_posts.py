@@ -125,8 +125,8 @@ class _Check:
         is_near = math.dist(inside, (x, y)) <= self._site.placements.radius_m
         if not (is_near or (math.isfinite(x + y) and self._site.may_be_floor((x, y)))):
             raise UnfitPosts(
-                f"{self._who} sends {name} to {self._name_place((x, y))}, where no robot can stand: choose a placement, "
-                "or a position that Site.inside returns"
+                f"{self._who} sends {name} to {self._name_place((x, y))}, where no robot can stand: choose a "
+                "placement, or a position that Site.inside returns"
             )
         return inside
 

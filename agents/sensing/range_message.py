@@ -11,6 +11,8 @@ from collections.abc import Collection, Mapping
 from functools import lru_cache, partial
 from typing import Final
 
+import numpy as np
+
 from agents.briefing import Ranging
 from agents.sensing.one_sided_set import OneSidedSet
 from agents.sensing.radio_message import checks_of, checks_to_wire, radios_of, radios_to_wire
@@ -21,6 +23,7 @@ from estimation.exact_sets.tight_set import TightSet
 from estimation.exact_sets.tight_snapshot import TightPiece, TightSnapshot
 from estimation.measurements.log_summaries import Digest, LogBase
 from estimation.measurements.range_log import KnownRanges, RangeKey, TimedRange
+from planning.plane import all_beside
 from protocol.messages import ConvexPiece, HeardRanges, Point, RangeBase, RangeDigest, Ring, SharedRange
 
 MOST_RANGES: Final = 32
@@ -105,7 +108,11 @@ class Vetting:
         self._clock_bound_s = ranging.clock_bound_s
         self._box = sight.environment.bounds
         x0, y0, x1, y1 = self._box
-        self._across_m = math.hypot(x1 - x0, y1 - y0)
+        self._across_m = self._longest_m = math.hypot(x1 - x0, y1 - y0)
+        if (building := sight.environment.building) is not None:
+            vertices = sight.environment.vertices
+            rises_m = np.ptp([storey.elevation_m for storey in building.storeys])
+            self._longest_m = math.hypot(*np.ptp(all_beside(vertices, vertices[0]), axis=0), rises_m)
 
     def range(self, said: SharedRange, now_s: float) -> TimedRange | None:
         """The range of a message; None if it is impossible."""
@@ -122,7 +129,7 @@ class Vetting:
 
     def is_measure(self, range_m: float, bound_m: float) -> bool:
         """Whether such a distance is possible on the map, and the bound is small enough to be of use."""
-        return bound_m <= self._across_m and range_m <= self._across_m + bound_m
+        return bound_m <= self._longest_m and range_m <= self._longest_m + bound_m
 
     def digest(self, said: RangeDigest, peer: str, start: int, now_s: float) -> Digest | None:
         """The digest in a peer's message; None if the peer's clock is wrong."""

@@ -136,19 +136,23 @@ class StoreySteps(OneSidedSteps):
         own = self._building.layer_of(anchor)
         if layer == own:
             seen = self._seen_from(anchor)
-            return areas(shapely.intersection(part, widened(seen, moved_m + self._blur_m)))
+            return areas(shapely.intersection(part, widened(seen, moved_m + self._stated_m)))
         looks_m = LANDING_M + self._stated_m
         gates = self._building.gates_of
         flights = [one.flight for one in gates[own] if own == one.flight or math.dist(anchor, one.at(own)) <= looks_m]
         if layer in flights:
             return part
-        ends = [disc(one.at(layer), AROUND * (looks_m + moved_m)) for one in gates[layer] if one.flight in flights]
+        ends = [self._beyond(one, anchor, looks_m, moved_m) for one in gates[layer] if one.flight in flights]
         return areas(shapely.intersection(part, shapely.union_all(ends)))
 
-    @property
-    def _blur_m(self) -> float:
-        """A range may have been measured a moment before its time, and so from a little elsewhere."""
-        return self._stated_m
+    def _beyond(self, gate: Gate, anchor: Point, looks_m: float, moved_m: float) -> shapely.Geometry:
+        """All of a landing that a radio on the flight, or at its other end, may see through the gate."""
+        inside_m, left_m = gate.measure(anchor, self._building.layer_of(anchor))
+        half_m, spread = 0.5 * gate.width_m, looks_m / max(inside_m - self._stated_m, SEAM_M)
+        left, right = (min(half_m + spread * (half_m + self._stated_m - side * left_m), 1e2) for side in (1.0, -1.0))
+        corners = (0.0, half_m), (0.0, -half_m), (-looks_m, -max(right, half_m)), (-looks_m, max(left, half_m))
+        wedge = shapely.Polygon([gate.at(gate.storey, *corner) for corner in corners])
+        return widened(shapely.intersection(wedge, disc(gate.at(gate.storey), AROUND * looks_m)), moved_m + SIMPLER_M)
 
     def _without_near(self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float) -> shapely.Geometry:
         own, parts = self._building.layer_of(anchor), self._by_layer(shape)

@@ -171,7 +171,14 @@ class GroundTruth:
         return (floor.unwalled or floor).sees(one, other)
 
     def person(
-        self, mission: Mission, name: str, now_s: float, advised: Callable[[], Counsel], *, is_first: bool = True
+        self,
+        mission: Mission,
+        name: str,
+        now_s: float,
+        advised: Callable[[], Counsel],
+        *,
+        is_first: bool = True,
+        waits_at: Callable[[], Point | None] = lambda: None,
     ) -> list[Part]:
         """The components of a simulated person: walking, talking, and answering ranges unless the person announces.
 
@@ -181,10 +188,11 @@ class GroundTruth:
             now_s: the present time.
             advised: returns what the person's device says.
             is_first: whether no process has played the person before.
+            waits_at: returns the place where their device says to wait, if it names one.
         """
         briefing, person = brief(mission), mission.person_traits[name]
         walking: list[Part]
-        heeding = Heeding(advised) if person.heeds else None
+        heeding = Heeding(advised, waits_at) if person.heeds else None
         if isinstance(person.behaviour, Replay):
             walking = [ReplayedAgent(person, briefing.rates, person.behaviour, now_s, heeding)]
         else:

@@ -40,6 +40,9 @@ from protocol.messages import DrivingReport, Mode, Point, RobotTask, State
 FORECAST_M: Final = 3.5
 """A robot forecasts the persons who may be so near, and the one whom it is among the first to escort."""
 
+GATE_M: Final = 6.0
+"""A robot minds the stairs from so near. Neither its rollouts nor its stopping tracks reach farther."""
+
 MOST_WAYPOINTS: Final = 40
 
 
@@ -187,15 +190,19 @@ class DriverSeat:
     def _look_across_gates(self, snapshot: Snapshot, building: Building) -> Snapshot:
         """A snapshot with the flights that are barred, and with all who are just beyond a gate in the robot's layer."""
         position, now_s, layer = snapshot.position, snapshot.time_s, building.layer_of(snapshot.position)
+        gates = [gate for gate in building.gates_of[layer] if math.dist(gate.at(layer), position) < GATE_M]
         barred = {
             gate.flight: name
-            for gate in building.gates_of[layer]
+            for gate in gates
             if layer == gate.storey and self._climb_m_s is not None
             for name, person in self._persons.items()
             if person.is_near(now_s) and person.hazards.may_be_on(gate, position, snapshot.floor, now_s)
         }
         if self._silent is None or self._silent[0] is not snapshot.silent or self._silent[1] != layer:
             self._silent = snapshot.silent, layer, as_met_in(layer, snapshot.silent, building)
+        snapshot = replace(snapshot, stairs=Stairs(building, layer, self._climb_m_s, barred), silent=self._silent[2])
+        if not gates:
+            return snapshot
         forecasts = {
             name: one._replace(
                 paths=building.mirror(one.paths, layer),
@@ -203,11 +210,8 @@ class DriverSeat:
             )
             for name, one in snapshot.forecasts.items()
         }
-        return replace(
-            snapshot, stairs=Stairs(building, layer, self._climb_m_s, barred), silent=self._silent[2],
-            teammates=[one._replace(intention=building.mirror(one.intention, layer)) for one in snapshot.teammates],
-            forecasts=forecasts,
-        )  # fmt: skip
+        teammates = [one._replace(intention=building.mirror(one.intention, layer)) for one in snapshot.teammates]
+        return replace(snapshot, teammates=teammates, forecasts=forecasts)
 
     def _report(self, snapshot: Snapshot, manoeuvre: Manoeuvre, *, lost: bool) -> State:
         activity, position = self._watch.activity, snapshot.position

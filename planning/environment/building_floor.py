@@ -170,6 +170,12 @@ class BuildingFloor(Environment):
         return cast("shapely.Polygon", shapely.MultiPolygon([(one.outer, one.holes) for one in self.layers]))
 
     @cached_property
+    def bounds(self) -> tuple[float, float, float, float]:
+        """(x_min, y_min, x_max, y_max) of all layers in the plane, metres."""
+        (x_min, y_min), (x_max, y_max) = self.vertices.min(axis=0).tolist(), self.vertices.max(axis=0).tolist()
+        return x_min, y_min, x_max, y_max
+
+    @cached_property
     def sides_m(self) -> tuple[float, float]:
         """The size of the largest layer."""
         return max(self.layers, key=lambda layer: layer.area).sides_m

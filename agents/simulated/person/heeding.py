@@ -10,6 +10,7 @@ from agents.records import Heeded
 from agents.rhythm import EARLY_S
 from agents.role import Effect, Record
 from agents.situation.advice.advice_words import PACES, REACTS_S, Counsel
+from protocol.messages import Point
 
 
 class Heeding:
@@ -17,9 +18,11 @@ class Heeding:
 
     Args:
         advised: returns what the person's device says now.
+        waits_at: returns the place where the advice says to wait, metres; None: where the person is.
     """
 
-    def __init__(self, advised: Callable[[], Counsel]) -> None:
+    def __init__(self, advised: Callable[[], Counsel], waits_at: Callable[[], Point | None] = lambda: None) -> None:
+        self.waits_at = waits_at
         self.counsel: Counsel = "wait"
         """What the person follows now."""
         self._advised = advised

@@ -227,6 +227,8 @@ class TrackedAgent:
             self._rest(now_s)
         if heeding.counsel == "back":
             return self._steer(self._trail.back(position), position, now_s)
+        if (place := heeding.waits_at()) is not None and self._mode == "moving":
+            return self._steer(self._trail.towards(position, place), position, now_s)
         if self._trail.forward(position) and self._mode == "moving" and self._follower.target is not None:
             self._go(position, self._follower.target, now_s)
         if not heeding.pace or self._whims.stands(now_s):

@@ -36,6 +36,13 @@ class WayCome:
         self._follower.stop()
         return went_back
 
+    def towards(self, position: Point, place: Point) -> PathFollower:
+        """What leads the person from a position to a place at which they are told to wait; metres."""
+        if self._follower.target != place:
+            with suppress(Unreachable):
+                self._follower.go(position, place)
+        return self._follower
+
     def back(self, position: Point) -> PathFollower:
         """What leads the person back from a position; it stands at the oldest one that they remember."""
         while self._places and (self._follower.target is None or self._follower.arrived):

@@ -34,7 +34,7 @@ from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, Mem
 from agents.situation.advice.given_advice import GivenAdvice
 from agents.situation.advice.lost_place import LostPlace
 from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_return
-from agents.situation.advice.stairs_advice import advise_at_stairs
+from agents.situation.advice.stairs_advice import StairsAdvice, advise_at_stairs
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
@@ -252,8 +252,8 @@ class Advisor:
             has_spare = order is None or any(one.spare for one in order.placements)
             can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
             counsel, is_risky = "slow" if can_follow else "wait", True
-        at_stairs = self._advise_at_stairs("wait" if is_risky else counsel, request) if can_follow else None
-        counsel = counsel if at_stairs is None else at_stairs[0]
+        at_stairs = self._advise_at_stairs(counsel, request) if self._can_follow() else None
+        counsel = counsel if at_stairs is None else "wait"
         branch = None if self._orders.latest is None else self._orders.latest.branch(self._person.name)
         scarce = None if branch is None else _SCARCE.get(branch.state)
         if scarce is not None:
@@ -261,36 +261,44 @@ class Advisor:
         if BY_STRICTNESS.index(counsel) < BY_STRICTNESS.index(given.counsel) and now_s < given.since_s + HOLDS_S:
             counsel = given.counsel
         given.give(counsel, now_s)
+        way = chosen.way if counsel == "back" else ()
         for_s, text = None, RISKY if counsel == "slow" and is_risky else WORDS[counsel]
         driving_s = [length(np.array(one.path)) / one.speed_m_s for one in request.members if one.speed_m_s]
         if scarce is not None and counsel == scarce[0]:
             text = scarce[1]
-        elif at_stairs is not None and counsel == at_stairs[0]:
-            _, text, for_s = at_stairs
+        elif at_stairs is not None and counsel == "wait":
+            text, for_s, place = at_stairs
+            way = self._breaks.way_back(request.position, place)
         elif counsel == "wait" and not can_follow:
             text = AT_THE_END
         elif counsel == "wait" and driving_s:
             for_s = round(float(np.median(driving_s)), 1)
             text = describe_wait(for_s)
         self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
-        way = chosen.way[:64] if counsel == "back" else ()
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
         advice = Advice(
             epoch=term.epoch,
             what=counsel,
             for_s=for_s,
-            way=way,
+            way=way[:64],
             valid_for_s=valid_for_s,
             text=text,
             agent=self._person.name,
         )
         return (Publish(advice),)
 
-    def _advise_at_stairs(self, counsel: Counsel, request: AdviceRequest) -> tuple[Counsel, str, float | None] | None:
-        if (building := request.links.sight.building) is None:
+    def _advise_at_stairs(self, counsel: Counsel, request: AdviceRequest) -> StairsAdvice | None:
+        """With links by radio, only if the links ask the person to hold back anyway."""
+        building, climb_m_s, person = request.links.sight.building, self._team.envelope.climb_m_s, request.person
+        if building is None or climb_m_s is None or (counsel == "go" and request.links.radio is not None):
             return None
+        if person.track is None:
+            intent = self._reports.intent(self._person.name)
+            u, v = (0.0, 0.0) if intent is None else intent.velocity
+        else:
+            u, v = person.track.velocities.mean(axis=0).tolist()
         robots = [member.path[0] for member in request.members[1:]]
-        return advise_at_stairs(building, counsel, request.position, robots, self._team.envelope.climb_m_s)
+        return advise_at_stairs(building, request.position, (u, v), robots, climb_m_s)
 
     def _order(self) -> DeploymentOrder | None:
         """The person's part of the last order."""

@@ -15,7 +15,7 @@ from agents.briefing import Person, Rates, Team
 from agents.records import Advised
 from agents.role import Effect, Event, Heard, Publish, Record
 from agents.situation.advice.advice_words import GIVEN_UP, INTERRUPTED, NEEDED_ELSEWHERE, NO_BASE, OUT_OF_CONTACT, UNLED
-from protocol.messages import Advice, Heartbeat
+from protocol.messages import Advice, Heartbeat, Point
 
 SILENT_S: Final = 0.7
 """A device that has heard nobody for so long is out of contact. Peers speak at least twice a second."""
@@ -58,6 +58,10 @@ class Device:
         self._void_s, self._heard_s, self._tells_s = -math.inf, now_s, now_s
         self.next_s = now_s
         """When the advice is repeated, or runs out."""
+
+    def waits_at(self) -> Point | None:
+        """Where the advice says to wait, metres; None if it names no place."""
+        return self.advice.way[-1] if self.advice.what == "wait" and self.advice.way else None
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note who is heard; say the advice when it changes, and repeat it."""
