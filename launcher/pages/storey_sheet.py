@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from html import escape
 
 import numpy as np
+import shapely
 
 from agents.peer.recording.storey_marks import frame_bounds, from_below, mark_storey
 from launcher.pages.map_sheet import AROUND_M, LONG_SIDE, MapSheet
@@ -56,7 +57,7 @@ class StoreySheet(MapSheet):
         shapes = (f'<path class="steps" d="{self.outline(one.area)}{self.outline(one.lines)}"/>' for one in marks)
         labels = []
         for one in marks:
-            (x, y), (west, south, east, north) = self.point(one.position), one.area.bounds
+            (x, y), (west, south, east, north) = self.point(one.position), shapely.bounds(one.area).tolist()
             turn = f' transform="rotate(-90 {x:.1f} {y:.1f})"' if north - south > 1.5 * (east - west) else ""
             labels.append(
                 f'<text x="{x:.1f}" y="{y:.1f}" style="font-size:{letter:g}px"{turn}>{escape(one.label)}</text>'

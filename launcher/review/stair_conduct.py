@@ -36,7 +36,7 @@ def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
     robots = [trail for trail in trace.trails if trail.role == "robot" and len(trail.times_s)]
     cabins = shapely.union_all([cabin for lift in building.lifts for cabin in building.cabins(lift)])
     falls = [(one, _beginnings(_is_over_steps(one, building))) for one in robots if not one.climbs]
-    rides = [(one, _beginnings(shapely.contains_xy(cabins, *one.positions.T))) for one in robots]
+    rides = [(one, _beginnings(np.asarray(shapely.contains_xy(cabins, *one.positions.T)))) for one in robots]
     shared = sorted(entry for robot in robots for entry in _shared_flights(trace, robot, building))
     failures = [
         f"{robot.peer} {what}, first at {robot.times_s[rows[0]]:.1f} s, "

@@ -77,7 +77,7 @@ def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
         if trail.role == "robot" and len(trail.times_s):
             centres = np.asarray(shapely.points(trail.positions))
             gaps_m = np.min([_gaps_m(thing, trail, centres) for thing in trace.scenery.things], axis=0)
-            found += _contacts(trail, gaps_m, trace.control_hz, trace.true_floor and trace.true_floor.building)
+            found += _contacts(trail, gaps_m, trace.control_hz, trace.true_floor.building if trace.true_floor else None)
     return tuple(found)
 
 

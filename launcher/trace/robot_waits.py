@@ -31,7 +31,7 @@ LEAST_S: Final = 0.25
 _CAUSES: Final = {
     "teammate": "teammates",
     "person": "a person",
-    "stairs": "a person on stairs",
+    "stairs": "stairs",
     "ground": "the leader's grants",
     "lease": "a leader",
     "operator": "a task",

@@ -30,7 +30,7 @@ def draw_storeys(file: RecordingFile, plan: Environment, panels: StoreyPanels) -
     file.log("world/map/storeys", titles, static=True)
     marks = [mark for storey in range(len(panels.building.storeys)) for mark in mark_storey(panels.building, storey)]
     if marks:
-        parts = shapely.get_parts([shape for mark in marks for shape in (mark.area.boundary, mark.lines)])
+        parts = shapely.get_parts([shape for mark in marks for shape in (shapely.boundary(mark.area), mark.lines)])
         lines = panels.shapes([shapely.get_coordinates(part) for part in parts])
         file.log("world/map/stairs", rr.LineStrips2D(lines, colors=faded(WALL, 0xA0), radii=-0.5), static=True)
         places, labels = [panels.point(mark.position) for mark in marks], [mark.label for mark in marks]

@@ -4,12 +4,16 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 from itertools import pairwise
 from typing import Final, TypeAlias
+
+import numpy as np
 
 from agents.peer.recording.storey_marks import frame_bounds, from_below
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.plane import PITCH_M
 from protocol.messages import Point
 
 Line: TypeAlias = Sequence[Point] | Floats
@@ -64,12 +68,19 @@ class StoreyPanels(Panels):
             for k, one in enumerate(building.storeys)
         }
         """The name of each storey → where it is written."""
+        self._on_flight = lru_cache(maxsize=4096)(building.storey_of)
 
     def point(self, position: Point) -> Point:
         """In the panel of its storey."""
-        return self.on(self.building.storey_of(position), position)
+        return self._on(self._storey_of(position), position)
 
-    def on(self, storey: int, position: Point) -> Point:
+    def _storey_of(self, position: Point) -> int:
+        """To a quarter of a metre on a flight, where finding it takes longer than all the drawing."""
+        if self.building.flight_of(layer := self.building.layer_of(position)) is None:
+            return layer
+        return self._on_flight((round(4.0 * position[0]) / 4.0, round(4.0 * position[1]) / 4.0))
+
+    def _on(self, storey: int, position: Point) -> Point:
         """The place in the panel of a storey that lies above or below a position, metres."""
         (x, y), (u, v) = self.building.in_frame(position), self._offsets_m[storey]
         return float(x + u), float(y + v)
@@ -78,13 +89,13 @@ class StoreyPanels(Panels):
         """A step from one storey to another is drawn in the panels of both, as seen from above."""
         drawn: list[Sequence[Point]] = []
         for line in super().ways(lines):
-            storeys = [self.building.storey_of(point) for point in line]
-            drawn.append(piece := [self.on(storeys[0], line[0])])
+            storeys = [self._storey_of(point) for point in line]
+            drawn.append(piece := [self._on(storeys[0], line[0])])
             for (start, before), (end, storey) in pairwise(zip(line, storeys, strict=True)):
                 if storey != before:
-                    piece.append(self.on(before, end))
-                    drawn.append(piece := [self.on(storey, start)])
-                piece.append(self.on(storey, end))
+                    piece.append(self._on(before, end))
+                    drawn.append(piece := [self._on(storey, start)])
+                piece.append(self._on(storey, end))
         return drawn
 
     def shapes(self, lines: Sequence[Line]) -> Sequence[Line]:
@@ -93,8 +104,9 @@ class StoreyPanels(Panels):
         for line in lines:
             layer = self.building.layer_of((line[0][0], line[0][1]))
             flight = self.building.flight_of(layer)
-            storeys = (layer,) if flight is None else (flight.foot, flight.head)
-            drawn += [[self.on(storey, (x, y)) for x, y in line] for storey in storeys]
+            for storey in (layer,) if flight is None else (flight.foot, flight.head):
+                u, v = self._offsets_m[storey]
+                drawn.append(np.add(line, (u - layer * PITCH_M, v)))
         return drawn
 
 
