@@ -22,7 +22,7 @@ class TourBuilding(NamedTuple):
 BUILDINGS = {
     "floors": TourBuilding(
         tuple(f"maps/floors/floor{number}.json" for number in (11, 12, 15)), 3.5,
-        (((24.5, 19.5), (29.5, 19.5)), ((31.5, 17.5), (36.5, 17.5))), (6.6, 5.7), (8.5, 5.7),
+        (((0.8, 8.5), (0.8, 13.5)),) * 2, (20.0, 5.7), (18.0, 5.7),
     ),
     "hotel": TourBuilding(
         tuple(f"maps/buildings/hotel.building.yaml#L{number}" for number in (1, 2, 3)), 3.5,
@@ -84,7 +84,7 @@ def _wait_at_stairs(free, name: str) -> list[np.ndarray]:
 
     building, paths = free.building, GeodesicMap(free)
     way = paths.path(paths.nearest(BUILDINGS[name].base), building.gates[0].at(0, -1.5))
-    starts = [*walk(way, np.array([0.15, 0.55, 0.95]) * length(way))]
+    starts = [*walk(way, np.array([0.3, 0.6, 0.95]) * length(way))]
     places = draw_places(free, np.random.default_rng(0), 6000)
     for gate in building.gates[1::2]:
         away_m = paths.lengths(gate.at(gate.storey, -1.0), places)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Mapping
 from typing import Final
 
 from agents.mission import Mission
 from launcher.simulation.simulated_peer import SimulatedPeer, read_shared
 from launcher.trace.ground_ledger import GroundLedger
+from planning.building import Building
+from planning.plane import step_m
 from protocol.buses.bus import Received
 from protocol.buses.simulated_bus import VirtualTime
 from protocol.keys import route
@@ -28,13 +29,21 @@ class GroundAudit:
         time: true time, before the mission begins.
         peers: by name.
         has_pushes: whether the world can move a robot, as a physics simulator does.
+        building: if the floor has storeys.
     """
 
     def __init__(
-        self, mission: Mission, time: VirtualTime, peers: Mapping[str, SimulatedPeer], *, has_pushes: bool
+        self,
+        mission: Mission,
+        time: VirtualTime,
+        peers: Mapping[str, SimulatedPeer],
+        *,
+        has_pushes: bool,
+        building: Building | None = None,
     ) -> None:
         builds = {robot.name: mission.build_of(robot.name) for robot in mission.robots}
-        self.ledger = GroundLedger({name: (own.robot_radius_m, own.pose_error_m) for name, own in builds.items()})
+        sizes = {name: (own.robot_radius_m, own.pose_error_m) for name, own in builds.items()}
+        self.ledger = GroundLedger(sizes, building)
         self._time, self._robots = time, {name: peers[name] for name in builds}
         self._pushed_after_s = {name: own.braking_s for name, own in builds.items() if has_pushes}
         """A robot that moves so long after its last command has run out is being pushed."""
@@ -63,7 +72,7 @@ class GroundAudit:
 
     def _see(self, robot: SimulatedPeer) -> None:
         now_s, after_s = self._time.now_s, self._pushed_after_s.get(robot.name)
-        has_jumped = math.dist(robot.place, self._seen[robot.name]) > self._jumps_m[robot.name]
+        has_jumped = step_m(robot.place, self._seen[robot.name]) > self._jumps_m[robot.name]
         self._seen[robot.name] = robot.place
         if has_jumped or (after_s is not None and now_s > robot.drives_until_s + after_s):
             self.ledger.put(robot.name, robot.place)

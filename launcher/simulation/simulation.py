@@ -104,7 +104,9 @@ class SimulatedTeam:
         self.breaches: Mapping[tuple[str, str], str] = {}
         """Robot and rule → how it has first broken the argument against collisions, so far."""
         if mission.motion == "steering":
-            self.breaches = GroundAudit(mission, time, self.peers, has_pushes=physics is not None).ledger.breaches
+            building = casting.environment.building
+            audit = GroundAudit(mission, time, self.peers, has_pushes=physics is not None, building=building)
+            self.breaches = audit.ledger.breaches
         for name, phase_s in draw_phases_s(mission).items():
             time.call_at(phase_s, self._begin, self.peers[name])
 

@@ -13,6 +13,7 @@ from launcher.mayday_answers import acknowledgement_of, ending_of, is_answer
 from launcher.trace.mission_trace import MissionTrace
 from launcher.trace.shown_positions import building_of, in_frame, storey_at
 from launcher.wording import in_prose
+from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
 from protocol.carrying.channels import MAYDAY
 from protocol.messages import Point
@@ -70,7 +71,7 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
     found, building = [], building_of(rooms)
     for at_s, caller, text, reached_s in sorted(calls, key=lambda call: call[0]):
         if not is_answer(text):
-            disc = _locate(trace, caller, at_s)
+            disc = _locate(trace, caller, at_s, building)
             room = disc and room_at(rooms, disc.center)
             found.append(
                 MaydayCall(
@@ -85,12 +86,13 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
     return tuple(found)
 
 
-def _locate(trace: MissionTrace, person: str, at_s: float) -> PersonDisc | None:
+def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | None) -> PersonDisc | None:
     """The smaller of the discs that the last estimate before a time, and the first after it, give for that time."""
     told = [(time_s, one) for time_s, one in trace.told_estimates if one.agent == person and one.center is not None]
     after = bisect_right(told, at_s, key=lambda entry: entry[0])
     speed_m_s = next((trail.speed_m_s for trail in trace.trails if trail.peer == person), 0.0)
-    discs = (disc_around(one, speed_m_s, at_s - time_s) for time_s, one in told[max(after - 1, 0) : after + 1])
+    nearest = told[max(after - 1, 0) : after + 1]
+    discs = (disc_around(one, speed_m_s, at_s - time_s, building) for time_s, one in nearest)
     return min(filter(None, discs), key=lambda disc: disc.radius_m, default=None)
 
 

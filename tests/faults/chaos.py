@@ -94,11 +94,11 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
             history.append((time_s, peer, what))
 
     team = SimulatedTeam(mission, casting, record, faults=timetable)
-    Invariants(mission, team, timetable)
+    Invariants(mission, team, timetable, casting.environment.building)
     if case.things:
         ThingRules(mission, team, casting.truth.changing)
     if case.persons:
-        PersonRules(mission, team)
+        PersonRules(mission, team, casting.environment.building)
     full_disks = any(isinstance(fault, Disk) and fault.full for fault in case.faults)
     way_back_s = WAY_BACK_S if case.walls else 0.0
     recovery = RecoveryRules(mission, team, full_disks=full_disks, way_back_s=way_back_s)
