@@ -32,7 +32,7 @@ PERIOD_S: Final = 0.5
 """Between two readings of a barometer."""
 
 WITHIN_M: Final = 1.2
-"""The bound of the error of a height: four standard deviations."""
+"""The bound of the error of a height: three standard deviations of a reading and of the difference together."""
 
 RISES_M_S: Final = 1.5
 """How fast a person's height may change after the last reading, in a lift."""

@@ -33,7 +33,7 @@ from tests.faults.chaos_mission import (
     read_case,
     write_case,
 )
-from tests.faults.crew_team import draw_crew_case, draw_steered_case
+from tests.faults.crew_team import draw_crew_case, draw_steered_case, draw_storeyed_case
 from tests.faults.real_team import draw_changing_case, draw_inexact_case, draw_real_case, draw_real_cut_case
 from tests.faults.shrinking import shrink
 
@@ -53,6 +53,7 @@ DRAW: Final = {
     "crews": draw_crew_case,
     "fleets": lambda seed: draw_crew_case(seed, persons=1),
     "steered": draw_steered_case,
+    "storeys": draw_storeyed_case,
     "stuck": lambda seed: hamper(draw_case(seed) if seed % 2 else draw_real_case(seed)),
 }
 
@@ -153,6 +154,7 @@ def main() -> int:
     parser.add_argument("--crews", type=int, default=0, help="as --real, with crews, mixed robots and batteries")
     parser.add_argument("--fleets", type=int, default=0, help="the same with one person")
     parser.add_argument("--steered", type=int, default=0, help="robots steer themselves; all features drawn together")
+    parser.add_argument("--storeys", type=int, default=0, help="the same in a house with stairs and a lift")
     parser.add_argument("--seed", type=int, default=0, help="of the first mission")
     parser.add_argument("--processes", type=int, default=2)
     parser.add_argument("--case", type=Path, help="run the mission of this file, and print its history")
@@ -175,6 +177,7 @@ def main() -> int:
         ("crews", options.crews),
         ("fleets", options.fleets),
         ("steered", options.steered),
+        ("storeys", options.storeys),
     ):
         if count:
             results = run_all([(kind, seed) for seed in range(options.seed, options.seed + count)], options.processes)

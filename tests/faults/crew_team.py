@@ -14,6 +14,7 @@ from protocol.messages import Point
 from tests.faults.chaos_mission import ChaosCase, draw_case, hamper, robot_names
 from tests.faults.light_team import RADIUS_M
 from tests.faults.real_team import MAPS, MOST_ROBOTS, furnish, load_environment, real_mission, start_places
+from tests.faults.storey_team import HOUSE, with_stairs
 
 PERSONS: Final = ("anna", "ben", "cleo", "dan")
 
@@ -46,7 +47,21 @@ def draw_steered_case(seed: int) -> ChaosCase:
     return hamper(case) if chance.random() < 0.25 else case
 
 
+def draw_storeyed_case(seed: int) -> ChaosCase:
+    """The same in a house of three storeys, and long enough for the robots to follow a person upstairs."""
+    chance = Random(f"{seed}/storeys")
+    case = draw_crew_case(seed, (2, 4), (34, 42), chance.choices((1, 2), (3, 1))[0])
+    case = structs.replace(case, map=HOUSE, walls=chance.random() < 0.3)
+    case = furnish(case, _starts(case)) if chance.random() < 0.25 else case
+    return hamper(case) if chance.random() < 0.25 else case
+
+
 def crew_mission(case: ChaosCase) -> Mission:
+    """What all peers know in a case with persons."""
+    return with_stairs(_on_one_floor(case), case) if case.map == HOUSE else _on_one_floor(case)
+
+
+def _on_one_floor(case: ChaosCase) -> Mission:
     """What all peers know. The traits of persons and robots follow from the seed and their names."""
     names, robots = _names(case.persons), robot_names(case.robots)
     base, *starts = _starts(case)

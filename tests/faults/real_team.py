@@ -18,10 +18,12 @@ from agents.peer.composition import Casting
 from agents.simulated.scenery import Scenery, Thing
 from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Point
 from tests.faults.chaos_mission import QUIET_S, RANGING, ChaosCase, draw_case, draw_cut_case, robot_names
 from tests.faults.light_team import RADIUS_M
+from tests.faults.storey_team import HOUSE, chaos_house
 
 MAPS: Final = ("office", "room3", "maze")
 MOST_ROBOTS: Final = 5
@@ -148,7 +150,7 @@ def changing_casting(mission: Mission, case: ChaosCase) -> Casting:
 @cache
 def load_environment(name: str) -> Environment:
     """A packaged map, which is read once."""
-    return Environment.load(maps.path(name))
+    return chaos_house() if name == HOUSE else Environment.load(maps.path(name))
 
 
 @cache
@@ -162,6 +164,8 @@ def start_places(name: str, radius_m: float, count: int = 2 + MOST_ROBOTS) -> tu
     """Of base station, agent and robots: in sight of the first, and none in another's way."""
     environment, chance = load_environment(name), Random(name)
     free = environment.inflated(radius_m)
+    if isinstance(free, BuildingFloor):
+        free = free.without_lifts().without_flights(radius_m).layers[0]
     west, south, east, north = free.bounds
     places: list[Point] = []
     while len(places) < count:

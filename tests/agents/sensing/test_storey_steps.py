@@ -1,0 +1,63 @@
+"""The feasible set holds a person who takes stairs and lifts, whatever ceilings the ranges pass."""
+
+import numpy as np
+import pytest
+import shapely
+
+from agents.briefing import Ranging
+from agents.sensing.sighted_set import AgentSight
+from planning.paths.geodesic import GeodesicMap
+from planning.paths.polyline import length, walk
+from tests.planning.buildings.houses import draw, house
+
+STEP_M, BOUND_M = 0.45, 0.2
+
+
+def follow(ranging, seed, *, lift):
+    """The true position and the set at each step of a walk from the ground up to the second storey."""
+    floor, chance = house(seed, lift=lift), np.random.default_rng(seed)
+    building, room = floor.building, floor.inflated(0.15)
+    held = AgentSight(floor, room, ranging=ranging, speed_m_s=1.3).begin()
+    path = GeodesicMap(floor.inflated(0.2)).path((11.5, 1.0), building.place((4.5, 5.0), 2))
+    places = walk(path, np.arange(0.0, length(path), STEP_M))
+    standing = [*draw(room, 3, seed), *(gate.at(gate.storey, -1.2) for gate in building.gates[::2])]
+    for number, (x, y) in enumerate(places.tolist()):
+        held.predict(STEP_M)
+        for u, v in [*standing, places[max(number - 4, 0)]]:
+            is_seen = floor.sees((float(u), float(v)), (x, y))
+            if is_seen or not ranging.needs_sight:
+                error_m = chance.uniform(-BOUND_M, BOUND_M) + (0.0 if is_seen else chance.uniform(0.0, 3.0))
+                held.measure((u, v), max(building.distance_m((u, v), (x, y)) + error_m, 0.0), BOUND_M)
+        yield (x, y), held
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("lift", [False, True])
+@pytest.mark.parametrize("ranging", [Ranging(bound_m=BOUND_M), Ranging(bound_m=BOUND_M, needs_sight=True)])
+@pytest.mark.parametrize("seed", [0, 1])
+def test_the_set_always_holds_the_person_and_stays_small(ranging, seed, lift):
+    areas_m2 = []
+    for position, held in follow(ranging, seed, lift=lift):
+        assert shapely.dwithin(held.region, shapely.Point(position), 1e-6), position
+        assert held.held.restarts == 0
+        areas_m2.append(held.region.area)
+    assert np.median(areas_m2) < 12.0
+
+
+def test_a_set_grows_up_a_flight_and_not_through_a_ceiling():
+    floor = house()
+    building = floor.building
+    held = AgentSight(floor, floor.inflated(0.15), speed_m_s=1.3).begin()
+    held.measure((13.0, 2.0), 0.1, 0.1)
+
+    def layers():
+        return {*building.layers_of(shapely.get_coordinates(held.region)).tolist()}
+
+    assert layers() == {0}
+    held.predict(5.0)
+    assert layers() == {0, 3}
+    held.predict(1.5)
+    assert layers() == {0, 3, 1}
+    walked = held.region
+    held.hurry()
+    assert shapely.buffer(held.region, 0.2).covers(walked), "a leap holds all that a walk reaches"
