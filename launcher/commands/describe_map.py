@@ -31,6 +31,7 @@ from launcher.commands.options import (
     Resolution,
     Tolerance,
     at_resolution,
+    check_folder,
     check_picture,
     choose_teller,
 )
@@ -38,6 +39,7 @@ from launcher.offline.placements import PlacementOptions, place, price
 from launcher.scenario_file.scenario import ScenarioFault, find_map, packaged
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_json, read_point, tell
 from launcher.wording import text_of, text_of_size
+from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
     from launcher.offline.team_demand import TeamAnswer
@@ -101,6 +103,9 @@ def show(
             "--verbose", help="Print cells, the thesis' counts and the bounds on relays, instead of the rough answer."
         ),
     ] = False,
+    save: Annotated[
+        Path | None, typer.Option(help="Write the floor or the building as Sightline's own map (.json).")
+    ] = None,
     *,
     context: typer.Context,
 ) -> None:
@@ -123,12 +128,61 @@ def show(
         options.check()
         file = Path(at_resolution(str(find_map(name, Path())), resolution_m))
         sources = [context.get_parameter_source(option) for option in ABOUT_DETAILS]
-        if details or as_json or any(source is not None and source.name != "DEFAULT" for source in sources):
-            _describe(file, options, patience_s, tolerance_m, question, picture, as_json)
+        details = details or any(source is not None and source.name != "DEFAULT" for source in sources)
+        # For other commands, the name of a packaged scenario means that scenario, and not its bare map.
+        named = str(file) if name in packaged() else at_resolution(name, resolution_m)
+        check_picture(picture)
+        _check_saving(save, file)
+        environment = _load(file, question, tolerance_m)
+        if environment.building is not None and details:
+            raise ScenarioFault(
+                f"{file}: cells and proofs are for one floor, and this map has storeys; name one, as in "
+                f"{split_level(file)[0].name}#{environment.building.storeys[0].name}, or leave out the options for them"
+            )
+        if save is not None:
+            environment.save(save)
+        if environment.building is not None:
+            _describe_building(named, file, environment, picture, as_json)
+        elif details or as_json:
+            _describe(file, environment, options, patience_s, question, picture, as_json)
         else:
-            # For other commands, the name of a packaged scenario means that scenario, and not its bare map.
-            named = str(file) if name in packaged() else at_resolution(name, resolution_m)
-            _describe_plainly(named, file, patience_s, tolerance_m, picture)
+            _describe_plainly(named, file, environment, patience_s, picture)
+        if save is not None and not as_json:
+            tell(f"  saved      {save}")
+
+
+def _check_saving(save: Path | None, file: Path) -> None:
+    if save is None:
+        return
+    if save.suffix.lower() != ".json":
+        raise ScenarioFault(f"--save {save}: maps are saved as JSON; give a name that ends in .json")
+    if save.resolve() == split_level(file)[0].resolve():
+        raise ScenarioFault(f"--save {save}: the map is read from this file; give another name")
+    check_folder(save, "--save")
+
+
+def _load(file: Path, question: TeamQuestion | None, tolerance_m: float | None) -> Environment:
+    from launcher.scenario_file.ground import Ground, load_map
+
+    if question is None:
+        return load_map(file, file, None, tolerance_m)
+    return Ground.around(file, file, "--base", question.base, tolerance_m).environment
+
+
+def _describe_building(named: str, file: Path, floor: Environment, picture: Path | None, as_json: bool) -> None:
+    from launcher.commands.building_facts import state_building, tell_building
+    from launcher.offline.building_picture import draw_building
+    from planning.environment.building_floor import BuildingFloor
+
+    assert isinstance(floor, BuildingFloor)
+    whole, facts = state_building(floor, file)
+    if picture is not None:
+        draw_building(floor, picture, f"{whole.name}: {whole.area_m2:.0f} m² of floor")
+    if as_json:
+        print_json(whole, facts)
+        return
+    tell_building(whole, facts, floor, picture)
+    tell(f"  next       Simulated tours give the number of robots: sightline size {shlex.quote(named)}")
 
 
 def _list_maps(as_json: bool) -> None:
@@ -161,12 +215,8 @@ def _state_facts(name: str, environment: Environment) -> MapFacts:
 
 
 def _describe_plainly(
-    named: str, file: Path, patience_s: float, tolerance_m: float | None, picture: Path | None
+    named: str, file: Path, environment: Environment, patience_s: float, picture: Path | None
 ) -> None:
-    from launcher.scenario_file.ground import load_map
-
-    check_picture(picture)
-    environment = load_map(file, file, None, tolerance_m)
     facts = _state_facts(environment.name or file.stem, environment)
     if picture is not None:
         _draw(environment, None, picture, f"{facts.name}: {facts.area_m2:.0f} m² of floor")
@@ -208,7 +258,6 @@ def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Pat
     """Draw a floor over its original plan, or else with the polygons of its cells."""
     from launcher.offline.picture import draw_map
     from launcher.offline.plan_picture import draw_over_plan
-    from planning.map_files.text_file import is_plan
 
     if environment.plan is None or (cells is not None and not is_plan(environment.plan.file)):
         draw_map(environment, cells, picture, title)
@@ -218,21 +267,15 @@ def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Pat
 
 def _describe(
     file: Path,
+    environment: Environment,
     options: PlacementOptions,
     patience_s: float,
-    tolerance_m: float | None,
     question: TeamQuestion | None,
     picture: Path | None,
     as_json: bool,
 ) -> None:
     from launcher.kernels import warm_up
-    from launcher.scenario_file.ground import Ground, load_map
 
-    check_picture(picture)
-    if question is None:
-        environment = load_map(file, file, None, tolerance_m)
-    else:
-        environment = Ground.around(file, file, "--base", question.base, tolerance_m).environment
     announce = choose_teller(as_json)
     warm_up(announce, ["planning.cells"] if question is None else ["planning.cells", "planning.mission"])
     from planning.cells.forecast import forecast_cells

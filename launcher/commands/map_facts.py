@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
@@ -94,9 +95,14 @@ def tell_plainly(facts: MapFacts, file: Path, environment: Environment, picture:
     """Say in lines what was read, and what was assumed in reading it."""
     _tell_floor(facts, str(file), environment)
     if names := [room.name for room in environment.rooms]:
-        more = f", and {len(names) - MOST_NAMED} more" if len(names) > MOST_NAMED else ""
-        tell(f"  rooms      {', '.join(names[:MOST_NAMED])}{more}")
-    _tell_files(environment.source, picture)
+        tell(f"  rooms      {name_rooms(names)}")
+    tell_files(environment.source, picture)
+
+
+def name_rooms(names: Sequence[str]) -> str:
+    """The first of some rooms, and how many more there are."""
+    more = f", and {len(names) - MOST_NAMED} more" if len(names) > MOST_NAMED else ""
+    return f"{', '.join(names[:MOST_NAMED])}{more}"
 
 
 def tell_map(facts: MapFacts, environment: Environment, demand: MapDemand, cost: str, picture: Path | None) -> None:
@@ -115,7 +121,7 @@ def tell_map(facts: MapFacts, environment: Environment, demand: MapDemand, cost:
     tell(f"  robots     {_describe_robots(demand.robots.points, 'points', '; other positions need at most 2 more')}")
     if demand.team is not None:
         _tell_team(demand.team)
-    _tell_files(demand.source, picture)
+    tell_files(demand.source, picture)
 
 
 def _tell_floor(facts: MapFacts, file: str, environment: Environment) -> None:
@@ -133,7 +139,8 @@ def _tell_floor(facts: MapFacts, file: str, environment: Environment) -> None:
         tell(f"  in doubt   {line.removeprefix('doubt ')}", style="yellow")
 
 
-def _tell_files(source: str, picture: Path | None) -> None:
+def tell_files(source: str, picture: Path | None) -> None:
+    """Say where a map is from, and where its picture is."""
     if source:
         tell(f"  source     {source}")
     if picture is not None:

@@ -3,13 +3,16 @@
 A building has levels. Each has vertices, and walls and doors between them, in pixels of a drawing whose y runs down; a
 measurement says how long a pixel is. The map has the frame that Open-RMF gives to robots: metres, x to the right and y
 up from the drawing's upper left corner. Other levels lie in the frame of the first, by the fiducials that they share.
-Holes in the floor and the shafts of lifts are no floor.
+Holes in the floor and the shafts of lifts are no floor. In a building of several levels, persons can enter the lifts.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any, Final
 
@@ -22,11 +25,15 @@ from planning.map_files.choices import Choices
 from planning.map_files.floor_polygon import Label
 from planning.map_files.names.naming import with_waypoint_rooms
 from planning.map_files.space_parts import NoSpace, find_part
-from planning.map_files.text_file import LevelNeeded, UnreadableMap
+from planning.map_files.storeys.level_choice import choose_levels, ground_first, may_be_several, tell_of_others
+from planning.map_files.text_file import UnreadableMap
 from planning.map_files.wall_lines import floor_between
 
 WALL_THICKNESS_M: Final = 0.1
 """What Open-RMF builds in its simulations."""
+
+_DOORWAY_M: Final = 0.45
+"""The doorway of a lift reaches so far to either side of its door, through the walls of cabin and shaft."""
 
 MOST_ITEMS: Final = 15_000
 """Of a building: vertices, walls, lanes and others, all levels together. As many make about 20,000 corners at most."""
@@ -61,23 +68,72 @@ def check_items(path: Path, text: str) -> None:
         )
 
 
-@np.errstate(divide="raise", invalid="raise")
 def read_building(path: Path, keys: dict[Any, Any], level: str | None, containing: Floats | None) -> Environment:
-    """The floor of one level, with open doors.
+    """The floor of one level, or the building of several with their lifts. Doors are open.
 
     Args:
         path: the file, for faults and the map's name.
         keys: its content.
-        level: its name, and ``part=largest``; None: the only one.
+        level: the name of a level, several names, or ``all``; and ``part=largest``. None: the only level.
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
     Raises:
-        UnreadableMap: the level is missing or incomplete, or it has to be named, or little of its floor is connected.
+        UnreadableMap: a level is missing or incomplete, or it has to be named, or little of its floor is connected.
     """
     choices = Choices(path, level)
-    try:
+    with _complete(path):
         levels = {str(name): content for name, content in keys["levels"].items()}
-        name = _choose_level(path, list(levels), choices.name)
+        reference = levels[str(keys.get("reference_level_name", next(iter(levels), "")))]
+        listed = [*levels]
+        if may_be_several(choices):
+            elevations_m = {name: float(content.get("elevation", 0.0)) for name, content in levels.items()}
+            listed = ground_first(elevations_m)
+    names = choose_levels(choices, listed)
+    if len(names) == 1:
+        floor = _read_level(path, keys, names[0], choices, containing)
+        return floor.with_assumptions((*floor.assumptions, *tell_of_others(choices, len(levels))))
+    from planning.map_files.storeys.levels import Cabin, Level, join_levels
+
+    with _complete(path):
+        system = keys.get("coordinate_system", _PIXELS)
+        cabins = [
+            Cabin(*_find_cabin(lift, _place_lift(path, lift, levels, reference, system)))
+            for lift in (keys.get("lifts") or {}).values()
+        ]
+        loose = [name for name in names if system == _PIXELS and not _is_aligned(levels[name], reference)]
+    if len({elevations_m[name] for name in names}) < len(names) or not np.isfinite([*elevations_m.values()]).all():
+        raise UnreadableMap(f"{path}: its levels lack elevations of their own: set them with the traffic editor")
+    said = ["Open-RMF has no stairs; a scenario adds them as [[stairs]]"]
+    if loose:
+        said.append(
+            f"the drawings of {', '.join(loose)} have their upper left corner where the reference level has it; "
+            "otherwise give the levels two fiducials in common"
+        )
+    storeys = [Level(name, elevations_m[name], partial(_read_level, path, keys, name, None)) for name in names]
+    return join_levels(choices, path.name.partition(".")[0], storeys, (), cabins, said, containing)
+
+
+@contextmanager
+def _complete(path: Path) -> Iterator[None]:
+    """Turns what goes wrong with the keys of a file into its refusal."""
+    try:
+        with np.errstate(divide="raise", invalid="raise"):
+            yield
+    except UnreadableMap:
+        raise
+    except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError) as fault:
+        raise UnreadableMap(
+            f"{path}: this building is incomplete ({type(fault).__name__}: {fault}): save it again with the traffic "
+            "editor of Open-RMF"
+        ) from None
+
+
+def _read_level(
+    path: Path, keys: dict[Any, Any], name: str, choices: Choices | None, containing: Floats | None
+) -> Environment:
+    """The floor of a level. Without ``choices`` it is a storey of a building, which speaks of the lifts itself."""
+    with _complete(path):
+        levels = {str(called): content for called, content in keys["levels"].items()}
         reference = levels[str(keys.get("reference_level_name", next(iter(levels))))]
         content = levels[name]
         system = keys.get("coordinate_system", _PIXELS)
@@ -100,17 +156,10 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         holes = [corners[hole["vertices"]] for hole in content.get("holes") or []]
         holes = [shapely.make_valid(shapely.Polygon(hole)) for hole in holes if len(hole) > 2]
         shafts = {
-            str(called): _find_shaft(path, lift, levels, reference, system)
+            str(called): _find_shaft(lift, _place_lift(path, lift, levels, reference, system))
             for called, lift in (keys.get("lifts") or {}).items()
             if _passes(lift, levels, name)
         }
-    except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError) as fault:
-        if isinstance(fault, UnreadableMap):
-            raise
-        raise UnreadableMap(
-            f"{path}: this building is incomplete ({type(fault).__name__}: {fault}): save it again with the traffic "
-            "editor of Open-RMF"
-        ) from None
     if not walls:
         raise UnreadableMap(f"{path}: level {name} has no walls: draw them, or name another level")
     try:
@@ -119,19 +168,20 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         part = find_part(space, containing, least_width_m=0.3)
     except NoSpace:
         raise UnreadableMap(f"{path}: the walls of level {name} enclose nothing: add its floors") from None
-    said = f"level {name}: walls {WALL_THICKNESS_M:g} m thick, doors open, no furniture"
+    said = f"{f'level {name}: ' if choices else ''}walls {WALL_THICKNESS_M:g} m thick, doors open, no furniture"
     if part.share < 0.995:
         said += f"; {part.share:.0%} of the floor, the rest lies behind walls"
     area_m2 = shapely.Polygon(part.outer, part.holes).area
-    choices.question_part(area_m2, area_m2 / part.share, containing, "add the doors that are missing")
+    if choices:
+        choices.question_part(area_m2, area_m2 / part.share, containing, "add the doors that are missing")
     no_floor = [f"{len(holes)} hole{'s' * (len(holes) > 1)} in the floor"] if holes else []
-    no_floor += [f"the shaft{'s' * (len(shafts) > 1)} of {', '.join(shafts)}"] if shafts else []
+    no_floor += [f"the shaft{'s' * (len(shafts) > 1)} of {', '.join(shafts)}"] if shafts and choices else []
     building = path.name.partition(".")[0]
     environment = Environment(
         part.outer,
         part.holes,
         building if len(levels) == 1 else f"{building} {name}",
-        source=f"Open-RMF building {path.name}, level {name}",
+        source=f"Open-RMF building {path.name}{f', level {name}' if choices else ''}",
         assumptions=(said, f"not counted as floor: {' and '.join(no_floor)}") if no_floor else (said,),
         cut_off=part.rest,
     )
@@ -145,29 +195,46 @@ def _passes(lift: dict[str, Any], levels: dict[str, Any], name: str) -> bool:
     return lowest <= heights[name] <= heights.get(str(lift.get("highest_floor")), np.inf)
 
 
-def _find_shaft(
+def _place_lift(
     path: Path, lift: dict[str, Any], levels: dict[str, Any], reference: dict[str, Any], system: str
-) -> shapely.Polygon:
-    """The cabin of a lift with its walls, metres. Its centre is a point of the drawing of its own reference floor."""
+) -> _Frame:
+    """The frame of a lift's cabin. Its centre is a point of the drawing of its own reference floor."""
     centre = complex(float(lift["x"]), float(lift["y"]))
     turn = complex(np.exp(1j * float(lift.get("yaw", 0.0))))
     if system == _PIXELS:
         name = str(lift.get("reference_floor_name"))
         frame = _find_frame(path, name, levels.get(name, reference), reference)
         centre, turn = frame.turn * centre.conjugate() + frame.shift, turn * frame.turn / abs(frame.turn)
-    half = complex(float(lift["width"]), float(lift["depth"])) / 2 + WALL_THICKNESS_M * (1 + 1j)
-    corners = centre + turn * np.array([half, -half.conjugate(), -half, half.conjugate()])
+    return _Frame(turn, centre)
+
+
+def _box(frame: _Frame, half: complex) -> shapely.Polygon:
+    """The rectangle around the origin of a frame that has a corner there; metres."""
+    corners = frame.shift + frame.turn * np.array([half, -half.conjugate(), -half, half.conjugate()])
     return shapely.Polygon(np.stack([corners.real, corners.imag], axis=1))
 
 
-def _choose_level(path: Path, names: list[str], wanted: str | None) -> str:
-    """The level that is wanted, or the only one."""
-    if wanted in names:
-        return str(wanted)
-    if wanted is None and len(names) == 1:
-        return names[0]
-    fault = "it has several levels" if wanted is None else f"it has no level '{wanted}'"
-    raise LevelNeeded(f"{path}: {fault}: name one of {', '.join(names)}, as in {path.name}#{names[0]}", names)
+def _find_shaft(lift: dict[str, Any], frame: _Frame, wall_m: float = WALL_THICKNESS_M) -> shapely.Polygon:
+    """The cabin of a lift with its walls, metres."""
+    return _box(frame, complex(float(lift["width"]), float(lift["depth"])) / 2 + wall_m * (1 + 1j))
+
+
+def _find_cabin(lift: dict[str, Any], frame: _Frame) -> tuple[shapely.Polygon, dict[str, shapely.Geometry]]:
+    """The inside of a lift, and its doorways on each level at which a door opens; metres."""
+    doorways = {}
+    for name, door in (lift.get("doors") or {}).items():
+        turn = frame.turn * complex(np.exp(1j * float(door.get("motion_axis_orientation", 0.0))))
+        middle = frame.shift + frame.turn * complex(float(door["x"]), float(door["y"]))
+        doorways[name] = _box(_Frame(turn, middle), complex(float(door["width"]) / 2, _DOORWAY_M))
+    stops = (lift.get("level_doors") or {}).items()
+    by_level = {str(level): shapely.union_all([doorways[it] for it in doors]) for level, doors in stops if doors}
+    return _find_shaft(lift, frame, 0.0), dict(by_level)
+
+
+def _is_aligned(level: dict[str, Any], reference: dict[str, Any]) -> bool:
+    """Whether fiducials say where a level lies."""
+    here, there = ({str(mark[2]) for mark in it.get("fiducials") or []} for it in (level, reference))
+    return level is reference or len(here & there) >= 2
 
 
 def _places(points: list[Any]) -> np.ndarray[tuple[int], np.dtype[np.complex128]]:

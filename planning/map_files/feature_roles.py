@@ -30,6 +30,14 @@ class FeatureRole(Enum):
     """What IMDF says besides, such as sections and amenities."""
 
 
+class Climb(Enum):
+    """How a feature leads to another level."""
+
+    STAIRS = auto()
+    LIFT = auto()
+    ESCALATOR = auto()
+
+
 _NO_FLOOR: Final = frozenset(
     {"brick", "column", "concrete", "drywall", "glass", "structure", "wood", "opentobelow", "vegetation"}
     | {"elevator", "escalator", "movingwalkway", "stairs", "steps"}
@@ -91,6 +99,25 @@ def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
     }:  # door=no is a doorway without a leaf
         return FeatureRole.OPENING
     return FeatureRole.OUTLINE if words.keys() & {"building", "building:part"} else FeatureRole.FLOOR
+
+
+def find_climb(feature_type: str, properties: dict[str, Any]) -> Climb | None:
+    """How a feature leads to another level; None if it does not. The arguments are those of :func:`find_role`."""
+    words = {key: value.strip().lower() for key, value in properties.items() if isinstance(value, str) and value}
+    kinds = {words[key] for key in _KINDS if key in words}
+    if feature_type not in ("", "unit") or (feature_type and "steps" in kinds):  # IMDF's steps stay on their level
+        return None
+    if kinds & {"elevator", "lift"}:
+        return Climb.LIFT
+    if kinds & {"stairs", "staircase", "stairway", "steps", "escalator"} or words.get("stairs", "no") != "no":
+        return Climb.ESCALATOR if "escalator" in kinds or words.get("conveying", "no") != "no" else Climb.STAIRS
+    return None
+
+
+def find_incline(properties: dict[str, Any]) -> int:
+    """1 if a way leads up, as ``up`` and ``30%`` say; -1 if it leads down; 0 if it does not say."""
+    found = re.match(r"(up|\+?[1-9])|down|-[1-9]", str(properties.get("incline")).strip().lower())
+    return 0 if found is None else 1 if found[1] else -1
 
 
 def find_levels(level: Any, properties: dict[str, Any]) -> tuple[str, ...]:

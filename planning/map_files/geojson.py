@@ -13,7 +13,15 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from planning.environment.named_rooms import plain_name
-from planning.map_files.feature_roles import FeatureRole, find_levels, find_role, find_width
+from planning.map_files.feature_roles import (
+    Climb,
+    FeatureRole,
+    find_climb,
+    find_incline,
+    find_levels,
+    find_role,
+    find_width,
+)
 from planning.map_files.floor_polygon import FloorPolygon
 
 _LEVEL_KEYS: Final = ("level_id", "level", "floor", "ordinal", "storey")
@@ -67,6 +75,15 @@ class FloorFeature:
     """Number of its geometries of a type that GeoJSON does not have, such as CurvePolygon."""
     room: str = ""
     """Its own name and number, as people would call it if it is a room."""
+    climb: Climb | None = None
+    is_walled: bool = False
+    """Whether it is entered through doors only, as the units of IMDF and the rooms of OpenStreetMap are."""
+    incline: int = 0
+    """1 if its lines lead up, -1 if they lead down, 0 if it does not say."""
+    is_repeated: bool = False
+    """Whether it is there once more on each of its levels, and does not span them."""
+    spot: list[float] | None = None
+    """Where it is, if it is a point that is no door."""
 
 
 def find_features(node: Any, name: str) -> list[FloorFeature]:
@@ -128,7 +145,21 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
         width_m=find_width(properties),
         unread=sum(not form for form, _ in geometries),
         room=_name_room(properties),
+        climb=find_climb(feature_type, properties),
+        is_walled=feature_type == "unit" or str(properties.get("indoor")).lower() == "room",
+        incline=find_incline(properties),
+        is_repeated=properties.get("repeat_on") is not None,
+        spot=None if doors else _find_spot(geometry),
     )
+
+
+def _find_spot(geometry: Any) -> list[float] | None:
+    match members(geometry):
+        case {"type": str(kind), "coordinates": [int() | float() as x, int() | float() as y, *_]} if (
+            kind.lower() == "point"
+        ):
+            return [x, y]
+    return None
 
 
 def _name_room(properties: dict[str, Any]) -> str:

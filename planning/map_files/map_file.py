@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import re
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
@@ -18,7 +19,8 @@ from planning.map_files.choices import Choices
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.grid_file import read_yaml
 from planning.map_files.other_kinds import kind_by_name
-from planning.map_files.polygon_file import FORMATS, read_polygon_file
+from planning.map_files.polygon_file import FORMATS, read_features, read_polygon_file
+from planning.map_files.storeys.level_choice import may_be_several
 from planning.map_files.text_file import UnreadableMap, check_corners, check_size, is_plan, read_text, split_level
 
 if TYPE_CHECKING:
@@ -35,7 +37,8 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     """Read a map file of any format; see :meth:`planning.environment.Environment.load`.
 
     Args:
-        path: the file, with ``#`` and the name of a level behind it if it has several.
+        path: the file, with ``#`` and the name of a level behind it if it has several. ``#all`` or several names
+            give a :class:`planning.environment.building_floor.BuildingFloor`.
         containing: (2,) metres, or None.
         tolerance_m: of the outline of an occupancy grid; None: the reader's own.
 
@@ -43,6 +46,10 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
         UnreadableMap: also if a tolerance is given for another kind of file.
     """
     file, level = split_level(path)
+    if file.suffix.lower() == ".ifc":
+        from planning.map_files.ifc.ifc_file import read_ifc
+
+        return read_ifc(file, level, containing)
     if kind := kind_by_name(file):
         raise UnreadableMap(f"{file}: this is {kind}")
     if is_plan(file):
@@ -68,7 +75,13 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     if file.suffix.lower() == ".json" and (content := _find_building(file)) is not None:
         from planning.map_files.storeys.own_building import read_own_building
 
-        return read_own_building(file, content, lambda polygon: _bound(file, polygon, None))
+        return read_own_building(Choices(file, level), content, lambda polygon: _bound(file, polygon, None))
+    choices = Choices(file, level, "inner", "height")
+    if may_be_several(choices) and (features := read_features(file)) is not None:
+        from planning.map_files.storeys.geojson_levels import read_levels
+
+        if (building := read_levels(features, choices, containing, partial(_bound, file))) is not None:
+            return building
     return _bound(file, read_polygon_file(file, containing, level), containing)
 
 

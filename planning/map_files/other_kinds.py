@@ -13,7 +13,7 @@ _BAG: Final = f"a ROS 1 bag: {_SAVE_MAP.format('rosrun map_server map_saver')}"
 _SAVE_IN_ROS_2: Final = _SAVE_MAP.format("ros2 run nav2_map_server map_saver_cli")
 _BAG_2: Final = f"a ROS 2 bag: {_SAVE_IN_ROS_2}"
 _MCAP: Final = f"a recording in MCAP, such as a ROS 2 bag: {_SAVE_IN_ROS_2}"
-_IFC: Final = "a building model in IFC: export one storey as DXF, PDF or SVG from the BIM program, and name that file"
+_IFC: Final = "a building model in IFC: name it on the command line or in a scenario, as a plain file that ends in .ifc"
 
 BY_SUFFIX: Final = {".bag": _BAG, ".db3": _BAG_2, ".mcap": _MCAP, ".ifc": _IFC, ".ifcxml": _IFC, ".ifczip": _IFC}
 """The kinds that their names tell. They are often too large to be read or sent."""

@@ -9,7 +9,8 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +24,8 @@ from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import BadGeoJson, FloorFeature, find_features, members, text_of
 from planning.map_files.own_json import read_own_map
 from planning.map_files.reference_systems import Conversion, UnsuitableSystem, find_conversion, name_system
-from planning.map_files.rooms import ADD_DOORS, LevelDrawing, choose_level, make_floor, shape_of
+from planning.map_files.rooms import ADD_DOORS, LevelDrawing, choose_level, list_levels, make_floor, shape_of
+from planning.map_files.storeys.level_choice import tell_of_others
 from planning.map_files.text_file import MOST_CORNERS, DecodedText, UnreadableMap, check_points, read_text
 from planning.map_files.well_known_text import BadText, is_well_known_text, parse
 from planning.map_files.zipped_file import find_units, size_of
@@ -43,6 +45,71 @@ _OF_GEOJSON = frozenset({"type", "features", "geometry", "geometries", "coordina
 """Members that only GeoJSON has."""
 
 
+_TOO_DEEP = "its lists are nested too deeply for a map: rings are lists of points"
+
+
+@dataclass(frozen=True)
+class FeatureFile:
+    """The features of all levels of GeoJSON, in the file's own coordinates."""
+
+    path: Path
+    """The file that the user named, or the one in it if that is an archive."""
+    name: str
+    features: Sequence[FloorFeature]
+    system: str
+    """Their reference system; empty if the file names none."""
+
+    @property
+    def level_names(self) -> dict[str, str]:
+        """The names of the levels of IMDF, by their ids."""
+        return {it.id: it.name for it in self.features if it.kind == "level"}
+
+    def find_conversion(self, features: Sequence[FloorFeature]) -> Conversion | None:
+        """How coordinates become metres, with the origin in the middle of some features; None if they are metres."""
+        return _find_conversion(self.path, [polygon for it in features for polygon in it.polygons], self.system)
+
+    def in_metres(self, feature: FloorFeature, points: list[list[float]], conversion: Conversion | None) -> Floats:
+        """Some points of a feature, (n, 2). Raises UnreadableMap if one is no point."""
+        try:
+            array = np.array(points, dtype=np.float64).reshape(len(points), 2)
+        except (TypeError, ValueError, OverflowError):
+            array = np.full((1, 2), np.nan)
+        if not np.isfinite(array).all():
+            raise UnreadableMap(
+                f"{self.path}: a door or a wall of '{feature.name}' has a point that is not [x, y]: correct it"
+            )
+        return array if conversion is None else conversion.to_metres(array)
+
+    def draw(self, features: Sequence[FloorFeature], conversion: Conversion | None) -> LevelDrawing:
+        """The features of one level in metres."""
+        in_metres = partial(self.in_metres, conversion=conversion)
+        polygons = [polygon for it in features for polygon in it.polygons]
+        lines = [(it, line) for it in features for line in it.lines if len(line) > 1]
+        roles = [it.role for it in features for _ in it.polygons]
+        return LevelDrawing(
+            polygons=list(zip(roles, _convert(polygons, conversion), strict=True)),
+            openings=[in_metres(it, line) for it, line in lines if it.role is FeatureRole.OPENING],
+            doors=[(in_metres(it, [point])[0], it.width_m) for it in features for point in it.doors],
+            walls=[in_metres(it, line) for it, line in lines if it.role is FeatureRole.SOLID],
+            other_lines=sum(it.role not in (FeatureRole.OPENING, FeatureRole.SOLID) for it, _ in lines),
+        )
+
+    def make_floor(
+        self, features: Sequence[FloorFeature], drawing: LevelDrawing, containing: Floats | None, choices: Choices
+    ) -> FloorPolygon:
+        """The floor of one level, from its features and their drawing. Raises as :func:`read_polygon_file`."""
+        name = choices.name or self.name if self.path == choices.path else f"{self.name} {choices.name or ''}".strip()
+        apart = "nothing joins the others to it, such as features of the kind opening"
+        floor = _make_floor(self.path, drawing, name, containing, choices, apart)
+        rooms = [it.room if it.role in _OF_ROOMS else "" for it in features for _ in it.polygons]
+        named = [(room, shape_of(polygon)) for room, (_, polygon) in zip(rooms, drawing.polygons, strict=True) if room]
+        floor = replace(floor, named=tuple(named))
+        if unread := sum(it.unread for it in features):
+            said = f"left out: {unread} of its geometries, whose types GeoJSON does not have; save curves as polygons"
+            return replace(floor, assumptions=(*floor.assumptions, said))
+        return floor
+
+
 def read_polygon_file(path: Path, containing: Floats | None = None, level: str | None = None) -> FloorPolygon:
     """Read a polygon map.
 
@@ -60,7 +127,7 @@ def read_polygon_file(path: Path, containing: Floats | None = None, level: str |
             little of its floor is connected.
         InvalidEnvironment: of several polygons, one has no rings of points.
     """
-    choices = Choices(path, level, "inner")
+    choices = Choices(path, level, "inner", "height")
     units = find_units(path)
     text = read_text(units or path, FORMATS)
     try:
@@ -69,7 +136,7 @@ def read_polygon_file(path: Path, containing: Floats | None = None, level: str |
         else:
             polygon = _read_geojson(units, _parse_json(units, text), containing, choices)
     except RecursionError:
-        raise UnreadableMap(f"{path}: its lists are nested too deeply for a map: rings are lists of points") from None
+        raise UnreadableMap(f"{path}: {_TOO_DEEP}") from None
     if text.is_guess:
         said = "text in an old code page, read as that of Western Europe: names may look wrong"
         return replace(polygon, assumptions=(said, *polygon.assumptions))
@@ -77,7 +144,7 @@ def read_polygon_file(path: Path, containing: Floats | None = None, level: str |
 
 
 def _find_polygon(path: Path, text: DecodedText, containing: Floats | None, choices: Choices) -> FloorPolygon:
-    if path.suffix.lower() == ".wkt" or is_well_known_text(text.content):
+    if _is_text(path, text):
         check_points(path, text.content, ",")
         try:
             found = parse(text.content)
@@ -93,55 +160,54 @@ def _find_polygon(path: Path, text: DecodedText, containing: Floats | None, choi
         raise UnreadableMap(
             f'{path}: the file holds no JSON object: expected {{"outer": [[x, y], ...], ...}} or GeoJSON'
         )
-    if members(content).keys().isdisjoint({"outer"}) and not members(content).keys().isdisjoint(_OF_GEOJSON):
+    if _is_geojson(content):
         return _read_geojson(path, content, containing, choices)
     return read_own_map(path, content)
 
 
-def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: Choices) -> FloorPolygon:
-    """The floor of a level. ``path`` is the file that the user named, or lies in it if that is an archive."""
+def read_features(path: Path) -> FeatureFile | None:
+    """The features of GeoJSON or of an archive of IMDF; None for another kind of polygon map.
+
+    Raises:
+        UnreadableMap: the file is absent or unreadable.
+    """
+    units = find_units(path)
+    text = read_text(units or path, FORMATS)
+    if units is None and _is_text(path, text):
+        return None
+    try:
+        content = _parse_json(units or path, text)
+        return _gather(units or path, content, path) if units or _is_geojson(content) else None
+    except RecursionError:
+        raise UnreadableMap(f"{path}: {_TOO_DEEP}") from None
+
+
+def _is_text(path: Path, text: DecodedText) -> bool:
+    return path.suffix.lower() == ".wkt" or is_well_known_text(text.content)
+
+
+def _is_geojson(content: Any) -> bool:
+    return "outer" not in members(content) and not members(content).keys().isdisjoint(_OF_GEOJSON)
+
+
+def _gather(path: Path, content: Any, named: Path) -> FeatureFile:
+    """``path`` is the file that the user has ``named``, or lies in it if that is an archive."""
     features = _find_features(path, content)
     has = members(content)
     for kind in _BESIDE_UNITS if path.stem == "unit" else ():
         if size_of(file := path.with_name(f"{kind}.geojson")) is not None:
             features += _find_features(file, _parse_json(file, read_text(file, FORMATS)))
-    names = {it.id: it.name for it in features if it.kind == "level"}
-    features = choose_level(choices.path, features, names, choices.name)
-    polygons = [polygon for it in features for polygon in it.polygons]
-    conversion = _find_conversion(path, polygons, name_system(has.get("crs")))
+    name = (text_of(has.get("name")) or path.stem) if path == named else named.stem
+    return FeatureFile(path, name, features, name_system(has.get("crs")))
 
-    def in_metres(feature: FloorFeature, points: list[list[float]]) -> Floats:
-        try:
-            array = np.array(points, dtype=np.float64).reshape(len(points), 2)
-        except (TypeError, ValueError, OverflowError):
-            array = np.full((1, 2), np.nan)
-        if not np.isfinite(array).all():
-            raise UnreadableMap(
-                f"{path}: a door or a wall of '{feature.name}' has a point that is not [x, y]: correct it"
-            )
-        return array if conversion is None else conversion.to_metres(array)
 
-    lines = [(it, line) for it in features for line in it.lines if len(line) > 1]
-    roles = [it.role for it in features for _ in it.polygons]
-    drawing = LevelDrawing(
-        polygons=list(zip(roles, _convert(polygons, conversion), strict=True)),
-        openings=[in_metres(it, line) for it, line in lines if it.role is FeatureRole.OPENING],
-        doors=[(in_metres(it, [point])[0], it.width_m) for it in features for point in it.doors],
-        walls=[in_metres(it, line) for it, line in lines if it.role is FeatureRole.SOLID],
-        other_lines=sum(it.role not in (FeatureRole.OPENING, FeatureRole.SOLID) for it, _ in lines),
-    )
-    name = choices.name or text_of(has.get("name")) or path.stem
-    if path != choices.path:
-        name = f"{choices.path.stem} {choices.name or ''}".strip()
-    apart = "nothing joins the others to it, such as features of the kind opening"
-    floor = _make_floor(path, drawing, name, containing, choices, apart)
-    rooms = [it.room if it.role in _OF_ROOMS else "" for it in features for _ in it.polygons]
-    named = [(room, shape_of(polygon)) for room, (_, polygon) in zip(rooms, drawing.polygons, strict=True) if room]
-    floor = replace(floor, named=tuple(named))
-    if unread := sum(it.unread for it in features):
-        said = f"left out: {unread} of its geometries, whose types GeoJSON does not have; save curves as polygons"
-        return replace(floor, assumptions=(*floor.assumptions, said))
-    return floor
+def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: Choices) -> FloorPolygon:
+    """The floor of one level."""
+    file = _gather(path, content, choices.path)
+    features = choose_level(choices, file.features, file.level_names, choices.name)
+    floor = file.make_floor(features, file.draw(features, file.find_conversion(features)), containing, choices)
+    others = tell_of_others(choices, len(list_levels(file.features, file.level_names)))
+    return replace(floor, assumptions=(*floor.assumptions, *others))
 
 
 def _make_floor(

@@ -11,7 +11,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Final, TypeAlias
 
 import numpy as np
@@ -26,7 +25,7 @@ from planning.map_files.feature_roles import FeatureRole
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import FloorFeature
 from planning.map_files.space_parts import NoSpace, find_part
-from planning.map_files.text_file import LevelNeeded
+from planning.map_files.storeys.level_choice import ask_for_level
 from planning.map_files.wall_lines import close_gaps, thicken, widen
 
 Shapes: TypeAlias = NDArray[np.object_]
@@ -67,13 +66,22 @@ class LevelDrawing:
     """Number of lines of unknown meaning."""
 
 
+def list_levels(features: Sequence[FloorFeature], names: dict[str, str]) -> dict[str, str]:
+    """The id of each level that has floor, by what users call it. ``names`` has the names of levels by their ids."""
+    floors = [it for it in _for_floors(features) if it.polygons and it.role is not FeatureRole.SOLID]
+    ids = dict.fromkeys(id_ for it in floors for id_ in it.levels)
+    called = Counter(names.get(id_, id_) for id_ in ids)
+    # Levels of two buildings may have one name.
+    return {id_ if called[names.get(id_, id_)] > 1 else names.get(id_, id_): id_ for id_ in ids}
+
+
 def choose_level(
-    path: Path, features: Sequence[FloorFeature], names: dict[str, str], level: str | None
+    choices: Choices, features: Sequence[FloorFeature], names: dict[str, str], level: str | None
 ) -> list[FloorFeature]:
     """The features of one level that matter for its floor; those that name no level lie on each.
 
     Args:
-        path: the file, for faults.
+        choices: name the file in faults.
         features: of the file.
         names: of levels, by the id that features refer to.
         level: name or id of the wanted one; None: the only one.
@@ -81,25 +89,41 @@ def choose_level(
     Raises:
         UnreadableMap: the level is unknown, or has to be named.
     """
-    if any(it.kind == "unit" and it.polygons for it in features):
-        features = [it for it in features if it.kind == "unit" or it.role in (FeatureRole.OPENING, FeatureRole.SOLID)]
-    elif any(it.role in (FeatureRole.ROOM, FeatureRole.AREA) and it.polygons for it in features):
-        features = [it for it in features if it.role not in (FeatureRole.OUTLINE, FeatureRole.OTHER)]
-    floors = [it for it in features if it.polygons and it.role is not FeatureRole.SOLID]
-    ids = dict.fromkeys(id_ for it in floors for id_ in it.levels)
-    called = Counter(names.get(id_, id_) for id_ in ids)
-    # Levels of two buildings may have one name.
-    present = {id_ if called[names.get(id_, id_)] > 1 else names.get(id_, id_): id_ for id_ in ids}
+    present = list_levels(features, names)
     if level is None and len(present) < 2:
-        wanted = next(iter(ids), None)
-    elif level in present or level in ids:
+        wanted = next(iter(present.values()), None)
+    elif level in present or level in present.values():
         wanted = present.get(str(level), level)
     else:
         fault = "it has several levels" if level is None else f"it has no level '{level}'"
-        known = ", ".join(sorted(present)) or "none, so leave out what is behind #"
-        example = f"{path.name}#{min(present, default='')}"
-        raise LevelNeeded(f"{path}: {fault}: name one of {known}, as in {example}", sorted(present))
-    return [it for it in features if wanted is None or not it.levels or wanted in it.levels]
+        raise ask_for_level(choices, fault, sorted(present))
+    return [it for it in _for_floors(features) if wanted is None or not it.levels or wanted in it.levels]
+
+
+def _for_floors(features: Sequence[FloorFeature]) -> Sequence[FloorFeature]:
+    if any(it.kind == "unit" and it.polygons for it in features):
+        return [it for it in features if it.kind == "unit" or it.role in (FeatureRole.OPENING, FeatureRole.SOLID)]
+    if any(it.role in (FeatureRole.ROOM, FeatureRole.AREA) and it.polygons for it in features):
+        return [it for it in features if it.role not in (FeatureRole.OUTLINE, FeatureRole.OTHER)]
+    return features
+
+
+def find_openings(drawing: LevelDrawing) -> list[Floats]:
+    """All doors of a level as lines (n, 2), metres, also those in the walls of what is no floor."""
+    shapes = np.array([shape_of(polygon) for _, polygon in drawing.polygons], dtype=np.object_)
+    is_door = _are_doors(np.array([role for role, _ in drawing.polygons], dtype=np.object_), shapes)
+    is_door &= not is_door.all()
+    return [
+        *drawing.openings,
+        *_along_walls(drawing.doors, shapes[~is_door], drawing.walls),
+        *_thresholds(shapes[is_door], shapes[~is_door], drawing.walls),
+    ]
+
+
+def _are_doors(roles: NDArray[np.object_], shapes: Shapes) -> Bools:
+    return np.asarray(
+        (roles == FeatureRole.OPENING) & (shapely.area(shapes) < WIDEST_DOOR_M**2) & ~shapely.is_empty(shapes)
+    )
 
 
 @np.errstate(invalid="ignore")  # raised within buffers whose result is right
@@ -128,7 +152,7 @@ def make_floor(
     shapes = np.array([shape_of(polygon) for polygon in polygons], dtype=np.object_)
     is_solid = roles == FeatureRole.SOLID
     is_solid &= not is_solid.all()  # a file of nothing else calls its floor so
-    is_door = (roles == FeatureRole.OPENING) & (shapely.area(shapes) < WIDEST_DOOR_M**2) & ~shapely.is_empty(shapes)
+    is_door = _are_doors(roles, shapes)
     is_door &= not (is_door | is_solid).all()
     is_floor, said = ~is_solid & ~is_door, []
     if no_floor := int(is_solid.sum()) + len(drawing.walls):

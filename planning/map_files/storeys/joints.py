@@ -8,6 +8,7 @@ from itertools import combinations, pairwise
 from typing import Final
 
 import shapely
+from shapely.ops import substring
 
 from planning.building import OVERLAP_M, Building, Flight, Lift, Storey
 from planning.building_limits import MOST_FLIGHTS, MOST_STOREYS, WIDEST_M
@@ -32,8 +33,7 @@ def number_building(drawn: DrawnBuilding) -> Building:
         BadBuilding: a limit is passed, a name is unknown, or a flight or a lift has no proper shape.
     """
     storeys = tuple(Storey(one.name, one.elevation_m) for one in drawn.storeys)
-    if not 1 <= len(storeys) <= MOST_STOREYS:
-        raise BadBuilding(f"the building has {len(storeys)} storeys; give 1 to {MOST_STOREYS}")
+    check_count(len(storeys))
     if len(drawn.stairs) > MOST_FLIGHTS:
         raise BadBuilding(f"the building has {len(drawn.stairs)} stairs; give at most {MOST_FLIGHTS}")
     for number, storey in enumerate(storeys):
@@ -52,7 +52,27 @@ def number_building(drawn: DrawnBuilding) -> Building:
         if (one.foot, one.head) == (other.foot, other.head) and shapely.intersects(one.outline(), other.outline()):
             raise BadBuilding(f"stairs[{index}] and stairs[{other_index}] run through each other; move or remove one")
     lifts = tuple(_number_lift(f"lifts[{index}]", one, storeys) for index, one in enumerate(drawn.lifts))
-    return Building(storeys, flights, lifts, round(0.5 * (west + east), 3))
+    building = Building(storeys, flights, lifts, round(0.5 * (west + east), 3))
+    _check_gates(building)
+    return building
+
+
+def check_count(storeys: int) -> None:
+    """Raise BadBuilding if no building may have so many storeys."""
+    if not 1 <= storeys <= MOST_STOREYS:
+        raise BadBuilding(f"the building has {storeys} storeys; give 1 to {MOST_STOREYS}")
+
+
+def _check_gates(building: Building) -> None:
+    """Whoever steps off a storey has to be on one flight only."""
+    for number, storey in enumerate(building.storeys):
+        for one, other in combinations(building.gates_of[number], 2):
+            if one.strip(0, 0.0, OVERLAP_M).intersects(other.strip(0, 0.0, OVERLAP_M)):
+                first, second = (f"stairs[{gate.flight - len(building.storeys)}]" for gate in (one, other))
+                raise BadBuilding(
+                    f"{first} and {second} end at the same place on '{storey.name}'; move their ends apart, by their "
+                    "width if they lie side by side"
+                )
 
 
 def find_storey(place: str, name: str, names: Sequence[str]) -> int:
@@ -83,6 +103,14 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[Storey]) -
         )
     legs = [shapely.LineString(leg) for leg in pairwise(path)]
     is_tight = len(legs) > 2 and shapely.distance(legs[0], legs[2]) < stairs.width_m + 2.0 * RAIL_M - 1e-9
+    if stairs.turns and all(lengths_m):
+        first_steps, last_steps = (
+            shapely.buffer(leg, 0.5 * stairs.width_m, cap_style="flat")
+            for leg in (substring(legs[0], 0.0, OVERLAP_M / 2), substring(legs[-1], -OVERLAP_M / 2, lengths_m[-1]))
+        )
+        is_tight |= first_steps.dwithin(legs[-1], 0.5 * stairs.width_m) or last_steps.dwithin(
+            legs[0], 0.5 * stairs.width_m
+        )
     if stairs.turns and (
         is_tight or min(lengths_m[0], lengths_m[-1]) < OVERLAP_M + 0.5 * stairs.width_m or not min(lengths_m)
     ):

@@ -35,11 +35,14 @@ def stack(drawn: DrawnBuilding) -> BuildingFloor:
         BadBuilding: stairs end in a wall, a lift does not reach a floor, or as :func:`number_building`.
     """
     building, said = number_building(drawn), list(drawn.assumptions)
+    first, *others = (storey.floor.assumptions for storey in drawn.storeys)
+    common = [assumption for assumption in first if all(assumption in other for other in others)]
+    said += common
     storeys = []
     for number, storey in enumerate(drawn.storeys):
-        layer, lost_m2 = _lay_storey(building, number, storey.floor)
+        layer, lost_m2 = lay_storey(building, number, storey.floor)
         storeys.append(layer)
-        said += [f"{storey.name}: {assumption}" for assumption in storey.floor.assumptions]
+        said += [f"{storey.name}: {assumption}" for assumption in storey.floor.assumptions if assumption not in common]
         if lost_m2 >= LOST_M2:
             said.append(f"{storey.name}: left out: {lost_m2:,.0f} m² that the stairs cut off from the rest")
     flights = [_lay_flight(building, layer, storeys) for layer in range(len(storeys), building.layers)]
@@ -68,8 +71,12 @@ def unstack(floor: BuildingFloor) -> DrawnBuilding:
     return DrawnBuilding(floor.name, tuple(storeys), tuple(stairs), tuple(lifts))
 
 
-def _lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Environment, float]:
-    """The layer of a storey, and the area that it has lost behind its stairs, m²."""
+def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Environment, float]:
+    """The layer of a storey, and the area that it has lost behind its stairs, m².
+
+    Raises:
+        BadBuilding: its stairs or its lifts do not fit its floor.
+    """
     gates, shift_m, name = building.gates_of[number], number * PITCH_M, building.storeys[number].name
     own = [flight for flight in building.flights if number in (flight.foot, flight.head)]
     wells = translate(shapely.union_all([flight.outline(RAIL_M) for flight in own]), shift_m)
@@ -106,6 +113,10 @@ def _lay_storey(building: Building, number: int, drawn: Environment) -> tuple[En
                 f"{_name_end(building, gate)} where the other stairs of that storey cannot be reached; move the "
                 "stairs that bar the way, or make their width_m smaller"
             )
+    if not all(shapely.area(shapely.intersection(cabin, layer.polygon)) for cabin in cabins):
+        raise BadBuilding(
+            f"stairs bar the way to a lift on '{name}'; move them, or leave that storey out of the lift's storeys"
+        )
     covered = shapely.union_all([shapely.buffer(shape, RAIL_M, join_style="mitre") for shape in (wells, *added)])
     open_areas = shapely.get_parts([translate(area, shift_m).difference(covered) for area in drawn.see_through])
     rooms = [Room(room.name, room.outline + np.array([shift_m, 0.0])) for room in drawn.rooms]

@@ -1,0 +1,1 @@
+"""How does a building model in IFC become storeys, stairs and lifts?"""

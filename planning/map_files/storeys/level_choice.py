@@ -1,0 +1,64 @@
+"""Reads which levels of a file are wanted as a building: ``#all``, or several names as in ``#L1,L2``."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from planning.building_limits import MOST_STOREYS
+from planning.map_files.choices import Choices
+from planning.map_files.text_file import LevelNeeded, UnreadableMap
+
+ALL: Final = "all"
+
+
+def may_be_several(choices: Choices) -> bool:
+    """Whether what is chosen reads like more than one level. A level of that very name goes first."""
+    return choices.name is not None and (choices.name.strip().lower() == ALL or "," in choices.name)
+
+
+def choose_levels(choices: Choices, names: Sequence[str]) -> list[str]:
+    """The levels that are wanted: one, those that are named in their order, or all in the order of ``names``.
+
+    Args:
+        choices: what stands behind the name of the file.
+        names: of the file's levels, at least one; for a building, as :func:`ground_first` orders them.
+
+    Raises:
+        LevelNeeded: a level is unknown, or none is named and there are several.
+        UnreadableMap: they are more than a building may have.
+    """
+    if choices.name in names or (choices.name is None and len(names) == 1):
+        return [choices.name or names[0]]
+    if choices.name is None:
+        raise ask_for_level(choices, "it has several levels", names)
+    wanted = [*dict.fromkeys(name.strip() for name in choices.name.split(","))]
+    if choices.name.strip().lower() == ALL:
+        wanted = [*names]
+    if unknown := [name for name in wanted if name not in names]:
+        raise ask_for_level(choices, f"it has no level '{unknown[0]}'", names)
+    if len(wanted) > MOST_STOREYS:
+        raise UnreadableMap(
+            f"{choices.path}: these are {len(wanted)} levels, and a building has at most {MOST_STOREYS} storeys: "
+            f"name some of {', '.join(names)}, as in {choices.path.name}#{','.join(wanted[:3])}"
+        )
+    return wanted
+
+
+def ask_for_level(choices: Choices, fault: str, names: Sequence[str]) -> LevelNeeded:
+    """The refusal that lists the levels of a file."""
+    known = ", ".join(names) or "none, so leave out what is behind #"
+    example = f"{choices.path.name}#{names[0] if names else ''}"
+    building = f", or take the building with #{ALL}" if len(names) > 1 else ""
+    return LevelNeeded(f"{choices.path}: {fault}: name one of {known}, as in {example}{building}", names)
+
+
+def ground_first(heights: dict[str, float]) -> list[str]:
+    """The names of levels: the one whose height is nearest to 0, and then the others from the lowest up."""
+    ground = min(heights, key=lambda name: (abs(heights[name]), -heights[name]))
+    return sorted(heights, key=lambda name: (name != ground, heights[name]))
+
+
+def tell_of_others(choices: Choices, levels: int) -> tuple[str, ...]:
+    """What to say about one level of a file that has so many; nothing if it is the only one."""
+    return (f"one of {levels} levels; {choices.path.name}#{ALL} gives the building",) if levels > 1 else ()

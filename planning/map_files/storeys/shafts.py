@@ -1,0 +1,90 @@
+"""Stairwells and the shafts of lifts, which files draw as one area on each level: which belong together?"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+import shapely
+
+from planning.map_files.storeys.joints import LEAST_RISE_M
+from planning.map_files.storeys.levels import Cabin
+
+WALL_M: Final = 0.05
+"""Of the outline of a shaft, so much is its wall."""
+
+_THROUGH_WALL_M: Final = 0.45
+"""A doorway reaches so far to either side of its door."""
+_TOUCHING_M: Final = 0.03
+_LEAST_COMMON: Final = 0.5
+"""Areas on two levels are one shaft if they have this share of the smaller one in common."""
+
+
+@dataclass(frozen=True, eq=False)
+class Shaft:
+    """A stairwell or a lift on one level. Metres, building's frame."""
+
+    level: str
+    shape: shapely.Polygon
+    entrances: shapely.Geometry
+    """The lines across which one enters it."""
+    reach_m: float = _THROUGH_WALL_M
+    """How far from these lines the floor and the inside of the shaft may be."""
+
+    def doorways(self, within: shapely.Geometry | None = None) -> list[shapely.Polygon]:
+        """The floor across its entrances, or across what lies of them within an area."""
+        lines = self.entrances if within is None else shapely.intersection(self.entrances, within)
+        strips = shapely.buffer(shapely.get_parts(lines), self.reach_m, cap_style="flat", join_style="mitre")
+        return [strip for strip in strips if strip.area > 0.0]
+
+
+def find_shaft(
+    level: str, shape: shapely.Polygon, doors: Sequence[shapely.LineString], floor: shapely.Geometry, *, is_walled: bool
+) -> Shaft:
+    """A shaft with those doors that lead from a level's floor into it.
+
+    If it has neither doors nor walls of its own, it is open wherever it touches the floor.
+    """
+    inside = shapely.buffer(shape, -WALL_M, join_style="mitre")
+    outside = shapely.intersection(floor, shape.buffer(2 * _THROUGH_WALL_M)).difference(shape)
+
+    def leads_in(door: shapely.LineString) -> bool:
+        strip = door.buffer(_THROUGH_WALL_M, cap_style="flat")
+        return min(strip.intersection(inside).area, strip.intersection(outside).area) > 0.04 * door.length
+
+    own = [door for door in doors if door.dwithin(shape.boundary, _THROUGH_WALL_M) and leads_in(door)]
+    if own or is_walled:
+        return Shaft(level, shape, shapely.MultiLineString(own))
+    touching = shapely.intersection(shape.boundary, outside.buffer(_TOUCHING_M, join_style="mitre"))
+    lines = [line for line in shapely.get_parts(shapely.line_merge(touching)) if line.length > 0.5]
+    return Shaft(level, shape, shapely.MultiLineString(lines), WALL_M + 2 * _TOUCHING_M)
+
+
+def stack_shafts(shafts: Sequence[Shaft], elevations_m: Mapping[str, float]) -> list[list[Shaft]]:
+    """The shafts that lie above each other, each list from the lowest up."""
+    stacks: list[list[Shaft]] = []
+    for shaft in sorted(shafts, key=lambda it: elevations_m[it.level]):
+        below = (
+            stack
+            for stack in stacks
+            if elevations_m[shaft.level] - elevations_m[stack[-1].level] >= LEAST_RISE_M
+            and shaft.shape.intersects(stack[-1].shape)
+            and shaft.shape.intersection(stack[-1].shape).area
+            >= _LEAST_COMMON * min(shaft.shape.area, stack[-1].shape.area)
+        )
+        if (stack := next(below, None)) is None:
+            stacks.append([shaft])
+        else:
+            stack.append(shaft)
+    return stacks
+
+
+def find_cabins(shafts: Sequence[Shaft], elevations_m: Mapping[str, float]) -> Iterator[Cabin]:
+    """The lifts that run in some shafts. A cabin is what its shaft has on all levels."""
+    for stack in stack_shafts(shafts, elevations_m):
+        common = shapely.buffer(shapely.intersection_all([it.shape for it in stack]), -WALL_M, join_style="mitre")
+        if isinstance(common, shapely.Polygon) and not common.is_empty:
+            yield Cabin(common, {it.level: shapely.union_all(it.doorways()) for it in stack})
+        else:
+            yield Cabin(stack[0].shape, fault="its areas on the levels have no cabin in common")

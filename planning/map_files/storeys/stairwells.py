@@ -1,0 +1,167 @@
+"""Lays a flight into a stairwell of which a file shows the outline and the entrances, but no steps.
+
+If both levels are entered at the same end of the well, the flight turns back half way. If they are entered at opposite
+ends, it is straight, and in a well like an L it turns once. Behind a door, there is a landing.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Final
+
+import numpy as np
+import shapely
+
+from planning.arrays import Floats
+from planning.building import Flight, Position
+from planning.map_files.storeys.flight_lines import BETWEEN_LEGS_M, LEAST_WIDTH_M, MOST_WIDTH_M, make_flight
+from planning.map_files.storeys.levels import Fit, Stairway
+from planning.map_files.storeys.shafts import WALL_M, Shaft, stack_shafts
+
+_LANDINGS_M: Final = (1.3, 1.0, 2.0, 2.8)
+"""The depths of a landing that are tried."""
+_DOOR_M: Final = 0.6
+"""So much of an entrance has to open onto a landing."""
+_OPEN: Final = 0.7
+"""An end of a well needs no landing if this share of it is an entrance."""
+_SIDE_M: Final = 0.1
+"""Between a flight and the outline of its well."""
+_AROUND_M: Final = 0.5
+"""The entrances of a well lie no farther outside it."""
+_RECTANGLE: Final = 0.8
+"""A well that fills less of the box around it may be an L."""
+
+_GUESS: Final = (
+    "the file shows stairwells without steps: each flight was laid from the entrance below to the one above, and "
+    "turns back if both are at one end; `sightline map` with --picture draws them"
+)
+
+
+@dataclass(frozen=True)
+class _End:
+    """The box around a well, as seen from one end: s runs from there along the box, and t across it."""
+
+    corner: Floats
+    along: Floats
+    across: Floats
+    length_m: float
+    width_m: float
+
+    def at(self, s: float, t: float) -> Position:
+        x, y = (self.corner + s * self.along + t * self.across).tolist()
+        return x, y
+
+    def box(self, from_m: float, to_m: float, wider_m: float = 0.0) -> shapely.Polygon:
+        low, high = -wider_m, self.width_m + wider_m
+        return shapely.Polygon([self.at(from_m, low), self.at(to_m, low), self.at(to_m, high), self.at(from_m, high)])
+
+    def is_open(self, shaft: Shaft) -> bool:
+        """Whether one walks straight onto the steps at this end."""
+        entrance = shapely.intersection(shaft.entrances, self.box(-_AROUND_M, 0.2, -_SIDE_M / 2))
+        return entrance.length >= _OPEN * self.width_m
+
+    def landings(self, shaft: Shaft) -> dict[float, list[shapely.Geometry]]:
+        """The floor that leads from a level to a flight at this end, by how far in the flight begins."""
+        if self.is_open(shaft):
+            return {0.0: [*shaft.doorways(self.box(-_AROUND_M, 0.2, -_SIDE_M / 2))]}
+        found: dict[float, list[shapely.Geometry]] = {}
+        for depth_m in _LANDINGS_M:
+            near = self.box(-_AROUND_M, depth_m, _AROUND_M)
+            if depth_m < 0.5 * self.length_m and shapely.intersection(shaft.entrances, near).length >= _DOOR_M:
+                landing = shapely.buffer(shaft.shape, -WALL_M, join_style="mitre").intersection(near)
+                found[depth_m] = [landing, *shaft.doorways(near)]
+        return found
+
+
+def find_stairways(wells: Sequence[Shaft], elevations_m: Mapping[str, float]) -> Iterator[Stairway]:
+    """The stairs between each well and the next one above it."""
+    for stack in stack_shafts(wells, elevations_m):
+        if len(stack) == 1:
+            yield Stairway(stack[0].shape, (stack[0].level,), fault="no other level has stairs there")
+        for lower, upper in pairwise(stack):
+            yield _fill(lower, upper)
+
+
+def _fill(lower: Shaft, upper: Shaft) -> Stairway:
+    well, levels = shapely.intersection(lower.shape, upper.shape), (lower.level, upper.level)
+    if lower.entrances.is_empty or upper.entrances.is_empty:
+        return Stairway(well, levels, fault="no door leads into the stairwell on both levels")
+    ends, room = _find_ends(well), well.buffer(WALL_M)
+    fits = (
+        [*_bent(ends, well.area, lower, upper)] if well.area < _RECTANGLE * ends[0].length_m * ends[0].width_m else []
+    )
+    for one, other in (ends[::2], ends[1::2]):
+        feet, heads = (_entered(shaft, one, other) for shaft in (lower, upper))
+        if len(feet) == len(heads) == 2 and not fits:
+            return Stairway(well, levels, fault="the file does not show which end is the lower one")
+        fits += [
+            fit for foot in feet for head in heads if foot is not head for fit in _straight(foot, head, lower, upper)
+        ]
+        fits += [fit for foot in feet for head in heads if foot is head for fit in _turning(foot, lower, upper)]
+        if fits := [fit for fit in fits if room.covers(fit.flight.outline())]:
+            break
+    return Stairway(well, levels, fits, "no flight fits between the entrances of the stairwell", _GUESS)
+
+
+def _find_ends(well: shapely.Geometry) -> list[_End]:
+    """The four sides of the box around a well, in turn, starting with a short one."""
+    corners = shapely.get_coordinates(shapely.orient_polygons(shapely.oriented_envelope(well)))[:4]
+    ends = []
+    for index, corner in enumerate(corners):
+        along, across = corners[(index + 1) % 4] - corner, corners[index - 1] - corner
+        length_m, width_m = float(np.hypot(*along)), float(np.hypot(*across))
+        ends.append(_End(corner, along / length_m, across / width_m, length_m, width_m))
+    return ends if ends[0].length_m >= ends[0].width_m else [*ends[1:], ends[0]]
+
+
+def _entered(shaft: Shaft, *ends: _End) -> list[_End]:
+    """At which of some ends a level enters a well. Open ends go before doors."""
+    return [end for end in ends if end.is_open(shaft)] or [end for end in ends if end.landings(shaft)]
+
+
+def _straight(foot: _End, head: _End, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
+    width_m = min(foot.width_m - 2 * _SIDE_M, MOST_WIDTH_M)
+    for first_m, below in foot.landings(lower).items() if width_m >= LEAST_WIDTH_M else ():
+        for last_m, above in head.landings(upper).items():
+            path = foot.at(first_m, 0.5 * foot.width_m), head.at(last_m, 0.5 * head.width_m)
+            yield Fit(make_flight(path, width_m), (below, above))
+
+
+def _turning(end: _End, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
+    """Flights that go up one side of a well and come back on the other; first those that turn left."""
+    width_m = min(0.5 * (end.width_m - BETWEEN_LEGS_M) - _SIDE_M, 0.25 * end.length_m)
+    sides = _SIDE_M + 0.5 * width_m, end.width_m - _SIDE_M - 0.5 * width_m
+    turn_m = end.length_m - _SIDE_M - 0.5 * width_m
+    for up, back in (sides, sides[::-1]) if LEAST_WIDTH_M <= width_m <= MOST_WIDTH_M else ():
+        for first_m, below in end.landings(lower).items():
+            for last_m, above in end.landings(upper).items():
+                if first_m == last_m or not first_m * last_m:
+                    depth_m = max(first_m, last_m)
+                    landing = end.box(0.0, depth_m, -WALL_M) if depth_m else shapely.Polygon()
+                    path = end.at(depth_m, up), end.at(turn_m, up), end.at(turn_m, back), end.at(depth_m, back)
+                    added = (below if first_m else [*below, landing], above if last_m else [*above, landing])
+                    yield Fit(make_flight(path, width_m), added)
+
+
+def _bent(ends: Sequence[_End], area_m2: float, lower: Shaft, upper: Shaft) -> list[Fit]:
+    """The flight through a well like an L, if just one direction leads from an entrance to an entrance."""
+    fits = []
+    for end in ends:
+        length_m, width_m = end.length_m, end.width_m
+        leg_m = 0.5 * (length_m + width_m - math.sqrt(max((length_m + width_m) ** 2 - 4 * area_m2, 0.0)))
+        path = end.at(length_m, 0.5 * leg_m), end.at(0.5 * leg_m, 0.5 * leg_m), end.at(0.5 * leg_m, width_m)
+        if LEAST_WIDTH_M <= leg_m - 2 * _SIDE_M <= MOST_WIDTH_M:
+            for flight in (make_flight(way, leg_m - 2 * _SIDE_M) for way in (path, path[::-1])):
+                below, above = _in_front(flight, 0, lower), _in_front(flight, -1, upper)
+                if below and above and lower.shape.buffer(WALL_M).covers(flight.outline()):
+                    fits.append(Fit(flight, (below, above)))
+    return fits if len(fits) == 1 else []
+
+
+def _in_front(flight: Flight, index: int, shaft: Shaft) -> list[shapely.Polygon]:
+    """The doorways of a shaft at one end of a flight; none if they are much narrower than it."""
+    near = shapely.Point(flight.path[index]).buffer(0.5 * flight.width_m)
+    return shaft.doorways(near) if shapely.intersection(shaft.entrances, near).length >= _OPEN * flight.width_m else []
