@@ -5,14 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import shapely
 from msgspec import Struct
 
 from launcher.commands.map_facts import DoubtFacts, MapFacts, name_rooms, tell_files
 from launcher.terminal import tell
 from launcher.wording import counted, text_of, text_of_size
 from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
-from planning.map_files.storeys.stacking import unstack
+from planning.map_files.storeys.stacking import find_bounds, unstack
 
 if TYPE_CHECKING:
     from planning.environment.building_floor import BuildingFloor
@@ -47,7 +46,7 @@ def state_building(floor: BuildingFloor, file: Path) -> tuple[MapFacts, Building
     layers = floor.layers[: len(drawn.storeys)]
     whole = MapFacts(
         name=floor.name or file.stem,
-        bounds=shapely.total_bounds([storey.polygon for storey in floor.drawn]).round(6).tolist(),
+        bounds=find_bounds(floor),
         area_m2=round(sum(layer.area for layer in layers), 6),
         vertices=sum(len(layer.vertices) for layer in layers),
         reflex_vertices=sum(len(layer.reflex_vertices) for layer in layers),

@@ -13,6 +13,7 @@ from shapely.affinity import translate
 from launcher.offline.picture import BASE, RELAY, ROUTER, SIGHT, WALL, check_format, write_picture
 from launcher.wording import printable
 from planning.environment.room_labels import find_spaces, fit_labels
+from planning.map_files.storeys.stacking import find_bounds
 from planning.plane import PITCH_M
 
 if TYPE_CHECKING:
@@ -38,9 +39,7 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
     from matplotlib.patches import Patch
 
     building = floor.building
-    shapes = [*(storey.polygon for storey in floor.drawn), *(flight.outline() for flight in building.flights)]
-    shapes += [shapely.Polygon(lift.outline) for lift in building.lifts]
-    left, low, right, high = np.add(shapely.total_bounds(shapes), (-1.0, -1.0, 1.0, 1.0)).tolist()
+    left, low, right, high = np.add(find_bounds(floor), (-1.0, -1.0, 1.0, 1.0)).tolist()
     scale = _PANEL_IN / max(right - left, high - low)
     width_in, height_in = max(scale * (right - left), 2.0) + 0.6, scale * (high - low) + 0.8
     count = len(building.storeys)

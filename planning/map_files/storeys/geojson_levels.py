@@ -20,6 +20,7 @@ from planning.arrays import Floats
 from planning.building import Flight
 from planning.building_limits import STOREY_HEIGHT_M
 from planning.environment.environment import Environment
+from planning.environment.polygon_validation import InvalidEnvironment
 from planning.map_files.choices import Choices
 from planning.map_files.feature_roles import Climb, FeatureRole
 from planning.map_files.floor_polygon import FloorPolygon
@@ -80,8 +81,12 @@ def read_levels(
     drawings = {name: file.draw(features[name], conversion) for name in names}
 
     def read(name: str, inside: Floats | None) -> Environment:
-        floor = file.make_floor(features[name], drawings[name], inside, lenient if len(names) > 1 else choices)
-        return bound(replace(floor, name=f"{choices.path.stem} {name}"), inside)
+        try:
+            floor = file.make_floor(features[name], drawings[name], inside, lenient if len(names) > 1 else choices)
+            return bound(replace(floor, name=f"{choices.path.stem} {name}"), inside)
+        except InvalidEnvironment as error:
+            fault = str(error).removeprefix(f"{file.path}: ").removeprefix(f"{choices.path}: ")
+            raise UnreadableMap(f"{choices.path}: level {name}: {fault}, or name only other levels") from None
 
     if len(names) == 1:
         return read(names[0], containing)

@@ -17,7 +17,6 @@ from planning.building_limits import MOST_FLIGHTS, WIDEST_M
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.environment import Environment
 from planning.environment.named_rooms import plain_name
-from planning.environment.polygon_validation import InvalidEnvironment
 from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.space_parts import find_part
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey
@@ -113,13 +112,6 @@ def join_levels(
     """
     names = [level.name for level in levels]
     stairways = [it for it in stairways if set(it.levels) <= set(names)]
-    areas_m2 = []
-    for level in levels:
-        try:
-            areas_m2.append(sum(part.area for part in level.parts))
-        except InvalidEnvironment as error:
-            fault = str(error).rpartition(f"{choices.path.name}: ")[2]
-            raise UnreadableMap(f"{choices.path}: level {level.name}: {fault}, or name only other levels") from None
     floors = _choose_parts(levels, stairways, cabins, containing)
     west, _, east, _ = shapely.total_bounds([floor.polygon for floor in floors]).tolist()
     if east - west > WIDEST_M:
@@ -127,7 +119,8 @@ def join_levels(
             f"{choices.path}: its levels {', '.join(names)} reach over {east - west:,.0f} m along x, and a building "
             f"has at most {WIDEST_M:g} m: name the levels of one building, or cut it out of the file"
         )
-    choices.question_part(floors[0].area, areas_m2[0], containing, f"add the doors that level {names[0]} lacks")
+    drawn_m2 = sum(part.area for part in levels[0].parts)
+    choices.question_part(floors[0].area, drawn_m2, containing, f"add the doors that level {names[0]} lacks")
     storeys = (
         DrawnStorey(plain_name(level.name)[:LONGEST_NAME], float(level.elevation_m), floor)
         for level, floor in zip(levels, floors, strict=True)

@@ -59,7 +59,7 @@ def read_own_building(
         try:
             return DrawnStorey(entry.name, entry.elevation_m, bound(read_own_map(path, entry.map)))
         except (UnreadableMap, InvalidEnvironment) as error:
-            raise BadBuilding(f"storey '{entry.name}': {str(error).removeprefix(f'{path}: ')}") from None
+            raise BadBuilding(f"storey {entry.name!r}: {str(error).removeprefix(f'{path}: ')}") from None
 
     try:
         file = msgspec.convert(content, _BuildingFile)

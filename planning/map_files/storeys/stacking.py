@@ -9,13 +9,14 @@ import numpy as np
 import shapely
 from shapely.affinity import translate
 
-from planning.building import OVERLAP_M, Building, Gate
+from planning.building import OVERLAP_M, Building, Flight, Gate
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.environment import Environment
 from planning.environment.named_rooms import Room
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey
 from planning.map_files.storeys.joints import RAIL_M, number_building
+from planning.map_files.wall_lines import close_gaps
 from planning.plane import PITCH_M
 
 SILL_M: Final = 0.3
@@ -23,6 +24,9 @@ SILL_M: Final = 0.3
 
 LANDING_M: Final = 0.8
 """There has to be floor up to so far in front of a flight."""
+
+EYE_M: Final = 1.0
+"""A narrower gap between the legs of a flight that turns back is no floor."""
 
 LOST_M2: Final = 1.0
 """Floor that stairs cut off is mentioned from this area on."""
@@ -71,6 +75,12 @@ def unstack(floor: BuildingFloor) -> DrawnBuilding:
     return DrawnBuilding(floor.name, tuple(storeys), tuple(stairs), tuple(lifts))
 
 
+def find_bounds(floor: BuildingFloor) -> list[float]:
+    """The least x and y of all layers, and then the greatest; metres, building's frame."""
+    shapes = [translate(layer.polygon, -floor.number_of(layer) * PITCH_M) for layer in floor.layers]
+    return [round(float(value), 6) for value in shapely.total_bounds(shapes)]
+
+
 def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Environment, float]:
     """The layer of a storey, and the area that it has lost behind its stairs, m².
 
@@ -79,7 +89,7 @@ def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Env
     """
     gates, shift_m, name = building.gates_of[number], number * PITCH_M, building.storeys[number].name
     own = [flight for flight in building.flights if number in (flight.foot, flight.head)]
-    wells = translate(shapely.union_all([flight.outline(RAIL_M) for flight in own]), shift_m)
+    wells = translate(shapely.union_all([_find_well(flight) for flight in own]), shift_m)
     floor = shapely.difference(translate(drawn.polygon, shift_m), wells)
     for gate in gates:
         if not shapely.covers(floor, gate.strip(number, -LANDING_M, -SILL_M, -0.4 * gate.width_m)):
@@ -122,6 +132,12 @@ def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Env
     rooms = [Room(room.name, room.outline + np.array([shift_m, 0.0])) for room in drawn.rooms]
     layer = layer.with_rooms(rooms).with_see_through([area for area in open_areas if area.area > 0.0])
     return layer, sum(part.area for part in rest)
+
+
+def _find_well(flight: Flight) -> shapely.Geometry:
+    """What a flight takes from its storeys; building's frame."""
+    outline = flight.outline(RAIL_M)
+    return close_gaps(outline, 0.5 * EYE_M) if len(flight.path) > 3 else outline
 
 
 def _name_end(building: Building, gate: Gate) -> str:

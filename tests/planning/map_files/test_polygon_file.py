@@ -219,7 +219,7 @@ def test_deep_nesting_is_refused_in_a_sentence(tmp_path: Path, before: str, afte
         (b"#ROSBAG V2.0\n", "a ROS 1 bag: play it, .* `rosrun map_server map_saver -f floor`"),
         (b"\x89MCAP0\r\n", "a recording in MCAP, .* map_saver_cli -f floor`"),
         (b"rosbag2_bagfile_information:\n  version: 5\n", "a ROS 2 bag"),
-        (b"ISO-10303-21;\nHEADER;\nFILE_SCHEMA(('IFC4'));", "a building model in IFC: export one storey"),
+        (b"ISO-10303-21;\nHEADER;\nFILE_SCHEMA(('IFC4'));", "a building model in IFC: .* ends in .ifc"),
         (b"PK\x03\x04\x14\0", "a zip archive without the unit.geojson of IMDF: unpack it"),
         (b"\x1f\x8b\x08", "a packed file"),
         (b"  0\r\nSECTION\r\n  2\r\n", "a DXF plan: let its name end in .dxf"),
@@ -377,7 +377,7 @@ def test_parts_without_coordinates_are_nothing(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "words"), [("a.bag", "ROS 1 bag"), ("a.db3", "ROS 2 bag"), ("a.MCAP", "MCAP"), ("a.ifc", "IFC")]
+    ("name", "words"), [("a.bag", "ROS 1 bag"), ("a.db3", "ROS 2 bag"), ("a.MCAP", "MCAP"), ("a.ifczip", "IFC")]
 )
 def test_a_recording_or_a_model_is_called_by_its_kind_however_large(tmp_path: Path, name: str, words: str) -> None:
     with (tmp_path / name).open("wb") as file:

@@ -1,0 +1,62 @@
+"""``sightline map`` on a file with several levels."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+
+import numpy as np
+import pytest
+from PIL import Image
+from typer.testing import CliRunner
+
+from launcher.cli import app
+from planning.environment import Environment
+from tests.planning.map_files.storeys.test_geojson_levels import venue
+
+
+def run(*arguments: object) -> tuple[int, str]:
+    result = CliRunner().invoke(app, ["map", *map(str, arguments)], catch_exceptions=False)
+    return result.exit_code, result.output
+
+
+def test_a_building_is_described_in_its_own_frame_and_saved(tmp_path: Path) -> None:
+    status, text = run(f"{venue(tmp_path)}#all", "--save", tmp_path / "saved.json")
+    assert status == 0
+    assert re.findall(r"storey +(\w+), at (\S+) m", text) == [("Street", "0"), ("Cellar", "-3.5"), ("Upper", "3.5")]
+    assert re.search(r'stairs +from \[21.3, [\d.]+, "Street"\] up to \[21.3, [\d.]+, "Upper"\]', text)
+    assert "at [21, 8], stops at Street, Cellar, Upper" in text
+    assert not re.search(r"\d{4}", text.replace(str(tmp_path), ""))
+    facts = json.loads(run(tmp_path / "saved.json", "--json")[1])
+    assert [len(facts[key]) for key in ("storeys", "stairs", "lifts")] == [3, 2, 1]
+    assert facts["bounds"] == pytest.approx([0, 0, 26, 10], abs=0.2)
+    assert facts["area_m2"] == pytest.approx(3 * 200, rel=0.05)
+
+
+@pytest.mark.long
+def test_the_picture_has_stairs_and_lifts_in_colour(tmp_path: Path) -> None:
+    assert run(f"{venue(tmp_path)}#all", "--picture", tmp_path / "b.png")[0] == 0
+    red, green, blue = np.asarray(Image.open(tmp_path / "b.png").convert("RGB"), dtype=int)[:-80].T
+    assert (red - blue > 40).mean() > 0.001
+    assert ((green - red > 40) & (green > blue)).mean() > 0.001
+
+
+@pytest.mark.long
+def test_one_storey_is_saved_as_a_plain_floor(tmp_path: Path) -> None:
+    assert run(f"{venue(tmp_path)}#Upper", "--save", tmp_path / "upper.json")[0] == 0
+    assert Environment.load(tmp_path / "upper.json").area == pytest.approx(20 * 10)
+
+
+@pytest.mark.parametrize(
+    ("option", "words"),
+    [
+        ("--verbose", "name one, as in venue.zip#Street"),
+        ("--save=b.txt", "ends in .json"),
+        ("--save=no/b.json", "folder"),
+    ],
+)
+def test_what_cannot_be_done_is_refused(tmp_path: Path, option: str, words: str) -> None:
+    status, text = run(f"{venue(tmp_path)}#all", option)
+    assert status == 2
+    assert words in text

@@ -1,0 +1,217 @@
+"""The levels of IMDF and of OpenStreetMap as storeys, with the stairs and lifts that can be derived."""
+
+from __future__ import annotations
+
+import json
+import zipfile
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pytest
+import shapely
+from shapely.affinity import affine_transform, rotate
+
+from planning.environment import Environment
+from planning.map_files.map_file import read_map
+from planning.map_files.text_file import UnreadableMap
+from planning.plane import PITCH_M
+from tests.planning.map_files.storeys.buildings import can_climb, can_walk, is_floor, read_building, said, storeys_of
+
+Feature = tuple[shapely.Geometry, dict[str, Any]]
+HALL = shapely.box(0, 0, 20, 10)
+WELL = shapely.box(20, 2, 26, 5)
+
+
+def collect(features: list[Feature]) -> str:
+    listed = [
+        {"type": "Feature", "id": tags.get("id"), "geometry": shape.__geo_interface__, "properties": tags}
+        for shape, tags in features
+    ]
+    return json.dumps({"type": "FeatureCollection", "features": listed})
+
+
+def write(folder: Path, *features: Feature) -> Path:
+    (file := folder / "house.geojson").write_text(collect([*features]))
+    return file
+
+
+def corridor(level: str, shape: shapely.Geometry = HALL) -> Feature:
+    return shape, {"indoor": "corridor", "level": level}
+
+
+def door(x: float, y: float, level: str) -> Feature:
+    return shapely.Point(x, y), {"door": "yes", "level": level}
+
+
+def steps(*points: tuple[float, float], **tags: str) -> Feature:
+    return shapely.LineString(points), {"highway": "steps", "level": "0;1"} | tags
+
+
+def venue(folder: Path, turn_deg: float = 0.0) -> Path:
+    """Three levels of IMDF, each with a hall, a stairwell whose door is off its middle, and a lift."""
+    files: dict[str, list[Feature]] = {"level": [], "unit": [], "opening": []}
+    for ordinal, name in ((1, "Upper"), (-1, "Cellar"), (0, "Street")):
+        on = {"level_id": f"id{ordinal}"}
+        files["level"].append((HALL, {"id": f"id{ordinal}", "name": {"en": name}, "ordinal": ordinal}))
+        units = (HALL, "walkway"), (WELL, "stairs"), (shapely.box(20, 7, 22, 9), "elevator")
+        files["unit"] += [(shape, on | {"category": category}) for shape, category in units]
+        files["opening"] += [(shapely.LineString([(20, y), (20, y + 1)]), on) for y in (2.3, 7.5)]
+    with zipfile.ZipFile(file := folder / "venue.zip", "w") as archive:
+        for kind, features in files.items():
+            turned = [(rotate(shape, turn_deg, (0, 0)), tags | {"feature_type": kind}) for shape, tags in features]
+            archive.writestr(f"{kind}.geojson", collect(turned))
+    return file
+
+
+@pytest.mark.parametrize("turn_deg", [0, 37])
+def test_a_venue_has_flights_that_turn_back_in_its_stairwell_and_a_lift(tmp_path: Path, turn_deg: float) -> None:
+    floor = read_building(venue(tmp_path, turn_deg))
+    hall, cabin = (rotate(shapely.Point(point), turn_deg, (0, 0)).coords[0] for point in ((2, 2), (21, 8)))
+    assert storeys_of(floor) == [("Street", 0), ("Cellar", -3.5), ("Upper", 3.5)]
+    assert [(it.foot, it.head, len(it.path)) for it in floor.building.flights] == [(1, 0, 4), (0, 2, 4)]
+    assert all(rotate(WELL, turn_deg, (0, 0)).covers(it.outline()) for it in floor.building.flights)
+    assert all(can_climb(floor, hall, hall, number) for number in range(2))
+    assert all(can_walk(floor, storey, hall, cabin) for storey in range(3))
+    assert "stairwells without steps" in said(floor)
+    assert "3.5 m apart" in said(floor)
+    assert "left out" not in said(floor)
+
+
+def test_the_wall_beside_the_door_of_a_stairwell_stays_and_the_building_can_be_saved(tmp_path: Path) -> None:
+    floor = read_building(venue(tmp_path))
+    assert [is_floor(floor, 20.025, y, 0) for y in (2.8, 3.6, 4.5, 7.2, 8)] == [True, False, False, False, True]
+    floor.save(tmp_path / "saved.json")
+    assert read_map(tmp_path / "saved.json").polygon.equals(floor.polygon)
+
+
+def test_no_flight_passes_a_level_that_is_not_chosen(tmp_path: Path) -> None:
+    floor = read_building(venue(tmp_path), "Upper,Cellar,height=4")
+    assert storeys_of(floor) == [("Upper", 4), ("Cellar", -4)]
+    assert (len(floor.building.flights), len(floor.building.lifts)) == (0, 1)
+    assert "apart" not in said(floor)
+
+
+def test_one_level_has_no_floor_in_its_stairwell_and_points_to_the_building(tmp_path: Path) -> None:
+    single = Environment.load(f"{venue(tmp_path)}#Upper")
+    assert single.bounds[2] < 20.01
+    assert single.assumptions[-1] == "one of 3 levels; venue.zip#all gives the building"
+
+
+def test_levels_of_different_extent_in_degrees_share_their_origin(tmp_path: Path) -> None:
+    matrix = [1 / 111_319.5, 0, 0, 1 / 110_574.3, 10.0, 0.0]  # at the equator
+    shapes = {"0": HALL, "1": shapely.box(0, 0, 6, 10)}
+    floor = read_building(write(tmp_path, *(corridor(k, affine_transform(it, matrix)) for k, it in shapes.items())))
+    assert [it.bounds for it in floor.drawn] == [
+        pytest.approx((-10, -5, 10, 5), abs=0.01),
+        pytest.approx((-10, -5, -4, 5), abs=0.01),
+    ]
+    assert said(floor).count("coordinates in degrees") == 1
+
+
+def test_doors_at_opposite_ends_give_a_straight_flight(tmp_path: Path) -> None:
+    well = shapely.box(20, 2, 28, 4), {"indoor": "room", "stairs": "yes", "level": "0;1"}
+    upper = corridor("1", shapely.box(28, 0, 40, 10))
+    floor = read_building(write(tmp_path, corridor("0"), upper, well, door(20, 3, "0"), door(28, 3, "1")))
+    assert np.array(floor.building.flights[0].path) == pytest.approx(np.array([[21.3, 3], [26.7, 3]]))
+    assert can_climb(floor, (2, 2), (38, 8))
+
+
+def test_an_open_area_like_an_l_gives_a_flight_with_one_turn(tmp_path: Path) -> None:
+    area = (
+        shapely.box(20, 2, 25, 3.5) | shapely.box(23.5, 2, 25, 7),
+        {"indoor": "area", "stairs": "yes", "level": "0-1"},
+    )
+    floor = read_building(write(tmp_path, corridor("0"), corridor("1", shapely.box(10, 7, 30, 12)), area))
+    assert np.array(floor.building.flights[0].path) == pytest.approx(np.array([[20, 2.75], [24.25, 2.75], [24.25, 7]]))
+    assert can_climb(floor, (2, 2), (12, 10))
+
+
+@pytest.mark.parametrize(
+    ("way", "path", "width_m"),
+    [
+        (steps((5, 5), (7, 5.1), (10, 5), incline="up", width="2"), ((5, 5), (10, 5)), 2),
+        (steps((5, 5), (10, 5), incline="down"), ((10, 5), (5, 5)), 1.2),
+        (steps((5, 4), (9, 4), (9, 5), (5, 5), incline="30%"), ((5, 4), (9, 4), (9, 5), (5, 5)), 0.88),
+    ],
+)
+def test_a_way_is_a_flight_in_the_direction_of_its_incline(
+    tmp_path: Path, way: Feature, path: Any, width_m: float
+) -> None:
+    floor = read_building(write(tmp_path, corridor("0;1"), way))
+    assert [(it.path, it.width_m) for it in floor.building.flights] == [(path, width_m)]
+    assert can_climb(floor, (1, 1), (1, 1))
+
+
+def test_a_way_without_incline_leads_up_to_where_the_upper_floor_is(tmp_path: Path) -> None:
+    floor = read_building(
+        write(tmp_path, corridor("0"), corridor("1", shapely.box(0, 0, 5, 10)), steps((5, 5), (10, 5)))
+    )
+    assert floor.building.flights[0].path == ((10, 5), (5, 5))
+
+
+def test_a_repeated_way_is_a_flight_between_each_two_levels(tmp_path: Path) -> None:
+    floor = read_building(write(tmp_path, corridor("0-2"), steps((5, 5), (10, 5), incline="up", repeat_on="2")))
+    assert [(it.foot, it.head) for it in floor.building.flights] == [(0, 1), (1, 2)]
+
+
+@pytest.mark.parametrize(
+    ("feature", "words"),
+    [
+        (steps((5, 5), (10, 5)), "the stairs at [7.5, 5.0] (0, 1), as the way has no incline=up"),
+        (steps((5, 5), (6, 5), incline="up"), "at least 2.2 m long"),
+        (steps((15, 5), (19.9, 5), incline="up"), "floor in front of both ends"),
+        (steps((2, 2), (6, 2), (6, 6), (10, 6), (10, 2), incline="up"), "at most 2 turns"),
+        (steps((5, 5), (10, 5), incline="up", level="0"), "does not name two levels"),
+        (steps((5, 5), (10, 5), incline="up", conveying="yes"), "escalators"),
+        ((WELL, {"indoor": "room", "stairs": "yes", "level": "0;1"}), "no door leads into the stairwell"),
+        ((WELL, {"indoor": "room", "stairs": "yes", "level": "1"}), "no other level has stairs there"),
+        ((shapely.box(5, 4, 10, 6), {"indoor": "area", "stairs": "yes", "level": "0;1"}), "which end is the lower"),
+        ((shapely.Point(5, 5), {"highway": "elevator", "level": "0;1"}), "a point for it, and no cabin"),
+        ((shapely.box(20, 7, 22, 9), {"indoor": "room", "room": "elevator", "level": "0;1"}), "no door joins"),
+    ],
+)
+def test_what_cannot_be_derived_is_left_out_with_a_remedy(tmp_path: Path, feature: Feature, words: str) -> None:
+    floor = read_building(write(tmp_path, corridor("0;1"), feature))
+    assert not floor.building.flights + floor.building.lifts
+    (line,) = [line for line in floor.assumptions if line.startswith("left out")]
+    assert words in line
+    assert "add [[" in line
+    assert all(storey.area <= HALL.area + 1e-6 for storey in floor.drawn)
+
+
+def test_the_small_room_around_the_point_of_a_lift_is_its_cabin(tmp_path: Path) -> None:
+    room = shapely.box(20, 7, 22, 9), {"indoor": "room", "level": "0;1"}
+    point = shapely.Point(21, 8), {"highway": "elevator", "level": "0;1"}
+    floor = read_building(write(tmp_path, corridor("0;1"), room, point, door(20, 8, "0;1")))
+    assert [lift.middle for lift in floor.building.lifts] == [pytest.approx((21, 8), abs=0.02)]
+    assert can_walk(floor, 1, (2, 2), (21, 8))
+
+
+def test_of_two_wings_each_storey_is_the_one_that_the_stairs_reach(tmp_path: Path) -> None:
+    west = [corridor("0"), corridor("1", shapely.box(0, 0, 15, 10)), steps((5, 5), (10, 5), incline="up")]
+    east = [corridor("0", shapely.box(30, 0, 45, 10)), corridor("1", shapely.box(30, 0, 50, 10))]
+    file = write(tmp_path, *west, *east)
+    assert [it.bounds[0] for it in read_building(file).drawn] == pytest.approx([0, 0])
+    other = read_map(Path(f"{file}#all"), np.array([35.0 + PITCH_M, 5.0]))
+    assert other.drawn[1].bounds[0] == pytest.approx(30)
+
+
+def test_the_order_of_levels_comes_from_their_names_or_from_the_user(tmp_path: Path) -> None:
+    numbered = read_building(write(tmp_path, *map(corridor, ("F2", "B1", "G"))))
+    assert storeys_of(numbered) == [("G", 0), ("B1", -3.5), ("F2", 7)]
+    file = write(tmp_path, corridor("roof"), corridor("yard"))
+    with pytest.raises(UnreadableMap, match="do not tell their order: list them from the lowest up"):
+        read_building(file)
+    assert storeys_of(read_building(file, "yard,roof")) == [("yard", 0), ("roof", 3.5)]
+
+
+def test_a_level_that_is_named_all_is_that_level(tmp_path: Path) -> None:
+    assert Environment.load(f"{write(tmp_path, corridor('all'), corridor('1'))}#all").building is None
+
+
+def test_a_tower_is_refused_and_some_of_its_levels_are_read(tmp_path: Path) -> None:
+    file = write(tmp_path, corridor("0-30"))
+    with pytest.raises(UnreadableMap, match=r"31 levels, .* as in house.geojson#0,1,2$"):
+        read_building(file)
+    assert storeys_of(read_building(file, "20,21")) == [("20", 70), ("21", 73.5)]
