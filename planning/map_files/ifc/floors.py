@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.map_files.ifc.meshes import footprint, section, tops
@@ -36,12 +37,12 @@ class StoreyFloor:
         self._elements, self._name, self._elevation_m = elements, name, elevation_m
 
     @cached_property
-    def rooms(self) -> list[tuple[str, shapely.Geometry]]:
+    def rooms(self) -> list[tuple[str, BaseGeometry]]:
         """Its spaces with their names."""
         return [(name, footprint(mesh)) for storey, name, mesh in self._elements.spaces if storey == self._name]
 
     @cached_property
-    def space(self) -> shapely.Geometry:
+    def space(self) -> BaseGeometry:
         """All its floor, with open doors. Stairs and lifts are no floor."""
         faces = (tops(mesh) for mesh in self._elements.slabs)
         slabs = _merge([footprint(it[np.abs(it[:, 0, 2] - self._elevation_m) <= _STEP_M]) for it in faces])
@@ -68,7 +69,7 @@ class StoreyFloor:
         return [find_shaft(self._name, shape, doors, self.space, is_walled=True) for shape in self._lifts]
 
     @cached_property
-    def _doors(self) -> list[shapely.Geometry]:
+    def _doors(self) -> list[BaseGeometry]:
         heights_m = ((mesh, mesh[..., 2] - self._elevation_m) for mesh in self._elements.passages)
         hulls = (_hull(mesh) for mesh, up_m in heights_m if up_m.min() <= _STEP_M and up_m.max() >= _HEADROOM_M)
         return [hull for hull in hulls if hull.area > 0.0]
@@ -88,20 +89,20 @@ class StoreyFloor:
         return lifts
 
 
-def _hull(mesh: Floats) -> shapely.Geometry:
+def _hull(mesh: Floats) -> BaseGeometry:
     return shapely.MultiPoint(mesh[..., :2].reshape(-1, 2)).convex_hull
 
 
-def _across(door: shapely.Geometry) -> shapely.LineString:
+def _across(door: BaseGeometry) -> shapely.LineString:
     """The line through the middle of a door along its longer sides."""
     corners = shapely.get_coordinates(shapely.oriented_envelope(door))
     middles = 0.5 * (corners[:-1] + corners[1:])
     return max(shapely.LineString(middles[::2]), shapely.LineString(middles[1::2]), key=lambda line: line.length)
 
 
-def _merge(shapes: list[shapely.Geometry]) -> shapely.Geometry:
+def _merge(shapes: list[BaseGeometry]) -> BaseGeometry:
     return widen(widen(shapely.union_all(shapes), _CRACK_M), -_CRACK_M)
 
 
-def _without_slivers(shape: shapely.Geometry) -> shapely.Geometry:
+def _without_slivers(shape: BaseGeometry) -> BaseGeometry:
     return widen(widen(shape, -2 * _CRACK_M), 2 * _CRACK_M)

@@ -10,6 +10,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 
@@ -22,7 +23,7 @@ _SHEET_M: Final = 0.01
 """Half the thickness of an element that is a mere surface."""
 
 
-def footprint(mesh: Floats) -> shapely.Geometry:
+def footprint(mesh: Floats) -> BaseGeometry:
     """All that a mesh covers."""
     faces = np.asarray(shapely.polygons(mesh[:, :, :2])) if len(mesh) else np.empty(0, dtype=np.object_)
     return shapely.union_all(faces[shapely.area(faces) > GRID_M**2], grid_size=GRID_M).buffer(0.0).simplify(GRID_M)
@@ -34,7 +35,7 @@ def tops(mesh: Floats) -> Floats:
     return np.asarray(mesh[normals[:, 2] > _LEVEL * np.linalg.norm(normals, axis=1)])
 
 
-def section(mesh: Floats, height_m: float) -> shapely.Geometry:
+def section(mesh: Floats, height_m: float) -> BaseGeometry:
     """What a mesh fills at some height."""
     is_above = mesh[:, :, 2] > height_m
     is_cut = is_above != np.roll(is_above, -1, axis=1)  # two sides of a triangle, or none

@@ -107,7 +107,7 @@ class Model:
             words = [plain_name(str(text or "")) for text in (space.LongName, space.Name)]
             if any(map(_LIFT.fullmatch, words)):
                 found.shafts += meshes([space], anywhere=True)
-            elif (storey := self._names.get(_storey_of(space) or 0)) in storeys:
+            elif (storey := self._names.get(_storey_of(space) or 0, "")) in storeys:
                 name = words[1] if words[0] in words[1] else " ".join(words).strip()
                 found.spaces += [(storey, name, it) for it in meshes([space])]
         found.slabs = meshes(it for it in self._shaped("IfcSlab") if not _is_of_stairs(it))

@@ -7,6 +7,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.map_files.ifc.meshes import footprint, tops
@@ -41,12 +42,12 @@ def find_stairway(mesh: Floats, elevations_m: Mapping[str, float]) -> Stairway:
     path, width_m = _trace(steps)
     flight, covered = make_flight(path, width_m).outline(), shapely.union_all(steps)
     for one, other in ((flight, covered), (covered, flight)):
-        if shapely.intersection(one, other.buffer(_STRAY_M)).area <= _COVERED * one.area:
+        if shapely.intersection(one, shapely.buffer(other, _STRAY_M)).area <= _COVERED * shapely.area(one):
             return Stairway(shape, (foot, head), fault="their shape is not that of an I, an L or a U")
     return follow_line(path, (foot, head), width_m)
 
 
-def _find_treads(mesh: Floats) -> list[tuple[float, shapely.Geometry]]:
+def _find_treads(mesh: Floats) -> list[tuple[float, BaseGeometry]]:
     """The height and the shape of each tread and landing, from the lowest up."""
     faces = tops(mesh)
     faces = faces[np.argsort(faces[:, 0, 2])]
@@ -55,7 +56,7 @@ def _find_treads(mesh: Floats) -> list[tuple[float, shapely.Geometry]]:
     return [(height_m, tread) for height_m, tread in treads if tread.area >= _LEAST_TREAD_M2]
 
 
-def _trace(treads: list[shapely.Geometry]) -> tuple[Floats, float]:
+def _trace(treads: list[BaseGeometry]) -> tuple[Floats, float]:
     """The line (n, 2) that goes on as the first and the last treads do, and the width of these."""
     (start, inward, first_m), (end, back, last_m) = _find_end(treads), _find_end(treads[::-1])
     width_m = min(first_m, last_m)
@@ -69,7 +70,7 @@ def _trace(treads: list[shapely.Geometry]) -> tuple[Floats, float]:
     return np.array([start, start + along_m * inward, end]), width_m
 
 
-def _find_end(treads: list[shapely.Geometry]) -> tuple[Floats, Floats, float]:
+def _find_end(treads: list[BaseGeometry]) -> tuple[Floats, Floats, float]:
     """The middle (2,) of the outer edge of the first tread, the unit vector (2,) onto the stairs, and their width."""
     corners = shapely.get_coordinates(shapely.oriented_envelope(treads[1]))  # the first tread may be rounded
     sides = np.diff(corners[:3], axis=0)

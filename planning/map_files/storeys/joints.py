@@ -102,15 +102,12 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[Storey]) -
             f"{SHORTEST_M:g} m apart, and its bends as turns"
         )
     legs = [shapely.LineString(leg) for leg in pairwise(path)]
-    is_tight = len(legs) > 2 and shapely.distance(legs[0], legs[2]) < stairs.width_m + 2.0 * RAIL_M - 1e-9
+    is_tight = len(legs) > 2 and legs[0].distance(legs[2]) < stairs.width_m + 2.0 * RAIL_M - 1e-9
     if stairs.turns and all(lengths_m):
-        first_steps, last_steps = (
-            shapely.buffer(leg, 0.5 * stairs.width_m, cap_style="flat")
-            for leg in (substring(legs[0], 0.0, OVERLAP_M / 2), substring(legs[-1], -OVERLAP_M / 2, lengths_m[-1]))
-        )
-        is_tight |= first_steps.dwithin(legs[-1], 0.5 * stairs.width_m) or last_steps.dwithin(
-            legs[0], 0.5 * stairs.width_m
-        )
+        first_steps = substring(legs[0], 0.0, OVERLAP_M / 2)
+        last_steps = substring(legs[-1], -OVERLAP_M / 2, lengths_m[-1])
+        for steps, other_leg in ((first_steps, legs[-1]), (last_steps, legs[0])):  # after a sharp turn, they meet
+            is_tight |= steps.buffer(0.5 * stairs.width_m, cap_style="flat").distance(other_leg) < 0.5 * stairs.width_m
     if stairs.turns and (
         is_tight or min(lengths_m[0], lengths_m[-1]) < OVERLAP_M + 0.5 * stairs.width_m or not min(lengths_m)
     ):

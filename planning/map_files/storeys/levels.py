@@ -211,7 +211,7 @@ def _add_stairs(site: _Site, stairways: Sequence[Stairway]) -> list[str]:
     guesses, failed = [], []
 
     def is_laid(stairway: Stairway) -> bool:  # files show some stairs both as a way and as a room
-        return any(flight.intersects(stairway.shape) for flight in laid[stairway.levels])
+        return any(shapely.intersects(flight, stairway.shape) for flight in laid[stairway.levels])
 
     for stairway in stairways:
         if is_laid(stairway):
@@ -253,7 +253,7 @@ def _add_lifts(site: _Site, cabins: Sequence[Cabin]) -> list[str]:
             for level, shapes in doorways.items()
             if (reaching := [it for it in shapes if it.intersects(site.storey(level).floor.polygon)])
         }
-        outline = shapely.get_coordinates(cabin.shape.simplify(0.02).exterior)[:-1].round(3).tolist()
+        outline = shapely.get_coordinates(cabin.shape.exterior.simplify(0.02))[:-1].round(3).tolist()
         lift = DrawnLift(outline=tuple(map(tuple, outline)), storeys=tuple(site.storey(it).name for it in stops))
         if len(stops) < 2 or not site.take(replace(site.drawn, lifts=(*site.drawn.lifts, lift)), stops):
             places.append((cabin.fault, _name_place(cabin.shape, ())))

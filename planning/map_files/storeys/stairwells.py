@@ -87,7 +87,7 @@ def find_stairways(wells: Sequence[Shaft], elevations_m: Mapping[str, float]) ->
 
 def _fill(lower: Shaft, upper: Shaft) -> Stairway:
     well, levels = shapely.intersection(lower.shape, upper.shape), (lower.level, upper.level)
-    if lower.entrances.is_empty or upper.entrances.is_empty:
+    if shapely.is_empty([lower.entrances, upper.entrances]).any():
         return Stairway(well, levels, fault="no door leads into the stairwell on both levels")
     ends, room = _find_ends(well), well.buffer(WALL_M)
     fits = (

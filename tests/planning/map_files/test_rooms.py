@@ -109,7 +109,9 @@ def test_an_archive_of_imdf_is_read_as_it_comes(tmp_path: Path, folder: str) -> 
         for file in files:
             packed.write(file, f"{folder}{file.name}")
     for archive in ("mall", "mall.zip"):
-        with pytest.raises(UnreadableMap, match=f"{archive}: it has several levels: .* as in {archive}#1/West$"):
+        with pytest.raises(
+            UnreadableMap, match=f"{archive}: it has several levels: .* as in {archive}#1/West, or .* #all$"
+        ):
             Environment.load(tmp_path / archive)
         environment = Environment.load(f"{tmp_path / archive}#1/West")
         assert environment.area == pytest.approx(4.9 * 7.9 + 6.9 * 7.9 + 0.1, abs=1e-3)
