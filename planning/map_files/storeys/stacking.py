@@ -9,13 +9,14 @@ import numpy as np
 import shapely
 from shapely.affinity import translate
 
-from planning.building import OVERLAP_M, Building, Gate
+from planning.building import OVERLAP_M, Building, Flight, Gate
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.environment import Environment
 from planning.environment.named_rooms import Room
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey
 from planning.map_files.storeys.joints import RAIL_M, number_building
+from planning.map_files.wall_lines import close_gaps
 from planning.plane import PITCH_M
 
 SILL_M: Final = 0.3
@@ -23,6 +24,9 @@ SILL_M: Final = 0.3
 
 LANDING_M: Final = 0.8
 """There has to be floor up to so far in front of a flight."""
+
+EYE_M: Final = 1.0
+"""A narrower gap between the legs of a flight that turns back is no floor."""
 
 LOST_M2: Final = 1.0
 """Floor that stairs cut off is mentioned from this area on."""
@@ -35,11 +39,14 @@ def stack(drawn: DrawnBuilding) -> BuildingFloor:
         BadBuilding: stairs end in a wall, a lift does not reach a floor, or as :func:`number_building`.
     """
     building, said = number_building(drawn), list(drawn.assumptions)
+    first, *others = (storey.floor.assumptions for storey in drawn.storeys)
+    common = [assumption for assumption in first if all(assumption in other for other in others)]
+    said += common
     storeys = []
     for number, storey in enumerate(drawn.storeys):
-        layer, lost_m2 = _lay_storey(building, number, storey.floor)
+        layer, lost_m2 = lay_storey(building, number, storey.floor)
         storeys.append(layer)
-        said += [f"{storey.name}: {assumption}" for assumption in storey.floor.assumptions]
+        said += [f"{storey.name}: {assumption}" for assumption in storey.floor.assumptions if assumption not in common]
         if lost_m2 >= LOST_M2:
             said.append(f"{storey.name}: left out: {lost_m2:,.0f} m² that the stairs cut off from the rest")
     flights = [_lay_flight(building, layer, storeys) for layer in range(len(storeys), building.layers)]
@@ -68,11 +75,21 @@ def unstack(floor: BuildingFloor) -> DrawnBuilding:
     return DrawnBuilding(floor.name, tuple(storeys), tuple(stairs), tuple(lifts))
 
 
-def _lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Environment, float]:
-    """The layer of a storey, and the area that it has lost behind its stairs, m²."""
+def find_bounds(floor: BuildingFloor) -> list[float]:
+    """The least x and y of all layers, and then the greatest; metres, building's frame."""
+    shapes = [translate(layer.polygon, -floor.number_of(layer) * PITCH_M) for layer in floor.layers]
+    return [round(float(value), 6) for value in shapely.total_bounds(shapes)]
+
+
+def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Environment, float]:
+    """The layer of a storey, and the area that it has lost behind its stairs, m².
+
+    Raises:
+        BadBuilding: its stairs or its lifts do not fit its floor.
+    """
     gates, shift_m, name = building.gates_of[number], number * PITCH_M, building.storeys[number].name
     own = [flight for flight in building.flights if number in (flight.foot, flight.head)]
-    wells = translate(shapely.union_all([flight.outline(RAIL_M) for flight in own]), shift_m)
+    wells = translate(shapely.union_all([_find_well(flight) for flight in own]), shift_m)
     floor = shapely.difference(translate(drawn.polygon, shift_m), wells)
     for gate in gates:
         if not shapely.covers(floor, gate.strip(number, -LANDING_M, -SILL_M, -0.4 * gate.width_m)):
@@ -106,11 +123,21 @@ def _lay_storey(building: Building, number: int, drawn: Environment) -> tuple[En
                 f"{_name_end(building, gate)} where the other stairs of that storey cannot be reached; move the "
                 "stairs that bar the way, or make their width_m smaller"
             )
+    if not all(shapely.area(shapely.intersection(cabin, layer.polygon)) for cabin in cabins):
+        raise BadBuilding(
+            f"stairs bar the way to a lift on '{name}'; move them, or leave that storey out of the lift's storeys"
+        )
     covered = shapely.union_all([shapely.buffer(shape, RAIL_M, join_style="mitre") for shape in (wells, *added)])
     open_areas = shapely.get_parts([translate(area, shift_m).difference(covered) for area in drawn.see_through])
     rooms = [Room(room.name, room.outline + np.array([shift_m, 0.0])) for room in drawn.rooms]
     layer = layer.with_rooms(rooms).with_see_through([area for area in open_areas if area.area > 0.0])
     return layer, sum(part.area for part in rest)
+
+
+def _find_well(flight: Flight) -> shapely.Geometry:
+    """What a flight takes from its storeys; building's frame."""
+    outline = flight.outline(RAIL_M)
+    return close_gaps(outline, 0.5 * EYE_M) if len(flight.path) > 3 else outline
 
 
 def _name_end(building: Building, gate: Gate) -> str:
