@@ -32,6 +32,7 @@ PARTS: tuple[str, ...] = (
     "planning.itineraries",
     "planning.crews",
     "planning.scans",
+    "planning.storeys",
     "planning.references",
     "estimation.references",
     "planning.cells",
@@ -56,6 +57,7 @@ def parts_for(
     scans: bool = False,
     crew: bool = False,
     stages: bool = False,
+    storeys: bool = False,
 ) -> list[str]:
     """The parts that a mission needs.
 
@@ -66,6 +68,7 @@ def parts_for(
         scans: whether robots may have scanners.
         crew: whether there are several persons, of whom any may announce.
         stages: whether the robots drive in certified stages, as in the thesis.
+        storeys: whether the map is a building with storeys.
     """
     needed = {
         "planning.mission": True,
@@ -75,6 +78,7 @@ def parts_for(
         "planning.crews": crew,
         "planning.cells": placements == "cells",
         "planning.scans": scans,
+        "planning.storeys": storeys,
         "planning.references": not own_policy,
         "estimation.mission": not announces,
         "estimation.references": not (announces or own_policy),

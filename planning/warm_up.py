@@ -77,6 +77,20 @@ def pass_walls() -> None:
     links.spare_db(POINTS, POINTS)
 
 
+def cross_layers() -> None:
+    """Look along a flight of stairs, and trace a link through a floor."""
+    from planning.environment.walls_crossed import trace_links
+    from planning.links.link_model import LinkModel
+    from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
+    from planning.map_files.storeys.stacking import stack
+
+    storeys = DrawnStorey("ground", 0.0, _rooms()), DrawnStorey("first", 3.0, _rooms())
+    floor = stack(DrawnBuilding("", storeys, (DrawnStairs(ends=((16.0, 2.0, "ground"), (16.0, 6.0, "first"))),)))
+    floor.sees(POINTS, POINTS)
+    LinkModel(floor).matrix(POINTS)
+    trace_links(floor, POINTS, POINTS)
+
+
 def hold_chains() -> None:
     """Find when a chain holds."""
     from planning.links.chain_holds import chain_holds
@@ -355,6 +369,8 @@ PARTS: Final = {
     "crews": (join_terminals,),
     # for a team with scanners
     "scans": (map_scans,),
+    # for a team in a building with storeys
+    "storeys": (cross_layers,),
     # for the reference policies, and for what a policy of your own may ask of its site
     "references": (propose_chains, hold_chains),
     # for relays in cells, and for trees

@@ -128,7 +128,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     ground, starts = checked_starts(scenario, ground, truth)
     environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
     mission = make_mission(scenario, starts, replay, drivers, policy)
-    warm_up(announce, kernel_parts(mission))  # those of a reference policy are left
+    warm_up(announce, kernel_parts(mission, environment))  # those of a reference policy are left
     _check_faults(file, scenario, mission)
     check_reach(file, mission)
     true_floor = None if truth is None else truth.environment
@@ -188,7 +188,7 @@ def _kernel_parts_of_scenario(scenario: Scenario) -> list[str]:
     )
 
 
-def kernel_parts(mission: Mission) -> list[str]:
+def kernel_parts(mission: Mission, floor: Environment | None = None) -> list[str]:
     """The parts of :mod:`launcher.kernels` that a mission needs."""
     return parts_for(
         mission.placements,
@@ -197,6 +197,7 @@ def kernel_parts(mission: Mission) -> list[str]:
         scans=mission.scanner or bool(mission.drivers),
         crew=bool(mission.crew),
         stages=mission.motion == "stages",
+        storeys=floor is not None and floor.building is not None,
     )
 
 

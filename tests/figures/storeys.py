@@ -1,0 +1,71 @@
+"""Contact and the storey that is shown, on tours over three storeys."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from statistics import mean
+
+from launcher.review.report import Metrics
+from launcher.review.report import measure as measure_mission
+from launcher.review.verdict import counted_shares
+from launcher.scenario_file.preparation import prepare
+from launcher.simulation import simulate
+from launcher.simulation.mission_pool import run_seeds
+from tests.figures.evaluated import FIRST_SEED
+from tests.figures.radio import keep_staying
+from tests.figures.table import MissingInput, Size, Table, judged
+from tests.places import SHARED
+from tests.storey_tours import BUILDINGS, write_tour
+
+ROWS = {
+    "climbing": ("by radio, six robots that climb", 0.98),
+    "wheels": ("by radio, three robots on wheels on each storey", 0.98),
+    "sight": ("by sight, ten robots that climb, a person who heeds", 0.97),
+}
+
+TITLES = (
+    "team", "missions", "in contact, %", "worst mission", "longest break, s", "with robots that stay, %",
+    "pace, % of the own", "right storey, %", "sure of it, %", "sure and wrong", "inside the set, %", "aim",
+)  # fmt: skip
+
+
+def run_tour(file: Path, duration_s: float) -> tuple[Metrics, float]:
+    ready = prepare(file, lambda _: None)
+    mission, floor = ready.mission, ready.environment
+    trace = simulate(mission, floor, seed=mission.seed, duration_s=duration_s, casting=ready.casting, quick=True)
+    return measure_mission(trace, floor), keep_staying(trace, floor)
+
+
+def measure(size: Size, folder: Path) -> Table:
+    if not all((SHARED / name.partition("#")[0]).is_file() for one in BUILDINGS.values() for name in one.maps):
+        raise MissingInput(f"{SHARED} lacks the floors or the hotel; set SIGHTLINE_DATA to the folder that has them")
+    duration_s, names = size.seconds(150.0), [*BUILDINGS]
+    work = [
+        (team, write_tour(folder, SHARED, names[number % 2], team, FIRST_SEED + number, "\nbarometer = true"))
+        for team in ROWS
+        for number in range(size.count(2))
+    ]
+    found = [*run_seeds(lambda at: run_tour(work[at][1], duration_s), range(len(work)))]
+    rows = [_sum_up(team, [one for (its, _), one in zip(work, found, strict=True) if its == team]) for team in ROWS]
+    failures = [
+        f"{file.stem}: {failure}"
+        for (_, file), (one, _) in zip(work, found, strict=True)
+        for failure in (*one.failures, *one.first_errors)
+    ]
+    notes = [f"Quick tours of {duration_s:g} s, half of them in each building. The person has a barometer."]
+    return Table(TITLES, rows, notes, failures=failures)
+
+
+def _sum_up(team: str, found: list[tuple[Metrics, float]]) -> tuple[str, ...]:
+    (name, least), missions = ROWS[team], [one for one, _ in found]
+    contacts, sets = [counted_shares(one)[0].chain_connected for one in missions], [one.estimate for one in missions]
+    paces = [one.advice.pace for one in missions if one.advice is not None and one.advice.pace is not None]
+    longest_s = max((one.lasted_s for mission in missions for one in mission.chain_breaks or ()), default=0.0)
+    shares = (mean(getattr(one, key) for one in sets) for key in ("right_storey", "sure_storey"))
+    return (
+        name, str(len(missions)), f"{100.0 * mean(contacts):.1f}", f"{100.0 * min(contacts):.1f}", f"{longest_s:.1f}",
+        f"{100.0 * mean(staying for _, staying in found):.0f}", f"{100.0 * mean(paces):.0f}" if paces else "100",
+        *(f"{100.0 * share:.1f}" for share in shares), str(sum(one.sure_and_wrong for one in sets)),
+        f"{100.0 * mean(one.contained for one in sets):.2f}",
+        judged(f"{100.0 * least:.0f} %", met=mean(contacts) >= least and min(paces, default=1.0) >= 0.5),
+    )  # fmt: skip
