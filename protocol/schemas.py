@@ -169,8 +169,8 @@ To tell old from new, compare (`incarnation`, `sequence`) with the last message 
 
 In a [building with storeys](../storeys.md), each position ends with the number of its *layer*: `[8.0, 9.0, 2]`. The
 storeys count from 0 in the order in which they are listed, and the flights of stairs follow in theirs. x and y are in
-the frame that all storeys share. A position that you send without a layer is on the storey that is listed first.
-On a single floor, no position has a layer.
+the frame that all storeys share. [map](#map) has the names of the storeys. A position that you send without a layer is
+on the storey that is listed first. On a single floor, no position has a layer.
 
 A path changes its layer between two points with the same x and y. Draw no line between points of different layers.
 Velocities have no layer. A few fields are only for peers, which keep the layers side by side, 1009 m apart along x;

@@ -44,9 +44,9 @@ def read_room_order(
         ScenarioFault: the words do not fit the order, or name no single room or storey.
     """
     if any(map(_ON_STOREY.fullmatch, words)):
-        points = _read_on_storey([word for word in words if "," in word], what, floor())
+        placed = _read_on_storey([word for word in words if "," in word], what, floor())
         names = [word for word in words if "," not in word]
-        return *read_order(what, [*names, *(f"{x!r},{y!r}" for x, y in points)]), ""
+        return *read_order(what, [*names, *(f"{x!r},{y!r}" for x, y in placed)]), ""
     robot, rest = (words[:1], words[1:]) if what == "go" else ((), words)
     if what not in ("go", "meet", "close", "open") or not rest or any(map(_is_position, words)):
         return *read_order(what, words), ""
