@@ -123,7 +123,7 @@ class TeamView:
     mission: Mission
     goal: Point | None = None
     deployment: DeploymentOrder | None = None
-    building: Building | None = None
+    building: Building | None = field(default=None, kw_only=True)
     """None on a single floor."""
     _known: dict[str, _Known] = field(default_factory=dict)
     _persons: dict[str, PersonView] = field(default_factory=dict)
