@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from msgspec import structs
 
 from agents.wording import describe_plan
+from planning.environment.named_rooms import Room
 from protocol.messages import Authority, DeploymentOrder, Plan, State, Warrant
 
 UnorderedLinks = set[frozenset[object]]
@@ -19,11 +22,12 @@ def first_order(leader: str) -> DeploymentOrder:
     )  # fmt: skip
 
 
-def renew(order: DeploymentOrder, plan: Plan, *, decides: bool) -> DeploymentOrder:
+def renew(order: DeploymentOrder, plan: Plan, *, decides: bool, rooms: Sequence[Room] = ()) -> DeploymentOrder:
     """The order with another plan, as a new decision or the old one. Motion and authority follow when it is given."""
     news = {name: getattr(plan, name) for name in Plan.__struct_fields__}
     if decides:
-        return structs.replace(order, decision=order.decision + 1, reason=describe_plan(plan), motion=None, **news)
+        reason = describe_plan(plan, rooms)
+        return structs.replace(order, decision=order.decision + 1, reason=reason, motion=None, **news)
     return structs.replace(order, motion=None, **news | {"why": order.why})  # the reason is that of the decision
 
 

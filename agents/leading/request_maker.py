@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from agents.briefing import Team
@@ -15,6 +15,7 @@ from agents.team.link_watch import LinkWatch
 from agents.tracking.crew_tracker import CrewTracker
 from agents.tracking.target import Target
 from agents.wording import describe_place
+from planning.environment.named_rooms import Room
 from planning.links.link_model import LinkModel
 from planning.world.world import World
 from protocol.messages import Point
@@ -55,6 +56,11 @@ class RequestMaker:
         return PlanRequest(
             world=self.world, links=self._links, targets=targets, robots=self._robots, onset=onset, time_s=now_s
         )
+
+    @property
+    def rooms(self) -> Sequence[Room]:
+        """The rooms of the map in force, which know the storeys of a building."""
+        return self._world().free.rooms
 
     def explain(self, links: LinkModel) -> Iterator[Effect]:
         """Log what the next plan does without, and the one before did not: nobody else says why a chain moves."""

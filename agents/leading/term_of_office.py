@@ -135,23 +135,25 @@ class TermOfOffice:
         self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
         # The first position of each robot stands for all, or the noise of its pose would fill the log.
         self._left_out = {name: self._left_out.get(name, place) for name, place in result.left_out.items()}
-        self._complain("warning", "excluded from the plan: ", describe_left_out(self._left_out))
+        self._complain("warning", "excluded from the plan: ", describe_left_out(self._left_out, self._requests.rooms))
         return result
 
     def _propose(self, plan: Plan, motion: OrderedMotion | None, planning_s: float, now_s: float) -> None:
         """Begin to negotiate the tree of a plan."""
         self._pending = PendingPlan(plan, planning_s, self._tree.base_answers)
         self._effects += self._tree.propose(
-            plan.edges, motion, self._briefing.planning.topology, describe_plan(plan), now_s
+            plan.edges, motion, self._briefing.planning.topology, describe_plan(plan, self._requests.rooms), now_s
         )
 
     def _decide(self, plan: Plan, planning_s: float) -> None:
         """Make a plan the one that stands."""
         before, self._plan = self._plan, plan
         if plan.serves != (before is None or before.serves):
-            self._log("info" if plan.serves or is_on_its_way(plan) else "warning", describe_plan(plan))
+            self._log(
+                "info" if plan.serves or is_on_its_way(plan) else "warning", describe_plan(plan, self._requests.rooms)
+            )
         decides = is_decision(plan, before)
-        self._order = renew(self._order, plan, decides=decides)
+        self._order = renew(self._order, plan, decides=decides, rooms=self._requests.rooms)
         if decides:
             changed = changes_topology(plan, before)
             decision = Decision(deployment=self._order, planning_s=planning_s, topology_changed=changed)

@@ -25,6 +25,7 @@ from rich.console import Console
 from agents.hardware.loading import NEEDED, RANGES, check
 from agents.mission import Mission
 from agents.peer.composition import Casting
+from agents.peer.floor_files import load_floors
 from agents.peer.mission_clock import since_start_s
 from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
@@ -85,7 +86,7 @@ def join_team(
                 check(choice, name, RANGES if name == mission.base_station.name else NEEDED)
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the driver of {name}, '{choice.driver}', {problem}") from problem
-    parts = kernel_parts(mission)
+    parts = kernel_parts(mission, load_floors(home, mission)[0])
     warm_up(lambda text: tell(text, console), parts)
     with busy("Preparing ..."):
         casting = Casting.load(mission, home)

@@ -105,7 +105,7 @@ def run(
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, console), read)
         import_all()  # before mission time begins
-        load(kernel_parts(preparation.mission))
+        load(kernel_parts(preparation.mission, preparation.environment))
     for warning in preparation.warnings:
         tell(f"Warning: {warning}", console, "yellow")
     mission, network = on_network(file, preparation), preparation.scenario.network

@@ -146,7 +146,7 @@ def _misdriven(table: str, person: Agent, *, at_tag: bool) -> str:
         return ""
     if person.simulated:
         return f"{table}.driver is for the tag of a real person; add simulated = false, or remove driver"
-    if not at_tag:
+    if not at_tag and not person.barometer:
         return f"{table}.driver is given and ranging.at_tag is false; add at_tag = true to [ranging], or remove driver"
     if not person.device:
         return f"{table}.driver runs in the person's peer, and {table}.device is false; add device = true"

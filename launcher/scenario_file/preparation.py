@@ -53,7 +53,7 @@ from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.scenario_file.scenery_checks import check_scenery, scenery_of
 from launcher.scenario_file.starts import checked_starts, explores
 from launcher.scenario_file.storey_reach import check_storeys
-from launcher.scenario_file.true_floor import check_openings, read_true_floor
+from launcher.scenario_file.true_floor import check_openings, check_same_building, read_true_floor
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
@@ -125,6 +125,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     for assumption in (*ground.environment.assumptions, *describe_doubts(ground.environment.doubts)):
         announce(assumption if scenario.storeys else f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
+    check_same_building(ground, truth)
     ground, starts = checked_starts(scenario, ground, truth)
     environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
     mission = make_mission(scenario, starts, replay, drivers, policy)

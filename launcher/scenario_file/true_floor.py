@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -11,7 +12,7 @@ import shapely
 
 from agents.simulated.scenery import Thing
 from launcher.scenario_file.ground import Ground, is_grid, named
-from launcher.scenario_file.scenario import Scenario, find_map
+from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map
 
 ON_TRUE_FLOOR: Final = "on the true floor (world.map), "
 
@@ -55,3 +56,21 @@ def check_openings(ground: Ground, truth: Ground | None, things: Iterable[Thing]
         f"[{x:.1f}, {y:.1f}]: the estimate can miss a person who walks there, until ranges contradict the wall "
         "and the team raises an alarm",
     )
+
+
+def check_same_building(plan: Ground, truth: Ground | None) -> None:
+    """Check that the true floor has the storeys, stairs and lifts of the plan, so that positions agree.
+
+    Raises:
+        ScenarioFault: it has others.
+    """
+    if truth is None:
+        return
+    planned, true = (
+        one.environment.building and replace(one.environment.building, middle_x_m=0.0) for one in (plan, truth)
+    )
+    if planned != true:
+        raise ScenarioFault(
+            f"{plan.file}: world.map has other storeys, stairs or lifts than the team's map; name a building with the "
+            "same ones, as `sightline map --save` writes it"
+        )

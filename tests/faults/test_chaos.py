@@ -30,7 +30,7 @@ from tests.faults.chaos_mission import (
     read_case,
     write_case,
 )
-from tests.faults.crew_team import draw_crew_case, draw_steered_case
+from tests.faults.crew_team import draw_crew_case, draw_steered_case, draw_storeyed_case
 from tests.faults.mutant_cases import CASES, FURTHER
 from tests.faults.mutants import MUTANTS
 from tests.faults.real_team import draw_changing_case, draw_inexact_case
@@ -99,6 +99,12 @@ def test_no_rule_is_broken_with_a_crew_and_robots_that_differ_and_have_batteries
     assert read_case(write_case(case)) == case
     verdict = run_chaos(case)
     assert verdict.broken is None, f"{verdict.broken}\n{write_case(case)}\n{verdict.trace()}"
+
+
+@pytest.mark.long
+def test_a_team_in_a_house_with_stairs_breaks_no_rule() -> None:
+    verdict = run_chaos(draw_storeyed_case(0))
+    assert verdict.broken is None, verdict.trace()
 
 
 @pytest.mark.parametrize(("seed", "ends_s"), [(48, 4.0), pytest.param(11, None, marks=pytest.mark.long)])

@@ -14,7 +14,20 @@ from pathlib import Path
 from tests.figures.page import describe_commit, describe_machine, write_block
 from tests.figures.table import MissingInput, Size, Table
 
-TABLES = ("contact", "radio", "advice", "building", "crews", "data", "demo", "takeover", "ranges", "tags", "signals", "storeys")
+TABLES = (
+    "contact",
+    "radio",
+    "advice",
+    "building",
+    "crews",
+    "data",
+    "demo",
+    "takeover",
+    "ranges",
+    "tags",
+    "signals",
+    "storeys",
+)
 """The tables of the manual. They are printed with their aims, and written without them."""
 
 RATIOS = ("quick", "simulation-cost", "live-cost", "growth", "start")

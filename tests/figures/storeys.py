@@ -59,7 +59,7 @@ def measure(size: Size, folder: Path) -> Table:
 def _sum_up(team: str, found: list[tuple[Metrics, float]]) -> tuple[str, ...]:
     (name, least), missions = ROWS[team], [one for one, _ in found]
     contacts, sets = [counted_shares(one)[0].chain_connected for one in missions], [one.estimate for one in missions]
-    paces = [one.advice.pace for one in missions if one.advice is not None and one.advice.pace is not None]
+    paces = [one.waiting.pace for one in missions if one.waiting is not None]
     longest_s = max((one.lasted_s for mission in missions for one in mission.chain_breaks or ()), default=0.0)
     shares = (mean(getattr(one, key) for one in sets) for key in ("right_storey", "sure_storey"))
     return (

@@ -1,0 +1,65 @@
+"""Whole simulated missions in a small house: robots follow a person over the stairs, or take them over upstairs."""
+
+import numpy as np
+import pytest
+
+from launcher.review.report import measure
+from launcher.review.verdict import counted_shares
+from launcher.scenario_file.preparation import prepare
+from launcher.simulation import simulate
+from tests.launcher.scenario_file.test_storeys import write
+
+pytestmark = pytest.mark.long
+
+RANGED = "start = [3.0, 1.0]", "start = [3.0, 1.0]\nannounces = false\nspeed_m_s = 1.0\nbarometer = true"
+BY_RADIO = (
+    'model = "sight"',
+    'model = "path-loss"\nlinks = "radio"\n[ranging]\ntag = "helmet"\nsimulated.model = "building"',
+)
+
+
+def run(folder, duration_s, *changes, quick=True):
+    """The trace, the figures, and the layers that each body has been in, in their order."""
+    ready = prepare(write(folder, *changes), lambda _: None)
+    floor = ready.environment
+    trace = simulate(ready.mission, floor, duration_s=duration_s, casting=ready.casting, quick=quick)
+    figures = measure(trace, floor)
+    assert (figures.failures, figures.errors) == ((), 0)
+    layers = {one.peer: floor.building.layers_of(one.positions) for one in trace.trails}
+    return trace, figures, {peer: own[np.diff(own, prepend=-1) != 0].tolist() for peer, own in layers.items()}
+
+
+def test_by_sight_the_person_waits_at_the_top_until_a_robot_has_climbed(tmp_path):
+    trace, figures, layers = run(tmp_path, 36.0, *RANGED, "barometer = true", "heeds = true", quick=False)
+    assert layers["agent"] == [0, 2, 1]
+    assert [0, 2, 1] in [layers[f"robot{number}"] for number in range(1, 5)]
+    assert figures.shared_flights == 0 and figures.estimate.contained == 1.0
+    assert counted_shares(figures)[0].chain_connected > 0.97
+    assert any(told.text.startswith("Wait at the top, about") for _, told in trace.persons["agent"].advised)
+
+
+def test_a_robot_on_wheels_takes_the_person_over_upstairs(tmp_path):
+    starts = "count = 4\nclimbs = true", 'starts = [[2.0, 3.0], [5.0, 4.0, "first"]]'
+    trace, figures, layers = run(tmp_path, 24.0, *RANGED, *BY_RADIO, *starts)
+    assert (layers["robot1"], layers["robot2"], figures.falls) == ([0], [1], 0)
+    ends = {one.peer: one.positions[-1] for one in trace.trails}
+    assert np.hypot(*(ends["robot2"] - ends["agent"])) < 4.0
+    assert figures.estimate.right_storey > 0.95 and figures.estimate.sure_and_wrong == 0
+
+
+def test_a_person_rides_the_lift_and_the_robots_take_the_stairs(tmp_path):
+    lift = "[base]", "[[lifts]]\noutline = [[2, -1.5], [3.5, -1.5], [3.5, 0.3], [2, 0.3]]\n[base]"
+    far = "[[8.0, 2.0, ", "[[9.2, 1.0, ", '[8.0, 6.0, "first"]]', '[9.2, 7.0, "first"]]'
+    goal = '[2.0, 7.0, "first"]', '[1.0, 1.0, "first"]', "[3.0, 1.0]", "[2.7, 0.6]", "[1.0, 1.0]\n", "[1.0, 3.0]\n"
+    _, figures, layers = run(tmp_path, 45.0, *RANGED, *BY_RADIO, *lift, *far, *goal, "count = 4", "count = 2")
+    assert (layers["agent"], figures.lift_entries, figures.estimate.contained) == ([0, 1], 0, 1.0)
+    assert any(2 in layers[robot] for robot in ("robot1", "robot2"))
+
+
+def test_scanners_correct_the_map_of_an_upper_storey_for_a_person_who_announces_the_way(tmp_path):
+    cart = "[radio]", '[[world.things]]\nbox = [4.0, 5.0, 5.0, 6.0, "first"]\n[radio]'
+    team = "count = 4", "count = 3\nscanner = true\nspeed_m_s = 1.5"
+    trace, _, layers = run(tmp_path, 45.0, *cart, *team, quick=False)
+    assert layers["agent"] == [0, 2, 1]
+    found = [area.outline[0] for area in trace.corrections[-1][1].areas if area.kind == "obstacle"]
+    assert any(abs(x - 1013.5) < 1.0 and abs(y - 5.5) < 1.0 for x, y in found)
