@@ -106,7 +106,7 @@ MAY_USE = {
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
     " agents/mapping agents/peer agents/situation"
     " planning/environment planning/map_files protocol protocol/*",
-    "launcher/device": "agents/peer"
+    "launcher/device": "agents/peer agents/situation"
     " launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
     " protocol protocol/credentials protocol/messages",
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"

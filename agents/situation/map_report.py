@@ -9,9 +9,12 @@ import numpy as np
 import shapely
 
 from planning.arrays import Floats
+from planning.building import Building, Flight, Lift, Position, Storey
 from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.named_rooms import MOST_ROOMS, Room
-from protocol.messages import MapReport, MapRoom, Outline
+from planning.plane import beside
+from protocol.messages import MapBuilding, MapFlight, MapLayer, MapLift, MapReport, MapRoom, MapStorey, Outline, Point
 
 SIMPLER_M: Final = 0.02
 """Outlines are simplified with this tolerance."""
@@ -21,28 +24,75 @@ MOST_CORNERS: Final = 30_000
 
 
 def describe_map(environment: Environment) -> MapReport:
-    """The message of a map.
+    """The message of a map. The layers of a building share the limit of corners.
 
     Complexity: O(n log n) for n corners, and again each time that the outlines have to be simpler.
     """
-    hidden = None if environment.unwalled is None else environment.unwalled.polygon.difference(environment.polygon)
+    building = environment.building
+    floors = environment.layers if isinstance(environment, BuildingFloor) else (environment,)
+    numbers = [0 if building is None else int(building.layers_of(floor.outer[0])) for floor in floors]
+    rings = [_find_rings(floor) for floor in floors]
+    off_m = SIMPLER_M
+    while True:
+        simpler = [[_simplify(kind, off_m) for kind in own] for own in rings]
+        if sum(len(ring) for own in simpler for kind in own for ring in kind) <= MOST_CORNERS:
+            break
+        off_m *= 2.0
+    first, *others = (
+        MapLayer(layer=number, outer=outer[0], holes=holes, unexplored=spaces, unexplored_holes=islands)
+        for number, (outer, holes, spaces, islands) in zip(numbers, simpler, strict=True)
+        if outer
+    )
+    return MapReport(
+        name=environment.name[:500],
+        outer=first.outer,
+        holes=first.holes,
+        unexplored=first.unexplored,
+        unexplored_holes=first.unexplored_holes,
+        rooms=_describe_rooms(environment.rooms),
+        building=None if building is None else describe_building(building),
+        layers=tuple(others),
+    )
+
+
+def describe_building(building: Building) -> MapBuilding:
+    """A building's storeys, flights and lifts. Their corners are positions of the plane, as in all messages."""
+
+    def placed(corners: Iterable[Position], layer: int) -> tuple[Point, ...]:
+        return tuple((round(x, 3), round(y, 3)) for x, y in (building.place(corner, layer) for corner in corners))
+
+    return MapBuilding(
+        storeys=tuple(MapStorey(name=one.name[:500], elevation_m=one.elevation_m) for one in building.storeys),
+        flights=tuple(
+            MapFlight(path=placed(one.path, layer), foot=one.foot, head=one.head, width_m=one.width_m)
+            for layer, one in enumerate(building.flights, len(building.storeys))
+        ),
+        lifts=tuple(
+            MapLift(outline=placed(one.outline, one.storeys[0]), storeys=one.storeys) for one in building.lifts
+        ),
+        middle_x_m=building.middle_x_m,
+    )
+
+
+def rebuild(said: MapBuilding) -> Building:
+    """The building of a message."""
+    storeys = tuple(Storey(one.name, one.elevation_m) for one in said.storeys)
+
+    def in_frame(corners: Iterable[Point]) -> tuple[Position, ...]:
+        return tuple((round(x, 3), y) for x, y in (beside(corner, (said.middle_x_m, 0.0)) for corner in corners))
+
+    flights = tuple(Flight(in_frame(one.path), one.foot, one.head, one.width_m) for one in said.flights)
+    lifts = tuple(Lift(in_frame(one.outline), one.storeys) for one in said.lifts)
+    return Building(storeys, flights, lifts, said.middle_x_m)
+
+
+def _find_rings(floor: Environment) -> list[Sequence[Floats]]:
+    """The outer wall of one layer, its holes, its unexplored spaces, and the holes in these."""
+    hidden = None if floor.unwalled is None else floor.unwalled.polygon.difference(floor.polygon)
     parts = [part for part in shapely.get_parts(hidden) if isinstance(part, shapely.Polygon)] if hidden else []
     unexplored = [shapely.get_coordinates(part.exterior)[:-1] for part in parts]
     known = [shapely.get_coordinates(ring)[:-1] for part in parts for ring in part.interiors]
-    off_m = SIMPLER_M
-    while True:
-        holes, spaces = _simplify(environment.holes, off_m), _simplify(unexplored, off_m)
-        outer, islands = _simplify([environment.outer], off_m), _simplify(known, off_m)
-        if sum(map(len, (*outer, *holes, *spaces, *islands))) <= MOST_CORNERS:
-            return MapReport(
-                name=environment.name[:500],
-                outer=outer[0],
-                holes=holes,
-                unexplored=spaces,
-                unexplored_holes=islands,
-                rooms=_describe_rooms(environment.rooms),
-            )
-        off_m *= 2.0
+    return [[floor.outer], floor.holes, unexplored, known]
 
 
 def _describe_rooms(rooms: Sequence[Room]) -> tuple[MapRoom, ...]:

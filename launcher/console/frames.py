@@ -1,7 +1,8 @@
 """What server and page say to each other: JSON texts on a WebSocket, each an object with a ``kind``.
 
 A binary message, in either direction, is one Opus packet of voice. Without a WebSocket the same messages travel by
-:mod:`launcher.page_polling`.
+:mod:`launcher.page_polling`. In a building, positions are points of the plane (:mod:`planning.plane`) in both
+directions.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from agents.mission import Mission
 from launcher.live.fault_order import Action
 from launcher.wording import is_named
 from protocol.carrying.notices import Capacity
-from protocol.messages import Envelope, Instruction, MapArea, MapReport, Name, Point
+from protocol.messages import Envelope, Instruction, MapArea, MapBuilding, MapReport, Name, Point
 from protocol.messages.wire_types import Seconds
 
 SHOWN: Final = (
@@ -44,12 +45,19 @@ class MapFrame(_Frame, frozen=True, kw_only=True, tag="map"):
     map: MapReport
 
 
+class BuildingFrame(_Frame, frozen=True, kw_only=True, tag="building"):
+    """Storeys and stairs, for a person's page, which gets no map."""
+
+    building: MapBuilding
+
+
 class PlanFrame(_Frame, frozen=True, kw_only=True, tag="plan"):
-    """The picture that the map was made from, if there is one."""
+    """The picture that the map was made from, if there is one. A building has one for each storey."""
 
     webp: bytes
     bounds: tuple[float, float, float, float]
     """Left, bottom, right and top of the picture: metres, map frame."""
+    storey: int = 0
 
 
 class RevisionFrame(_Frame, frozen=True, kw_only=True, tag="revision"):
@@ -166,6 +174,7 @@ class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
 ConsoleFrame: TypeAlias = (
     MissionFrame
     | MapFrame
+    | BuildingFrame
     | PlanFrame
     | RevisionFrame
     | MessagesFrame

@@ -114,4 +114,5 @@ def _estimate(report: EstimateReport, center: Point) -> Estimate:
     return Estimate(
         center=center, area_m2=report.area_m2, age_s=report.age_s or 0.0, rings=report.outline,
         made=0, heard=0, held=0, folded=0, late=0, refused=0, compared_s=0.0, fingerprint=None, agent=report.agent,
+        storeys=report.storeys,
     )  # fmt: skip

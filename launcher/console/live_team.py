@@ -17,6 +17,7 @@ from msgspec import structs
 from agents.mission import Mission, read_mission
 from agents.peer.mission_clock import MissionClock
 from agents.peer.team_identity import identity_of
+from agents.situation.map_report import rebuild
 from launcher.console.feed import KINDS, PAST_S, Feed, Past, PeersUp
 from launcher.console.frames import (
     AnswerFrame,
@@ -28,14 +29,13 @@ from launcher.console.frames import (
     MissionFrame,
     PastFrame,
     PeersFrame,
-    PlanFrame,
     Play,
     WantedFault,
     describe_mission,
 )
-from launcher.console.original_plan import saved_plan_frame
 from launcher.console.requests import Requests
 from launcher.console.revisions import RevisionLog
+from launcher.console.saved_map import SavedMap, read_saved_map
 from launcher.console.source import Reply
 from launcher.console.talk import Talk
 from launcher.live.fault_order import FaultOrder, give_order
@@ -80,7 +80,7 @@ class LiveTeam:
         identity: as whom to speak in a team that has keys.
         cause: causes or ends a fault, and says what was done or raises ScenarioFault; it may take seconds. None: this
             is not the launcher's machine.
-        plan: the picture that the team's map was made from.
+        saved: what the team's map file says.
     """
 
     def __init__(
@@ -89,12 +89,13 @@ class LiveTeam:
         now_s: Callable[[], float],
         identity: Identity | None,
         cause: Callable[[FaultOrder], str] | None,
-        plan: PlanFrame | None = None,
+        saved: SavedMap,
     ) -> None:
         self.has_keys = identity is not None
         """Whether the team hears only those whom it knows."""
-        self._mission, self._now_s, self._cause, self._plan = mission, now_s, cause, plan
+        self._mission, self._now_s, self._cause, self._plans = mission, now_s, cause, saved.plans
         self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
+        self._feed.map = saved.map
         self._revisions = RevisionLog(PAST_S)
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
         self._told_map, self._told_up = False, frozenset[str]()
@@ -118,7 +119,7 @@ class LiveTeam:
         return [
             MissionFrame(mission=describe_mission(self._mission), source="live", orders=orders),
             *([] if self._feed.map is None else [MapFrame(map=self._feed.map)]),
-            *([] if self._plan is None else [self._plan]),
+            *self._plans,
             *self._revisions.frames,
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
@@ -139,6 +140,7 @@ class LiveTeam:
         self._past.keep(now_s, said)
         if self._feed.map is not None and not self._told_map:
             self._told_map = True
+            self._requests.building = self._feed.map.building and rebuild(self._feed.map.building)
             frames.append(MapFrame(map=self._feed.map))
         if (revision := self._revisions.add(now_s, self._feed.corrections)) is not None:
             frames.append(revision)
@@ -199,8 +201,8 @@ def join_run(folder: RunFolder, operator: Operator, *, leads: bool) -> LiveTeam:
     mission = folder.read_mission()
     clock = MissionClock(folder.path, mission.epoch_unix_s)
     cause = partial(give_order, folder, mission) if leads else None
-    plan = saved_plan_frame(folder.path / mission.map_path)
-    return LiveTeam(mission, clock.now_s, operator.identity(mission, clock.unix_s), cause, plan)
+    saved = read_saved_map(folder.path / mission.map_path)
+    return LiveTeam(mission, clock.now_s, operator.identity(mission, clock.unix_s), cause, saved)
 
 
 def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
@@ -218,8 +220,8 @@ def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
         mission = read_mission(file)
     except (OSError, msgspec.DecodeError) as problem:
         raise ScenarioFault(f"{file} is not a mission file of this version: {problem}") from problem
-    identity, plan = operator.identity(mission, time.time), saved_plan_frame(file.parent / mission.map_path)
-    return LiveTeam(mission, lambda: time.time() - mission.epoch_unix_s, identity, None, plan)
+    identity, saved = operator.identity(mission, time.time), read_saved_map(file.parent / mission.map_path)
+    return LiveTeam(mission, lambda: time.time() - mission.epoch_unix_s, identity, None, saved)
 
 
 def as_fault_order(fault: WantedFault) -> FaultOrder:

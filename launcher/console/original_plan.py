@@ -2,25 +2,26 @@
 
 from __future__ import annotations
 
-from pathlib import Path
+import contextlib
+from collections.abc import Iterable
 
 from launcher.console.frames import PlanFrame
+from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.original_plan import OriginalPlan
 from planning.map_files.pictures.underlay import underlay_as_webp
-from planning.map_files.polygon_file import read_polygon_file
 
 
-def plan_frame(plan: OriginalPlan | None) -> PlanFrame | None:
-    """The frame of a plan; None if there is no plan, or its picture cannot be read."""
-    try:
-        return None if plan is None else PlanFrame(webp=underlay_as_webp(plan), bounds=plan.bounds)
-    except ValueError:
-        return None
+def plan_frames(floor: Environment) -> tuple[PlanFrame, ...]:
+    """The frame of a map's plan, or those of a building's storeys."""
+    return frames_of(one.plan for one in (floor.drawn if isinstance(floor, BuildingFloor) else (floor,)))
 
 
-def saved_plan_frame(map_file: Path) -> PlanFrame | None:
-    """The frame of the plan that a run's map file names; None also if that file is not on this machine."""
-    try:
-        return plan_frame(read_polygon_file(map_file).plan)
-    except ValueError:
-        return None
+def frames_of(plans: Iterable[OriginalPlan | None]) -> tuple[PlanFrame, ...]:
+    """The frames of the plans of all storeys, in their order. A picture that cannot be read is left out."""
+    frames = []
+    for storey, plan in enumerate(plans):
+        if plan is not None:
+            with contextlib.suppress(ValueError):
+                frames.append(PlanFrame(webp=underlay_as_webp(plan), bounds=plan.bounds, storey=storey))
+    return tuple(frames)

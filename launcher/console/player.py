@@ -39,7 +39,7 @@ class Film(Protocol):
     source: Literal["simulation", "recording"]
     mission: Mission
     map: MapReport
-    plan: PlanFrame | None
+    plans: tuple[PlanFrame, ...]
     reel: Reel
     """What has happened so far."""
     duration_s: float
@@ -86,7 +86,7 @@ class Player:
         film = self._film
         mission = MissionFrame(mission=describe_mission(film.mission), source=film.source, orders=film.orders)
         revisions = film.reel.revisions.frames[: self._revised]
-        floor: list[ConsoleFrame] = [MapFrame(map=film.map), *([film.plan] if film.plan else [])]
+        floor: list[ConsoleFrame] = [MapFrame(map=film.map), *film.plans]
         return [mission, *floor, *revisions, PastFrame(frames=film.reel.thinned()), *self._all()]
 
     def look(self) -> list[ConsoleFrame]:

@@ -6,7 +6,7 @@ from typing import Literal
 
 from agents.situation.map_report import describe_map
 from launcher.console.frames import Ask
-from launcher.console.original_plan import plan_frame
+from launcher.console.original_plan import plan_frames
 from launcher.console.recorded_messages import make_reel
 from launcher.console.source import Reply
 from launcher.review.conclusion import recorded
@@ -31,7 +31,7 @@ class RecordedFilm:
     def __init__(self, folder: RunFolder) -> None:
         self.mission = folder.read_mission()
         environment = Environment.load(folder.path / self.mission.map_path)
-        self.map, self.plan = describe_map(environment), plan_frame(environment.plan)
+        self.map, self.plans = describe_map(environment), plan_frames(environment)
         with recorded(folder) as recording:
             self.reel = make_reel(read_records(recording), self.mission)
         self.duration_s = self.reel.ends_s

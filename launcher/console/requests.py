@@ -12,6 +12,7 @@ from msgspec import structs
 from launcher.console.frames import AnswerFrame
 from launcher.console.source import Reply
 from launcher.live.order_words import describe_order, describe_place
+from planning.building import Building
 from protocol.keys import Address
 from protocol.messages import (
     Envelope,
@@ -56,6 +57,8 @@ class Requests:
         self, team: str, operator: str, publish: Callable[[str, bytes], None], unix_s: Callable[[], float]
     ) -> None:
         self._team, self._operator, self._publish, self._unix_s = team, operator, publish, unix_s
+        self.building: Building | None = None
+        """In which the team is; None: on a single floor, or the map is not known yet."""
         self._sequence = 0
         self._open: dict[str, _Request] = {}
 
@@ -71,12 +74,15 @@ class Requests:
     ) -> None:
         """Give the team an order. ``area`` is the polygon to close or open, metres, map frame."""
         body = OperatorOrder(**structs.asdict(order), area=area, only_seen=only_seen, correlation=secrets.token_hex(8))
-        self._add(_Request(number, body, describe_order(order), reply, now_s + ANSWER_WITHIN_S, now_s))
+        place, layer = (None, "") if order.place is None else self._locate(order.place)
+        done = describe_order(structs.replace(order, place=place)) + layer
+        self._add(_Request(number, body, done, reply, now_s + ANSWER_WITHIN_S, now_s))
 
     def send_agent(self, number: int, goal: Point, reply: Reply, now_s: float, agent: str | None = None) -> None:
         """Send a simulated person somewhere: the one of a crew that ``agent`` names, or else the first."""
         body = Goal(goal=goal, correlation=secrets.token_hex(8), agent=agent)
-        done = f"{agent or 'the person'} walks to {describe_place(goal)}"
+        place, layer = self._locate(goal)
+        done = f"{agent or 'the person'} walks to {describe_place(place)}{layer}"
         self._add(_Request(number, body, done, reply, now_s + ANSWER_WITHIN_S, now_s))
 
     def hear(self, envelope: Envelope) -> None:
@@ -96,6 +102,12 @@ class Requests:
             elif now_s >= request.next_s:
                 request.next_s = now_s + REPEAT_S
                 self._say(request.body)
+
+    def _locate(self, position: Point) -> tuple[Point, str]:
+        """A position as operators know it, and the words for its storey that follow it."""
+        if (building := self.building) is None:
+            return position, ""
+        return building.in_frame(position), f" on storey {building.storeys[building.storey_of(position)].name}"
 
     def _add(self, request: _Request) -> None:
         self._open[request.body.correlation] = request

@@ -10,7 +10,7 @@ from agents.situation.map_report import describe_map
 from launcher.console.feed import KINDS, Feed
 from launcher.console.frames import AnswerFrame, Ask
 from launcher.console.live_team import as_fault_order
-from launcher.console.original_plan import plan_frame
+from launcher.console.original_plan import plan_frames
 from launcher.console.player import Player
 from launcher.console.reel import MOMENT_S, Instant, Reel
 from launcher.console.requests import Requests
@@ -47,11 +47,12 @@ class SimulatedFilm:
 
     def __init__(self, mission: Mission, environment: Environment, team: SimulatedTeam, duration_s: float) -> None:
         self.mission, self.map, self.reel, self.duration_s = mission, describe_map(environment), Reel(), duration_s
-        self.plan = plan_frame(environment.plan)
+        self.plans = plan_frames(environment)
         self.orders: tuple[str, ...] = ("order", "goal", "fault") if mission.agent_simulated else ("order", "fault")
         self._team, self._feed = team, Feed(list(team.peers))
         bus = team.network.attach(NAME, self._hear, operator=True, kinds=KINDS)
         self._requests = Requests(mission.team, NAME, bus.publish, lambda: mission.epoch_unix_s + team.time.now_s)
+        self._requests.building = environment.building
 
     def go_on(self, time_s: float) -> None:
         """Simulate until this time, or for as long as pages can wait."""

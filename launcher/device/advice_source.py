@@ -11,12 +11,12 @@ from msgspec import structs
 
 from agents.mission import Mission
 from launcher.console.feed import Feed
-from launcher.console.frames import AnswerFrame, Ask, ConsoleFrame, MessagesFrame, Play
+from launcher.console.frames import AnswerFrame, Ask, BuildingFrame, ConsoleFrame, MessagesFrame, Play
 from launcher.console.source import Reply
 from launcher.console.talk import Talk
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
-from protocol.messages import Advice
+from protocol.messages import Advice, MapBuilding
 
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
@@ -33,9 +33,18 @@ class AdviceSource:
         name: of the person.
         now_s: mission time.
         identity: opens the link in a team that has keys.
+        building: in which the mission is; None: on a single floor.
     """
 
-    def __init__(self, mission: Mission, name: str, now_s: Callable[[], float], identity: Identity | None) -> None:
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        now_s: Callable[[], float],
+        identity: Identity | None,
+        building: MapBuilding | None = None,
+    ) -> None:
+        self._building = building
         person = mission.entry(name)
         self._person, self._epoch_unix_s, self._now_s = person.name, mission.epoch_unix_s, now_s
         self._feed, self._told_s = Feed([person.name]), -math.inf
@@ -48,6 +57,10 @@ class AdviceSource:
         """Joins pages to the person's peer, for texts and voice."""
 
     def greeting(self) -> list[ConsoleFrame]:
+        """The building, if there is one, and the advice in force."""
+        return [*([] if self._building is None else [BuildingFrame(building=self._building)]), *self._in_force()]
+
+    def _in_force(self) -> list[ConsoleFrame]:
         """The advice in force, with the time for which it is still valid; a frame without messages if there is none."""
         now_s = self._now_s()
         for envelope in self._feed.latest.values():
@@ -59,14 +72,14 @@ class AdviceSource:
         return [MessagesFrame(time_s=now_s, messages=())]
 
     def look(self) -> list[ConsoleFrame]:
-        """The same whenever the peer has spoken, and once a second."""
+        """The advice in force, whenever the peer has spoken, and once a second."""
         for event in self._inbox.wait(0.0):
             if event is not None:
                 self._feed.hear(event)
         if not self._feed.take() and self._now_s() < self._told_s + TELL_S:
             return []
         self._told_s = self._now_s()
-        return self.greeting()
+        return self._in_force()
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Refuse."""

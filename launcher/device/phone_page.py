@@ -12,8 +12,10 @@ import msgspec
 
 from agents.peer.mission_clock import MissionClock
 from agents.peer.team_identity import identity_of
+from agents.situation.map_report import describe_building
 from launcher.console.companion import companion
 from launcher.console.door import Door
+from launcher.console.saved_map import read_saved_building
 from launcher.console.server import PAGE
 from launcher.console.serving import serve_until_told
 from launcher.device.advice_source import AdviceSource
@@ -81,7 +83,9 @@ def serve_phone(
     mission = folder.read_mission()
     clock = MissionClock(folder.path, mission.epoch_unix_s)
     protection = PhoneDoor(folder, mission.team, person, door.host).protection(door)
-    source = AdviceSource(mission, person, clock.now_s, identity_of(mission, person, clock.unix_s))
+    floor = read_saved_building(folder.path / mission.map_path)
+    building = None if floor is None or floor.building is None else describe_building(floor.building)
+    source = AdviceSource(mission, person, clock.now_s, identity_of(mission, person, clock.unix_s), building)
     serve_until_told(
         source, door, listener, protection=protection, enough=enough, farewell="Sightline has ended on your radio.",
         talk=source.talk, folders=FOLDERS,

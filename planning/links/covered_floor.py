@@ -8,12 +8,15 @@ from typing import Final, NamedTuple
 import numpy as np
 from numpy.typing import ArrayLike
 
+from planning.arrays import Floats
+from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 
 POINTS: Final = 1600
-"""The bounding box of the floor is judged at about so many points."""
+"""The bounding box of the floor is judged at about so many points. A building of n storeys gets √n times as many
+for the boxes of all its layers, so that its strips fit into a message."""
 
 MOST_STRIPS: Final = 1024
 
@@ -34,14 +37,23 @@ def find_covered(links: LinkModel, members: ArrayLike) -> Strips:
     """
     team = np.array(members, dtype=np.float64)
     labels = np.asarray(component_labels(links.linked(team, team)))
-    left, bottom, right, top = links.sight.bounds
-    pitch_m = math.ceil(10.0 * math.sqrt((right - left) * (top - bottom) / POINTS)) / 10.0
+    floors = links.sight.layers if isinstance(links.sight, BuildingFloor) else (links.sight,)
+    boxes = [floor.bounds for floor in floors]
+    storeys = 1 if links.sight.building is None else len(links.sight.building.storeys)
+    area_m2 = sum((right - left) * (top - bottom) for left, bottom, right, top in boxes)
+    pitch_m = math.ceil(10.0 * math.sqrt(area_m2 / (POINTS * math.sqrt(storeys)))) / 10.0
+    strips = np.concatenate([_find_strips(links, team[labels == labels[0]], box, pitch_m) for box in boxes])
+    return Strips(pitch_m, tuple((x0, x1, y) for x0, x1, y in strips.round(2)[:MOST_STRIPS].tolist()))
+
+
+def _find_strips(links: LinkModel, joined: Floats, box: tuple[float, float, float, float], pitch_m: float) -> Floats:
+    """The rows (s, 3) of :class:`Strips` within the bounds of one layer that are linked with any of (k, 2) members."""
+    left, bottom, right, top = box
     xs = np.arange(left + 0.5 * pitch_m, right + 0.5 * pitch_m, pitch_m)
     ys = np.arange(bottom + 0.5 * pitch_m, top + 0.5 * pitch_m, pitch_m)
     centres = np.stack(np.meshgrid(xs, ys), axis=2).reshape(-1, 2)
     points = pulled_inside(links.sight, centres)
     covered = np.hypot(*(points - centres).T) <= pitch_m
-    covered[covered] = links.linked(team[labels == labels[0]], points[covered]).any(axis=0)
+    covered[covered] = links.linked(joined, points[covered]).any(axis=0)
     row, edge = np.nonzero(np.diff(covered.reshape(len(ys), len(xs)), axis=1, prepend=False, append=False))
-    strips = np.column_stack([left + pitch_m * edge.reshape(-1, 2), ys[row[::2]]]).round(2)[:MOST_STRIPS]
-    return Strips(pitch_m, tuple((x0, x1, y) for x0, x1, y in strips.tolist()))
+    return np.column_stack([left + pitch_m * edge.reshape(-1, 2), ys[row[::2]]])

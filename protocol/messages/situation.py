@@ -11,6 +11,7 @@ import msgspec
 
 from protocol.messages.leading import Instruction
 from protocol.messages.wire_types import (
+    Coordinate,
     Count,
     Evidence,
     Extent,
@@ -167,8 +168,68 @@ class MapRoom(msgspec.Struct, frozen=True, kw_only=True):
     outline: Outline
 
 
+class MapStorey(msgspec.Struct, frozen=True, kw_only=True):
+    """A storey of a building."""
+
+    name: Text
+    elevation_m: Coordinate
+    """The height of its floor above a level that all storeys share."""
+
+
+class MapFlight(msgspec.Struct, frozen=True, kw_only=True):
+    """Stairs from one storey up to another."""
+
+    path: Annotated[tuple[Point, ...], msgspec.Meta(min_length=2, max_length=4)]
+    """Their middle line, from the lowest step over any turns to the highest, in the flight's own layer."""
+    foot: Count
+    """The layer of the lower storey."""
+    head: Count
+    """The layer of the upper storey."""
+    width_m: Extent
+
+
+class MapLift(msgspec.Struct, frozen=True, kw_only=True):
+    """A lift. Persons ride it, and robots do not."""
+
+    outline: Outline
+    """The cabin with its doorway, on the first of its storeys. It has the same x and y on the others."""
+    storeys: Annotated[tuple[Count, ...], msgspec.Meta(min_length=1, max_length=10)]
+    """The layers of the storeys at which it stops."""
+
+
+class MapBuilding(msgspec.Struct, frozen=True, kw_only=True):
+    """The storeys of a building, and what joins them.
+
+    Each storey and each flight is a *layer*. Layers count from 0: first the storeys, then the flights.
+    """
+
+    storeys: Annotated[tuple[MapStorey, ...], msgspec.Meta(min_length=1, max_length=10)]
+    """In the order of their layers, which need not be that of their elevations."""
+    flights: Annotated[tuple[MapFlight, ...], msgspec.Meta(max_length=40)] = ()
+    lifts: Annotated[tuple[MapLift, ...], msgspec.Meta(max_length=1000)] = ()
+    middle_x_m: Coordinate = 0.0
+    """The middle of the building along x."""
+
+
+class MapLayer(msgspec.Struct, frozen=True, kw_only=True):
+    """The floor of a storey or a flight. Fields without a meaning here are as in ``map``.
+
+    A flight is an obstacle on both its storeys. The floors of a flight and of a storey overlap by 1 m on either side
+    of the step at which they meet.
+    """
+
+    layer: Count
+    outer: Outline
+    holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
+    unexplored: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
+    unexplored_holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
+
+
 class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
-    """The map of the mission, simplified for drawing."""
+    """The map of the mission, simplified for drawing.
+
+    In a building, ``outer`` to ``unexplored_holes`` are the floor of layer 0, and ``rooms`` are those of all storeys.
+    """
 
     name: Text
     outer: Outline
@@ -181,3 +242,7 @@ class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     """Known floor and walls that lie within these regions."""
     rooms: Annotated[tuple[MapRoom, ...], msgspec.Meta(max_length=2000)] = ()
     """The rooms that have names. Where rooms overlap, the smallest one counts."""
+    building: MapBuilding | None = None
+    """Null: the map is a single floor."""
+    layers: Annotated[tuple[MapLayer, ...], msgspec.Meta(max_length=49)] = ()
+    """The floors of a building's other layers."""

@@ -86,9 +86,10 @@ export function takingBack({ robot, agent = null }) {
 
 /**
  * @param {[Point, Point]} box opposite corners of a rectangle
+ * @param {string} storey in words; empty on a single floor
  * @returns {{title: string, choices: Choice[]}}
  */
-export function choicesForArea(box) {
+export function choicesForArea(box, storey) {
   const [[x0, y0], [x1, y1]] = box.map(toCentimetres);
   /** @type {Point[]} */
   const area = [
@@ -97,7 +98,7 @@ export function choicesForArea(box) {
     [x1, y1],
     [x0, y1],
   ];
-  const size = `${Math.abs(x1 - x0).toFixed(1)} × ${Math.abs(y1 - y0).toFixed(1)} m`;
+  const size = `${Math.abs(x1 - x0).toFixed(1)} × ${Math.abs(y1 - y0).toFixed(1)} m${storey && ` ${storey}`}`;
   const choices = AREA_ORDERS.map(({ key, what, verb, effect }) => ({
     key,
     label: `${verb} this area`,

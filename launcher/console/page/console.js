@@ -28,6 +28,8 @@ import { setPlaying, showPlayer } from "./player.js";
 import { Questions } from "./questions.js";
 import { Revisions } from "./revisions.js";
 import { showRoute } from "./route.js";
+import { Stack } from "./stack.js";
+import { StoreyChoice } from "./storey_choice.js";
 import { Strip } from "./strip.js";
 import { Talk } from "./talk/talk.js";
 import { Team } from "./team.js";
@@ -36,7 +38,7 @@ import { describeDisc, isSpread } from "./whereabouts.js";
 import { called, clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
-/** @import {Askable, CapacityFrame, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
+/** @import {Askable, CapacityFrame, FloorMap, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
 
 /** Time between two looks at words and lists; the map is quicker. */
 const WORDS_MS = 250;
@@ -70,6 +72,8 @@ export class OperatorConsole {
     (place, peer, at) => this.tap(place, peer, at),
     (box) => this.offerArea(box),
   );
+  stack = new Stack(part("storeys"), (storey) => this.chooseStorey(storey));
+  storeys = new StoreyChoice();
   revisions = new Revisions();
   questions = new Questions(
     part("asking"),
@@ -134,8 +138,8 @@ export class OperatorConsole {
       if (frame.kind === "capacity") this.takeProbes(frame);
       return this.write(); // the timers of a hidden page are slow, and a mayday must not wait for them
     }
-    if (frame.kind === "map") return this.chart.setMap(frame.map);
-    if (frame.kind === "plan") return this.chart.setPlan(frame);
+    if (frame.kind === "map") return this.setMap(frame.map);
+    if (frame.kind === "plan") return this.chart.addPlan(frame);
     if (frame.kind === "revision") return this.revisions.add(frame);
     if (frame.kind === "playing") {
       this.playing = frame;
@@ -163,6 +167,13 @@ export class OperatorConsole {
     }
   }
 
+  /** @param {FloorMap} map */
+  setMap(map) {
+    this.chart.setMap(map);
+    this.stack.setMap(map, this.chart.building);
+    document.body.classList.toggle("building", this.chart.building.hasStoreys);
+  }
+
   /** Probes bear on the contact, so the moment is made anew. @param {CapacityFrame} frame */
   takeProbes(frame) {
     this.team?.setProbed(frame);
@@ -177,13 +188,14 @@ export class OperatorConsole {
     if (before?.team !== mission.team || before.epoch_unix_s !== mission.epoch_unix_s) {
       this.history = new History();
       this.questions.reset();
+      this.storeys.resume();
       this.latest = null;
     }
     if (!this.latest || source !== "live") this.talk.reset();
     [this.mission, this.source, this.may, this.playing] = [mission, source, orders, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
     this.revisions = new Revisions();
-    this.chart.setPlan(null);
+    this.chart.underlays.clear();
     this.chart.radii_m = new Map(Object.entries(mission.radii_m));
     this.startCrew(mission.crew);
     this.heard_ms = performance.now();
@@ -205,15 +217,46 @@ export class OperatorConsole {
 
   /** @param {Moment} moment @param {boolean} still */
   show(moment, still) {
-    const { time_s } = moment;
+    const [{ time_s }, { hasStoreys }] = [moment, this.chart.building];
     const trails = [...moment.peers.values()].map(({ name, role }) => {
       const own = role === "tracked_agent";
       const place = (/** @type {Moment} */ then) =>
         then.persons.some((one) => one.name === name && isSpread(one)) ? null : placeOf(then, name);
-      return { name, points: this.history.trail(place, time_s - (own ? PERSON_TRAIL_S : ROBOT_TRAIL_S), time_s) };
+      return {
+        name,
+        points: this.history.trail(place, time_s - (own ? PERSON_TRAIL_S : ROBOT_TRAIL_S), time_s, hasStoreys),
+      };
     });
     this.chart.setAreas(this.revisions.at(time_s));
     this.chart.show(moment, trails, still);
+    this.followStorey();
+  }
+
+  /**
+   * Go to the storey of whoever is kept in the centre, or else of the selected person, a caller, or the first person.
+   * The storey stays while the operator is about to give an order on it.
+   */
+  followStorey() {
+    const { chart, shown } = this;
+    if (!shown || !chart.building.hasStoreys || chart.marking || chart.target || this.sends || this.menu.isOpen) return;
+    const inside = shown.persons.filter(({ outside }) => !outside).map(({ name }) => name);
+    const person = [chart.selected, ...this.mayday.callers, ...inside].find((name) => name && inside.includes(name));
+    const name = (chart.following && chart.selected) || person;
+    const storey = name ? this.storeys.next(chart.building, shown, name, chart.shown.storey) : chart.shown.storey;
+    if (storey !== chart.shown.storey) chart.setStorey(storey);
+  }
+
+  /** Show a storey, and stay there. @param {number} storey */
+  chooseStorey(storey) {
+    this.storeys.follows = false;
+    this.chart.setStorey(storey);
+    this.write();
+  }
+
+  toggleWithPerson() {
+    if (this.storeys.follows) return this.chooseStorey(this.chart.shown.storey);
+    this.storeys.resume();
+    this.write();
   }
 
   /** Bring words and lists up to date. */
@@ -239,7 +282,11 @@ export class OperatorConsole {
     part("source").textContent = phase ? `${kind}, ${phase}` : kind;
     part("now").hidden = !past;
     part("follow").ariaPressed = String(this.chart.following);
-    part("plan").hidden = !this.chart.underlay;
+    this.followStorey();
+    const { building, storey } = this.chart.shown;
+    this.stack.show(building, storey, shown, this.chart.colours);
+    part("with-person").ariaPressed = String(this.storeys.follows);
+    part("plan").hidden = !this.chart.underlays.has(storey);
     part("plan").ariaPressed = String(this.chart.showsPlan);
     part("area").ariaPressed = String(this.chart.marking);
     this.hint(this.hintText());
@@ -247,7 +294,7 @@ export class OperatorConsole {
     const given = latest.chain?.instructions ?? [];
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = given.every((order) => order.robot || order.agent);
     const { rooms } = this.chart;
-    showFacts(part("facts"), shown, this.ledFor(shown));
+    showFacts(part("facts"), shown, this.ledFor(shown), building);
     showAttention(part("alarms"), shown, past ? judge(past, 0) : now, this.mayday.callers);
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
@@ -258,7 +305,7 @@ export class OperatorConsole {
       const box = button.getBoundingClientRect();
       this.tap(null, peer, [box.left, box.bottom - 10]);
     };
-    showPersons(part("persons"), shown, this.chart.selected, pick);
+    showPersons(part("persons"), shown, building, this.chart.selected, pick);
     showPeers(part("peers"), shown, rooms, this.chart.selected, pick);
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }
@@ -316,7 +363,7 @@ export class OperatorConsole {
     const person = moment?.persons.find((one) => one.name === name);
     if (!moment || !this.mission || !person) return "";
     const speed_m_s = moment.isCrew ? this.mission.crew[name].speed_m_s : this.mission.agent_speed_m_s;
-    return describeDisc(person, speed_m_s * Math.abs(time_s - moment.time_s));
+    return describeDisc(person, speed_m_s * Math.abs(time_s - moment.time_s), this.chart.building);
   }
 
   /** For how long the leader of a moment had led. @param {Moment} moment */
@@ -389,7 +436,7 @@ export class OperatorConsole {
     this.setMarking(false);
     if (this.past) return;
     this.chart.box = box;
-    const { title, choices } = choicesForArea(box);
+    const { title, choices } = choicesForArea(box, this.chart.building.describeLayer(box[0]));
     this.menu.open(title, choices, this.chart.toWindow(box[1]));
   }
 

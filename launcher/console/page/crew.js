@@ -2,9 +2,10 @@
 
 import { linkHolds } from "./links.js";
 import { fill, keep } from "./lists.js";
-import { describeRooms } from "./whereabouts.js";
+import { describeWhere } from "./whereabouts.js";
 import { ADVICE, lasting, shortened, within } from "./words.js";
 
+/** @import {Building} from "./building.js" */
 /** @import {Moment, Peer, Person, PersonState, Standing} from "./types.js" */
 
 /** @type {Partial<Record<PersonState, string>>} what an operator must be told besides the contact */
@@ -61,10 +62,11 @@ export function showBadges(list, moment) {
 /**
  * @param {HTMLElement} list
  * @param {Moment} moment
+ * @param {Building} building
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPersons(list, moment, selected, choose) {
+export function showPersons(list, moment, building, selected, choose) {
   keep(
     list,
     moment.isCrew ? moment.persons : [],
@@ -78,7 +80,7 @@ export function showPersons(list, moment, selected, choose) {
         ["b", shortened(name, 14)],
         ["em", priority],
         ["span", words],
-        ["small", person.outside ? "" : details(person)],
+        ["small", person.outside ? "" : details(person, building)],
       ]);
       button.className = `${standing} ${priority}`;
       button.ariaPressed = String(name === selected);
@@ -88,8 +90,8 @@ export function showPersons(list, moment, selected, choose) {
   );
 }
 
-/** The person's link, room, region and advice. @param {Person} person */
-function details(person) {
+/** The person's link, storey, room, region and advice. @param {Person} person @param {Building} building */
+function details(person, building) {
   const { name, contact, estimate, within_m, advice } = person;
   const last = contact?.links.at(-1);
   const via = last?.ends.includes(name) && linkHolds(last) ? `via ${last.ends.find((end) => end !== name)}` : "";
@@ -98,5 +100,5 @@ function details(person) {
   const old = age_s >= FRESH_S ? `, ${lasting(age_s)} ago` : "";
   const region = within_m === null ? "not found yet" : `within ${within(within_m)}${old}`;
   const told = advice ? `“${ADVICE[advice.body.what]}”${advice.onDevice ? "" : " not confirmed"}` : "";
-  return [link, describeRooms(person), region, told].filter((part) => part).join(" · ");
+  return [link, describeWhere(person, building), region, told].filter((part) => part).join(" · ");
 }

@@ -13,6 +13,7 @@ const HOLD_UPS = new Map([
   ["scan", "a free scan"],
   ["person", "the person"],
   ["ground", "the leader's grant"],
+  ["stairs", "the person on the stairs"],
   ["choice", "a link or for room"],
 ]);
 
@@ -28,9 +29,10 @@ export function describeDriving({ driving, place }, rooms) {
   const cause = activity === "stuck" ? "stuck" : limit || (stays ? "choice" : "");
   if (!cause) return activity === "resting" ? "rests" : "drives freely";
   const named = waits_for && waits_for !== "agent" ? shortened(waits_for, 18) : "";
-  const what = named || HOLD_UPS.get(cause) || `its limit '${cause}'`;
+  const what =
+    (named && cause === "stairs" ? `${named} on the stairs` : named) || HOLD_UPS.get(cause) || `its limit '${cause}'`;
   const does = cause === "stuck" ? "is stuck" : `${activity === "driving" ? "slows down" : "waits"} for ${what}`;
-  const where = ["lease", "operator"].includes(cause) ? "" : in_door ? "the door" : place && rooms.at(place);
+  const where = ["lease", "operator", "stairs"].includes(cause) ? "" : in_door ? "the door" : place && rooms.at(place);
   return where ? `${does} in ${where}` : does;
 }
 

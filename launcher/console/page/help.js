@@ -2,11 +2,14 @@
 
 import { drawSample, LOOKS } from "./map/corrections.js";
 import { COVERED, LOSSY } from "./map/coverage.js";
+import { drawStub } from "./map/elsewhere.js";
 import { drawGround, drawIntention } from "./map/intentions.js";
+import { drawCabin, drawSteps } from "./map/joints.js";
 import { drawBase, drawLink, drawPerson, drawRobot } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 
 /** @import {Palette} from "./map/palette.js" */
+/** @import {Point} from "./types.js" */
 
 /** @typedef {{keys: string[], shown: string, does: string, run: (key: string) => void}} Key */
 /** @typedef {(context: CanvasRenderingContext2D, colours: Palette) => void} Drawing */
@@ -59,18 +62,35 @@ const SIGNS = [
   ),
 ];
 
+/** @param {number[]} xs @param {number[]} ys @returns {Point[]} */
+const points = (xs, ys) => xs.map((x, i) => [x, ys[i]]);
+
+/** @type {[string, Drawing][]} */
+const BUILDING_SIGNS = [
+  [
+    "link to the storey above, or a higher one",
+    (context, colours) => drawStub(context, [8, 16], [50, 16], true, "sees", colours),
+  ],
+  [
+    "stairs; the arrows point up",
+    (context, colours) => drawSteps(context, { path: points([6, 58], [16, 16]), width_m: 22 }, 1, colours),
+  ],
+  ["lift", (context, colours) => drawCabin(context, points([20, 44, 44, 20], [4, 4, 28, 28]), 1, colours)],
+];
+
 /**
  * @param {HTMLDialogElement} dialog
  * @param {Key[]} keys
  * @param {Palette} colours
+ * @param {boolean} hasStoreys
  */
-export function showHelp(dialog, keys, colours) {
+export function showHelp(dialog, keys, colours, hasStoreys) {
   const close = document.createElement("button");
   close.textContent = "Close";
   close.onclick = () => dialog.close();
   /** @type {[HTMLCanvasElement, Drawing][]} */
   const drawings = [];
-  const signs = SIGNS.map(([does, draw]) => {
+  const signs = [...SIGNS, ...(hasStoreys ? BUILDING_SIGNS : [])].map(([does, draw]) => {
     const canvas = document.createElement("canvas");
     drawings.push([canvas, draw]);
     return row(canvas, does);

@@ -1,5 +1,7 @@
 /** The moments that the page has seen, one a second. */
 
+import { beside } from "./building.js";
+
 /** @import {Moment, Point} from "./types.js" */
 
 const MOST = 7200;
@@ -60,8 +62,9 @@ export class History {
    * @param {(moment: Moment) => Point | null | undefined} place
    * @param {number} from_s
    * @param {number} to_s
+   * @param {boolean} hasStoreys whether the places may be in different layers
    */
-  trail(place, from_s, to_s) {
+  trail(place, from_s, to_s, hasStoreys) {
     /** @type {Point[]} */
     const trail = [];
     for (let second = Math.max(this.#first, Math.floor(from_s)); second < to_s; second++) {
@@ -70,7 +73,8 @@ export class History {
       if (point) trail.push(point);
     }
     return trail.map(([x, y], i) => {
-      const [one, other] = [trail[Math.max(0, i - 1)], trail[Math.min(trail.length - 1, i + 1)]];
+      const around = [trail[Math.max(0, i - 1)], trail[Math.min(trail.length - 1, i + 1)]];
+      const [one, other] = hasStoreys ? around.map((point) => beside(point, [x, y])) : around;
       return /** @type {Point} */ ([(one[0] + x + other[0]) / 3, (one[1] + y + other[1]) / 3]);
     });
   }

@@ -44,8 +44,20 @@ export function listen(page) {
     { keys: [" "], shown: "Space", does: "pause or play", run: () => page.playing && button("pause").click() },
     { keys: ["<", ">"], shown: "< >", does: "slower, faster", run: (key) => changeSpeed(page, key === ">" ? 1 : -1) },
     { keys: ["Escape"], shown: "Esc", does: "deselect; back to now", run: () => letGo(page) },
-    { keys: ["?"], shown: "?", does: "this list", run: () => showHelp(dialog, keys, chart.colours) },
+    {
+      keys: ["?"],
+      shown: "?",
+      does: "this list",
+      run: () => showHelp(dialog, inUse(), chart.colours, chart.building.hasStoreys),
+    },
   ];
+  /** @type {Key[]} */
+  const inBuildings = [
+    { keys: ["PageUp"], shown: "Page ↑", does: "the storey above", run: () => changeStorey(page, -1) },
+    { keys: ["PageDown"], shown: "Page ↓", does: "the storey below", run: () => changeStorey(page, 1) },
+    { keys: ["s"], shown: "S", does: "go from storey to storey with the person", run: () => page.toggleWithPerson() },
+  ];
+  const inUse = () => (chart.building.hasStoreys ? [...keys, ...inBuildings] : keys);
   /** @type {[string, string][]} */
   const buttons = [
     ["area", "a"],
@@ -54,11 +66,15 @@ export function listen(page) {
     ["whole", "0"],
     ["follow", "f"],
     ["plan", "p"],
+    ["with-person", "s"],
     ["theme", "d"],
     ["help", "?"],
   ];
   for (const [id, key] of buttons) {
-    button(id).onclick = () => keys.find((entry) => entry.keys.includes(key))?.run(key);
+    button(id).onclick = () =>
+      inUse()
+        .find((entry) => entry.keys.includes(key))
+        ?.run(key);
   }
   window.addEventListener("keydown", (event) => {
     const covered = document.querySelector("dialog[open]") || page.menu.isOpen;
@@ -66,7 +82,7 @@ export function listen(page) {
     const focus = /** @type {HTMLElement} */ (document.activeElement ?? document.body);
     const own = focus.matches("select, input") || (focus.matches("button") && [" ", "Enter"].includes(event.key));
     const name = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-    const entry = own ? null : keys.find((one) => one.keys.includes(name));
+    const entry = own ? null : inUse().find((one) => one.keys.includes(name));
     if (!entry) return;
     event.preventDefault();
     entry.run(name);
@@ -111,6 +127,12 @@ function toggleTruth({ chart }) {
   chart.touch();
 }
 
+/** @param {OperatorConsole} page @param {number} down storeys */
+function changeStorey(page, down) {
+  const { building, storey } = page.chart.shown;
+  page.chooseStorey(building.downward[building.downward.indexOf(storey) + down] ?? storey);
+}
+
 /** @param {OperatorConsole} page */
 function chooseNext(page) {
   const names = [...(page.shown?.peers.values() ?? [])]
@@ -121,7 +143,7 @@ function chooseNext(page) {
 
 /** @param {OperatorConsole} page */
 function toggleTarget(page) {
-  page.setTarget(page.chart.target ? null : page.chart.view.center);
+  page.setTarget(page.chart.target ? null : page.chart.shown.center);
 }
 
 /** @param {OperatorConsole} page @param {Point} way */
@@ -137,7 +159,7 @@ function offer(page) {
   const { chart, shown } = page;
   const robot = chart.target ? null : (shown?.peers.get(chart.selected ?? "") ?? null);
   const place =
-    shown && robot ? (placeOf(shown, robot.name) ?? chart.view.center) : (chart.target ?? chart.view.center);
+    shown && robot ? (placeOf(shown, robot.name) ?? chart.shown.center) : (chart.target ?? chart.shown.center);
   if (place) page.tap(robot ? null : place, robot, chart.toWindow(place));
 }
 

@@ -4,9 +4,10 @@ import { describeOutlook, dutyOf, LOW, percent } from "./batteries.js";
 import { describeDriving, escortOf } from "./driving.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
-import { describeRooms } from "./whereabouts.js";
+import { describeWhere } from "./whereabouts.js";
 import { ADVICE, instruction, lasting, MODES, sentence, shortened, within } from "./words.js";
 
+/** @import {Building} from "./building.js" */
 /** @import {Rooms} from "./rooms.js" */
 /** @import {Instruction, Moment, Peer, Person} from "./types.js" */
 
@@ -37,8 +38,9 @@ function describeAdvice(advice) {
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
+ * @param {Building} building
  */
-export function showFacts(list, moment, led_s) {
+export function showFacts(list, moment, led_s, building) {
   const { chain, peers, relays, persons, isCrew } = moment;
   const [{ estimate, within_m, advice }, outlook] = [persons[0], describeOutlook(moment)];
   const robots = [...peers.values()].filter((peer) => peer.role === "robot");
@@ -47,7 +49,7 @@ export function showFacts(list, moment, led_s) {
   const age_s = estimate?.age_s ?? null;
   const heard = age_s === null ? "no signal yet" : age_s < 2 ? "updated just now" : `updated ${lasting(age_s)} ago`;
   const size = within_m === null ? "unknown" : `within ${within(within_m)}`;
-  const room = describeRooms(persons[0]);
+  const room = describeWhere(persons[0], building);
   const leader = chain?.leader;
   const gone = leader && peers.get(leader)?.up === false;
   const led = gone ? "no contact; election under way" : leader ? `for ${lasting(led_s)}` : "election under way";
@@ -129,11 +131,12 @@ export function showPeers(list, { peers, relays, chain, alarms }, rooms, selecte
       const state = out.has(name) ? "taken out" : lost ? "not localised" : up ? mode : "no contact";
       const isOffFloor = alarms.some(({ cause, who }) => cause === "robot_off_floor" && who === name);
       const why = isOffFloor ? "stands where the map is closed" : describeDriving(peer, rooms);
+      const storey = rooms.building.hasStoreys && peer.place ? rooms.building.nameLayer(peer.place) : "";
       fill(button, [
         ["b", shortened(name, 18)],
         ["span", up && chain?.leader === name ? `leader, ${state}` : state],
         ["output", peer.battery ? percent(peer.battery) : ""],
-        ["small", isThere(peer) ? why : ""],
+        ["small", [storey, isThere(peer) ? why : ""].filter((words) => words).join(" · ")],
       ]);
       showCharge(/** @type {HTMLElement} */ (button.children[2]), peer.battery);
       const kind = fixed ? "base" : relays.has(name) ? "relay" : "spare";

@@ -1,5 +1,6 @@
 /** What the team has said of one person: where they are, and what they are advised to do. */
 
+import { beside } from "./building.js";
 import { distance_m } from "./words.js";
 
 /** @import {Advice, Estimate, Person, Point} from "./types.js" */
@@ -50,13 +51,14 @@ export class PersonNews {
   }
 
   /**
-   * The distance to the farthest corner of the person's region, and what the person can have walked since.
+   * The distance to the farthest corner of the person's region as seen from above, and what the person can have walked since.
    * @param {number} now_s
    */
   #bound(now_s) {
     if (!this.estimate?.body.center) return { within_m: null, walked_m: 0 };
-    const { center, outline, age_s } = this.estimate.body;
-    const farthest_m = outline.flat().reduce((most_m, corner) => Math.max(most_m, distance_m(center, corner)), 0);
+    const { center, outline, age_s, storeys } = this.estimate.body;
+    const corners = outline.flat().map((corner) => (storeys.length ? beside(corner, center) : corner));
+    const farthest_m = corners.reduce((most_m, corner) => Math.max(most_m, distance_m(center, corner)), 0);
     // The team lets a region grow until it reports it. An announced position stays a point.
     const walked_s = now_s - this.estimate.time_s + (outline.length ? 0 : (age_s ?? 0));
     const walked_m = this.#speed_m_s * walked_s;

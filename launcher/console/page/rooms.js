@@ -1,5 +1,6 @@
 /** The named rooms of the map: which one holds a position, and where its name can stand. */
 
+import { Building } from "./building.js";
 import { place } from "./words.js";
 
 /** @import {MapRoom, Point} from "./types.js" */
@@ -18,8 +19,9 @@ export class Rooms {
   /** @type {Space[]} the smallest room first */
   spaces;
 
-  /** @param {MapRoom[]} rooms */
-  constructor(rooms = []) {
+  /** @param {MapRoom[]} rooms of all storeys */
+  constructor(rooms = [], building = new Building()) {
+    this.building = building;
     this.#rooms = [...rooms].sort((one, other) => area(one.outline) - area(other.outline));
     this.spaces = this.#rooms.map(spaceOf);
   }
@@ -32,10 +34,10 @@ export class Rooms {
     return room?.name ?? "";
   }
 
-  /** A position in words: "Office 3 (12.1, 4.0)". @param {Point} point */
+  /** A position in words: "Office 3 (12.1, 4.0)", and in a building with "on storey first". @param {Point} point */
   describe(point) {
-    const name = this.at(point);
-    return name ? `${name} (${place(point)})` : place(point);
+    const [name, there] = [this.at(point), place(this.building.inFrame(point))];
+    return `${name ? `${name} (${there})` : there} ${this.building.describeLayer(point)}`.trimEnd();
   }
 }
 

@@ -1,5 +1,6 @@
 /** What server and page say to each other. The messages' bodies are those of docs/messages. Metres, seconds, radians. */
 
+/** In a building, a position is a point of the plane of building.js. */
 export type Point = [number, number];
 export type Mode = "arrived" | "holding" | "moving" | "retreating" | "waiting" | "yielding";
 export type Role = "base_station" | "robot" | "tracked_agent";
@@ -19,13 +20,34 @@ export interface Mission {
   epoch_unix_s?: number;
 }
 
-export interface FloorMap {
-  name: string;
+export interface FloorRings {
   outer: Point[];
   holes: Point[][];
   unexplored: Point[][];
   unexplored_holes: Point[][];
+}
+
+/** In a building, its own rings are those of layer 0. */
+export interface FloorMap extends FloorRings {
+  name: string;
   rooms: MapRoom[];
+  building: MapBuilding | null;
+  layers: (FloorRings & { layer: number })[];
+}
+
+export interface Flight {
+  /** From the foot to the head. */
+  path: Point[];
+  foot: number;
+  head: number;
+  width_m: number;
+}
+
+export interface MapBuilding {
+  storeys: { name: string; elevation_m: number }[];
+  flights: Flight[];
+  lifts: { outline: Point[]; storeys: number[] }[];
+  middle_x_m: number;
 }
 
 export interface MapRoom {
@@ -40,6 +62,7 @@ export interface PlanFrame {
   webp: string;
   /** Left, bottom, right and top, metres. */
   bounds: [number, number, number, number];
+  storey: number;
 }
 
 export type AreaKind = "obstacle" | "thin" | "blocked" | "closed" | "floor" | "opened" | "doubted" | "seen_through";
@@ -123,6 +146,8 @@ export interface Estimate {
   outline: Point[][];
   age_s: number | null;
   rooms: string[];
+  /** Those on which the person may be, that of the centre first; empty on a single floor. */
+  storeys: string[];
 }
 
 export type Evidence = "heard" | "ranged" | "driver" | "map";
@@ -306,6 +331,7 @@ export type Frame =
   | Playing
   | Answer
   | { kind: "map"; map: FloorMap }
+  | { kind: "building"; building: MapBuilding }
   | PlanFrame
   | { kind: "past"; frames: MessagesFrame[] }
   | { kind: "peers"; up: string[] }

@@ -4,13 +4,15 @@ import { part, setText } from "./lists.js";
 import { describeWay, drawWay } from "./way.js";
 import { ADVICE } from "./words.js";
 
+/** @import {Building} from "./building.js" */
 /** @import {Advice} from "./types.js" */
 
 /**
  * @param {Advice | null} advice null: none is in force
  * @param {string} whyNone
+ * @param {Building} building
  */
-export function showAdvice(advice, whyNone) {
+export function showAdvice(advice, whyNone, building) {
   document.body.dataset.advice = advice?.what ?? "none";
   const title = advice ? ADVICE[advice.what] : "No advice";
   document.title = `${title} · Sightline`;
@@ -19,6 +21,9 @@ export function showAdvice(advice, whyNone) {
   part("detail").classList.toggle("time", for_s !== null);
   if (!advice) setText(part("detail"), whyNone);
   else if (for_s !== null) setText(part("detail"), `for about ${Math.max(1, Math.round(for_s))} s`);
-  else setText(part("detail"), `${advice.text.replace(`${title}.`, "")} ${describeWay(advice.way)}`.trim());
-  drawWay(part("way"), advice?.way ?? []);
+  else setText(part("detail"), `${advice.text.replace(`${title}.`, "")} ${describeWay(advice.way, building)}`.trim());
+  drawWay(
+    part("way"),
+    (advice?.way ?? []).map((position) => building.inFrame(position)),
+  );
 }

@@ -1,6 +1,7 @@
 /** The person's page: puts its parts together. It shows an advice only for as long as that is valid. */
 
 import { showAdvice } from "./advice.js";
+import { Building } from "./building.js";
 import { Checks } from "./checks.js";
 import { Feed } from "./feed.js";
 import { part, setText } from "./lists.js";
@@ -32,6 +33,7 @@ class Phone {
   walking = new Walking();
   checks = new Checks(this.talk, this.walking);
   signals = new Signals();
+  building = new Building();
   /** @type {Advice | null} */
   advice = null;
   /** When the advice came, by both clocks: one stands while a phone sleeps, and the other can be set. */
@@ -61,6 +63,7 @@ class Phone {
   take(frame) {
     this.heard_ms = performance.now();
     this.talk.take(frame);
+    if (frame.kind === "building") this.building = new Building(frame.building);
     if (frame.kind === "ended") [this.ended, this.advice] = [frame.text, null];
     if (frame.kind === "messages") {
       const body = frame.messages[0]?.body;
@@ -77,7 +80,7 @@ class Phone {
     const age_ms = Math.max(performance.now() - this.advised.steady_ms, Date.now() - this.advised.wall_ms);
     const advice = this.advice && age_ms < 1000 * this.advice.valid_for_s ? this.advice : null;
     const why = this.feed.isOpen ? "Your radio is silent." : "This phone cannot reach your radio.";
-    showAdvice(advice, `${this.ended || why} Do not go on.`);
+    showAdvice(advice, `${this.ended || why} Do not go on.`, this.building);
     const talks = this.talk.microphone.isSending || this.talk.speaker.isHearing;
     this.signals.tell(advice?.what ?? "none", this.walking.stands, talks);
     this.checks.show();

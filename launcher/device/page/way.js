@@ -1,7 +1,9 @@
 /** The way back, in words and as a drawing. A phone has no heading on the map, so the first stretch points upward. */
 
+import { climbed } from "./building.js";
 import { distance_m } from "./words.js";
 
+/** @import {Building} from "./building.js" */
 /** @import {Point} from "./types.js" */
 
 /** A smaller bend is no turn, and a shorter stretch is not told. */
@@ -27,10 +29,35 @@ function heading_rad(from, to) {
 }
 
 /**
- * Such as "4 m, then left 3 m."; empty if the way is not known.
- * @param {Point[]} way
+ * Such as "About 4 m, then left 3 m.", or "About 4 m, then the stairs down to ground."; empty if the way is not known.
+ * @param {Point[]} way positions
+ * @param {Building} building
  */
-export function describeWay(way) {
+export function describeWay(way, building) {
+  /** @type {Point[][]} each in one layer */
+  const pieces = [];
+  for (const [i, position] of way.entries()) {
+    if (!i || building.layerOf(position) !== building.layerOf(way[i - 1])) pieces.push([]);
+    pieces[pieces.length - 1].push(position);
+  }
+  const told = pieces.flatMap((piece, i) => {
+    const [flight, next] = [building.flightAt(piece[0]), pieces[i + 1]?.[0]];
+    if (flight) {
+      const [first, last] = [piece[0], piece[piece.length - 1]].map((position) => climbed(flight, position));
+      const isUp = next ? building.layerOf(next) === flight.head : last > first;
+      const goal = next ? ` to ${building.nameLayer(next)}` : "";
+      return next || last !== first ? [`the stairs ${isUp ? "up" : "down"}${goal}`] : [];
+    }
+    const ride = next && !building.flightAt(next) ? [`the lift to ${building.nameLayer(next)}`] : [];
+    return [...describeStretches(piece), ...ride];
+  });
+  if (!told.length) return "";
+  const words = `${told.slice(0, MOST_TOLD).join(", then ")}${told.length > MOST_TOLD ? ", and on." : "."}`;
+  return `${words.startsWith("the") ? "Take" : "About"} ${words}`;
+}
+
+/** Such as "4 m" and "left 3 m". @param {Point[]} way in one layer */
+function describeStretches(way) {
   const points = corners(way);
   /** @type {{turn: string, length_m: number, heading_rad: number}[]} */
   const stretches = [];
@@ -42,9 +69,7 @@ export function describeWay(way) {
     else
       stretches.push({ turn: last ? (bend > 0 ? "left\u00a0" : "right\u00a0") : "", length_m, heading_rad: heading });
   }
-  if (!stretches.length) return "";
-  const told = stretches.slice(0, MOST_TOLD).map(({ turn, length_m }) => `${turn}${Math.round(length_m)}\u00a0m`);
-  return `About ${told.join(", then ")}${stretches.length > MOST_TOLD ? ", and on." : "."}`;
+  return stretches.map(({ turn, length_m }) => `${turn}${Math.round(length_m)}\u00a0m`);
 }
 
 /**

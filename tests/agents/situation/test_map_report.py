@@ -8,9 +8,10 @@ import shapely
 
 import maps
 from agents.situation import map_report
-from agents.situation.map_report import SIMPLER_M, describe_map
+from agents.situation.map_report import SIMPLER_M, describe_map, rebuild
 from planning.environment import Environment
-from protocol.messages import MapReport
+from protocol.messages import Envelope, MapReport, decode, encode
+from tests.tower import UPPER_FLIGHT, at, tower
 
 ROOM = [(0, 0), (10, 0), (10, 6), (0, 6)]
 
@@ -45,3 +46,25 @@ def test_a_wall_with_very_many_corners_becomes_short_enough(monkeypatch: pytest.
     said = describe_map(Environment(np.column_stack([20.0 * np.cos(angles), 20.0 * np.sin(angles)])))
     assert 20 < len(said.outer) <= 60
     assert floor(said).area == pytest.approx(np.pi * 400.0, rel=0.02)
+
+
+def test_a_building_can_be_rebuilt_from_its_message() -> None:
+    whole = tower()
+    said = decode(
+        encode(Envelope(sender="base", incarnation=0, sequence=0, sent_at_s=0.0, body=describe_map(whole)))
+    ).body
+    assert rebuild(said.building) == whole.building
+    assert said.building.flights[1].path[0] == at(7.5, 3, UPPER_FLIGHT)
+    assert [one.layer for one in said.layers] == [1, 2, 3, 4]
+    for drawn, layer in zip((said, *said.layers), whole.layers, strict=True):
+        assert shapely.hausdorff_distance(floor(drawn).boundary, layer.polygon.boundary) <= 2 * SIMPLER_M
+    assert {room.name: whole.building.layer_of(room.outline[0]) for room in said.rooms} == {
+        "Lobby": 0,
+        "Store": 1,
+        "Lab": 2,
+    }
+
+
+def test_a_single_floor_is_no_building() -> None:
+    said = describe_map(Environment(ROOM))
+    assert (said.building, said.layers) == (None, ())

@@ -35,7 +35,7 @@ class Growing:
     mission: Mission
     source: Literal["simulation", "recording"] = "simulation"
     map: MapReport = MAP
-    plan: PlanFrame | None = None
+    plans: tuple[PlanFrame, ...] = ()
     reel: Reel = field(default_factory=Reel)
     duration_s: float = DURATION_S
     orders: tuple[str, ...] = ("order",)

@@ -19,6 +19,7 @@ from planning.radio.coverage import Coverage
 from planning.radio.learning import expected_loss_db
 from planning.radio.path_loss import fading_margin_db
 from planning.radio.radio_model import RadioModel
+from tests.tower import ATTIC, GROUND, UPPER, at, tower
 
 RADIO = RadioModel(model="path-loss", links="radio")
 OFFICE = Environment.load(maps.path("office"))
@@ -87,3 +88,20 @@ def test_the_covered_floor_is_where_a_joined_member_reaches():
     reached = links.between(members, points).any(axis=0)
     assert 0.2 < reached.mean() < 0.9
     assert np.mean(shapely.contains_xy(covered, *points.T) == reached) > 0.9
+
+
+def test_each_layer_of_a_building_has_its_own_covered_floor():
+    floor, members = tower(), [at(3, 2, GROUND)]
+    links = LinkModel(floor, radio=RadioLinks(RADIO, RADIO.known, PLANNED))
+    strips = find_covered(links, members)
+    half_m = strips.pitch_m / 2
+    covered = shapely.union_all([shapely.box(left, y - half_m, right, y + half_m) for left, right, y in strips.rows])
+    assert strips.pitch_m < 0.5 and max(right - left for left, right, _ in strips.rows) < 11.0
+    shares = []
+    for layer in floor.layers:
+        points = np.random.default_rng(0).uniform(layer.bounds[:2], layer.bounds[2:], (300, 2))
+        points = points[layer.contains(points)]
+        reached = links.between(members, points)[0]
+        assert np.mean(shapely.contains_xy(covered, *points.T) == reached) > 0.9
+        shares.append(reached.mean())
+    assert shares[GROUND] > 0.5 and shares[UPPER] > 0.1 and shares[ATTIC] < shares[UPPER]

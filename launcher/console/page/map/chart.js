@@ -1,17 +1,21 @@
 /** The map on the page: draws when something has changed, and turns hands into places. */
 
+import { Building } from "../building.js";
 import { Rooms } from "../rooms.js";
 import { distance_m } from "../words.js";
 import { drawBox } from "./corrections.js";
 import { Floor } from "./floor.js";
+import { Joints } from "./joints.js";
 import { showLegend } from "./legend.js";
 import { prepared, readPalette } from "./palette.js";
 import { showScale } from "./scale.js";
 import { drawScene, whoIsAt } from "./scene.js";
 import { Gliding } from "./smooth.js";
+import { StoreyView } from "./storey_view.js";
 import { Underlay } from "./underlay.js";
 import { View } from "./view.js";
 
+/** @import {Space} from "../rooms.js" */
 /** @import {Extras} from "./scene.js" */
 /** @import {FloorMap, MapArea, Moment, Peer, PlanFrame, Point} from "../types.js" */
 
@@ -23,6 +27,8 @@ const TAP_PX = 8;
 
 export class Chart {
   view = new View();
+  /** What is shown. `target` and `box`, and all that is given to the chart, are positions of its building. */
+  shown = new StoreyView(this.view, new Building(), 0);
   colours = readPalette();
   /** @type {Moment | null} */
   moment = null;
@@ -37,8 +43,8 @@ export class Chart {
   following = false;
   showsTruth = false;
   rooms = new Rooms();
-  /** @type {Underlay | null} */
-  underlay = null;
+  /** @type {Map<number, Underlay>} by storey */
+  underlays = new Map();
   showsPlan = false;
   /** @type {Extras["radii_m"]} */
   radii_m = new Map();
@@ -47,6 +53,15 @@ export class Chart {
   /** @type {Map<string, Point>} where the signs of peers are, pixels */
   #signs = new Map();
   #gliding = new Gliding();
+  /** @type {FloorMap | null} */
+  #map = null;
+  /** @type {MapArea[]} */
+  #areas = [];
+  #joints = new Joints(this.shown);
+  /** @type {Space[]} for the names of this storey's rooms, in the frame */
+  #spaces = [];
+  /** @type {Point[]} of all storeys, in the frame, so that the view stays when the storey changes */
+  #corners = [];
   #floorDirty = true;
   #dirty = true;
   #asked = false;
@@ -85,29 +100,58 @@ export class Chart {
 
   /** @param {FloorMap} map */
   setMap(map) {
-    this.floor.setMap(map);
-    this.rooms = new Rooms(map.rooms);
+    const building = new Building(map.building);
+    [this.#map, this.rooms] = [map, new Rooms(map.rooms, building)];
+    this.#corners = [map, ...map.layers].flatMap(({ outer }) => outer.map((corner) => building.inFrame(corner)));
     this.scaleBar.hidden = false;
     this.view.whole = true;
+    this.setStorey(this.shown.storey < building.storeys.length ? this.shown.storey : 0);
+  }
+
+  get building() {
+    return this.rooms.building;
+  }
+
+  /** Show another storey. The cursor and an area that is being marked come along. @param {number} storey */
+  setStorey(storey) {
+    if (!this.#map) return;
+    const shown = new StoreyView(this.view, this.building, storey);
+    [this.shown, this.#joints] = [shown, new Joints(shown)];
+    this.#spaces = this.rooms.spaces
+      .filter(({ at }) => shown.shows(at))
+      .map((space) => ({ ...space, at: this.building.inFrame(space.at) }));
+    this.target &&= shown.bring(this.target);
+    if (this.marking && this.box) this.box = [shown.bring(this.box[0]), shown.bring(this.box[1])];
+    this.floor.setMap(shown.floorOf(this.#map));
+    this.floor.setAreas(shown.areasOf(this.#areas));
+    this.#cover();
     this.#reframe();
   }
 
-  /** @param {PlanFrame | null} frame */
-  setPlan(frame) {
-    this.underlay = frame && new Underlay(frame, () => this.redraw());
+  /** @param {PlanFrame} frame */
+  addPlan(frame) {
+    this.underlays.set(frame.storey, new Underlay(frame, () => this.redraw()));
   }
 
   /** @param {MapArea[]} areas in which the building differs from its plan */
   setAreas(areas) {
-    if (areas === this.floor.areas) return;
-    this.floor.setAreas(areas);
+    if (areas === this.#areas) return;
+    this.#areas = areas;
+    this.floor.setAreas(this.shown.areasOf(areas));
     this.#reframe();
   }
 
   #reframe() {
     const { corners, grows } = this.floor;
-    if (corners.length) this.view.setBounds(corners, grows);
+    if (corners.length) this.view.setBounds([...corners, ...this.#corners], grows);
     this.redraw();
+  }
+
+  #cover() {
+    const coverage = this.moment?.coverage ?? null;
+    this.floor.setCoverage(this.shown.coverageOf(coverage));
+    this.#joints.setCoverage(coverage);
+    this.#floorDirty = true;
   }
 
   /**
@@ -116,11 +160,9 @@ export class Chart {
    * @param {boolean} still whether time stands
    */
   show(moment, trails, still) {
+    const before = this.moment?.coverage ?? null;
     [this.moment, this.trails] = [moment, trails];
-    if (moment.coverage !== this.floor.coverage) {
-      this.floor.setCoverage(moment.coverage);
-      this.#floorDirty = true;
-    }
+    if (moment.coverage !== before) this.#cover();
     this.#gliding.aim(moment, performance.now(), still);
     this.touch();
   }
@@ -161,7 +203,7 @@ export class Chart {
   /** @param {Point} place metres @returns {Point} pixels of the window */
   toWindow(place) {
     const box = this.canvas.getBoundingClientRect();
-    const [x, y] = this.view.toScreen(place);
+    const [x, y] = this.shown.toScreen(place);
     return [box.left + x, box.top + y];
   }
 
@@ -175,18 +217,21 @@ export class Chart {
     const place = (/** @type {string} */ name) => this.#gliding.place(name, now_ms);
     if (this.following) this.#follow(place);
     if (this.#floorDirty) {
-      this.floor.draw(this.view, this.colours, this.rooms.spaces, this.showsPlan ? this.underlay : null);
+      const underlay = this.showsPlan ? this.underlays.get(this.shown.storey) : null;
+      this.floor.draw(this.view, this.colours, this.#spaces, underlay, this.#joints);
       showLegend(this.legend, this.floor.looks, this.colours);
       showScale(this.scaleBar, this.view.scale);
     }
     this.#floorDirty = false;
     const context = prepared(this.canvas);
-    if (this.moment) {
+    // The positions of a building mean nothing until its map has come.
+    if (this.moment && (this.#map || !this.moment.persons.some(({ estimate }) => estimate?.storeys.length))) {
       const { trails, selected, target, showsTruth: truth, radii_m } = this;
       const extras = { place, trails, selected, target, truth, radii_m };
-      this.#signs = drawScene(context, this.view, this.colours, this.moment, extras);
+      this.#signs = drawScene(context, this.shown, this.colours, this.moment, extras);
     }
-    if (this.box) drawBox(context, this.view.toScreen(this.box[0]), this.view.toScreen(this.box[1]), this.colours);
+    const { box, shown } = this;
+    if (box && shown.shows(box[0])) drawBox(context, shown.toScreen(box[0]), shown.toScreen(box[1]), this.colours);
     this.#dirty = false;
     if (glides) this.touch();
   }
@@ -194,7 +239,8 @@ export class Chart {
   /** @param {Extras["place"]} place */
   #follow(place) {
     const name = this.selected ?? this.moment?.persons.find(({ outside }) => !outside)?.name;
-    const aim = name ? place(name) : null;
+    const position = name ? place(name) : null;
+    const aim = position && this.building.inFrame(position);
     if (!aim || distance_m(aim, this.view.center) < 0.02) return;
     this.view.follow(aim, 0.2);
     this.#floorDirty = true;
@@ -217,7 +263,7 @@ export class Chart {
     const now = [event.offsetX, event.offsetY];
     if (!this.#moved && distance_m(before, now) < TAP_PX) return;
     if (this.marking && this.#fingers.size === 1) {
-      this.box = [this.view.toMap(before), this.view.toMap(now)];
+      this.box = [this.shown.toMap(before), this.shown.toMap(now)];
       this.#moved = this.#boxed = true;
       return this.touch();
     }
@@ -242,7 +288,7 @@ export class Chart {
     /** @type {Point} */
     const at = [event.offsetX, event.offsetY];
     const peer = this.moment && whoIsAt(this.moment, this.#signs, at);
-    this.tapped(this.view.toMap(at), peer, [event.clientX, event.clientY]);
+    this.tapped(this.shown.toMap(at), peer, [event.clientX, event.clientY]);
   }
 
   /** @param {WheelEvent} event */

@@ -12,6 +12,7 @@ import { prepared } from "./palette.js";
 import { drawRoomNames } from "./room_names.js";
 
 /** @import {Look} from "./corrections.js" */
+/** @import {Joints} from "./joints.js" */
 /** @import {Palette} from "./palette.js" */
 /** @import {Coverage, FloorMap, MapArea, Point} from "../types.js" */
 /** @import {Space} from "../rooms.js" */
@@ -28,8 +29,6 @@ const SEAM_M = 0.05;
 export class Floor {
   /** @type {MapArea[]} */
   areas = [];
-  /** @type {Coverage | null} */
-  coverage = null;
   /** @type {Point[]} of all known floor */
   corners = [];
   /** @type {FloorMap | null} */
@@ -64,7 +63,7 @@ export class Floor {
 
   /** @param {Coverage | null} coverage */
   setCoverage(coverage) {
-    [this.coverage, this.#radio] = [coverage, markCoverage(coverage)];
+    this.#radio = markCoverage(coverage);
   }
 
   /** @param {FloorMap} map */
@@ -96,8 +95,9 @@ export class Floor {
    * @param {Palette} colours
    * @param {Space[]} spaces for the names of rooms
    * @param {Underlay | null} underlay
+   * @param {Joints | null} joints
    */
-  draw(view, colours, spaces = [], underlay = null) {
+  draw(view, colours, spaces = [], underlay = null, joints = null) {
     const context = prepared(this.canvas);
     const [x, y] = view.toScreen([0, 0]);
     const pixel = 1 / view.scale;
@@ -131,10 +131,11 @@ export class Floor {
       paint(context, look, path, pixel, colours);
       context.restore();
     }
+    joints?.draw(context, pixel, colours);
     paint(context, GAINED, this.#gained, pixel, colours);
     for (const [look, path] of this.#marks) paint(context, look, path, pixel, colours);
     context.restore();
-    drawRoomNames(context, spaces, view, colours);
+    drawRoomNames(context, [...(joints?.spaces ?? []), ...spaces], view, colours);
   }
 
   /** Whether a piece of floor reaches into space that the map calls unexplored. @param {MapArea} area */

@@ -1,5 +1,6 @@
 /** Signs on the map. Each differs from the others by its shape, not by its colour alone. */
 
+/** @import {LinkKind} from "../links.js" */
 /** @import {Palette} from "./palette.js" */
 /** @import {Mode, Point} from "../types.js" */
 
@@ -219,16 +220,21 @@ export function drawTarget(context, [x, y], colours) {
   context.restore();
 }
 
+/** @param {LinkKind} kind @param {Palette} colours */
+export function linkColour(kind, colours) {
+  return { sees: colours.held, gap: colours.broken, changing: colours.held, unsure: colours.unsure }[kind];
+}
+
 /**
  * A link of the chain: whole if its ends see each other, else dashed, with a cross if that breaks the chain.
  * @param {Context} context
  * @param {Point} from pixels
  * @param {Point} to pixels
- * @param {"sees" | "gap" | "changing" | "unsure"} kind
+ * @param {LinkKind} kind
  * @param {Palette} colours
  */
 export function drawLink(context, from, to, kind, colours) {
-  const colour = { sees: colours.held, gap: colours.broken, changing: colours.held, unsure: colours.unsure }[kind];
+  const colour = linkColour(kind, colours);
   context.save();
   context.lineCap = "round";
   context.beginPath();

@@ -1,12 +1,13 @@
-/** Draws the team on the map. */
+/** Draws the team on the map. In a building, that is whoever is on the storey that is shown, or on its flights. */
 
 import { dutyOf, LOW } from "../batteries.js";
 import { priorityOf, standingOf } from "../crew.js";
 import { escortOf } from "../driving.js";
 import { kindOf } from "../links.js";
-import { isSpread } from "../whereabouts.js";
+import { describeStoreys, isSpread } from "../whereabouts.js";
 import { called, distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
+import { drawLinkAway } from "./elsewhere.js";
 import { outlined } from "./floor.js";
 import { drawGround, drawIntention } from "./intentions.js";
 import { drawLabels } from "./labels.js";
@@ -16,7 +17,7 @@ import { hatching } from "./palette.js";
 /** @import {Label} from "./labels.js" */
 /** @import {Palette} from "./palette.js" */
 /** @import {Capsule, Estimate, Moment, Peer, Person, Point} from "../types.js" */
-/** @import {View} from "./view.js" */
+/** @import {StoreyView} from "./storey_view.js" */
 
 /** However far the map is zoomed out, the smallest robot has the first radius, and larger ones up to the second. */
 const ROBOT_PX = 9;
@@ -42,7 +43,7 @@ const PLACE_M = 3;
 
 /**
  * @param {CanvasRenderingContext2D} context
- * @param {View} view
+ * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Moment} moment
  * @param {Extras} extras
@@ -50,10 +51,9 @@ const PLACE_M = 3;
  */
 export function drawScene(context, view, colours, moment, extras) {
   const inside = moment.persons.filter(({ outside }) => !outside);
-  const screen = (/** @type {string} */ name) => {
-    const point = extras.place(name) ?? moment.routers.get(name) ?? null;
-    return point && view.toScreen(point);
-  };
+  const position = (/** @type {string} */ name) => extras.place(name) ?? moment.routers.get(name) ?? null;
+  const shown = (/** @type {Point | null} */ point) => (point && view.shows(point) ? view.toScreen(point) : null);
+  const screen = (/** @type {string} */ name) => shown(position(name));
   const chosen = inside.find(({ name }) => name === extras.selected);
   for (const person of inside) {
     const share = person === chosen || !moment.isCrew ? 1 : chosen ? FADED : 0.6;
@@ -69,10 +69,11 @@ export function drawScene(context, view, colours, moment, extras) {
     drawWay(context, view, colours, peer, extras.place(peer.name));
     drawSteering(context, view, colours, peer, extras.place(peer.name));
   }
-  drawChain(context, colours, moment, screen, chosen);
-  for (const place of moment.routers.values()) drawRouter(context, view.toScreen(place), colours);
-  for (const order of moment.chain?.instructions ?? []) {
-    if (order.place) drawFlag(context, view.toScreen(order.place), colours);
+  const notes = drawChain(context, view, colours, moment, position, chosen);
+  notes.unshift(...inside.flatMap((person) => (screen(person.name) ? [] : noteRegion(view, colours, person))));
+  for (const at of [...moment.routers.values()].map(shown)) if (at) drawRouter(context, at, colours);
+  for (const at of (moment.chain?.instructions ?? []).map(({ place }) => shown(place))) {
+    if (at) drawFlag(context, at, colours);
   }
   const smallest_m = Math.min(...extras.radii_m.values());
   const radius = (/** @type {string} */ name) => {
@@ -80,8 +81,9 @@ export function drawScene(context, view, colours, moment, extras) {
     return Math.max(Math.min((ROBOT_PX * radius_m) / smallest_m, LARGE_ROBOT_PX), radius_m * view.scale);
   };
   const signs = placeSigns(moment, screen, radius);
-  drawPeers(context, colours, moment, extras, { signs, screen, radius });
-  for (const { truth } of extras.truth ? inside : []) if (truth) drawTruth(context, view.toScreen(truth), colours);
+  const labels = drawPeers(context, view, colours, moment, extras, { signs, screen, radius });
+  drawLabels(context, [...labels, ...notes], colours);
+  for (const at of extras.truth ? inside.map(({ truth }) => shown(truth)) : []) if (at) drawTruth(context, at, colours);
   if (extras.target) drawTarget(context, view.toScreen(extras.target), colours);
   return signs;
 }
@@ -98,15 +100,54 @@ export function placeOf({ peers, persons }, name) {
 
 /**
  * @param {CanvasRenderingContext2D} context
- * @param {View} view
+ * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Estimate} estimate
  * @param {number} share of the full opacity
  * @param {boolean} isAlone whether no sign stands for the person, so that the region has to catch the eye
  */
 function drawRegion(context, view, colours, { outline }, share, isAlone) {
-  if (!outline.length) return;
-  const path = outlined(outline.map((ring) => ring.map((point) => view.toScreen(point))));
+  const rings = outline.filter(([corner]) => view.shows(corner));
+  // Layers overlap at the end of a flight, and one path would make a hole of that.
+  for (const layer of new Set(rings.map(([corner]) => view.building.layerOf(corner)))) {
+    const own = rings.filter(([corner]) => view.building.layerOf(corner) === layer);
+    paintRegion(
+      context,
+      outlined(own.map((ring) => ring.map((point) => view.toScreen(point)))),
+      colours,
+      share,
+      isAlone,
+    );
+  }
+}
+
+/**
+ * Words for the part of a region that is on this storey, if the person may be here and has their sign on another.
+ * @param {StoreyView} view
+ * @param {Palette} colours
+ * @param {Person} person
+ * @returns {Label[]}
+ */
+function noteRegion(view, colours, { name, estimate }) {
+  const isPossible = estimate?.storeys.includes(view.building.storeys[view.storey]?.name);
+  const ring = estimate?.outline.find(([corner]) => view.shows(corner));
+  if (!isPossible || !ring) return [];
+  const corners = ring.map((corner) => view.toScreen(corner));
+  const at = /** @type {Point} */ (
+    [0, 1].map((axis) => corners.reduce((sum, one) => sum + one[axis], 0) / ring.length)
+  );
+  const text = `${shortened(called(name), 18)} · may be on this storey`;
+  return [{ text, at, gap: 8, colour: colours.person, weight: 700, needed: true }];
+}
+
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Path2D} path pixels
+ * @param {Palette} colours
+ * @param {number} share
+ * @param {boolean} isAlone
+ */
+function paintRegion(context, path, colours, share, isAlone) {
   context.save();
   context.globalAlpha = (isAlone ? 0.4 : 0.16) * share;
   context.fillStyle = colours.person;
@@ -123,7 +164,7 @@ function drawRegion(context, view, colours, { outline }, share, isAlone) {
 
 /**
  * @param {CanvasRenderingContext2D} context
- * @param {View} view
+ * @param {StoreyView} view
  * @param {Palette} colours
  * @param {{name: string, points: (Point | null)[]}[]} trails
  * @param {Moment} moment
@@ -134,12 +175,13 @@ function drawTrails(context, view, colours, trails, { persons, isCrew }) {
     const own = persons.some((person) => person.name === name);
     context.strokeStyle = own ? colours.person : colours.robot;
     context.lineWidth = own && !isCrew ? 3 : 2;
-    const shown = points.filter((point) => point !== null).map((point) => view.toScreen(point));
-    for (let i = 1; i < shown.length; i++) {
-      context.globalAlpha = (own && !isCrew ? 0.7 : 0.35) * (i / shown.length);
+    const known = points.filter((point) => point !== null);
+    for (let i = 1; i < known.length; i++) {
+      if (!view.shows(known[i - 1]) || !view.shows(known[i])) continue;
+      context.globalAlpha = (own && !isCrew ? 0.7 : 0.35) * (i / known.length);
       context.beginPath();
-      context.moveTo(...shown[i - 1]);
-      context.lineTo(...shown[i]);
+      context.moveTo(...view.toScreen(known[i - 1]));
+      context.lineTo(...view.toScreen(known[i]));
       context.stroke();
     }
   }
@@ -149,25 +191,27 @@ function drawTrails(context, view, colours, trails, { persons, isCrew }) {
 /**
  * Where somebody is going.
  * @param {CanvasRenderingContext2D} context
- * @param {View} view
+ * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Peer} peer
  * @param {Point | null} place
  */
 function drawWay(context, view, colours, peer, place) {
   if (!place || peer.path.length < 2) return;
-  const points = [place, ...peer.path.slice(1)].map((point) => view.toScreen(point));
+  const goal = peer.path[peer.path.length - 1];
   const colour = peer.role === "tracked_agent" ? colours.person : colours.robot;
   context.save();
   context.strokeStyle = context.fillStyle = colour;
   context.lineWidth = 1.5;
   context.globalAlpha = peer.driving ? 0.45 : 1; // its intention says more
   context.setLineDash([5, 4]);
+  for (const piece of view.pieces([place, ...peer.path.slice(1)])) {
+    context.beginPath();
+    for (const point of piece) context.lineTo(...point);
+    context.stroke();
+  }
   context.beginPath();
-  for (const point of points) context.lineTo(...point);
-  context.stroke();
-  context.beginPath();
-  context.arc(...points[points.length - 1], 3, 0, 2 * Math.PI);
+  if (view.shows(goal)) context.arc(...view.toScreen(goal), 3, 0, 2 * Math.PI);
   context.fill();
   context.restore();
 }
@@ -175,49 +219,62 @@ function drawWay(context, view, colours, peer, place) {
 /**
  * The ground of a robot that steers itself, which it also keeps while it is silent, and its intention.
  * @param {CanvasRenderingContext2D} context
- * @param {View} view
+ * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Peer} peer
  * @param {Point | null} place
  */
 function drawSteering(context, view, colours, peer, place) {
+  const held = peer.ground.filter(([x, y]) => view.shows([x, y]));
   /** @type {Capsule[]} */
-  const capsules = peer.ground.map(([x0, y0, x1, y1, radius_m]) => {
+  const capsules = held.map(([x0, y0, x1, y1, radius_m]) => {
     return [...view.toScreen([x0, y0]), ...view.toScreen([x1, y1]), radius_m * view.scale];
   });
   drawGround(context, capsules, colours.robot);
   if (!place || !isThere(peer) || !peer.driving?.intention) return;
-  const points = [place, ...peer.driving.intention].map((point) => view.toScreen(point));
-  drawIntention(context, points, colours.robot);
+  for (const piece of view.pieces([place, ...peer.driving.intention])) drawIntention(context, piece, colours.robot);
 }
 
 /**
  * @param {CanvasRenderingContext2D} context
+ * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Moment} moment
- * @param {(name: string) => Point | null} screen
+ * @param {(name: string) => Point | null} position
  * @param {Person | undefined} chosen whose chain stands out from the tree
+ * @returns {Label[]} for the links that lead to another storey
  */
-function drawChain(context, colours, { chain }, screen, chosen) {
-  if (!chain) return;
+function drawChain(context, view, colours, { chain, persons }, position, chosen) {
+  if (!chain) return [];
+  /** @type {Label[]} */
+  const labels = [];
+  const who = (/** @type {string} */ name) => {
+    return { name, storeys: persons.find((person) => person.name === name)?.estimate?.storeys ?? [] };
+  };
   const own = chosen?.contact?.links.map(({ ends }) => `${ends}`);
   context.save();
   for (const link of chain.links) {
     context.globalAlpha = !own || own.includes(`${link.ends}`) ? 1 : FADED;
-    const [from, to] = link.ends.map(screen);
-    if (from && to) drawLink(context, from, to, kindOf(link, chain), colours);
+    const [[from, to], kind] = [link.ends.map(position), kindOf(link, chain)];
+    if (!from || !to) continue;
+    if (view.shows(from) && view.shows(to)) drawLink(context, view.toScreen(from), view.toScreen(to), kind, colours);
+    else if (view.shows(from)) labels.push(drawLinkAway(context, view, [from, to], who(link.ends[1]), kind, colours));
+    else if (view.shows(to)) labels.push(drawLinkAway(context, view, [to, from], who(link.ends[0]), kind, colours));
   }
   context.restore();
+  return labels;
 }
 
 /**
  * @param {CanvasRenderingContext2D} context
+ * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Moment} moment
  * @param {Extras} extras
  * @param {{signs: Map<string, Point>, screen: (name: string) => Point | null, radius: (name: string) => number}} places pixels
+ * @returns {Label[]} their names, the most important first
  */
-function drawPeers(context, colours, moment, extras, { signs, screen, radius: radiusOf }) {
+function drawPeers(context, view, colours, moment, extras, { signs, screen, radius: radiusOf }) {
   /** @type {Label[]} */
   const labels = [];
   const robots = [...moment.peers.values()].filter((peer) => peer.role === "robot");
@@ -256,26 +313,29 @@ function drawPeers(context, colours, moment, extras, { signs, screen, radius: ra
     if (!at) continue;
     if (!isSpread(person)) drawTether(context, screen(person.name), at, colours.person);
     if (person.name === extras.selected && !isSpread(person)) drawRing(context, at, 23, colours.ink);
-    labels.unshift(markPerson(context, colours, moment, person, at));
+    labels.unshift(markPerson(context, view, colours, moment, person, at));
   }
-  drawLabels(context, labels, colours);
+  return labels;
 }
 
 /**
  * Draw a person's sign, unless the region is too spread for one. In a crew, a ring and a word mark those who need attention.
  * @param {CanvasRenderingContext2D} context
+ * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Moment} moment
  * @param {Person} person
  * @param {Point} at pixels
  * @returns {Label}
  */
-function markPerson(context, colours, moment, person, at) {
+function markPerson(context, view, colours, moment, person, at) {
   const age_s = person.estimate?.age_s ?? 0;
   const [spread, isInOneRoom] = [isSpread(person), (person.estimate?.rooms.length ?? 0) <= 1];
-  const fresh = age_s < FRESH_S && (person.within_m ?? 0) < PLACE_M && isInOneRoom;
+  const isOnOneStorey = (person.estimate?.storeys.length ?? 0) <= 1;
+  const fresh = age_s < FRESH_S && (person.within_m ?? 0) < PLACE_M && isInOneRoom && isOnOneStorey;
   if (!spread) drawPerson(context, at, colours, fresh);
   const words = [shortened(called(person.name), 18), spread ? "somewhere in this region" : ""];
+  if (!isOnOneStorey) words.push(describeStoreys(person, view.building));
   let colour = colours.person;
   if (moment.isCrew) {
     const [{ standing, note }, hasCalled] = [standingOf(person), priorityOf(moment, person.name) === "mayday"];

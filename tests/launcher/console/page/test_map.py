@@ -12,7 +12,7 @@ from playwright.sync_api import Page, expect
 from agents.records import AnyRecord, Told, Track
 from agents.situation.map_report import describe_map
 from launcher.console.frames import Ask, ConsoleFrame, Play, RevisionFrame
-from launcher.console.original_plan import plan_frame
+from launcher.console.original_plan import plan_frames
 from launcher.console.player import Player
 from launcher.console.recorded_messages import make_reel
 from launcher.console.source import Reply
@@ -37,7 +37,7 @@ class Revised:
         records: list[tuple[float, str, AnyRecord]] = [(0.5 * step, "base", track) for step in range(21)]
         records += [(3.0 * number, "base", Told(body=body)) for number, body in enumerate(revisions, 1)]
         self.map, self.reel = describe_map(plan), make_reel(sorted(records, key=lambda entry: entry[0]), MISSION)
-        self.plan = plan_frame(plan.plan)
+        self.plans = plan_frames(plan)
 
     def go_on(self, time_s: float) -> None:
         """Do nothing."""

@@ -13,13 +13,15 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 from typer.testing import CliRunner
 
+from agents.situation.map_report import describe_building
 from launcher.cli import app
-from launcher.console.frames import ConsoleFrame, MessagesFrame
+from launcher.console.frames import BuildingFrame, ConsoleFrame, MessagesFrame
 from launcher.console.server import PAGE
 from launcher.device.phone_page import FOLDERS
 from protocol.messages import Advice, Envelope
 from tests.launcher.console.page.conftest import PATIENCE_MS, serving
 from tests.launcher.console.page.test_page import HALL, Broken
+from tests.tower import ATTIC, GROUND, LOWER_FLIGHT, UPPER, at, tower
 
 expect.set_options(timeout=PATIENCE_MS)
 
@@ -86,6 +88,30 @@ def test_the_phone_signals_each_advice_and_drops_one_that_is_not_repeated(page: 
         peer.advice = None
         expect(title).to_have_text("No advice")
         expect(detail).to_contain_text("Do not go on.")
+
+
+@pytest.mark.long
+def test_the_way_back_names_stairs_and_lifts_and_does_not_jump(page: Page, tmp_path: Path) -> None:
+    class InTower(Advising):
+        def greeting(self) -> list[ConsoleFrame]:
+            return [BuildingFrame(building=describe_building(tower().building)), *super().greeting()]
+
+    peer, detail = InTower(), page.locator("#detail")
+    ways = {
+        (at(9, 2, UPPER), at(9, 3, UPPER), at(9, 3, LOWER_FLIGHT), at(9, 6, LOWER_FLIGHT),
+         at(7.5, 6, LOWER_FLIGHT), at(7.5, 3, LOWER_FLIGHT), at(7.5, 3, GROUND), at(7.5, 1, GROUND)):
+            "About 1 m, then the stairs down to ground, then 2 m.",
+        (at(7.5, 4, LOWER_FLIGHT), at(7.5, 3, LOWER_FLIGHT), at(7.5, 3, GROUND)): "Take the stairs down to ground.",
+        (at(4, 7, GROUND), at(1, 7, GROUND), at(1, 7, ATTIC), at(1, 3, ATTIC)):
+            "About 3 m, then the lift to attic, then 4 m.",
+    }  # fmt: skip
+    with serving(peer, tmp_path / "address", FOLDERS) as door:
+        page.goto(door.address)
+        for way, words in ways.items():
+            peer.advice = Advice(epoch=1, what="back", way=way, valid_for_s=1.0, text="Go back.")
+            expect(detail).to_have_text(words)
+        start, corner, end = page.locator("#way polyline").evaluate("line => [...line.points].map(p => [p.x, p.y])")
+        assert (start[1] - corner[1], corner[0] - end[0]) == pytest.approx((60.0, 80.0))  # 3 m ahead, 4 m to the left
 
 
 def pass_time(page: Page, seconds: int, shake_m_s2: float | None) -> list[str]:
