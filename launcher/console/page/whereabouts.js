@@ -38,7 +38,7 @@ function describeRooms({ estimate, walked_m }) {
  * @param {Pick<Person, "estimate" | "walked_m">} person
  * @param {Building} building
  */
-export function describeStoreys({ estimate, walked_m }, building) {
+function describeStoreys({ estimate, walked_m }, building) {
   if (!estimate?.center || !estimate.storeys.length) return "";
   const { center, outline, storeys } = estimate;
   const isOnFlight = building.flightAt(center) && outline.every((ring) => !layersBeyond(ring[0], center));

@@ -25,7 +25,7 @@ const BADGE_PX = 10;
  */
 export function drawLinkAway(context, view, [here, there], { name, storeys }, kind, colours) {
   const { building } = view;
-  const isUp = building.storeys[building.storeyOf(there)].elevation_m > building.storeys[view.storey].elevation_m;
+  const isUp = view.sideOf(there) === "above";
   const [from, to] = [view.toScreen(here), view.toScreen(there)];
   const apart = distance_m(from, to);
   const [x, y] = apart < 2 * BADGE_PX ? [0, isUp ? -1 : 1] : [(to[0] - from[0]) / apart, (to[1] - from[1]) / apart];

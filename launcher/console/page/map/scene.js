@@ -4,7 +4,7 @@ import { dutyOf, LOW } from "../batteries.js";
 import { priorityOf, standingOf } from "../crew.js";
 import { escortOf } from "../driving.js";
 import { kindOf } from "../links.js";
-import { describeStoreys, isSpread } from "../whereabouts.js";
+import { isSpread } from "../whereabouts.js";
 import { called, distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
 import { drawLinkAway } from "./elsewhere.js";
@@ -296,7 +296,7 @@ function drawPeers(context, view, colours, moment, extras, { signs, screen, radi
     }
     const doing = mode === "retreating" ? MODES[mode] : battery?.duty === "ready" ? "" : dutyOf(robot);
     const note = robot.driving?.activity === "stuck" ? "stuck" : doing || escortOf(robot);
-    const odd = note && ` · ${note}`;
+    const odd = [note, robot.place && view.sideOf(robot.place)].map((word) => (word ? ` · ${word}` : "")).join("");
     const text = `${shortened(robot.name, 18)}${there ? odd : robot.lost ? " · not localised" : " · no contact"}`;
     const colour = relay || chosen ? colours.ink : colours.soft;
     labels.unshift({ text, at, gap: radius + 5, colour, weight: relay || chosen ? 600 : 450, needed: relay || chosen });
@@ -313,7 +313,7 @@ function drawPeers(context, view, colours, moment, extras, { signs, screen, radi
     if (!at) continue;
     if (!isSpread(person)) drawTether(context, screen(person.name), at, colours.person);
     if (person.name === extras.selected && !isSpread(person)) drawRing(context, at, 23, colours.ink);
-    labels.unshift(markPerson(context, view, colours, moment, person, at));
+    labels.unshift(markPerson(context, colours, moment, person, at));
   }
   return labels;
 }
@@ -321,21 +321,20 @@ function drawPeers(context, view, colours, moment, extras, { signs, screen, radi
 /**
  * Draw a person's sign, unless the region is too spread for one. In a crew, a ring and a word mark those who need attention.
  * @param {CanvasRenderingContext2D} context
- * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Moment} moment
  * @param {Person} person
  * @param {Point} at pixels
  * @returns {Label}
  */
-function markPerson(context, view, colours, moment, person, at) {
+function markPerson(context, colours, moment, person, at) {
   const age_s = person.estimate?.age_s ?? 0;
   const [spread, isInOneRoom] = [isSpread(person), (person.estimate?.rooms.length ?? 0) <= 1];
   const isOnOneStorey = (person.estimate?.storeys.length ?? 0) <= 1;
   const fresh = age_s < FRESH_S && (person.within_m ?? 0) < PLACE_M && isInOneRoom && isOnOneStorey;
   if (!spread) drawPerson(context, at, colours, fresh);
   const words = [shortened(called(person.name), 18), spread ? "somewhere in this region" : ""];
-  if (!isOnOneStorey) words.push(describeStoreys(person, view.building));
+  if (!isOnOneStorey) words.push("storey uncertain");
   let colour = colours.person;
   if (moment.isCrew) {
     const [{ standing, note }, hasCalled] = [standingOf(person), priorityOf(moment, person.name) === "mayday"];

@@ -29,6 +29,13 @@ export class StoreyView {
     return this.building.touches(position, this.storey);
   }
 
+  /** "above" or "below" for a position that counts for another storey, and else empty. @param {Point} position */
+  sideOf(position) {
+    const [{ storeys }, own] = [this.building, this.building.storeyOf(position)];
+    if (own === this.storey) return "";
+    return storeys[own].elevation_m > storeys[this.storey].elevation_m ? "above" : "below";
+  }
+
   /** Where a position of any layer is as seen from above, pixels. @param {Point} position */
   toScreen(position) {
     return this.#view.toScreen(this.building.inFrame(position));

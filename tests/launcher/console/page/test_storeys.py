@@ -126,7 +126,7 @@ def test_the_map_goes_with_the_person_until_the_operator_chooses_a_storey(page: 
 
     team.put(at(7.5, 4, LOWER_FLIGHT), {"upper": at(2, 2, UPPER)}, "Lab")
     expect_storey(page, "upper")
-    expect_words(page, "person", "robot1", "to base · ground")
+    expect_words(page, "person", "robot1 · below", "to base · ground")
     expect(page.locator("#facts")).to_contain_text("on storey upper, in Lab")
     expect(page.locator("#peers")).to_contain_text("stairs from ground to upper")
 
@@ -148,7 +148,7 @@ def test_a_mayday_names_each_storey_that_is_possible(page: Page, team: Climbing)
     where = r"on storey upper or attic, in Lab or Store, within (0\.9|1\.\d) m of \(2\.0, 2\.0\)"
     expect(page.locator("#callers")).to_contain_text(re.compile(f"The person is {where}"))
     expect(page.locator("#storeys li")).to_have_text(["atticperson?", "upperperson?", "groundbase, 1 robot"])
-    expect_words(page, "person · on storey upper or attic · within 0.9 m", "to robot1 · ground")
+    expect_words(page, "person · storey uncertain · within 0.9 m", "to robot1 · ground")
     page.locator("#storeys li", has_text="attic").click()
     expect_words(page, "person · may be on this storey")
     page.locator("#storeys li", has_text="ground").click()
