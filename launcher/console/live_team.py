@@ -140,7 +140,8 @@ class LiveTeam:
         self._past.keep(now_s, said)
         if self._feed.map is not None and not self._told_map:
             self._told_map = True
-            self._requests.building = self._feed.map.building and rebuild(self._feed.map.building)
+            if self._feed.map.building is not None:
+                self._requests.building = rebuild(self._feed.map.building)
             frames.append(MapFrame(map=self._feed.map))
         if (revision := self._revisions.add(now_s, self._feed.corrections)) is not None:
             frames.append(revision)
