@@ -120,4 +120,5 @@ class Requests:
             sender=self._operator, incarnation=int(1e3 * now_s), sequence=self._sequence, sent_at_s=now_s, body=body
         )
         self._sequence += 1
-        self._publish(Address(self._team, self._operator, kind_of(body), operator=True).key, encode(envelope))
+        payload = encode(envelope, None if self.building is None else self.building.middle_x_m)
+        self._publish(Address(self._team, self._operator, kind_of(body), operator=True).key, payload)

@@ -37,7 +37,7 @@ WORDS = [
     (DrivingReport(activity="resting", limit="operator"), "waits for a task"),
     (DrivingReport(activity="waiting"), "waits for a link or for room in Hall"),
     (DrivingReport(activity="stuck", limit="ground", waits_for="robot2"), "is stuck in Hall"),
-    (DrivingReport(activity="waiting", limit="stairs"), "waits for its limit 'stairs' in Hall"),
+    (DrivingReport(activity="waiting", limit="gravel"), "waits for its limit 'gravel' in Hall"),
 ]
 """A report → its words for a robot in the room Hall. The console's page is tested against the same."""
 
