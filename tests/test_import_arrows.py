@@ -97,7 +97,8 @@ MAY_USE = {
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
     " launcher/pages planning/map_files protocol protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
-    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware planning/* protocol/messages",
+    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware agents/policies planning/*"
+    " protocol/messages",
     "launcher/hosts": "agents/peer agents/simulated"
     " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
     " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages",

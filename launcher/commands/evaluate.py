@@ -33,7 +33,7 @@ def evaluate(
         str | None,
         typer.Option(
             help="Policies, separated by commas: foresight, convoy, thesis, or package.module:Class.",
-            show_default="foresight,convoy,thesis; for a crew, foresight",
+            show_default="foresight,convoy,thesis; for a crew, foresight; for a building, foresight,convoy",
         ),
     ] = None,
     robots: Annotated[
@@ -101,7 +101,8 @@ def _run(
     for floor, size in product(floors, sizes):
         size.robots(floor.needed, floor.name)  # refused now, not after the missions of the maps before
     if policies is None:
-        policies = "foresight" if any(floor.scenario.agents for floor in floors) else "foresight,convoy,thesis"
+        usual = "foresight,convoy" if any(floor.chains for floor in floors) else "foresight,convoy,thesis"
+        policies = "foresight" if any(floor.scenario.agents for floor in floors) else usual
     names = _parts(policies)
     for floor in floors:
         check_policies(floor, names)

@@ -20,7 +20,9 @@ from launcher.terminal import busy, check_option, err, out, plainly, tell
 def new(
     plan: Annotated[
         str | None,
-        typer.Argument(metavar="[PLAN]", help="A picture of a floor plan, a map file, or a packaged map."),
+        typer.Argument(
+            metavar="[PLAN]", help="A picture of a floor plan, a map file, a packaged map, or a scenario with storeys."
+        ),
     ] = None,
     resolution_m: Resolution = None,
     profile: ProfileOption = None,
@@ -37,6 +39,7 @@ def new(
         ),
     ] = None,
     radio: RadioOption = None,
+    climbs: Annotated[bool, typer.Option("--climbs", help="In a building: the robots take stairs.")] = False,
 ) -> None:
     """Make a map and a short scenario of a floor plan. No file is overwritten unasked."""
     with plainly():
@@ -44,15 +47,26 @@ def new(
         if plan is None and (browser is False or resolution_m is not None):
             option = "--no-browser" if browser is False else "--resolution"
             raise ScenarioFault(f"{option} needs a floor plan; name it, as in: sightline new plan.png")
+        is_unseen = browser is False or (browser is None and not _is_watched())
         if plan is not None and plan.lower().endswith(".toml"):
-            raise ScenarioFault(f"{plan} is a scenario, not a floor plan; to edit its floor, name the file of its map")
+            _check_scenario(plan, is_unseen=is_unseen)
         named, kind = plan and at_resolution(plan, resolution_m), KINDS[profile] if profile else GENERIC
-        if named is not None and (browser is False or (browser is None and not _is_watched())):
-            _write(named, folder, kind, robots, RADIOS[radio or "sight"])
+        if named is not None and is_unseen:
+            _write(named, folder, kind.climbing if climbs else kind, robots, RADIOS[radio or "sight"])
             return
         from launcher.editor.serving import serve_editor
 
-        serve_editor(named, folder, kind, robots, radio)
+        serve_editor(named, folder, kind, robots, radio, climbs=climbs)
+
+
+def _check_scenario(named: str, *, is_unseen: bool) -> None:
+    """Raise unless the editor can open a scenario. It can if that has storeys, which no single map holds."""
+    from launcher.starter.storey_files import has_storeys
+
+    if not has_storeys(Path(named)):
+        raise ScenarioFault(f"{named} is a scenario, not a floor plan; to edit its floor, name the file of its map")
+    if is_unseen:
+        raise ScenarioFault(f"{named} is a scenario already; add --browser to edit its storeys, or run sightline size")
 
 
 def _is_watched() -> bool:

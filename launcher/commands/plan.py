@@ -19,7 +19,7 @@ from launcher.commands.options import (
     choose_teller,
 )
 from launcher.offline.placements import PlacementOptions, Weighting
-from launcher.offline.plan_places import read_places
+from launcher.offline.plan_places import read_places, refuse_building
 from launcher.offline.plan_request import Movement, Moves, Request, SearchOption, TreeMethodOption
 from launcher.offline.present_tree import read_links, read_pair
 from launcher.scenario_file.radio_table import MOST_ROUTERS, radio_model
@@ -255,6 +255,8 @@ def _answer(request: Request, as_json: bool) -> None:
 
     with busy("Planning ..."):
         ground = Ground.around(request.file, request.file, "--base", request.base, request.tolerance_m)
+    if ground.environment.building is not None:
+        raise refuse_building(request.file)
     from launcher.commands.plan_pictures import draw_pictures
     from launcher.commands.plan_table import tell_plan
     from launcher.kernels import warm_up

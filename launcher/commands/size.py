@@ -68,7 +68,7 @@ def size(
         typer.Option(
             metavar="X,Y",
             help="Position of the base station, in metres. If neither this option nor the scenario gives one, a few "
-            "are tried.",
+            "are tried. In a building it stays on its storey, and no others are tried.",
         ),
     ] = None,
     full: Annotated[bool, typer.Option("--full", help="Make full tours only, and no quick ones.")] = False,
@@ -81,6 +81,9 @@ def size(
     ] = None,
     seed: Annotated[int | None, typer.Option(help="Seed of the tours, instead of the scenario's.")] = None,
     radio: RadioOption = None,
+    climbs: Annotated[
+        bool, typer.Option("--climbs", help="For the bare map of a building: the robots take stairs.")
+    ] = False,
 ) -> None:
     """Say how many robots a floor needs and where contact breaks, from simulated tours, and write a report."""
     with plainly():
@@ -97,17 +100,23 @@ def size(
         check_page(report)
         named = at_resolution(scenario, resolution_m)
         with busy("Reading the floor ..."):
-            opened = _open(named, profile, radio, position, seed)
+            opened = _open(named, profile, radio, position, seed, climbs=climbs)
             from launcher.sizing.search import SizeSearch
 
             search = SizeSearch(opened, aim / 100.0, fixed, full=full, checks=checks)
         from launcher.sizing.assumptions import list_assumptions
         from launcher.sizing.bases import may_try_others
+        from launcher.sizing.in_frame import in_frame
         from launcher.sizing.report import write_report
         from launcher.sizing.tours import compile_for_tours
 
+        building = search.reach.floor.building
+
+        def print_line(answer: SizeAnswer) -> None:
+            _print_line(in_frame(answer, building))
+
         if as_lines:
-            _print_line(search.answer)
+            print_line(search.answer)
         elif not as_json:
             may_move = fixed is None and seconds != 0 and may_try_others(search.opened)
             _tell_start(list_assumptions(search.opened, search.reach.floor, may_move=may_move), search.answer)
@@ -116,10 +125,11 @@ def size(
         if seconds:
             compile_for_tours(search.opened, lambda text: tell(text, err))
         with _interruptible() as is_cancelled:
-            with contextlib.nullcontext(_print_line) if as_lines else _progress_bar() as show:
-                answer = search.run(seconds, show, is_cancelled)
+            with contextlib.nullcontext(print_line) if as_lines else _progress_bar() as show:
+                answer = in_frame(search.run(seconds, show, is_cancelled), building)
             chosen = {"--profile": profile, "--radio": radio}
             command = _repeat_command(named, chosen, seed, answer, is_moved=base is not None or bool(answer.places))
+            command += " --climbs" * climbs
             report.write_text(write_report(search, command), encoding="utf-8")
         assumed = list_assumptions(search.opened, search.reach.floor)  # the base station may have moved
         besides: dict[str, object] = {"assumed": assumed, "command": command, "report": str(report)}
@@ -143,7 +153,7 @@ def _read_teams(text: str) -> dict[int, int]:
 
 
 def _open(
-    named: str, profile: str | None, radio: RadioName | None, base: Point | None, seed: int | None
+    named: str, profile: str | None, radio: RadioName | None, base: Point | None, seed: int | None, *, climbs: bool
 ) -> OpenedScenario:
     from launcher.starter.first_scenario import is_bare_map, open_scenario
     from launcher.starter.kinds import GENERIC, KINDS
@@ -152,13 +162,20 @@ def _open(
         raise ScenarioFault(f'--profile is for a bare map; in the scenario, write profile = "{profile}" under [robots]')
     if radio is not None and not is_bare_map(named):
         raise ScenarioFault("--radio is for a bare map; in the scenario, describe the radio under [radio]")
-    opened = open_scenario(named, KINDS[profile] if profile else GENERIC, radio=RADIOS[radio or "sight"])
+    if climbs and not is_bare_map(named):
+        raise ScenarioFault("--climbs is for a bare map; in the scenario, write climbs = true under [robots]")
+    kind = KINDS[profile] if profile else GENERIC
+    opened = open_scenario(named, kind.climbing if climbs else kind, radio=RADIOS[radio or "sight"])
     if seed is not None:
         opened = dataclasses.replace(opened, scenario=msgspec.structs.replace(opened.scenario, seed=seed))
     if base is None:
         return opened
     from launcher.sizing.bases import move_base
 
+    if (building := opened.ground.environment.building) is not None:
+        if building.layer_of(base):  # it would be taken for a position on another storey
+            raise ScenarioFault(f"--base {base[0]:g},{base[1]:g} is off the map; name a position in the building")
+        base = building.place(base, building.storey_of(opened.scenario.base.position))
     return move_base(opened, base)
 
 
@@ -244,7 +261,7 @@ def _tell_end(answer: SizeAnswer, report: Path) -> None:
     tell("")
     if answer.teams:
         tell(answer.headline, style="bold")
-    told = [] if answer.teams else list(explain_rough(answer.rough))
+    told = [] if answer.teams else list(explain_rough(answer))
     for remark in answer.remarks[len(told) :]:
         tell(f"  {remark}" if answer.teams else remark)
     if answer.weak_places:

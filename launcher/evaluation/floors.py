@@ -25,6 +25,7 @@ from launcher.scenario_file.scenario import (
 from launcher.scenario_file.starts import explores
 from launcher.scenario_file.true_floor import read_true_floor
 from launcher.starter.first_scenario import MAP_SUFFIXES, place_team, read_bare_map
+from launcher.starter.storey_chains import StoreyChains
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
 
@@ -54,6 +55,8 @@ class Floor:
     ground: Ground
     needed: int
     """k: as many relays as the map can need, and one if it needs none, for a team has a robot."""
+    chains: StoreyChains | None = None
+    """In a building: they say how robots on wheels are shared among the storeys."""
 
     @property
     def true_floor(self) -> Environment:
@@ -67,6 +70,8 @@ class Floor:
             f"{self.name} ({self.kind}): k = {self.needed}; robots at up to {robots.speed_m_s:g} m/s, body {body}, "
             f"radius {robots.radius_m:g} m; radio model {self.scenario.radio.model}"
         )
+        if self.chains is not None:
+            text += "; robots that climb" if self.chains.climbs else "; robots on wheels, shared among the storeys"
         if robots.battery_s is not None:
             text += f"; batteries last {robots.battery_s:g} s"
         for name, table in self.scenario.own.items():
@@ -156,5 +161,6 @@ def read_floor(named: str) -> Floor:
         scenario = Scenario(map=named, base=Base(position=base), agent=Agent(start=start), robots=Robots(count=1))
         ground = Ground(file, environment)
     truth = read_true_floor(file, scenario) if explores(scenario, ground) else None
-    needed = max(1, count_relays(scenario, (truth or ground).environment))
-    return Floor(split_level(Path(named))[0].stem, named, kind, file, scenario, ground, needed)
+    chains = None if ground.environment.building is None else StoreyChains(scenario, ground.environment)
+    needed = max(1, count_relays(scenario, (truth or ground).environment) if chains is None else chains.most_needed)
+    return Floor(split_level(Path(named))[0].stem, named, kind, file, scenario, ground, needed, chains)

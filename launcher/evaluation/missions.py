@@ -30,6 +30,8 @@ from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation import simulate
 from launcher.simulation.quick_team import check_quick
+from launcher.starter.storey_starts import with_starts
+from launcher.starter.storey_ways import on_wheels
 from launcher.wording import named_persons
 from maps.compilation.digest import digest
 from planning.links.radio_links import KEPT, RadioLinks
@@ -58,7 +60,8 @@ class Cell:
     size: TeamSize
     duration_s: float
     preparation: Preparation
-    hindsight: Hindsight
+    hindsight: Hindsight | None
+    """None in a building: the search and the bound are for one floor."""
     quick: bool = False
 
     def state(self, seed: int) -> str:
@@ -121,6 +124,8 @@ class Cell:
         The search in hindsight knows one person and no batteries. The upper bound knows one size of robots, and persons
         who are inside throughout, and links by sight. Beyond that, the bounds are what the team did keep, and 1.
         """
+        if self.hindsight is None:
+            return kept, 1.0
         mission = self.preparation.mission
         is_plain = not named_persons(trace.persons) and mission.battery_s is None
         least = max(kept, self.hindsight.share(trace, from_s)) if is_plain else kept
@@ -160,6 +165,13 @@ def prepare_cell(
         robots=team, planning=planning, duration_s=duration_s, faults=(), seed=0,
         name=floor.scenario.name or "evaluation",
     )  # fmt: skip
+    if floor.chains is not None:
+        if walk.hidden and on_wheels(scenario):
+            raise ScenarioFault(
+                f"--behaviours '{walk.text}' compares a search with the robots' drive to the person, and robots on "
+                f"wheels cannot leave their storey in {floor.file}; leave out +hidden, or let the robots climb"
+            )
+        scenario = with_starts(scenario, floor.ground, floor.chains.wanted)
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
     if quick:
@@ -168,6 +180,8 @@ def prepare_cell(
         except ScenarioFault as problem:
             raise ScenarioFault(f"{floor.file}: {problem}") from problem
     ready.casting.team_planner()  # built here, to be shared
+    if floor.chains is not None:
+        return Cell(floor, walk, policy, size, duration_s, ready, None, quick)
     roadmap = ready.casting.roadmap
     if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
         roadmap = Roadmap(roadmap.briefing, World(ready.true_floor, roadmap.world.anchor))
@@ -179,11 +193,15 @@ def prepare_cell(
 
 
 def check_policies(floor: Floor, policies: Sequence[str]) -> None:
-    """Refuse policies that plan for one person if the scenario has a crew.
+    """Refuse policies that plan for one person if the scenario has a crew, and that of the thesis in a building.
 
     Raises:
         ScenarioFault: one sentence.
     """
+    if floor.chains is not None and "thesis" in policies:
+        raise ScenarioFault(
+            f"--policies 'thesis' plans on one floor, and {floor.file} has storeys; leave it out of --policies"
+        )
     for policy in policies if floor.scenario.agents else ():
         choice = PolicyChoice(policy=policy, folder=str(floor.file.parent.absolute()))
         try:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from launcher.evaluation.axes import read_walk
 from launcher.evaluation.charts import MissionRow, draw_curves, draw_missions
-from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture, describe_floor
+from launcher.evaluation.floor_picture import FLOOR_STYLE, describe_floor, draw_floor
 from launcher.evaluation.hidden_agent import describe_searches
 from launcher.evaluation.losses import show_worst, tabulate_losses
 from launcher.evaluation.summary import (
@@ -117,6 +117,11 @@ class ReportPage:
             "is the share of the time in which any robot could have come within sight of the person, and "
             "100 % with links by radio"
         )
+        if any(floor.building for floor in self._environments.values()):
+            lines.append(
+                "in a building, the offline optimum is not searched: it lies between what a team kept and 100 %. For "
+                "robots on wheels, k is the sum of what each storey needs"
+            )
         if any(one.persons for one in self._all):
             lines.append(
                 "a crew is in contact while all persons who are inside are; the lower figure of its offline optimum is "
@@ -140,7 +145,7 @@ class ReportPage:
         yield f"<section><h2>The {'floors as they were' if len(floors) > 1 else 'floor as it was'} read</h2>"
         yield "<div class='cards large'>" if len(floors) > 1 else "<div>"
         for name, floor in floors.items():
-            picture = FloorPicture(floor, 480.0 if len(floors) > 1 else 960.0).draw(name, self._starts.get(name, {}))
+            picture = draw_floor(floor, name, self._starts.get(name, {}), long_side=480.0 if len(floors) > 1 else 960.0)
             text = "; ".join(describe_floor(floor))
             yield f"<figure>{picture}<figcaption><b>{escape(name)}</b>: {escape(text)}.</figcaption></figure>"
         yield "</div><p class='note'>B: the base station. A or a square: a person's start, unless hidden.</p></section>"

@@ -50,6 +50,8 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
     scenario = read_scenario(file)
     if scenario.map is None:
         raise ScenarioFault(f"{file}: the scenario has no map to plan on; name a map instead")
+    if scenario.storeys or scenario.stairs or scenario.lifts:
+        raise refuse_building(file)
     position = scenario.base.position if base is None else read_point(base, "--base")
     if not given or given[0][0]:
         if unknown := [name for name, _ in given if name not in scenario.agents]:
@@ -59,6 +61,14 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
         given = found if scenario.agents else [("", found[0][1])]
     places = _places(find_map(scenario.map, file.parent, f"{file}: map: "), position, given)
     return replace(places, radio=scenario.radio)
+
+
+def refuse_building(file: Path) -> ScenarioFault:
+    """The fault of a scenario or a map that has storeys."""
+    return ScenarioFault(
+        f"{file} has storeys, and plan uses the thesis' methods for one floor; name the map of one storey, or ask "
+        "sightline size about the building"
+    )
 
 
 def _places(file: Path, base: Point, agents: Sequence[tuple[str, Point]]) -> PlanPlaces:

@@ -1,18 +1,31 @@
 """The answer to "how many robots does this floor need?", as ``sightline size --json`` prints it.
 
-Shares run from 0 to 1. Positions are (x, y) in metres, in the map frame.
+Shares run from 0 to 1. Positions are (x, y) in metres, in the map frame. In a building they are those of
+the plane, until :func:`launcher.sizing.in_frame.in_frame` gives them their storeys. Unset fields are not printed.
 """
 
 from __future__ import annotations
 
 from typing import Final, Literal
 
-from msgspec import Struct
+from msgspec import UNSET, Struct, UnsetType
 
 from protocol.messages import Point
 
 SWING_M: Final = 1.0
 """A door sweeps the floor within this distance of its posts. Any corner that juts out may be such a post."""
+
+
+class StoreyFacts(Struct, frozen=True, kw_only=True):
+    """What the geometry says of one storey."""
+
+    name: str
+    toured: bool
+    """Whether the person can get there."""
+    reached: float
+    """The share of the person's floor on it that any chain reaches."""
+    robots: int | None
+    """Of the answer's robots on wheels, those that start there; None if all climb."""
 
 
 class RoughAnswer(Struct, frozen=True, kw_only=True):
@@ -28,6 +41,8 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     """The share of the drawn floor that the person can get to."""
     persons: int
     """How many persons go their own ways."""
+    standing: int | UnsetType = UNSET
+    """If no robot in a building climbs: the robots of all storeys that such chains need. One chain has fewer."""
 
 
 class LostContact(Struct, frozen=True, kw_only=True):
@@ -37,6 +52,7 @@ class LostContact(Struct, frozen=True, kw_only=True):
     lasted_s: float
     position: Point
     """Of the person, when it began."""
+    storey: str | UnsetType = UNSET
 
 
 class TourResult(Struct, frozen=True, kw_only=True):
@@ -50,7 +66,9 @@ class TourResult(Struct, frozen=True, kw_only=True):
     """The share of that time in contact."""
     breaks: tuple[LostContact, ...] = ()
     paths: tuple[tuple[Point, ...], ...] = ()
-    """Where each person walked."""
+    """Where each person walked. In a building, each path is a piece on one storey or flight."""
+    storeys: tuple[str, ...] | UnsetType = UNSET
+    """Of each path. A flight has a name such as ``stairs from ground to first``."""
     goals_reached: int = 0
     """By the person who reached the fewest."""
     pace: float | None = None
@@ -101,6 +119,8 @@ class WeakPlace(Struct, frozen=True, kw_only=True):
     """Empty if no room with a name is there."""
     breaks: int
     lost_s: float
+    storey: str | UnsetType = UNSET
+    """On a flight, the storey at its nearer end. With a storey, the position is in the building's frame."""
 
 
 class BasePlace(Struct, frozen=True, kw_only=True):
@@ -178,3 +198,5 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     places: tuple[BasePlace, ...] = ()
     """The most promising first; empty if no other position was considered."""
     remedies: tuple[Remedy, ...] = ()
+    storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
+    base_storey: str | UnsetType = UNSET

@@ -8,11 +8,13 @@ from typing import TYPE_CHECKING
 from launcher.evaluation.floor_picture import describe_floor
 from launcher.scenario_file.world_table import TrueWorld
 from launcher.sizing.routes import PAUSE_S
+from launcher.starter.storey_ways import on_wheels
 from launcher.wording import counted, text_of
 
 if TYPE_CHECKING:
     from launcher.scenario_file.scenario import Scenario
     from launcher.starter.first_scenario import OpenedScenario
+    from planning.building import Building
     from planning.environment import Environment
 
 
@@ -24,17 +26,20 @@ def list_assumptions(opened: OpenedScenario, floor: Environment, *, may_move: bo
         floor: on which the missions take place.
         may_move: whether other positions of the base station are still to be tried.
     """
-    scenario = opened.scenario
-    base = f"The base station stands at {text_of(scenario.base.position)}"
+    scenario, building = opened.scenario, floor.building
+    base = f"The base station stands at {text_of(scenario.base.position, building)}"
+    around = "The robots start around it."
+    if building is not None and on_wheels(scenario):
+        around = "The robots of its storey start around it, and those of other storeys near the stairs."
     chosen = ". Sightline chose that position, and another one may need another number of robots"
     if may_move:
         chosen = " at first. Sightline chose that position, and tries others; the answer says which one it is for"
     return {
         "floor": [*map(_as_sentence, describe_floor(floor)), *_world(scenario)],
-        "base": [f"{base}{chosen * scenario.base.is_suggested}. The robots start around it."],
-        "robots": list(_robots(scenario)),
-        "person": list(_persons(scenario)),
-        "radio": list(_radio(scenario, is_bare=opened.text is not None)),
+        "base": [f"{base}{chosen * scenario.base.is_suggested}. {around}"],
+        "robots": [*_robots(scenario), *(_on_stairs(scenario) if building else ())],
+        "person": list(_persons(scenario, building)),
+        "radio": list(_radio(scenario, building, is_bare=opened.text is not None)),
     }
 
 
@@ -72,14 +77,25 @@ def _robots(scenario: Scenario) -> Iterator[str]:
     yield f"The policy is {scenario.planning.policy}."
 
 
-def _persons(scenario: Scenario) -> Iterator[str]:
+def _on_stairs(scenario: Scenario) -> Iterator[str]:
+    robots = scenario.robots
+    if robots.climbs:
+        yield f"They take stairs at {min(robots.climb_m_s, robots.speed_m_s):g} m/s, and ride no lift."
+    else:
+        yield "They take neither stairs nor lifts, and are shared among the storeys by the chains that these need."
+
+
+def _persons(scenario: Scenario, building: Building | None) -> Iterator[str]:
     for name, person in scenario.persons.items():
         way = f"stays with {person.stays_with}" if person.stays_with else f"walks at {person.speed_m_s:g} m/s"
         yield (
-            f"{name if scenario.agents else 'The person'} starts at {text_of(person.start)}, {way}, announces "
-            f"{'the' if person.is_announcing else 'no'} route, and {'heeds' if person.heeds else 'ignores'} the team's "
-            "advice to wait."
+            f"{name if scenario.agents else 'The person'} starts at {text_of(person.start, building)}, {way}, "
+            f"announces {'the' if person.is_announcing else 'no'} route, and {'heeds' if person.heeds else 'ignores'} "
+            "the team's advice to wait."
         )
+    if building is not None:
+        lifts = ", and by lift where that is shorter" * bool(building.lifts)
+        yield f"Tours lead over all storeys that can be reached, by stairs{lifts}."
     yield (
         f"The first tour begins with a walk to the far end. All other goals are drawn from floor that no tour has "
         f"passed yet, with a rest of {PAUSE_S:g} s at each."
@@ -88,7 +104,7 @@ def _persons(scenario: Scenario) -> Iterator[str]:
         yield "A person who heeds the advice gets only goals that a chain of robots reaches."
 
 
-def _radio(scenario: Scenario, *, is_bare: bool) -> Iterator[str]:
+def _radio(scenario: Scenario, building: Building | None, *, is_bare: bool) -> Iterator[str]:
     radio, ranging = scenario.radio, scenario.ranging
     wall_db = radio.wall_db if radio.learned is None else radio.learned.wall_db
     walls = {
@@ -110,10 +126,12 @@ def _radio(scenario: Scenario, *, is_bare: bool) -> Iterator[str]:
         yield f"Contact is a chain of lines of sight {length}. {walls}"
         remedy = "add --radio 2.4ghz or --radio 5ghz" if is_bare else 'set model = "path-loss" and links = "radio"'
         yield f"Do you have Wi-Fi or mesh radios, and ordinary walls? Then fewer robots may do: {remedy}."
+    if building is not None and radio.model == "path-loss":
+        yield f"Each floor between two storeys takes {radio.floor_db:g} dB."
     if true := scenario.world.radio.differences:
         yield f"That is the team's belief. The true radio has {', '.join(f'{key} = {true[key]:g}' for key in true)}."
     if radio.routers:
-        yield f"Routers stand at {', '.join(map(text_of, radio.routers))}."
+        yield f"Routers stand at {', '.join(text_of(router, building) for router in radio.routers)}."
     if not scenario.announces and ranging.tag is not None:
         yield (
             f"Ranges to a tag on the person's {ranging.tag} come {ranging.rate_hz:g} times a second. They pass walls, "

@@ -78,8 +78,8 @@ def move_base(opened: OpenedScenario, position: Point, *, suggested: bool = Fals
 
 
 def may_try_others(opened: OpenedScenario) -> bool:
-    """Whether the position of the base station is Sightline's to choose."""
-    return opened.scenario.base.is_suggested and _can_move(opened)
+    """Whether the position of the base station is Sightline's to choose. In a building it stays where it is."""
+    return opened.scenario.base.is_suggested and _can_move(opened) and opened.ground.environment.building is None
 
 
 def find_sites(suggested: BaseSite) -> list[BaseSite]:

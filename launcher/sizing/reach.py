@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 import shapely
-from msgspec import structs
+from msgspec import UNSET, UnsetType, structs
 
 from agents.mission import brief
 from agents.policies.roadmap import Roadmap
@@ -17,9 +17,13 @@ from launcher.scenario_file.preparation import make_mission
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.starts import checked_starts, explores
 from launcher.scenario_file.true_floor import read_true_floor
-from launcher.sizing.answer import RoughAnswer
+from launcher.sizing.answer import RoughAnswer, StoreyFacts
+from launcher.starter.storey_chains import StoreyChains
+from launcher.starter.storey_starts import share_robots
+from launcher.starter.storey_ways import on_wheels
 from planning.arrays import Bools, Floats, Ints
 from planning.placements.limited_links import limit_links
+from planning.plane import split_at_layers
 from planning.trees.deployment import NO_CHAIN
 from planning.world.world import World
 
@@ -71,7 +75,12 @@ class ChainReach:
         self._radius_m = max(person.radius_m for person in scenario.persons.values())
         self.walks = world.space(self._radius_m, scenario.agent.start).geodesics
         """The person's shortest paths."""
+        self._scenario, building = opened.scenario, self.floor.building
+        self.chains = None if building is None else StoreyChains(opened.scenario, ground.environment)
+        """In a building: the chains by storeys."""
         spots = _spread(self.walks.environment)
+        if building is not None:
+            spots = spots[np.isfinite(self.walks.lengths(self.walks.nearest(scenario.agent.start), spots))]
         for table in scenario.world.things:
             spots = spots[~shapely.dwithin(shapely.Polygon(table.thing.outline), shapely.points(spots), self._radius_m)]
         self.spots: Floats = spots if len(spots) else np.array([scenario.agent.start])
@@ -81,7 +90,7 @@ class ChainReach:
         roadmap = Roadmap(brief(mission), world)
         self.graph = limit_links(roadmap.graph, roadmap.links)
         """Where relays can stand, and their links without routers."""
-        relays = roadmap.relays_needed(self.spots)
+        relays = (self.chains or roadmap).relays_needed(self.spots)
         self.robots: Ints = np.where(relays == NO_CHAIN, NO_CHAIN, -(-relays // (1 + scenario.robots.nodes)))
         """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it."""
         self._persons = sum(not person.stays_with for person in scenario.persons.values())
@@ -91,19 +100,39 @@ class ChainReach:
         reached = np.cumsum(np.bincount(self.robots[self.robots != NO_CHAIN], minlength=1)) / len(self.spots)
         chain = shortest_chain(reached.tolist(), PRACTICALLY_ALL)
         near_walls = self.walks.environment.polygon.buffer(self._radius_m, join_style="mitre")
+        robots, standing = self._persons * chain + min(AHEAD, chain), 0
+        if self.chains is not None and not self.chains.climbs:
+            standing = self.chains.most_needed
+            robots = (self._persons - 1) * standing + sum(self.chains.wanted.values())
         return RoughAnswer(
-            robots=min(max(1, self._persons * chain + min(AHEAD, chain)), MOST_ROBOTS),
+            robots=min(max(1, robots), MOST_ROBOTS),
             chain=chain,
             reached=tuple(reached.tolist()),
             walkable=min(1.0, near_walls.area / self.floor.area),
             persons=self._persons,
+            standing=standing or UNSET,
         )
+
+    def describe_storeys(self, robots: int) -> tuple[StoreyFacts, ...] | UnsetType:
+        """The storeys of a building with a team of so many robots; unset for a single floor."""
+        building, scenario = self.floor.building, self._scenario
+        if building is None or self.chains is None:
+            return UNSET
+        wheeled = on_wheels(structs.replace(scenario, robots=structs.replace(scenario.robots, count=robots)))
+        shared, layers = share_robots(len(wheeled), self.chains.wanted), building.layers_of(self.spots)
+        return tuple(
+            StoreyFacts(
+                name=storey.name, toured=len(own := self.robots[layers == number]) > 0,
+                reached=float(np.mean(own != NO_CHAIN)) if len(own) else 0.0,
+                robots=shared.count(number) if wheeled else None,
+            )
+            for number, storey in enumerate(building.storeys)
+        )  # fmt: skip
 
     def passed_by(self, paths: Iterable[Sequence[Point] | Floats]) -> Bools:
         """Which spots some paths cover, each (m, 2) metres: (n,) bool. A path may stay at one position."""
         passed = np.zeros(len(self.spots), dtype=np.bool_)
-        for path in paths:
-            corners = np.array(path, dtype=np.float64)
+        for corners in (piece for path in paths for piece in split_at_layers(path)):
             along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(corners, axis=0).T)))
             steps_m = np.append(np.arange(0.0, along_m[-1], PASSED_M / 6.0), along_m[-1])
             for step in np.column_stack([np.interp(steps_m, along_m, axis) for axis in corners.T]):
@@ -119,8 +148,16 @@ def shortest_chain(reached: Sequence[float], share: float) -> int:
 
 
 def _spread(free: Environment) -> Floats:
-    """About :data:`SPOTS` positions (n, 2), metres, each of which stands for the same area."""
-    low, high = np.reshape(free.bounds, (2, 2))
-    number = min(math.ceil(SPOTS * np.prod(high - low) / free.area), MOST_DRAWN)
-    drawn: Floats = low + (high - low) * ((0.5 + np.arange(number)[:, None] * _STRIDES) % 1.0)
-    return drawn[free.contains(drawn)]
+    """About :data:`SPOTS` positions (n, 2), metres, that stand for equal areas. None is on stairs or in a lift."""
+    drawn = []
+    for layer in free.layers:
+        low, high = np.reshape(layer.bounds, (2, 2))
+        number = min(math.ceil(SPOTS * np.prod(high - low) / free.area), MOST_DRAWN)
+        drawn.append(low + (high - low) * ((0.5 + np.arange(number)[:, None] * _STRIDES) % 1.0))
+    spots: Floats = np.concatenate(drawn)
+    spots = spots[free.contains(spots)]
+    if (building := free.building) is None:
+        return spots
+    cabins = shapely.union_all([cabin for lift in building.lifts for cabin in building.cabins(lift)])
+    is_level = (building.layers_of(spots) < len(building.storeys)) & (building.settle_all(spots) == spots).all(axis=1)
+    return spots[is_level & ~shapely.contains_xy(cabins, *spots.T)]

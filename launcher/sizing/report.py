@@ -10,18 +10,17 @@ from typing import TYPE_CHECKING, Final
 
 from agents.wording import describe_place
 from launcher.evaluation.charts import SizePoint, draw_team_sizes
-from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPicture, starts_of
+from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPart, draw_floor, starts_of
 from launcher.pages.page_style import STYLE
 from launcher.sizing.assumptions import list_assumptions
 from launcher.sizing.contact import UNSEEN_S
 from launcher.sizing.reach import PASSED_M
-from launcher.sizing.sentences import describe_gain, describe_weak_place, percent, span_of
+from launcher.sizing.sentences import describe_gain, describe_weak_place, name_whole, percent, span_of
 from launcher.wording import counted, printable
 from planning.map_files.text_file import split_level
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
-    from launcher.pages.map_sheet import MapSheet
     from launcher.sizing.answer import SizeAnswer, TeamContact, TeamGain
     from launcher.sizing.search import SizeSearch
 
@@ -73,16 +72,17 @@ def _text(text: str) -> str:
 
 def _floor(search: SizeSearch) -> Iterator[str]:
     answer, scenario, reach = search.answer, search.opened.scenario, search.reach
-    picture = FloorPicture(reach.floor)
     beyond = reach.spots[(reach.robots == NO_CHAIN) | (reach.robots > answer.robots)]
-    dots = "".join("M{:.1f} {:.1f}h0".format(*picture.sheet.point(spot)) for spot in beyond)
-    marks = f'<path class="beyond" d="{dots}"/>{"".join(_marks(search, picture.sheet))}'
-    yield f"<section><h2>The floor{' and its weak places' * bool(answer.weak_places)}</h2><figure>"
-    yield picture.draw("The floor as it was read", starts_of(scenario), marks)
+
+    def mark(part: FloorPart) -> str:
+        dots = "".join("M{:.1f} {:.1f}h0".format(*part.sheet.point(spot)) for spot in part.own(beyond))
+        return f'<path class="beyond" d="{dots}"/>{"".join(_marks(search, part))}'
+
+    whole, has_plan = name_whole(answer), any(one.plan for one in reach.floor.drawn or [reach.floor])
+    yield f"<section><h2>The {whole}{' and its weak places' * bool(answer.weak_places)}</h2><figure>"
+    yield draw_floor(reach.floor, f"The {whole} as it was read", starts_of(scenario), mark)
     yield "<figcaption>"
-    yield (
-        "Blue is what was taken for floor, over the original plan." if reach.floor.plan else "The floor as it was read."
-    )
+    yield "Blue is what was taken for floor, over the original plan." if has_plan else f"The {whole} as it was read."
     yield "B: the base station."
     if answer.places:
         yield "Dashed rings: the other positions that were considered for it."
@@ -102,19 +102,20 @@ def _floor(search: SizeSearch) -> Iterator[str]:
     yield "</section>"
 
 
-def _marks(search: SizeSearch, sheet: MapSheet) -> Iterator[str]:
+def _marks(search: SizeSearch, part: FloorPart) -> Iterator[str]:
     """The person's paths, each break, other positions of the base station, and the weak places with their numbers."""
-    answer = search.answer
+    answer, sheet = search.answer, part.sheet
     for tour in answer.tours:
         if tour.robots == answer.robots:
-            yield from (f'<path class="walked" d="{sheet.line(path)}"/>' for path in tour.paths)
+            paths = (own for path in tour.paths if (own := part.own(path, whole_flights=True)))
+            yield from (f'<path class="walked" d="{sheet.line(path)}"/>' for path in paths)
         if tour.robots >= answer.robots:
-            for x, y in (sheet.point(one.position) for one in tour.breaks):
+            for x, y in map(sheet.point, part.own([one.position for one in tour.breaks])):
                 yield f'<path class="lost" d="M{x - 4:.1f} {y - 4:.1f}l8 8m0-8l-8 8"/>'
     for x, y in (sheet.point(one.position) for one in answer.places if not one.chosen):
         yield f'<g class="other"><circle cx="{x:.1f}" cy="{y:.1f}" r="10"/>'
         yield f'<text x="{x:.1f}" y="{y + 4:.1f}">B</text></g>'
-    for place in answer.weak_places:
+    for place in (one for one in answer.weak_places if (one.storey or "") == part.name):
         x, y = sheet.point(place.position)
         radius = 12.0 + 16.0 * math.sqrt(place.lost_s / answer.weak_places[0].lost_s)
         yield (
@@ -137,6 +138,8 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     yield "<section><h2>Contact and team size</h2><figure><div class='wide'>"
     yield draw_team_sizes(points, answer.rough.reached, answer.aim)
     yield "</div><figcaption>Grey steps: the share of the floor that a standing chain of so many robots reaches."
+    if answer.rough.standing:
+        yield "Robots on wheels need more, because the chains to different storeys cannot share all their robots."
     if not answer.teams:
         yield "No tour was simulated.</figcaption></figure></section>"
         return

@@ -15,6 +15,9 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from planning.arrays import Bools, Floats
+from planning.building_limits import STAIRS_M_S
+from planning.environment.building_floor import RIDE_M
+from planning.plane import split_at_layers
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
@@ -36,6 +39,7 @@ class TourRoute:
 
     goals: tuple[Point, ...]
     length_m: float
+    """Stairs and lifts count as the level walk that takes as long."""
     seconds: float
     """The mission time at which the person arrives at the last goal, if nothing holds them up.
     A person who heeds the advice is expected to be no faster than the slowest robot."""
@@ -70,7 +74,7 @@ class TourRoutes:
         for name, person in self._persons.items():
             goals = routes[name].goals
             legs = pairwise([walks.nearest(person.start), *map(np.array, goals)])
-            length_m = sum(_length_m(walks.path(*leg)) for leg in legs)
+            length_m = sum(self._measure_m(person, walks.path(*leg)) for leg in legs)
             followed[name] = self._route(person, goals, length_m)
         return followed
 
@@ -82,6 +86,16 @@ class TourRoutes:
         speed_m_s = min(person.speed_m_s, self._robots_m_s) if person.heeds else person.speed_m_s
         return length_m / speed_m_s + PAUSE_S * goals
 
+    def _measure_m(self, person: Agent, path: Floats) -> float:
+        """The length of a path (m, 2), as :attr:`TourRoute.length_m` counts it."""
+        if (building := self._reach.floor.building) is None:
+            return _length_m(path)
+        pieces = split_at_layers(path)
+        on_stairs = [building.layer_of((piece[0, 0], 0.0)) >= len(building.storeys) for piece in pieces]
+        rides = sum(not (one or other) for one, other in pairwise(on_stairs))
+        slower = max(1.0, person.speed_m_s / STAIRS_M_S)
+        return RIDE_M * rides + sum(_length_m(one) * slower**flag for one, flag in zip(pieces, on_stairs, strict=True))
+
     def _draw(self, person: Agent) -> TourRoute:
         reach, goals, length_m = self._reach, list["Point"](), 0.0
         # A person who heeds the advice would wait for ever on the way to a spot that the chain does not reach.
@@ -92,7 +106,7 @@ class TourRoutes:
             path = reach.walks.path(here, goal)
             self._passed |= reach.passed_by([path])
             goals.append((float(goal[0]), float(goal[1])))
-            here, length_m = goal, length_m + _length_m(path)
+            here, length_m = goal, length_m + self._measure_m(person, path)
         return self._route(person, tuple(goals), length_m)
 
     def _choose(self, here: Floats, allowed: Bools) -> int:

@@ -177,6 +177,8 @@ class SizeSearch:
         # goals of a person who waits for it.
         waits = any(person.heeds for person in site.opened.scenario.persons.values())
         least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
+        if (chains := site.reach.chains) is not None and not chains.climbs:  # no storey can lend a robot to another
+            least = min(max(least, chains.most_needed if waits else len(chains.storeys)), MOST_ROBOTS)
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
         self._site, self._allocation = site, TourAllocation(rough.robots, sizes, aim, self._teams)
 
@@ -249,7 +251,7 @@ class SizeSearch:
                 del self._prepared[next(iter(self._prepared))]
                 gc.collect()
             try:
-                ready = self._prepared[key] = prepare_team(tour.site.opened, tour.robots)
+                ready = self._prepared[key] = prepare_team(tour.site.opened, tour.robots, tour.site.reach.chains)
             except ScenarioFault:
                 if tour.purpose == "team" and not self._rule_out(tour.robots):
                     raise
@@ -324,6 +326,7 @@ class SizeSearch:
         )  # fmt: skip
 
     def _worded(self, answer: SizeAnswer) -> SizeAnswer:
+        answer = structs.replace(answer, storeys=self.reach.describe_storeys(answer.robots))
         answer = structs.replace(answer, remedies=tuple(find_remedies(answer, self.opened.scenario)))
         remarks = tuple(explain_answer(answer, self.opened.scenario))
         return structs.replace(answer, headline=state_answer(answer), remarks=remarks)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 
 from agents.wording import describe_place
@@ -12,11 +12,12 @@ from launcher.sizing.answer import SWING_M
 from launcher.sizing.contact import compare_sizes
 from launcher.sizing.remedies import WORTH_SAYING
 from launcher.starter.kinds import WALKING_M_S
+from launcher.starter.storey_starts import describe_shares
 from launcher.wording import LEFT_OUT, counted
 
 if TYPE_CHECKING:
     from launcher.scenario_file.scenario import Scenario
-    from launcher.sizing.answer import BasePlace, RoughAnswer, SizeAnswer, TeamContact, TeamGain, WeakPlace
+    from launcher.sizing.answer import BasePlace, RoughAnswer, SizeAnswer, StoreyFacts, TeamContact, TeamGain, WeakPlace
 
 WELL_COVERED: Final = 0.5
 """Tours that passed less of the floor are not said to go anywhere on it."""
@@ -57,26 +58,54 @@ def state_rough(rough: RoughAnswer) -> str:
     return f"Rough answer, not simulated: about {counted(rough.robots, 'robot')}."
 
 
-def explain_rough(rough: RoughAnswer) -> Iterator[str]:
+def explain_rough(answer: SizeAnswer) -> Iterator[str]:
     """Where the rough answer comes from, and what no team can do on this floor."""
+    rough = answer.rough
     chain, reached = rough.chain, rough.reached
-    if not chain:
-        yield f"The base station itself reaches {percent(reached[0])} of the floor."
+    if rough.standing:
+        each = f" Each of the {rough.persons} persons may need as many." * (rough.persons > 1)
+        yield (
+            f"Standing chains reach {percent(reached[-1])} of the building with {counted(rough.standing, 'robot')}, "
+            f"because each storey needs its own.{each} As a rule of thumb, a walking person needs one more on each."
+        )
+    elif not chain:
+        yield f"The base station itself reaches {percent(reached[0])} of the {name_whole(answer)}."
     else:
         fewer = f", and a chain of {chain - 1} reaches" if chain > 1 else ", and the base station alone reaches"
         each = f"Each of the {rough.persons} persons may need such a chain. " if rough.persons > 1 else ""
         ahead = rough.robots - rough.persons * chain
         yield (
-            f"A standing chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the floor{fewer} "
-            f"{percent(reached[chain - 1])}. {each}"
+            f"A standing chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the "
+            f"{name_whole(answer)}{fewer} {percent(reached[chain - 1])}. {each}"
             + f"As a rule of thumb, a walking person needs {ahead} more to go ahead."
             * (ahead > 0)
         ).rstrip()
-    yield from _limits(rough)
+    yield from _limits(answer)
 
 
-def _limits(rough: RoughAnswer) -> Iterator[str]:
-    if rough.reached[-1] < WORTH_SAYING:
+def name_whole(answer: SizeAnswer) -> str:
+    """What the answer is about: ``floor`` or ``building``."""
+    return "building" if answer.storeys else "floor"
+
+
+def _describe_storeys(storeys: Sequence[StoreyFacts]) -> Iterator[str]:
+    if shares := {one.name: one.robots for one in storeys if one.toured and one.robots is not None}:
+        yield f"Robots on wheels serve the storey on which they start: {describe_shares(shares)}."
+    if apart := [one.name for one in storeys if not one.toured]:
+        yield f"The person has no way to {' or '.join(apart)}, which does not count. Add stairs that lead there."
+    if short := [one for one in storeys if one.toured and one.reached < WORTH_SAYING]:
+        parts = ", and ".join(f"{percent(one.reached)} of {one.name}" for one in short)
+        yield (
+            f"Chains reach {parts}, however many the robots are. Check the doors on the map, or take smaller robots. "
+            "Sight passes only along straight stairs: others need robots that climb, a router, or links by radio."
+        )
+
+
+def _limits(answer: SizeAnswer) -> Iterator[str]:
+    rough = answer.rough
+    if answer.storeys:
+        yield from _describe_storeys(answer.storeys)
+    elif rough.reached[-1] < WORTH_SAYING:
         yield (
             f"No chain of these robots reaches the last {percent(1.0 - rough.reached[-1])} of the floor, however many "
             "they are. Check the doors on the map, or take smaller robots."
@@ -95,9 +124,9 @@ def state_answer(answer: SizeAnswer) -> str:
     team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
     best = find_best(answer.teams, answer.aim)
     who = "somebody who walks" if answer.rough.persons == 1 else "a whole crew that walks"
-    where = "anywhere on this floor"
+    where = "anywhere in this building" if answer.storeys else "anywhere on this floor"
     if answer.covered < WELL_COVERED or (team.pace is not None and answer.rough.reached[-1] < WORTH_SAYING):
-        where = f"tours over {percent(answer.covered)} of this floor"
+        where = f"tours over {percent(answer.covered)} of this {name_whole(answer)}"
     if team.stalled:
         return (
             f"With {counted(team.robots, 'robot')}, a person who heeds the advice did not get to the end of the tour."
@@ -122,9 +151,10 @@ def state_answer(answer: SizeAnswer) -> str:
 def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     """What a reader has to know besides the headline. It names the remedies that the answer has."""
     if not answer.teams:
-        yield from explain_rough(answer.rough)
+        yield from explain_rough(answer)
         if answer.ended_by == "time" and answer.spent_s:
-            yield f"The time given is too short for this floor: no tour was finished. {_more_time(answer)}"
+            whole = name_whole(answer)
+            yield f"The time given is too short for this {whole}: no tour was finished. {_more_time(answer)}"
         elif answer.ended_by == "user":
             yield "The simulation was stopped before a tour was finished."
         return
@@ -141,11 +171,11 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     far_end = ", and went to its far end" if first.goals_reached else ", and never got to its far end"
     yield (
         f"The figure rests on {counted(team.tours, 'quick tour' if answer.quick else 'full tour')} of "
-        f"{team.counted_s:.0f} s in all, which passed {percent(answer.covered)} of the floor{far_end}."
+        f"{team.counted_s:.0f} s in all, which passed {percent(answer.covered)} of the {name_whole(answer)}{far_end}."
         + f" Quick tours are simulated {LEFT_OUT}." * answer.quick
         + f" Quick tours cannot show {answer.beyond_quick}." * bool(answer.beyond_quick)
     )
-    yield from _limits(answer.rough)
+    yield from _limits(answer)
     if easier := _find_easier(scenario):
         yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
     if failed := [one for one in (*answer.tours, *(answer.check.tours if answer.check else ())) if one.failures]:
@@ -192,11 +222,14 @@ def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
             f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)}), which is "
             f"clearly less than {why}."
         )
-    if team.robots > 1 and team.robots - 1 not in (one.robots for one in teams) and not team.stalled:
+    is_untried = team.robots > 1 and team.robots - 1 not in (one.robots for one in teams) and not team.stalled
+    if is_untried and answer.rough.standing:
+        yield f"A team of {team.robots - 1} was not judged."
+    elif is_untried:
         reached = answer.rough.reached[min(team.robots - 1, len(answer.rough.reached) - 1)]
         yield (
             f"A team of {team.robots - 1} was not judged{', and may do as well' * (reached >= answer.aim)}: a standing "
-            f"chain of {team.robots - 1} reaches {percent(reached)} of the floor."
+            f"chain of {team.robots - 1} reaches {percent(reached)} of the {name_whole(answer)}."
         )
     for larger in teams[place + 1 : place + 2] if best == team else ():
         if not (larger.stalled or is_worse(team, larger, answer.tours, answer.aim)):
@@ -278,4 +311,6 @@ def _more_time(answer: SizeAnswer) -> str:
 def describe_weak_place(place: WeakPlace) -> str:
     """Where a weak place is, and what was lost there."""
     where = f"{f'in {place.room} ' * bool(place.room)}at {describe_place(place.position)}"
+    if place.storey:
+        where = f"on the {where[3:]}" if place.room.startswith("stairs from ") else f"on {place.storey}, {where}"
     return f"{where}: {counted(place.breaks, 'break')}, {place.lost_s:.1f} s without contact"

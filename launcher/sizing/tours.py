@@ -19,10 +19,14 @@ from launcher.simulation.quick_team import QuickTeam, beyond_quick
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from launcher.sizing.answer import LostContact, TourResult
 from launcher.sizing.routes import PAUSE_S, TourRoute
+from launcher.starter.storey_starts import with_starts
+from planning.plane import between, split_at_layers, step_m
 
 if TYPE_CHECKING:
     from launcher.starter.first_scenario import OpenedScenario
+    from launcher.starter.storey_chains import StoreyChains
     from launcher.trace.mission_trace import MissionTrace, Trail
+    from planning.arrays import Floats
     from protocol.messages import Point
 
 STEP_S: Final = 0.5
@@ -51,8 +55,10 @@ def compile_for_tours(opened: OpenedScenario, announce: Callable[[str], None]) -
     warm_up(announce, kernel_parts(mission))
 
 
-def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
+def prepare_team(opened: OpenedScenario, robots: int, chains: StoreyChains | None = None) -> Preparation:
     """Check the scenario with so many robots, without its faults and the persons' own routes.
+
+    In a building, robots on wheels are shared among the storeys as its ``chains`` want.
 
     Raises:
         ScenarioFault: the team does not fit, or cannot be simulated.
@@ -66,6 +72,8 @@ def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
         scenario, agent=next(iter(persons.values())), agents=persons if scenario.agents else {}, faults=(),
         robots=structs.replace(scenario.robots, count=robots, starts=()), duration_s=None,
     )  # fmt: skip
+    if chains is not None:
+        scenario = with_starts(scenario, opened.ground, chains.wanted)
     ready = prepare(opened.file, lambda _: None, (scenario, opened.ground))
     check_virtual(opened.file, ready.mission)
     return ready
@@ -119,7 +127,7 @@ def run_tour(
     return TourResult(
         robots=metrics.robots, tour=tour, counted_s=shares.seconds, contact=shares.chain_connected or 0.0,
         breaks=tuple(_find_losses(trace, metrics)),
-        paths=tuple(_simplify(trail) for trail in _persons(trace).values()),
+        paths=tuple(_simplify(one) for trail in _persons(trace).values() for one in split_at_layers(trail.positions)),
         goals_reached=min(walk.reached for walk in walks.values()),
         pace=min((one.pace for one in waiting if one is not None), default=None),
         stalled=any(mission.person_traits[name].heeds and not walk.has_ended for name, walk in walks.items()),
@@ -137,7 +145,7 @@ class _Walk:
     def note(self, position: Point | None) -> None:
         if position is None or self.has_ended:
             return
-        self._walked_m += math.dist(position, self._last or position)
+        self._walked_m += step_m(position, self._last or position)
         self._last = position
         self.reached += math.dist(position, self._route.goals[self.reached]) <= ARRIVED_M
 
@@ -178,10 +186,13 @@ def _find_losses(trace: MissionTrace, metrics: Metrics) -> Iterator[LostContact]
     for one in metrics.chain_breaks or ():
         at_s, until_s, trail = max(one.at_s, from_s), one.at_s + one.lasted_s, persons[one.agent]
         if until_s > at_s:
-            x, y = (round(float(np.interp(at_s, trail.times_s, axis)), 2) for axis in trail.positions.T)
+            step, share = divmod(float(np.interp(at_s, trail.times_s, np.arange(len(trail.times_s)))), 1.0)
+            ends = trail.positions[int(step) : int(step) + 2]
+            x, y = (round(metres, 2) for metres in between(ends[0], ends[-1], share).tolist())
             yield LostContact(at_s=round(at_s, 2), lasted_s=round(until_s - at_s, 2), position=(x, y))
 
 
-def _simplify(trail: Trail) -> tuple[Point, ...]:
-    line = shapely.simplify(shapely.linestrings(trail.positions), 0.05, preserve_topology=False)
+def _simplify(path: Floats) -> tuple[Point, ...]:
+    """A path (m, 2) with few points, and at least two."""
+    line = shapely.simplify(shapely.linestrings(path if len(path) > 1 else path[[0, 0]]), 0.05, preserve_topology=False)
     return tuple((x, y) for x, y in shapely.get_coordinates(line).round(2).tolist())

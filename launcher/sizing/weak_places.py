@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from launcher.sizing.answer import LostContact, WeakPlace
+from launcher.sizing.in_frame import locate
 from planning.environment.named_rooms import Room, room_at
 
 if TYPE_CHECKING:
@@ -38,10 +39,14 @@ def find_weak_places(breaks: Sequence[LostContact], walks: GeodesicMap, rooms: S
         around_s = np.where(left, (near & left) @ lost_s, -1.0)
         middle = int(np.lexsort((lost_s, around_s.round(6)))[-1])
         position = breaks[middle].position
-        room = room_at(rooms, position)
+        room, building = room_at(rooms, position), walks.environment.building
+        name = "" if room is None else room.name
+        if building is not None and building.flight_of(layer := building.layer_of(position)) is not None:
+            name = building.name_layer(layer)
+        position, storey = locate(position, building)
         places.append(
             WeakPlace(
-                number=len(places) + 1, position=position, room="" if room is None else room.name,
+                number=len(places) + 1, position=position, storey=storey, room=name,
                 breaks=int(np.count_nonzero(near[middle] & left)), lost_s=round(float(around_s[middle]), 2),
             )
         )  # fmt: skip

@@ -101,7 +101,8 @@ def read_bare_map(named: str) -> Environment:
     """
     map_file = find_map(named, Path())
     floor = load_map(map_file, map_file, None, None)
-    check_corners(f"{named}: ", floor)
+    for layer in floor.layers:
+        check_corners(f"{named}: ", layer)
     return floor
 
 
@@ -109,8 +110,10 @@ def start_scenario(
     named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio = BY_SIGHT
 ) -> OpenedScenario:
     """The first scenario on a floor whose map is ``named``. The other arguments are those of :func:`open_scenario`."""
-    from agents.wording import describe_position
     from launcher.scenario_file.preparation import count_relays
+
+    if floor.building is not None:
+        return _start_in_building(named, floor, kind, count, radio)
 
     def make(number: int | None) -> tuple[str, Scenario]:
         (base, start), number = place_team(named, floor, kind.clear_radius_m, number)
@@ -121,14 +124,45 @@ def start_scenario(
     if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
         with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few
             (text, scenario), why = make(min(needed, MOST_ROBOTS)), ", for the longest chain on this floor"
+    chosen = _describe_choices(scenario, floor, kind, radio, why)
+    return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
+
+
+def _start_in_building(
+    named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio
+) -> OpenedScenario:
+    from launcher.starter.building_team import settle_team
+    from launcher.starter.storey_starts import count_starts, describe_shares
+
+    assert floor.building is not None
+    ground = Ground(Path(named), floor)
+    (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None)
+    scenario = settle_team(ground, base, start, kind, count, radio)
+    starts = scenario.robots.starts
+    text = write_scenario(
+        named, base, start, kind, scenario.robot_count, radio=radio, building=floor.building, starts=starts
+    )
+    chosen = _describe_choices(scenario, floor, kind, radio, "")
+    if starts:
+        shares = describe_shares(count_starts(floor.building, starts))
+        chosen += (f"The robots take no stairs, and start {shares}. With --climbs, size and new choose ones that do.",)
+    return OpenedScenario(Path(named), scenario, ground, text, chosen)
+
+
+def _describe_choices(
+    scenario: Scenario, floor: Environment, kind: OfferedKind, radio: OfferedRadio, why: str
+) -> tuple[str, ...]:
+    """What a first scenario has; ``why`` follows the number of its robots."""
+    from agents.wording import describe_position
+
     base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
+    toured = "floor" if floor.building is None else "building"
     waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
-    chosen = (
+    return (
         f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and {radio.words}.",
-        f"The base station stands {base}, where it sees far. The person starts {start}, tours the floor at "
+        f"The base station stands {base}, where it sees far. The person starts {start}, tours the {toured} at "
         f"{WALKING_M_S:g} m/s{waits or ' and tells no route'}.",
     )
-    return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
 
 
 def place_team(
@@ -144,7 +178,7 @@ def place_team(
 
     Args:
         named: the map, for faults.
-        floor: the map as drawn.
+        floor: the map as drawn. In a building, the team sets out on one storey.
         clear_radius_m: a robot's radius and margin.
         count: of the robots; None: as under field conditions, or as many as have room.
         remote: see :func:`launcher.starter.places.choose_places`.
@@ -154,8 +188,9 @@ def place_team(
         ScenarioFault: the floor has no room for them.
     """
     from launcher.starter.places import NoRoom, choose_places  # loads compiled code, which a scenario file does not
+    from launcher.starter.storey_ways import storey_around
 
-    wanted = count or FIELD_COUNT
+    floor, wanted = storey_around(floor, base), count or FIELD_COUNT
     lack = ""
     for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
         try:

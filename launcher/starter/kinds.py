@@ -72,6 +72,17 @@ class OfferedKind:
         """Whether a walking person has to wait for it."""
         return is_outpaced(self.speed_m_s, WALKING_M_S)
 
+    @cached_property
+    def climbing(self) -> OfferedKind:
+        """The same kind, able to take stairs."""
+        model = f"{self.model.replace(' wheeled', '')} that climbs"
+        return OfferedKind(self.name, model, self.table | {"climbs": True})
+
+    @property
+    def climbs(self) -> bool:
+        """Whether it takes stairs."""
+        return self._scenario.robots.climbs
+
     @property
     def label(self) -> str:
         """A line for a list of choices."""

@@ -25,6 +25,8 @@ def to_save(floor: Environment, name: str) -> Environment:
     """A floor under a name, with its origin, rooms, plan, doubts and see-through areas."""
     from planning.environment import Environment  # slow to import
 
+    if floor.building is not None:
+        return floor  # each storey is saved as it was read
     saved = Environment(floor.outer, floor.holes, name, source=describe_origin(floor), unwalled=floor.unwalled)
     return (
         saved.with_rooms(floor.rooms)

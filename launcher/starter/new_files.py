@@ -11,6 +11,7 @@ from launcher.scenario_file.scenario import ScenarioFault, find_map
 from launcher.starter.map_origin import to_save
 from launcher.starter.radios import RADIOS, name_radio
 from launcher.starter.scenario_text import write_scenario
+from planning.building_limits import MOST_STOREYS
 from planning.map_files.text_file import split_level
 
 if TYPE_CHECKING:
@@ -40,6 +41,8 @@ class NewFiles:
         scenario_file, map_file = folder / f"{stem}.toml", folder / f"{stem}.json"
         is_original = map_file.exists() and map_file.samefile(original)
         taken = [scenario_file] if is_original else [scenario_file, map_file, map_file.with_suffix(".plan.webp")]
+        if not is_original:  # the plans of a building's storeys
+            taken += [folder / f"{stem}.{number}.plan.webp" for number in range(MOST_STOREYS)]
         for file in filter(os.path.lexists, taken):
             raise ScenarioFault(f"{file} exists, and is not overwritten; remove it, or name another --folder")
         return cls(scenario_file, Path(f"{map_file}#{options}") if is_original and options else map_file, is_original)
@@ -62,5 +65,9 @@ class NewFiles:
         map_name = str(self.map_file.relative_to(folder))
         places = scenario.base.position, scenario.agent.start
         radio = RADIOS[name_radio(scenario.radio)]
+        text = write_scenario(
+            map_name, *places, kind, scenario.robot_count, suggested=True, radio=radio, building=floor.building,
+            starts=scenario.robots.starts,
+        )  # fmt: skip
         with self.scenario_file.open("x", encoding="utf-8") as file:
-            file.write(write_scenario(map_name, *places, kind, scenario.robot_count, suggested=True, radio=radio))
+            file.write(text)

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+import re
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Final
 
 from launcher.starter.kinds import WALKING_M_S, OfferedKind
 from launcher.starter.radios import BY_SIGHT, OfferedRadio
 from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.building import Building
 
 DURATION_S: Final = 90
 """The length of a mission under field conditions."""
@@ -21,12 +26,13 @@ _COMMENTS: Final = {
     "profile": "sets size, speed, braking and margins; a key of your own overrides it",
     "scanner": "a laser scanner, which lets a robot pass narrower doors",
     "body": "two driven wheels",
+    "climbs": "they take stairs, and never a lift",
     "pose_noise_m": "standard deviation of the simulated localisation",
 }
 
 
 def write_scenario(
-    map_name: str,
+    map_name: str | Mapping[str, str],
     base: Point,
     start: Point,
     kind: OfferedKind,
@@ -35,11 +41,14 @@ def write_scenario(
     suggested: bool = False,
     heeds: bool = False,
     radio: OfferedRadio = BY_SIGHT,
+    building: Building | None = None,
+    starts: Sequence[Point] = (),
 ) -> str:
     """The text of a scenario file in which a person tours a floor.
 
     Args:
         map_name: the value of ``map``: a packaged map, or a file relative to the scenario, with its ``#`` options.
+            Or else the map of each storey by its name; the scenario then also states the stairs and lifts.
         base: of the base station; metres, map frame. It is rounded to millimetres.
         start: of the person, likewise.
         kind: of the robots. If they are slow, the person heeds the team's advice.
@@ -47,7 +56,20 @@ def write_scenario(
         suggested: whether Sightline chose the position of the base station.
         heeds: whether the person heeds the advice even if the robots are fast.
         radio: of all peers.
+        building: if the floor is one. Positions are then those of its plane, and are written with their storeys.
+        starts: of the robots; none: they start around the base station.
     """
+
+    def placed(position: Point) -> Sequence[float | str]:
+        if building is None:
+            return position
+        return *building.in_frame(position), building.storeys[building.storey_of(position)].name
+
+    team = [_line("count", count, "they start around the base station")]
+    if starts:
+        rows = (f"    {_spell(placed(one))}," for one in starts)
+        team = ["starts = [  # robots on wheels serve the storey on which they start", *rows, "]"]
+    form = "[x, y] in metres, in the frame of the map" if building is None else '[x, y, "storey"] in metres'
     why = (
         f"waits when told to: robots at {kind.speed_m_s:.2g} m/s cannot keep up otherwise"
         if kind.is_slow
@@ -56,23 +78,26 @@ def write_scenario(
     links = "lines of sight" if radio is BY_SIGHT else "radio links"
     lines = [
         f"# A person walks from room to room, and robots keep a chain of {links} to the base station.",
-        "# Positions are [x, y] in metres, in the frame of the map. docs/scenario.md lists all keys.",
-        _line("map", map_name),
+        f"# Positions are {form}. docs/scenario.md lists all keys.",
+        *([_line("map", map_name)] if isinstance(map_name, str) else []),
         _line("duration_s", SLOW_DURATION_S if kind.is_slow else DURATION_S),
+        *([] if building is None or isinstance(map_name, str) else _building_lines(building, map_name)),
         "",
         "[base]",
-        _line("position", base),
-        *[_line("suggested", base, "while the position is this one, `sightline size` also tries others")] * suggested,
+        _line("position", placed(base)),
+        *[_line("suggested", base, "while the position is this one, `sightline size` also tries others")]
+        * (suggested and building is None),
         "",
         "[agent]  # the person",
-        _line("start", start),
+        _line("start", placed(start)),
         _line("behaviour", "tour", "visits far rooms at random"),
         _line("speed_m_s", WALKING_M_S),
         _line("announces", False, "tells no route, so the team relies on ranges"),
         _line("heeds", heeds or kind.is_slow, why),
+        *[_line("barometer", True, "tells the storey, with another one at the base station")] * (building is not None),
         "",
         "[robots]",
-        _line("count", count, "they start around the base station"),
+        *team,
         *(_line(key, value, _COMMENTS.get(key, "")) for key, value in kind.table.items()),
         "",
         "[radio]",
@@ -90,18 +115,34 @@ def write_scenario(
     return "\n".join(lines) + "\n"
 
 
+def _building_lines(building: Building, maps: Mapping[str, str]) -> list[str]:
+    names, lines = [storey.name for storey in building.storeys], []
+    for storey in building.storeys:
+        key = storey.name if re.fullmatch(r"[A-Za-z0-9_-]+", storey.name) else _spell(storey.name)
+        lines += ["", f"[storeys.{key}]", _line("map", maps[storey.name]), _line("elevation_m", storey.elevation_m)]
+    for flight in building.flights:
+        ends = (*flight.path[0], names[flight.foot]), (*flight.path[-1], names[flight.head])
+        lines += ["", "[[stairs]]", _line("ends", ends, "the middle of the first and of the last step")]
+        lines += [_line("turns", flight.path[1:-1])] * (len(flight.path) > 2) + [_line("width_m", flight.width_m)]
+    for lift in building.lifts:
+        stops = [names[stop] for stop in lift.storeys]
+        lines += ["", "[[lifts]]", _line("outline", lift.outline), _line("storeys", stops)]
+    return lines
+
+
 def _line(key: str, value: Any, comment: str = "") -> str:
     pair = f"{key} = {_spell(value)}"
     return f"{pair:<{_COMMENT_AT - 2}}  # {comment}" if comment else pair
 
 
 def _spell(value: Any) -> str:
-    """A text, a truth value, a number or a position in TOML."""
+    """A text, a truth value, a number, or a list of such in TOML. Listed numbers are rounded to millimetres."""
     if isinstance(value, str):
         return f'"{"".join(map(_escape, value))}"'
     if isinstance(value, bool | int | float):
         return str(value).lower()
-    return f"[{', '.join(str(round(float(metres), 3)) for metres in value)}]"
+    items = (item if isinstance(item, str | tuple) else round(float(item), 3) for item in value)
+    return f"[{', '.join(map(_spell, items))}]"
 
 
 def _escape(sign: str) -> str:
