@@ -111,7 +111,7 @@ MAY_USE = {
     " launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
     " protocol protocol/credentials protocol/messages",
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
-    " planning/environment planning/map_files protocol/messages",
+    " planning planning/environment planning/map_files protocol/messages",
     "launcher/sizing": "launcher launcher/* agents agents/policies planning/* protocol/messages",
     "launcher/tak": "agents/peer"
     " launcher launcher/console launcher/live launcher/scenario_file agents agents/situation"

@@ -41,7 +41,7 @@ class RoomName(Struct, frozen=True):
     name: str
 
 
-class PlanDraft(Struct, frozen=True, kw_only=True):
+class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
     """A plan and the user's choices. Sightline suggests a value for each choice that is None."""
 
     file: str
@@ -51,6 +51,8 @@ class PlanDraft(Struct, frozen=True, kw_only=True):
     level: str = ""
     options: tuple[tuple[str, str], ...] = ()
     """Keys and values behind ``#``. The value of the empty key is passed on as it is."""
+    storey: int | None = None
+    """If the file is read as a building: the number of the storey that this draft is about."""
     ruler: tuple[Point, Point] | None = None
     """The two points by which the scale was set."""
     strokes: tuple[FloorCorrection, ...] = ()
@@ -66,6 +68,8 @@ class PlanDraft(Struct, frozen=True, kw_only=True):
     """Whether the person waits when told to. With slow robots, the person always does."""
     radio: RadioName | None = None
     """None: one that walls block."""
+    climbs: bool = False
+    """Whether the robots take stairs. It counts only in a building."""
 
 
 def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:

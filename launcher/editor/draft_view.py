@@ -40,8 +40,8 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
         assumptions=assumptions_of(reading.floor) if reading.floor else [],
         floor=_view_floor(survey) if survey else None,
         doubts=_view_doubts(reading, survey) if survey else [],
-        readings=[ReadingView(label=it.label, options=it.choices, rings=_rings(it.floor)) for it in reading.others],
-        strokes=[(one.tool, _rings(shape)) for one, shape in zip(draft.strokes, shapes, strict=True)],
+        readings=[ReadingView(label=it.label, options=it.choices, rings=rings_of(it.floor)) for it in reading.others],
+        strokes=[(one.tool, rings_of(shape)) for one, shape in zip(draft.strokes, shapes, strict=True)],
         rooms=_view_rooms(draft, survey) if survey else [],
         team=complete_team(draft, survey.floor) if survey and with_team else None,
     )
@@ -50,13 +50,13 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
 def _view_floor(survey: FloorSurvey) -> FloorView:
     floor, cut_off = survey.floor, shapely.GeometryCollection(survey.cut_off)
     return FloorView(
-        rings=_rings(floor.polygon),
+        rings=rings_of(floor.polygon),
         area_m2=float(floor.area),
         sides_m=floor.sides_m,
-        cut_off=_rings(cut_off),
+        cut_off=rings_of(cut_off),
         cut_off_m2=cut_off.area,
-        unexplored=_rings(floor.unwalled.polygon.difference(floor.polygon)) if floor.unwalled else [],
-        see_through=_rings(shapely.GeometryCollection(floor.see_through)),
+        unexplored=rings_of(floor.unwalled.polygon.difference(floor.polygon)) if floor.unwalled else [],
+        see_through=rings_of(shapely.GeometryCollection(floor.see_through)),
     )
 
 
@@ -64,7 +64,7 @@ def _view_doubts(reading: PlanReading, survey: FloorSurvey) -> list[DoubtView]:
     """The open doubts, with the numbers that they have in the reading."""
     still_open = set(map(id, survey.floor.doubts))
     return [
-        DoubtView(number=number, kind=it.kind, text=it.text, rings=_rings(it.shape), position=it.position)
+        DoubtView(number=number, kind=it.kind, text=it.text, rings=rings_of(it.shape), position=it.position)
         for number, it in enumerate(reading.floor.doubts if reading.floor else (), 1)
         if id(it) in still_open
     ]
@@ -77,7 +77,8 @@ def _view_rooms(draft: PlanDraft, survey: FloorSurvey) -> list[RoomView]:
     ]
 
 
-def _rings(shape: shapely.Geometry) -> Rings:
+def rings_of(shape: shapely.Geometry) -> Rings:
+    """The rings of all polygons of a shape, rounded to millimetres."""
     return [shapely.get_coordinates(ring).round(3).tolist() for ring in shapely.get_rings(shapely.get_parts(shape))]
 
 

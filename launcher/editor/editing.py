@@ -45,12 +45,19 @@ def first_draft(named: PlanDraft) -> PlanDraft:
     else:
         draft = replace(named, file=str(file), options=(("", chosen),) if chosen else ())
     if (scenario := scenario_beside(file)) is not None:
-        robot, count = named.robot or scenario.robots.profile, named.count or scenario.robot_count
-        base, agent = None if scenario.base.is_suggested else scenario.base.position, scenario.agent
-        heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
-        radio = named.radio or name_radio(scenario.radio)
-        draft = replace(draft, base=base, start=agent.start, robot=robot, count=count, heeds=heeds, radio=radio)
+        draft = with_team_of(draft, scenario)
     return replace(draft, levels=read_draft(draft).levels)
+
+
+def with_team_of(draft: PlanDraft, scenario: Scenario) -> PlanDraft:
+    """A draft with the positions of a scenario, and with its robots and radio unless the draft names its own."""
+    robot, count = draft.robot or scenario.robots.profile, draft.count or scenario.robot_count
+    base, agent = None if scenario.base.is_suggested else scenario.base.position, scenario.agent
+    heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
+    radio, climbs = draft.radio or name_radio(scenario.radio), draft.climbs or scenario.robots.climbs
+    return replace(
+        draft, base=base, start=agent.start, robot=robot, count=count, heeds=heeds, radio=radio, climbs=climbs
+    )
 
 
 def scenario_beside(file: Path) -> Scenario | None:
@@ -59,7 +66,7 @@ def scenario_beside(file: Path) -> Scenario | None:
         scenario = read_scenario(file.with_suffix(".toml"))
     except ScenarioFault:
         return None
-    return scenario if scenario.map == file.name else None
+    return scenario if scenario.map == file.name and not scenario.storeys else None
 
 
 def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
@@ -89,7 +96,8 @@ def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
         raise EditRefused(f"There is no such kind of robot. Choose one of {', '.join(KINDS)}.")
     heeds = draft.heeds if edit.heeds is None else edit.heeds
     robot, count, radio = edit.robot or draft.robot, edit.count or draft.count, edit.radio or draft.radio
-    return replace(draft, robot=robot, count=count, heeds=heeds, radio=radio)
+    climbs = draft.climbs if edit.climbs is None else edit.climbs
+    return replace(draft, robot=robot, count=count, heeds=heeds, radio=radio, climbs=climbs)
 
 
 def floor_of(draft: PlanDraft) -> Environment:
@@ -107,7 +115,9 @@ def _read_anew(draft: PlanDraft, edit: ChooseReading) -> PlanDraft:
         raise EditRefused("This file has no such level or page.")
     # Another level is another floor, and another page may have another scale.
     options = () if is_plan(Path(draft.file)) else edit.options
-    return PlanDraft(file=draft.file, levels=draft.levels, level=edit.level, options=options, robot=draft.robot)
+    return PlanDraft(
+        file=draft.file, levels=draft.levels, level=edit.level, options=options, robot=draft.robot, climbs=draft.climbs
+    )
 
 
 def _set_scale(draft: PlanDraft, edit: SetScale) -> PlanDraft:

@@ -1,5 +1,7 @@
 """What page and server send each other; ``page/drafts.d.ts`` has the same types. Metres, map frame.
 
+In a building, the map frame is that of the shown storey's plan, unless the building's frame is named.
+
 The server answers each request with the console's :class:`~launcher.console.frames.AnswerFrame`, after it has sent the
 frames that show the result.
 """
@@ -11,13 +13,17 @@ from typing import Annotated, Literal, TypeAlias
 from msgspec import Meta, Struct
 
 from launcher.editor.draft import RoomName, Stroke
+from launcher.editor.storeys.building_draft import StoreyPose
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.sizing.answer import BasePlace, Remedy
 from launcher.starter.radios import RadioName
+from planning.building_limits import MOST_TURNS
 from planning.environment.plan_doubts import DoubtKind
+from planning.map_files.storeys.drawn_building import Corner
 from protocol.messages import Point
 
 _Text: TypeAlias = Annotated[str, Meta(max_length=1000)]
+_Number: TypeAlias = Annotated[int, Meta(ge=0)]
 
 Rings: TypeAlias = list[list[Point]]
 """An area: what lies within an odd number of these rings."""
@@ -76,6 +82,7 @@ class ChooseRobots(PageRequest, frozen=True, tag="robots"):
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
     heeds: bool | None = None
     radio: RadioName | None = None
+    climbs: bool | None = None
 
 
 class TakeAnswer(PageRequest, frozen=True, tag="answer"):
@@ -89,6 +96,49 @@ class TakeAnswer(PageRequest, frozen=True, tag="answer"):
 DraftEdit: TypeAlias = (
     ChooseReading | SetScale | AddStroke | SettleDoubts | NameRoom | PlaceSomebody | ChooseRobots | TakeAnswer
 )
+
+
+class ShowStorey(PageRequest, frozen=True, tag="show"):
+    """Show another storey. Further edits are about that one."""
+
+    number: _Number
+
+
+class NameStorey(PageRequest, frozen=True, tag="storey"):
+    """Give the storey a name and an elevation."""
+
+    name: _Text
+    elevation_m: Annotated[float, Meta(ge=-1e4, le=1e4)]
+
+
+class RemoveStorey(PageRequest, frozen=True, tag="remove"):
+    """Remove the storey with its stairs."""
+
+
+class LayStorey(PageRequest, frozen=True, tag="lay"):
+    """Shift the storey, or turn it around the point of the last shift, until a point of it lies on another."""
+
+    how: Literal["shift", "turn"]
+    own: Corner
+    to: Corner
+
+
+class AddStairs(PageRequest, frozen=True, tag="stairs"):
+    """Join two storeys."""
+
+    storeys: tuple[_Number, _Number]
+    path: Annotated[tuple[Corner, ...], Meta(min_length=2, max_length=2 + MOST_TURNS)]
+    """From the step on the first of them over any bends to the step on the second; building's frame."""
+    width_m: Annotated[float, Meta(ge=0.5, le=10.0)]
+
+
+class RemoveStairs(PageRequest, frozen=True, tag="unjoin"):
+    """Remove the stairs with this index."""
+
+    number: _Number
+
+
+StoreyEdit: TypeAlias = ShowStorey | NameStorey | RemoveStorey | LayStorey | AddStairs | RemoveStairs
 
 
 class BeginUpload(PageRequest, frozen=True, tag="upload"):
@@ -118,12 +168,13 @@ class SaveDraft(PageRequest, frozen=True, tag="save"):
 
 
 class PlainRequest(PageRequest, frozen=True, tag="do"):
-    """``open`` the uploaded plan, ``undo`` the last edit, show the ``team``, or ``finish`` the search for its size."""
+    """A request without arguments."""
 
-    what: Literal["open", "undo", "team", "finish"]
+    what: Literal["open", "add", "undo", "team", "finish"]
+    """Open the uploaded plan, add it as a storey, undo the last edit, show the team, or finish the search."""
 
 
-EditorRequest: TypeAlias = DraftEdit | BeginUpload | UploadPiece | SaveDraft | PlainRequest
+EditorRequest: TypeAlias = DraftEdit | StoreyEdit | BeginUpload | UploadPiece | SaveDraft | PlainRequest
 
 
 class FloorView(Struct, frozen=True, kw_only=True):
@@ -183,10 +234,53 @@ class DraftTeam(Struct, frozen=True, kw_only=True):
     """The number that the shape of the floor suggests."""
     base: Point | None
     start: Point | None
-    """None if the floor has no room."""
+    """None if the floor has no room, or if they are on another storey."""
     fault: str = ""
     """Why this team cannot be saved."""
     warnings: tuple[str, ...] = ()
+    climbs: bool = False
+    storey: str = ""
+    """In a building: that of base station and person."""
+    shares: str = ""
+    """How many robots on wheels start on each storey, in words."""
+
+
+class StoreyView(Struct, frozen=True, kw_only=True):
+    """One storey of a building."""
+
+    name: str
+    elevation_m: float
+    pose: StoreyPose
+
+
+class StairsView(Struct, frozen=True, kw_only=True):
+    """One flight; building's frame."""
+
+    path: list[Point]
+    rings: Rings
+    storeys: tuple[int, int]
+    """At the first and at the last point of its path."""
+
+
+class BuildingView(Struct, frozen=True, kw_only=True):
+    """The building around the storey that is shown."""
+
+    name: str
+    storeys: list[StoreyView]
+    shown: int
+    pin: Point | None
+    """The point around which that storey turns."""
+    beneath: str
+    """The storey on which it is laid; empty for the first one."""
+    floor_beneath: Rings
+    """Building's frame."""
+    stairs: list[StairsView]
+    lifts: Rings
+    """The cabins on the shown storey; building's frame."""
+    apart: list[str]
+    """The storeys that nothing joins to the first one."""
+    fault: str
+    """Why storeys and stairs do not fit together."""
 
 
 class DraftView(Struct, frozen=True, kw_only=True):
@@ -215,6 +309,7 @@ class DraftView(Struct, frozen=True, kw_only=True):
     rooms: list[RoomView]
     team: DraftTeam | None
     """None until the page asks for it, because it takes long on a large floor."""
+    building: BuildingView | None = None
 
 
 class DraftFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="draft"):
@@ -229,6 +324,8 @@ class WeakSpot(Struct, frozen=True):
 
     number: int
     position: Point
+    """With a storey: in the building's frame."""
+    storey: str = ""
 
 
 class SizingLine(Struct, frozen=True):

@@ -11,6 +11,7 @@ from typing import Final
 from PIL import Image
 
 from launcher.editor.draft import PlanDraft
+from planning.building_limits import MOST_STOREYS
 from planning.environment import Environment
 from planning.map_files.pictures.other_readings import OtherReading
 from planning.map_files.pictures.picture_file import read_picture
@@ -20,6 +21,9 @@ from planning.map_files.text_file import LevelNeeded, UnreadableMap, is_page, is
 
 SCALE_KEYS: Final = ("resolution", "scale", "length")
 """The options that give a picture its scale."""
+
+KEPT: Final = MOST_STOREYS + 3
+"""Results that are kept of each slow step: one for each storey, and a few for undoing."""
 
 _UNSCALED_M: Final = 40.0
 """A picture without a scale is shown as if it were this long."""
@@ -52,7 +56,8 @@ class PlanReading:
 
 def read_draft(draft: PlanDraft) -> PlanReading:
     """Read the plan of a draft. The last readings are kept."""
-    return _read(Path(draft.file), draft.level, draft.options)
+    reading = _read(Path(draft.file), draft.level, draft.options)
+    return reading if draft.storey is None else _read_storey(reading, Path(draft.file), draft.storey)
 
 
 def scale_key(file: Path) -> str:
@@ -60,11 +65,18 @@ def scale_key(file: Path) -> str:
     return "scale" if is_page(file) else "resolution"
 
 
-@lru_cache(maxsize=4)
+@lru_cache(maxsize=KEPT)
+def _read_storey(reading: PlanReading, file: Path, number: int) -> PlanReading:
+    if reading.floor is None or number >= len(reading.floor.drawn):
+        return PlanReading(refusal=reading.refusal or f"{file.name} has changed, and no longer has this storey")
+    return _with_picture(PlanReading(reading.floor.drawn[number]), file)
+
+
+@lru_cache(maxsize=KEPT)
 def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanReading:
     entries = [f"{key}={value}" if key else value for key, value in options]
     if not is_plan(file):
-        return _read_map(file, [level, *entries] if level else entries)
+        return _with_picture(_load(file, [level, *entries] if level else entries), file)
     page = int(level) if level.isdecimal() else 1
     try:
         picture = _open_picture(file, page)
@@ -86,9 +98,8 @@ def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanR
     return PlanReading(found.floor, found.refusal, pages, picture, bounds, needs_scale, found.others)
 
 
-def _read_map(file: Path, entries: list[str]) -> PlanReading:
-    """Read a file that has a scale of its own."""
-    found = _load(file, entries)
+def _with_picture(found: PlanReading, file: Path) -> PlanReading:
+    """The reading of a file that has a scale of its own, with its original plan if there is one."""
     if found.floor is None or (plan := found.floor.plan) is None:
         return found
     try:

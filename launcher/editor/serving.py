@@ -49,21 +49,25 @@ def serve_editor(
     kind: OfferedKind = GENERIC,
     count: int | None = None,
     radio: RadioName | None = None,
+    *,
+    climbs: bool = False,
 ) -> None:
     """Print the address of the editor, and serve it until Ctrl-C.
 
     Args:
-        plan: a file with its ``#`` options, or a packaged map; None: the user drops one on the page.
+        plan: a file with its ``#`` options, a packaged map, or a scenario with storeys; None: the user drops one.
         folder: where map, scenario and report are saved.
         kind: of the robots, until the user chooses another.
         count: of the robots, likewise; None: the rough answer for the floor.
         radio: likewise; None: that of the scenario beside a saved map, or one that walls block.
+        climbs: whether the robots take stairs, likewise.
 
     Raises:
         ScenarioFault: there is no such plan.
     """
     file = "" if plan is None else str(find_map(plan, Path()).absolute())
-    named = PlanDraft(file=file, robot=None if kind is GENERIC else kind.name, count=count, radio=radio)
+    robot = None if kind is GENERIC else kind.name
+    named = PlanDraft(file=file, robot=robot, count=count, radio=radio, climbs=climbs)
     door, listener = open_door()
 
     async def run() -> None:

@@ -27,12 +27,15 @@ from launcher.editor.messages import (
     PlainRequest,
     SaveDraft,
     SetScale,
+    ShowStorey,
     SizingLine,
+    StoreyEdit,
     TakeAnswer,
     UploadPiece,
     WorkFrame,
 )
 from launcher.editor.saving import SavedFiles
+from launcher.editor.storeys.building_draft import AnyDraft
 from launcher.editor.tasks import WorkerResult, WorkerTask
 from launcher.editor.trials import ScenarioTrials
 from launcher.editor.uploads import Upload, file_name
@@ -66,7 +69,7 @@ class EditorSession:
         self.shown, self.work = DraftFrame(), WorkFrame(folder=str(folder))
         self._named, self._scratch, self._publish = named, scratch, publish
         self._files, self._trials = SavedFiles(folder), ScenarioTrials(scratch)
-        self._drafts: deque[PlanDraft] = deque(maxlen=MOST_UNDONE + 1)
+        self._drafts: deque[AnyDraft] = deque(maxlen=MOST_UNDONE + 1)
         self._turn = asyncio.Lock()
         self._worker: ChildProcess | None = None
         self._upload: Upload | None = None
@@ -77,7 +80,7 @@ class EditorSession:
         async with self._busy(_READING if self._named.file else ""):
             await self._started_worker()
             if self._named.file:
-                self._show(await self._ask(WorkerTask(draft=self._named, is_new=True)))
+                self._show(await self._ask(WorkerTask(draft=None, opens=self._named)))
 
     async def compile_kernels(self) -> None:
         """Get ready for the trials, and let the page say so while that lasts."""
@@ -100,10 +103,12 @@ class EditorSession:
             self._begun_upload().add(request.file, request.content)
         elif isinstance(request, SaveDraft):
             await self._save(request)
+        elif isinstance(request, ShowStorey):
+            await self._show_storey(request)
         elif not isinstance(request, PlainRequest):
             await self._edit(request)
-        elif request.what == "open":
-            await self._open()
+        elif request.what in ("open", "add"):
+            await self._open(adds=request.what == "add")
         elif request.what == "undo":
             await self._undo()
         elif request.what == "team":
@@ -119,24 +124,33 @@ class EditorSession:
         if self._worker is not None:
             await self._worker.end()
 
-    async def _open(self) -> None:
+    async def _open(self, *, adds: bool) -> None:
         plan, self._upload = self._begun_upload().plan(), None
-        if self.work.busy in (_READING, _PLACING) and self._worker is not None:
+        if not adds and self.work.busy in (_READING, _PLACING) and self._worker is not None:
             worker, self._worker = self._worker, None
             await worker.end()  # nobody should wait for the wrong plan
         async with self._busy(_READING):
-            result = await self._ask(WorkerTask(draft=replace(self._named, file=str(plan)), is_new=True))
+            named, present = replace(self._named, file=str(plan)), self._drafts[-1] if self._drafts else None
+            result = await self._ask(WorkerTask(draft=present, opens=named, adds=adds))
             if _is_dead_end(result.view) and self.shown.draft is not None and not _is_dead_end(self.shown.draft):
                 raise EditRefused(f"{result.view.refusal}. Your draft stays as it was.")
             await self._forget_search()
-            self._tell(name="")
+            self._tell(name=self.work.name if adds else "")
             self._show(result)
 
-    async def _edit(self, edit: DraftEdit) -> None:
+    async def _show_storey(self, request: ShowStorey) -> None:
+        """Showing is no edit: it is not undone, and what was saved or found stays."""
+        async with self._busy("Working"):
+            with_team = self.shown.draft is not None and self.shown.draft.team is not None
+            result = await self._ask(WorkerTask(draft=self._draft(), edit=request, with_team=with_team))
+            self._drafts[-1] = result.draft
+            self._show(result)
+
+    async def _edit(self, edit: DraftEdit | StoreyEdit) -> None:
         async with self._busy(_READING if isinstance(edit, ChooseReading | SetScale) else "Working"):
             with_team = isinstance(edit, PlaceSomebody | ChooseRobots | TakeAnswer)
             result = await self._ask(WorkerTask(draft=self._draft(), edit=edit, with_team=with_team))
-            is_number = isinstance(edit, ChooseRobots) and (edit.robot, edit.heeds, edit.radio) == (None, None, None)
+            is_number = isinstance(edit, ChooseRobots) and {edit.robot, edit.heeds, edit.radio, edit.climbs} == {None}
             if not (is_number or isinstance(edit, TakeAnswer)):  # the search tries all numbers
                 await self._forget_search()
             self._show(result)
@@ -229,7 +243,7 @@ class EditorSession:
         self.work = replace(self.work, **changes)
         self._publish(self.work)
 
-    def _draft(self) -> PlanDraft:
+    def _draft(self) -> AnyDraft:
         if not self._drafts:
             raise EditRefused("Choose a plan first.")
         return self._drafts[-1]

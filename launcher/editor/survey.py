@@ -11,7 +11,7 @@ from shapely.geometry.base import BaseGeometry
 
 from launcher.editor.doubts import open_doubts
 from launcher.editor.draft import FloorCorrection, PlanDraft, RoomName
-from launcher.editor.reading import PlanReading
+from launcher.editor.reading import KEPT, PlanReading
 from launcher.editor.strokes import shape_of, with_stroke
 from launcher.starter.map_origin import describe_origin
 from planning.environment import Environment
@@ -52,7 +52,7 @@ class FloorSurvey:
     """The other parts."""
 
 
-@lru_cache(maxsize=4)
+@lru_cache(maxsize=KEPT)
 def name_rooms(floor: Environment, names: tuple[RoomName, ...]) -> tuple[Room, ...]:
     """The rooms of a map with the user's names applied in their order. A name that is not on the floor is skipped."""
     if not names:
@@ -95,7 +95,7 @@ def survey_draft(draft: PlanDraft, reading: PlanReading) -> FloorSurvey | None:
     return _survey(reading, draft.strokes, draft.base)
 
 
-@lru_cache(maxsize=4)
+@lru_cache(maxsize=KEPT)
 def _survey(reading: PlanReading, strokes: tuple[FloorCorrection, ...], base: Point | None) -> FloorSurvey | None:
     read, space = reading.floor, draw_space(reading, strokes)
     if read is not None and not strokes and (base is None or read.polygon.covers(shapely.Point(base))):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache
 from pathlib import Path
 from typing import Final
@@ -47,7 +48,7 @@ def _complete(
     base: Point | None,
     start: Point | None,
 ) -> DraftTeam:
-    fault, warnings, rough = "", [], None
+    fault, warnings, rough = "", list[str](), None
     try:
         check_corners("", floor)
         if base is None:
@@ -60,25 +61,29 @@ def _complete(
             raise NoRoom(fault)
         start = start or choose_places(floor, kind.clear_radius_m, count or rough, base).start
         fault = judge_start(floor, start)
-        fault = fault or _judge_together(_as_scenario(floor, kind, radio, base, start, count or rough))
+        fault = fault or judge_together(_as_scenario(floor, kind, radio, base, start, count or rough))
         warnings.append(describe_doors(floor, base, kind))
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_NAME}: ")
-    if kind.is_slow:
-        warnings.append(
-            f"These robots cannot keep up with {WALKING_M_S:g} m/s, so the person will often be told to wait."
-        )
+    team = offer_team(kind, radio, count or rough or FIELD_COUNT, fault=fault, warnings=warnings)
+    return replace(team, rough_count=rough, base=base, start=start)
+
+
+def offer_team(
+    kind: OfferedKind, radio: OfferedRadio, count: int, *, fault: str, warnings: Sequence[str] = ()
+) -> DraftTeam:
+    """A team that has no positions yet, with all that the user can choose from."""
+    slow = f"These robots cannot keep up with {WALKING_M_S:g} m/s, so the person will often be told to wait."
     return DraftTeam(
         kinds=[(name, one.label) for name, one in KINDS.items()],
         robot=kind.name,
         radios=[(name, one.label) for name, one in RADIOS.items()],
         radio=radio.name,
-        count=count or rough or FIELD_COUNT,
-        rough_count=rough,
-        base=base,
-        start=start,
+        count=count,
+        base=None,
+        start=None,
         fault=fault,
-        warnings=tuple(filter(None, warnings)),
+        warnings=tuple(filter(None, (*warnings, slow * kind.is_slow))),
     )
 
 
@@ -89,8 +94,8 @@ def _count_roughly(floor: Environment, kind: OfferedKind, radio: OfferedRadio, b
     return ChainReach(_as_scenario(floor, kind, radio, base, start, 1)).answer_roughly().robots
 
 
-def _judge_together(opened: OpenedScenario) -> str:
-    """Each position is sound by itself, but the robots do not start where the person stands."""
+def judge_together(opened: OpenedScenario) -> str:
+    """Say why positions that are sound by themselves do not fit together; empty if they do."""
     try:
         checked_starts(opened.scenario, opened.ground, None)
     except ScenarioFault:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from launcher.editor.draft import EditRefused
+from launcher.starter.storey_files import has_storeys
 from planning.map_files.other_kinds import BY_SUFFIX
 from planning.map_files.pictures.sheet import MOST_FILE_BYTES
 from planning.map_files.text_file import MOST_BYTES, is_plan
@@ -74,4 +75,4 @@ class Upload:
         if any(self._missing.values()):
             raise EditRefused("A file has not arrived whole. Drop it again.")
         leading = (file for ending in _LEADING for file in self._missing if file.name.lower().endswith(ending))
-        return next(leading, None) or max(self._missing, key=is_plan)
+        return next(filter(has_storeys, self._missing), None) or next(leading, None) or max(self._missing, key=is_plan)

@@ -13,8 +13,12 @@ import msgspec
 
 from launcher.editor.draft_files import make_files
 from launcher.editor.draft_view import view_draft
-from launcher.editor.editing import edit_draft, first_draft
 from launcher.editor.reading import read_draft
+from launcher.editor.storeys.building_draft import BuildingDraft, shown_plan
+from launcher.editor.storeys.building_edits import edit_any
+from launcher.editor.storeys.building_files import make_building_files
+from launcher.editor.storeys.building_view import view_building
+from launcher.editor.storeys.opening import open_file
 from launcher.editor.tasks import WorkerResult, WorkerTask
 
 
@@ -24,13 +28,21 @@ def carry_out(task: WorkerTask, pictures: Path) -> WorkerResult:
     Raises:
         ValueError: the edit is refused, or the draft cannot be saved. The text is a sentence for the user.
     """
-    draft = first_draft(task.draft) if task.is_new else task.draft
+    draft = task.draft if task.opens is None else open_file(task.opens, task.draft, adds=task.adds)
+    assert draft is not None
     if task.edit is not None:
-        draft = edit_draft(draft, task.edit)
-    view, picture = view_draft(draft, with_team=task.with_team), read_draft(draft).picture
+        draft = edit_any(draft, task.edit)
+    if isinstance(draft, BuildingDraft):
+        view = view_building(draft, with_team=task.with_team)
+    else:
+        view = view_draft(draft, with_team=task.with_team)
+    picture, files = read_draft(shown_plan(draft)).picture, {}
     if picture is not None and not (pictures / view.picture).exists():
         (pictures / view.picture).write_bytes(picture.png)
-    files = make_files(draft, task.save_as, pictures / view.picture) if task.save_as else {}
+    if task.save_as and isinstance(draft, BuildingDraft):
+        files = make_building_files(draft, task.save_as)
+    elif task.save_as:
+        files = make_files(shown_plan(draft), task.save_as, pictures / view.picture)
     return WorkerResult(draft=draft, view=view, files=files)
 
 

@@ -173,10 +173,11 @@ def _draw_joints(sheet: MapSheet, building: Building, storey: int) -> str:
 def describe_floor(environment: Environment) -> list[str]:
     """The size of a floor, what its reader doubts and has assumed, and where it is from, each without a full stop."""
     if (building := environment.building) is not None:
-        flights, lifts = counted(len(building.flights), "flight"), counted(len(building.lifts), "lift")
-        lines = [f"{counted(len(building.storeys), 'storey')}, with {flights} of stairs and {lifts}"]
+        lifts = f" and {counted(len(building.lifts), 'lift')}" * bool(building.lifts)
+        flights = f"{counted(len(building.flights), 'flight')} of stairs"
+        lines = [f"{counted(len(building.storeys), 'storey')}, with {flights}{lifts}"]
         for storey, drawn in zip(building.storeys, environment.drawn, strict=True):
-            lines += [f"storey {storey.name}: {line}" for line in describe_floor(drawn.with_assumptions(()))]
+            lines.append(f"storey {storey.name}: {'; '.join(describe_floor(drawn.with_assumptions(())))}")
         return lines + [line for line in assumptions_of(environment) if not line.endswith(COMPARE_WITH_PLAN)]
     extent = f"{text_of_size(environment.sides_m)}, with {environment.area:,.0f} m² of floor"
     source = [f"source: {environment.source.rstrip('.')}"] if environment.source else []

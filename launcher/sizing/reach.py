@@ -15,6 +15,7 @@ from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.enough_robots import check_reach
 from launcher.scenario_file.preparation import make_mission
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.scenario_file.scenario import ScenarioFault
 from launcher.scenario_file.starts import checked_starts, explores
 from launcher.scenario_file.true_floor import read_true_floor
 from launcher.sizing.answer import RoughAnswer, StoreyFacts
@@ -76,6 +77,8 @@ class ChainReach:
         self.walks = world.space(self._radius_m, scenario.agent.start).geodesics
         """The person's shortest paths."""
         self._scenario, building = opened.scenario, self.floor.building
+        if building is not None and ground.environment.building is None:
+            raise ScenarioFault(f"{file}: world.map has storeys, and the team's map has none; give it as map instead")
         self.chains = None if building is None else StoreyChains(opened.scenario, ground.environment)
         """In a building: the chains by storeys."""
         spots = _spread(self.walks.environment)

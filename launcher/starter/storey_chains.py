@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -74,13 +75,13 @@ class StoreyChains:
         relays, is_reached = self._by_storey(points)
         return np.where(is_reached, relays.sum(axis=1), NO_CHAIN)
 
-    @property
+    @cached_property
     def needs(self) -> dict[int, int]:
         """Each of :attr:`storeys` → the most robots that any chain has there, and at least one."""
         most = self._by_storey(self._probes)[0].max(axis=0, initial=1)
         return {storey: -(-int(most[storey]) // (1 + self._nodes)) for storey in self.storeys}
 
-    @property
+    @cached_property
     def most_needed(self) -> int:
         """The fewest robots that suffice wherever the person stands, as far as chains reach."""
         return int(self.relays_needed(self._probes).max()) if self.climbs else sum(self.needs.values())
@@ -90,7 +91,7 @@ class StoreyChains:
         """As :attr:`needs`, with the robots that go ahead of a walking person."""
         return {storey: robots + AHEAD_ON_STOREY for storey, robots in self.needs.items()}
 
-    @property
+    @cached_property
     def _probes(self) -> Floats:
         probes = self._last.probes
         return probes[np.isin([self._building.storey_of((x, y)) for x, y in probes.tolist()], self.storeys)]

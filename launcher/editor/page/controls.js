@@ -2,7 +2,7 @@
 
 import { drawSmall } from "./drawing.js";
 import { fill, keep, part, setText } from "./lists.js";
-import { beside, instruct, isOpen, ORDER, STEPS } from "./steps.js";
+import { beside, instruct, isOpen, STEPS, stepsOf } from "./steps.js";
 import { listed, sentence } from "./words.js";
 
 /** @import {Draft, Reading, Remedy, Sizing, Team, Work} from "./drafts.js" */
@@ -59,14 +59,14 @@ export function betterPlace(sizing, team) {
  * Write the draft's own values into the forms. This is done only when they change, so that nobody's typing is lost.
  * @param {Draft} draft
  */
-export function fillForms({ file, levels, level, options, refusal }) {
+export function fillForms({ file, levels, level, options, refusal, building }) {
   const prompt = level ? [] : [new Option("Choose one", "")];
   part("level").replaceChildren(...prompt, ...levels.map((name) => new Option(name, name)));
   field("level").value = level;
   const values = new Map(options);
   for (const name of ["walls", "colour", "frame"]) readingField(name).value = values.get(name) ?? "";
   readingField("text").value = values.get("") ?? "";
-  field("name").value = file.replace(/(\.building)?\.[^.]*$/, "");
+  field("name").value = building?.name ?? file.replace(/(\.building)?\.[^.]*$/, "");
   if (!refusal) return;
   part("options").setAttribute("open", "");
   part("controls").scrollTop = 0;
@@ -77,12 +77,13 @@ function showSteps(editor) {
   const { draft, step, sheet, connected } = editor;
   Object.assign(document.body.dataset, { step, connected });
   setText(part("title"), connected ? STEPS[step].title : "No connection");
-  const detail = instruct(step, sheet.tool, draft);
+  const detail = editor.storeys.hint || instruct(step, sheet.tool, draft);
   setText(part("detail"), connected ? detail : "This page works while “sightline new” runs in its terminal.");
-  keep(part("steps"), ORDER, String, (entry, one) => {
+  const order = stepsOf(draft);
+  keep(part("steps"), order, String, (entry, one) => {
     const button = buttonOf(entry, () => editor.goTo(one));
     fill(button, [
-      ["i", String(ORDER.indexOf(one) + 1)],
+      ["i", String(order.indexOf(one) + 1)],
       ["span", STEPS[one].label],
     ]);
     button.disabled = !isOpen(one, draft);
@@ -109,6 +110,7 @@ function showPlan({ draft, step, ruler }) {
   part("size").hidden ||= !floor;
   part("options").hidden ||= !draft || (step === "plan" && (draft.is_picture || !draft.refusal));
   setText(part("choose"), draft ? "Choose another file" : "Choose a file");
+  if (draft?.building) setText(part("choose"), "Choose another file for this storey");
   setText(part("refusal"), draft?.refusal ? `${draft.refusal}.` : "");
   if (!draft) return;
   setText(part("file"), draft.file);
@@ -134,6 +136,8 @@ function showLegend({ draft, step, work }) {
     isChecked && ["floor", "floor"],
     isChecked && draft?.bounds && ["left-out", "wall or left out"],
     isChecked && draft?.doubts.length && ["doubt", "in doubt"],
+    step === "lay" && ["floor", "this storey"],
+    step === "lay" && ["drawn", `storey “${draft?.building?.beneath}”`],
     floor?.see_through.length && ["see-through", "see-through"],
     floor?.cut_off.length && ["cut-off", "cut off"],
     floor?.unexplored.length && ["unexplored", "unexplored"],
@@ -192,7 +196,7 @@ function showTeam(editor, team) {
   showLines("warnings", team.warnings, "warning");
   if (document.activeElement !== part("count")) field("count").value = String(team.count);
   Object.assign(field("heeds"), { checked: team.heeds, disabled: team.is_slow });
-  const rough = `The shape of the floor suggests ${team.rough_count}. “How many robots?” in the next step tests that.`;
+  const rough = `The shape of the ${editor.draft?.building ? "building" : "floor"} suggests ${team.rough_count}. “How many robots?” in the next step tests that.`;
   setText(part("rough"), team.rough_count ? rough : "");
 }
 
@@ -276,7 +280,7 @@ function showLink(id, address) {
 }
 
 /** The button of a list's entry, which is made the first time. @param {HTMLElement} entry @param {() => void} act */
-function buttonOf(entry, act) {
+export function buttonOf(entry, act) {
   const button = entry.querySelector("button") ?? entry.appendChild(document.createElement("button"));
   button.onclick = act;
   return button;

@@ -4,8 +4,9 @@ import type { Point } from "./types.js";
 
 export type Rings = Point[][];
 export type Option = [key: string, value: string];
-export type Step = "plan" | "scale" | "floor" | "rooms" | "places" | "robots" | "run";
-export type Tool = "move" | "ruler" | "wall" | "door" | "erase" | "block" | "clear" | "name" | "base" | "start";
+export type Step = "plan" | "scale" | "floor" | "lay" | "rooms" | "stairs" | "places" | "robots" | "run";
+export type FloorTool = "wall" | "door" | "erase" | "block" | "clear";
+export type Tool = "move" | "ruler" | FloorTool | "shift" | "turn" | "name" | "stairs" | "base" | "start";
 
 export interface Floor {
   rings: Rings;
@@ -50,6 +51,28 @@ export interface Team {
   start: Point | null;
   fault: string;
   warnings: string[];
+  climbs: boolean;
+  storey: string;
+  shares: string;
+}
+
+export interface Pose {
+  x: number;
+  y: number;
+  angle_rad: number;
+}
+
+export interface Building {
+  name: string;
+  storeys: { name: string; elevation_m: number; pose: Pose }[];
+  shown: number;
+  pin: Point | null;
+  beneath: string;
+  floor_beneath: Rings;
+  stairs: { path: Point[]; rings: Rings; storeys: [number, number] }[];
+  lifts: Rings;
+  apart: string[];
+  fault: string;
 }
 
 export interface Draft {
@@ -70,6 +93,7 @@ export interface Draft {
   strokes: [tool: Tool | "keep", area: Rings][];
   rooms: Room[];
   team: Team | null;
+  building: Building | null;
 }
 
 export interface Remedy {
@@ -83,7 +107,7 @@ export interface Sizing {
   robots: number | null;
   headline: string;
   remarks: string[];
-  weak_places: { number: number; position: Point }[];
+  weak_places: { number: number; position: Point; storey: string }[];
   quick: boolean;
   places: { position: Point; start: Point; suggested: boolean; chosen: boolean }[];
   remedies: Remedy[];

@@ -4,10 +4,11 @@ import { drawLabels } from "./map/labels.js";
 import { drawBase, drawPerson, FONT } from "./map/marks.js";
 import { hatching } from "./map/palette.js";
 import { View } from "./map/view.js";
+import { toPlan } from "./poses.js";
 import { showsTeam } from "./steps.js";
 import { distance_m } from "./words.js";
 
-/** @import {Doubt, Draft, Rings, Sizing, Step} from "./drafts.js" */
+/** @import {Building, Doubt, Draft, Rings, Sizing, Step} from "./drafts.js" */
 /** @import {Label} from "./map/labels.js" */
 /** @import {Palette} from "./map/palette.js" */
 /** @import {Sheet} from "./sheet.js" */
@@ -27,10 +28,11 @@ const SMALL_PX = [480, 360];
  * @property {[Point, Point] | null} ruler
  * @property {Sizing | null} sizing
  * @property {Doubt | undefined} asked
+ * @property {Point[]} flight the stairs that are being clicked, in the building's frame
  */
 
 /** @param {Context} context @param {Sheet} sheet @param {Scene} scene */
-export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing, asked }) {
+export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing, asked, flight }) {
   const { view, colours } = sheet;
   if (draft.bounds && picture.complete && picture.naturalWidth) {
     const [left, top] = view.toScreen([draft.bounds[0], draft.bounds[3]]);
@@ -38,13 +40,14 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
     context.save();
     context.imageSmoothingQuality = "high";
     // Once the floor is checked, the plan's own words must not compete with the names of the rooms.
-    context.globalAlpha = ["plan", "scale"].includes(step) ? 1 : ["floor", "rooms"].includes(step) ? 0.6 : 0.3;
+    context.globalAlpha = ["plan", "scale"].includes(step) ? 1 : showsTeam(step) ? 0.3 : 0.6;
     if (matchMedia("(prefers-color-scheme: dark)").matches) context.filter = "invert(1) hue-rotate(180deg)";
     context.drawImage(picture, left, top, right - left, bottom - top);
     context.restore();
   }
   if (!draft.bounds || !["plan", "scale"].includes(step)) drawFloor(context, sheet, draft, step);
   if (step === "floor") drawDoubts(context, sheet, draft.doubts, asked);
+  if (draft.building && !["plan", "scale"].includes(step)) drawBuilding(context, sheet, draft.building, step, flight);
   /** @type {Label[]} */
   const labels = [];
   if (showsTeam(step) && draft.team) {
@@ -61,8 +64,10 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
       labels.push({ ...common, text: "recommended base station", at, colour: colours.ink });
     }
   }
-  for (const { number, position } of (step === "run" && sizing?.weak_places) || []) {
-    drawTag(context, String(number), view.toScreen(position), colours.broken, colours["on-solid"]);
+  const shown = draft.building?.storeys[draft.building.shown];
+  for (const { number, position, storey } of (step === "run" && sizing?.weak_places) || []) {
+    const at = view.toScreen(shown ? toPlan(shown.pose, position) : position);
+    if (storey === (shown?.name ?? "")) drawTag(context, String(number), at, colours.broken, colours["on-solid"]);
   }
   drawLabels(context, labels, colours);
   if (sheet.sketch) drawSketch(context, sheet, sheet.sketch, !draft.needs_scale);
@@ -88,7 +93,8 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
   // The picture still shows the walls that the user has opened.
   const opened = strokes.filter(([tool]) => tool === "door" || tool === "erase").map(([, area]) => area);
   for (const area of bounds ? opened : [floor.rings]) paint(area, colours.floor, bounds ? 0.9 : 1);
-  paint(floor.rings, colours.held, step === "floor" ? 0.22 : 0.1, step === "floor" ? colours.held : colours.wall);
+  const isChecked = step === "floor" || step === "lay";
+  paint(floor.rings, colours.held, isChecked ? 0.22 : 0.1, isChecked ? colours.held : colours.wall);
   paint(floor.cut_off, hatching(context, colours.broken), 0.7, colours.broken);
   for (const [tool, area] of strokes) {
     if (tool === "keep" || tool === "clear") continue;
@@ -97,7 +103,7 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
     else if (isSolid) paint(area, colours.wall, 0.5);
   }
   paint(floor.see_through, colours.robot, 0.3, colours.robot);
-  if (step === "floor" || step === "plan") return;
+  if (isChecked || step === "plan") return;
   for (const { outline } of step === "rooms" ? rooms : []) paint([outline], colours.robot, 0.2, colours.robot);
   for (const { name, outline, middle } of rooms) {
     const xs = outline.map(([x]) => x);
@@ -105,6 +111,46 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
     if ((Math.max(...xs) - Math.min(...xs)) * view.scale < 40) continue;
     const [fill, ink] = step === "rooms" ? [colours.robot, colours["on-solid"]] : [colours.panel, colours.ink];
     drawTag(context, name, view.toScreen(middle), fill, ink);
+  }
+}
+
+/**
+ * Draw the storey beneath while this one is laid on it, and else the stairs and lifts of this one.
+ * @param {Context} context
+ * @param {Sheet} sheet
+ * @param {Building} building
+ * @param {Step} step
+ * @param {Point[]} flight
+ */
+function drawBuilding(context, { view, colours }, { storeys, shown, pin, floor_beneath, stairs, lifts }, step, flight) {
+  const toScreen = (/** @type {Point} */ point) => view.toScreen(toPlan(storeys[shown].pose, point));
+  /** @param {Rings} rings @param {number} opacity of the area */
+  const paint = (rings, opacity) => {
+    const path = pathOf(rings, toScreen);
+    context.save();
+    [context.fillStyle, context.strokeStyle, context.lineWidth] = [colours.ordered, colours.ordered, 1.5];
+    context.globalAlpha = opacity;
+    context.fill(path, "evenodd");
+    context.globalAlpha = 0.7;
+    context.stroke(path);
+    context.restore();
+  };
+  if (step === "lay") {
+    paint(floor_beneath, 0.08);
+    if (pin) drawCross(context, view.toScreen(pin), colours.person);
+    return;
+  }
+  paint(lifts, 0.3);
+  for (const [index, { path, rings, storeys: ends }] of stairs.entries()) {
+    if (!ends.includes(shown)) continue;
+    const [end, other] = ends[0] === shown ? [path[0], storeys[ends[1]]] : [path[path.length - 1], storeys[ends[0]]];
+    const text = `${index + 1} ${other.elevation_m > storeys[shown].elevation_m ? "up" : "down"}`;
+    paint(rings, 0.3);
+    drawTag(context, text, toScreen(end), colours.ordered, colours["on-solid"]);
+  }
+  for (const [index, point] of flight.entries()) {
+    if (index) paint([[flight[index - 1], point]], 0);
+    drawCross(context, toScreen(point), colours.ordered);
   }
 }
 

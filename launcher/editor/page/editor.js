@@ -6,8 +6,10 @@ import { drawDraft } from "./drawing.js";
 import { Feed } from "./feed.js";
 import { fill, part } from "./lists.js";
 import { showScale } from "./map/scale.js";
+import { toBuilding, toPlan } from "./poses.js";
 import { Sheet } from "./sheet.js";
 import { beside, firstStep, isOpen, ORDER, STEPS, showsTeam } from "./steps.js";
+import { Storeys } from "./storeys.js";
 import { upload } from "./upload.js";
 import { sentence } from "./words.js";
 
@@ -37,11 +39,12 @@ export class Editor {
     (frame) => this.#take(/** @type {EditorFrame} */ (/** @type {unknown} */ (frame))),
     (connected) => {
       this.connected = connected;
-      this.#show();
+      this.show();
     },
     () => {},
   );
   picture = new Image();
+  storeys = new Storeys(this);
   #doubts = new Doubts(this);
   /** @type {Point | null} in the room whose name is being typed */
   #naming = null;
@@ -52,8 +55,9 @@ export class Editor {
   #asksTeam = false;
 
   begin() {
-    this.picture.onload = () => this.#show();
+    this.picture.onload = () => this.show();
     this.#doubts.listen();
+    this.storeys.listen();
     this.#listenToFiles();
     this.#listenToTools();
     this.#listenToForms();
@@ -63,17 +67,22 @@ export class Editor {
   /** @param {Step | undefined} step */
   goTo(step) {
     if (!step) return;
-    this.step = step;
+    [this.step, this.storeys.flight] = [step, null];
     history.replaceState(null, "", `#${step}`);
     this.sheet.take(STEPS[step].tool);
     part("notes").replaceChildren();
     this.#frame();
-    this.#show();
+    this.show();
   }
 
-  /** Send a request, and show why it is refused. @param {object} request @returns {Promise<boolean>} */
-  async send(request) {
-    part("notes").replaceChildren();
+  /**
+   * Send a request, and show why it is refused.
+   * @param {object} request
+   * @param {boolean} keepsNote whether the last refusal stays
+   * @returns {Promise<boolean>}
+   */
+  async send(request, keepsNote = false) {
+    if (!keepsNote) part("notes").replaceChildren();
     return this.#note(await this.#feed.request(request));
   }
 
@@ -122,17 +131,24 @@ export class Editor {
     if (frame.kind === "work") {
       if (frame.name && frame.name !== this.work?.name) field("name").value = frame.name;
       this.work = frame;
-      return this.#show();
+      return this.show();
     }
     const [before, { draft }] = [this.draft, frame];
     [this.draft, this.canUndo, this.#asksTeam] = [draft, frame.can_undo, false];
     if (!draft) return this.goTo("plan");
-    const reading = (/** @type {Draft | null} */ one) => JSON.stringify([one?.file, one?.level, one?.options]);
+    const reading = (/** @type {Draft | null} */ one) =>
+      JSON.stringify([one?.file, one?.level, one?.options, one?.building?.shown]);
     if (reading(draft) !== reading(before)) {
+      const [name, { view }] = [field("name").value, this.sheet];
       fillForms(draft);
       this.#doubts.restart();
       field("name").value = this.work?.name || field("name").value;
-      [this.ruler, this.sheet.view.whole] = [null, true];
+      const [from, to] = [before, draft].map((one) => one?.building?.storeys[one.building.shown].pose);
+      if (from && to && before?.building?.name === draft.building?.name) field("name").value = name;
+      // The other end of stairs is looked for at the same place of the building.
+      if (from && to && this.step === "stairs") view.center = toPlan(to, toBuilding(from, view.center));
+      else view.whole = true;
+      this.ruler = null;
     }
     if (draft.picture && draft.picture !== before?.picture) this.picture.src = draft.picture;
     const reloaded = ORDER.find((step) => `#${step}` === location.hash && step !== "plan");
@@ -140,21 +156,26 @@ export class Editor {
     if (!step || !isOpen(step, draft)) return this.goTo(firstStep(draft));
     if (!before) return this.goTo(step);
     this.#frame();
-    this.#show();
+    this.show();
   }
 
   /** Let the view take in the whole picture until the floor is checked, and then only the floor. */
   #frame() {
-    const { bounds, floor } = this.draft ?? {};
+    const { bounds, floor, building } = this.draft ?? {};
     const corners = floor ? [...floor.rings[0], ...floor.cut_off.flat()] : [];
     if (bounds && (!floor || ORDER.indexOf(this.step) <= ORDER.indexOf("floor"))) {
       corners.push([bounds[0], bounds[1]], [bounds[2], bounds[3]]);
     }
+    if (building && this.step === "lay") {
+      corners.push(...building.floor_beneath.flat().map((at) => toPlan(building.storeys[building.shown].pose, at)));
+    }
     if (corners.length) this.sheet.view.setBounds(corners, false);
   }
 
-  #show() {
+  /** Bring the whole page up to date. */
+  show() {
     showControls(this);
+    this.storeys.show();
     this.#doubts.show();
     this.sheet.touch();
     if (showsTeam(this.step) && this.connected && this.draft?.floor && !this.draft.team && !this.#asksTeam) {
@@ -170,7 +191,8 @@ export class Editor {
     if (!draft) return;
     showScale(part("scale"), sheet.view.scale);
     const [ruler, sizing] = [this.ruler ?? draft.ruler, this.work?.sizing ?? null];
-    drawDraft(context, sheet, { draft, step, picture: this.picture, ruler, sizing, asked: this.#doubts.asked });
+    const [asked, flight] = [this.#doubts.asked, this.storeys.flight?.path ?? []];
+    drawDraft(context, sheet, { draft, step, picture: this.picture, ruler, sizing, asked, flight });
     if (!this.#naming) return;
     const [x, y] = sheet.view.toScreen(this.#naming);
     const left = Math.min(Math.max(x, 100), sheet.view.width - 100);
@@ -182,7 +204,7 @@ export class Editor {
     const { tool } = this.sheet;
     if (tool === "ruler") {
       this.ruler = [start, end];
-      this.#show();
+      this.show();
       field("length").value = "";
       field("length").focus();
     } else if (tool === "name") {
@@ -190,6 +212,11 @@ export class Editor {
     } else if (tool === "base" || tool === "start") {
       const isPlaced = await this.send({ kind: "place", who: tool, position: start });
       if (isPlaced && this.sheet.tool === "base") this.#takeTool("start");
+    } else if (tool === "shift" || tool === "turn") {
+      const isLaid = await this.send({ kind: "lay", how: tool, own: start, to: end });
+      if (isLaid && this.sheet.tool === "shift") this.#takeTool("turn");
+    } else if (tool === "stairs") {
+      this.storeys.click(start);
     } else if (tool !== "move") {
       this.send({ kind: "stroke", stroke: { tool, start, end } });
     }
@@ -198,7 +225,7 @@ export class Editor {
   /** @param {Tool} tool */
   #takeTool(tool) {
     this.sheet.take(tool);
-    this.#show();
+    this.show();
   }
 
   /** @param {Point} position */
@@ -224,11 +251,11 @@ export class Editor {
     if (position && keeps && value !== defaultValue) this.send({ kind: "room", room: { position, name: value } });
   }
 
-  /** @param {File[]} files */
-  async #open(files) {
+  /** @param {File[]} files @param {"open" | "add"} what */
+  async #open(files, what = "open") {
     if (!files.length) return;
     part("notes").replaceChildren();
-    const isOpened = this.#note(await upload(files, (request) => this.#feed.request(request)));
+    const isOpened = this.#note(await upload(files, (request) => this.#feed.request(request), what));
     if (isOpened && this.draft) this.goTo(firstStep(this.draft));
   }
 
@@ -250,6 +277,11 @@ export class Editor {
       this.#open([...(field("files").files ?? [])]);
       field("files").value = "";
     };
+    part("add-storey").onclick = () => part("storey-files").click();
+    part("storey-files").onchange = () => {
+      this.#open([...(field("storey-files").files ?? [])], "add");
+      field("storey-files").value = "";
+    };
     window.ondragover = (event) => {
       event.preventDefault();
       document.body.classList.add("dropping");
@@ -258,7 +290,7 @@ export class Editor {
     window.ondrop = (event) => {
       event.preventDefault();
       document.body.classList.remove("dropping");
-      this.#open([...(event.dataTransfer?.files ?? [])]);
+      this.#open([...(event.dataTransfer?.files ?? [])], event.target === part("add-storey") ? "add" : "open");
     };
   }
 
@@ -279,6 +311,7 @@ export class Editor {
     part("adopt").onclick = () => this.#adopt();
     window.onkeydown = ({ key, ctrlKey, metaKey, target }) => {
       if (key === "Escape") this.#endName(false);
+      if (key === "Escape") this.storeys.cancel();
       if (key === "z" && (ctrlKey || metaKey) && !(target instanceof HTMLInputElement)) part("undo").click();
     };
   }

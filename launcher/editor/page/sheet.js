@@ -19,7 +19,7 @@ const ASKEW = 0.035;
 /** @type {Tool[]} These draw by dragging. With the others, dragging moves the view. */
 const DRAGGED = ["wall", "door", "erase", "block", "clear"];
 /** @type {Tool[]} These need two points. */
-const PAIRED = ["ruler", "wall", "erase", "block", "clear"];
+const PAIRED = ["ruler", "wall", "erase", "block", "clear", "shift", "turn"];
 
 /** @type {Record<string, Point>} right and down */
 const ARROWS = { ArrowLeft: [1, 0], ArrowRight: [-1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1] };

@@ -12,7 +12,9 @@ export const STEPS = {
   },
   scale: { label: "Scale", title: "Set the scale", tool: "ruler" },
   floor: { label: "Floor", title: "Check the floor", tool: "move" },
+  lay: { label: "Align", title: "Lay it over the storey below", tool: "shift" },
   rooms: { label: "Rooms", title: "Name the rooms", tool: "name" },
+  stairs: { label: "Stairs", title: "Join the storeys", tool: "stairs" },
   places: { label: "Start", title: "Place base station and person", tool: "base" },
   robots: {
     label: "Robots",
@@ -37,12 +39,20 @@ const HINTS = {
   erase: "Drag a box over what is no wall. All of the box becomes floor.",
   block: "Drag a box over a shaft or tall furniture. Nobody walks or sees through it.",
   clear: "Drag a box over stairs, a void or glass. It stops wheels, but not sight.",
+  shift: "Click a corner of this storey, and then the same corner of the purple storey.",
+  turn: "If it lies askew, click a far corner of this storey, and then the same corner of the purple one.",
+  stairs: "Click the middle of the first step. The other storey then shows, for a click on the last step.",
   name: "Click in a room and type its name. Alarms and reports will use it.",
   base: "Click where the base station stands, or keep the suggestion.",
   start: "Click where the person starts, or keep the suggestion.",
 };
 
 export const ORDER = /** @type {Step[]} */ (Object.keys(STEPS));
+
+/** The steps that a draft has. @param {Draft | null} draft */
+export function stepsOf(draft) {
+  return ORDER.filter((step) => draft?.building || (step !== "lay" && step !== "stairs"));
+}
 
 /**
  * What the user is to do now.
@@ -68,6 +78,8 @@ export function isOpen(step, draft) {
   if (step === "plan" || !draft) return step === "plan";
   if (step === "scale") return draft.is_picture && draft.bounds !== null;
   if (step === "floor") return draft.floor !== null || (draft.bounds !== null && !draft.needs_scale);
+  if (step === "lay") return draft.floor !== null && Boolean(draft.building?.beneath);
+  if (step === "stairs") return draft.floor !== null && draft.building !== null;
   return draft.floor !== null;
 }
 

@@ -7,9 +7,10 @@ const PIECE_BYTES = 1_000_000;
 /**
  * @param {File[]} files
  * @param {(request: object) => Promise<Answer>} send
+ * @param {"open" | "add"} what is done with the plan
  * @returns {Promise<Answer>} the first refusal, or the answer to opening the plan
  */
-export async function upload(files, send) {
+export async function upload(files, send, what) {
   const begun = await send({ kind: "upload", files: files.map(({ name, size }) => [name, size]) });
   if (!begun.accepted) return begun;
   for (const [index, file] of files.entries()) {
@@ -22,7 +23,7 @@ export async function upload(files, send) {
       if (!answer.accepted) return answer;
     }
   }
-  return send({ kind: "do", what: "open" });
+  return send({ kind: "do", what });
 }
 
 /** @param {Blob} piece @returns {Promise<string | null>} */

@@ -13,8 +13,10 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
+from PIL import ImageOps
 from playwright.sync_api import Page, expect
 
+from launcher.scenario_file.preparation import prepare
 from planning.environment import Environment
 from tests.launcher.console.page.conftest import PATIENCE_MS, browser, page  # noqa: F401
 from tests.places import ROOT
@@ -47,7 +49,7 @@ def working_in(folder: Path) -> list[str]:
     return found
 
 
-def find_sheet(page: Page) -> Callable[[float, float], tuple[float, float]]:  # noqa: F811
+def find_sheet(page: Page, width_m: float = SHEET_M[0]) -> Callable[[float, float], tuple[float, float]]:  # noqa: F811
     """Where the metres of the printed sheet are in the window, found by the pixels that the picture covers."""
     covered = """() => {
         const canvas = document.getElementById("sheet"), { width, height } = canvas;
@@ -60,7 +62,7 @@ def find_sheet(page: Page) -> Callable[[float, float], tuple[float, float]]:  # 
     while not (box := page.evaluate(covered)):
         page.wait_for_timeout(50)
     left, right, bottom = box
-    per_m = (right - left) / SHEET_M[0]
+    per_m = (right - left) / width_m
     return lambda x, y: (left + x * per_m, bottom - y * per_m)
 
 
@@ -173,3 +175,78 @@ def test_the_page_leads_through_the_doubts_and_keeps_them_from_a_damaged_file(pa
 
         page.locator("#readings button").first.click()
         expect(page.locator("input[name=walls]")).not_to_have_value("", timeout=2 * PATIENCE_MS)
+
+
+@pytest.mark.long
+def test_two_pictures_become_a_building_by_clicks(page: Page, tmp_path: Path) -> None:  # noqa: F811
+    def shows(selector: str, text: str) -> None:
+        expect(page.locator(selector)).to_contain_text(text, timeout=2 * PATIENCE_MS)
+        expect(page.locator("#busy")).to_be_hidden(timeout=PATIENCE_MS)
+
+    def hold_view() -> Callable[[float, float], tuple[float, float]]:
+        """Where the metres of the upper sheet are, in a view that no longer follows the floor."""
+        page.click("#farther")
+        page.wait_for_timeout(300)
+        return find_sheet(page, SHEET_M[0] + 2)
+
+    sheet = draw(Style(), 0.04)
+    sheet.save(tmp_path / "lower.png")
+    ImageOps.expand(sheet, (50, 0, 0, 25), "white").save(tmp_path / "upper.png")  # 2 m further right, 1 m further up
+    with running(tmp_path, "lower.png#resolution=0.04") as command:
+        assert command.stdout is not None
+        page.goto(command.stdout.readline().split()[-1])
+        shows("#title", "Check the floor")
+        expect(page.locator("#steps li")).to_have_count(7)
+        page.set_input_files("#storey-files", tmp_path / "upper.png")
+        shows("#title", "Set the scale")
+        page.wait_for_timeout(300)
+        at = find_sheet(page, SHEET_M[0] + 2)
+        page.mouse.click(*at(5, 5))
+        page.mouse.click(*at(23, 5))
+        page.keyboard.type("18\n")
+        shows("#sides", "× 11.7 m")
+        page.click("#next")
+        page.fill("#storey-name", MARKUP)
+        page.keyboard.press("Tab")
+        shows("#storeys", MARKUP)
+        page.fill("#elevation", "4.2")
+        page.keyboard.press("Tab")
+        shows("#storeys", "4.2 m")
+
+        at = hold_view()
+        page.click("#next")
+        shows("#title", "Lay it over")
+        page.mouse.click(*at(5, 5))
+        page.mouse.click(*at(3, 4))
+        shows("#detail", "If it lies askew")
+
+        page.click("#next")
+        page.click("#next")
+        shows("#apart", f"No stairs lead to {MARKUP}")
+        for last, where, outcome in (((11, 4.3), "#notes", "in a wall"), ((11, 5.2), "#flights", "Stairs 1")):
+            page.mouse.click(*at(11 + 2, 7.8 + 1))
+            shows("#detail", "This is “ground”")
+            page.mouse.click(*at(last[0] + 2, last[1] + 1))  # the view stays at the same place of the building
+            shows(where, outcome)
+            shows("#storeys [aria-pressed=true]", "ground" if where == "#flights" else MARKUP)
+
+        page.click("#next")
+        shows("#base-storey", "ground")
+        page.click("#next")
+        page.click("[data-climbs=true]")
+        shows("[data-climbs][aria-pressed=true]", "Yes")
+        page.click("[data-climbs=false]")
+        shows("#shares", f"on {MARKUP}")
+        page.click("#next")
+        page.click("#save")
+        shows("#saved", "lower.toml, lower._img")
+        page.click("#size-team")
+        shows("#remarks", "each storey needs its own")
+        assert page.locator("img").count() == 0
+    ready = prepare(tmp_path / "lower.toml", lambda _: None)
+    building, (lower, upper) = ready.environment.building, ready.environment.drawn
+    assert [(one.name, one.elevation_m) for one in building.storeys] == [("ground", 0.0), (MARKUP, 4.2)]
+    assert [*building.flights[0].path[0], *building.flights[0].path[1]] == pytest.approx([11, 5.2, 11, 7.8], abs=0.2)
+    assert upper.bounds == pytest.approx(lower.bounds, abs=0.25)
+    assert upper.plan.bounds == pytest.approx((-2, -1, *SHEET_M), abs=0.3)
+    assert {building.storey_of(robot.start) for robot in ready.mission.robots} == {0, 1}

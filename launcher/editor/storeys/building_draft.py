@@ -1,0 +1,83 @@
+"""What the user has chosen so far about a building. Positions are in metres."""
+
+from __future__ import annotations
+
+import math
+from typing import TypeAlias
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from launcher.editor.draft import PlanDraft
+from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
+from protocol.messages import Point
+
+
+class StoreyPose(Struct, frozen=True):
+    """Where the frame of a plan lies in that of the building. It is turned counter-clockwise, and then moved."""
+
+    x: float = 0.0
+    y: float = 0.0
+    angle_rad: float = 0.0
+
+    def to_building(self, point: Point) -> Point:
+        """A point of the plan in the building's frame."""
+        cos, sin = math.cos(self.angle_rad), math.sin(self.angle_rad)
+        return self.x + cos * point[0] - sin * point[1], self.y + sin * point[0] + cos * point[1]
+
+    def to_plan(self, point: Point) -> Point:
+        """A point of the building in the plan's frame."""
+        return StoreyPose(angle_rad=-self.angle_rad).to_building((point[0] - self.x, point[1] - self.y))
+
+    def pinned(self, own: Point, at: Point) -> StoreyPose:
+        """The pose with the same angle that lays a point of the plan on a point of the building."""
+        x, y = self.to_building(own)
+        return replace(self, x=self.x + at[0] - x, y=self.y + at[1] - y)
+
+
+class StoreyDraft(Struct, frozen=True, kw_only=True):
+    """One storey."""
+
+    name: str
+    elevation_m: float
+    plan: PlanDraft
+    pose: StoreyPose = StoreyPose()
+    pin: Point | None = None
+    """The point of the plan that the user has laid on the storey beneath. The plan turns and grows around it."""
+
+
+class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
+    """Storeys and what joins them. The first storey's plan has the choice of robots, and one plan has the positions."""
+
+    name: str
+    """Suggested for the files."""
+    storeys: tuple[StoreyDraft, ...]
+    shown: int = 0
+    """The number of the storey that the page shows, and that edits are about."""
+    stairs: tuple[DrawnStairs, ...] = ()
+    lifts: tuple[DrawnLift, ...] = ()
+    """As a file has brought them."""
+
+    @property
+    def storey(self) -> StoreyDraft:
+        """The one that is shown."""
+        return self.storeys[self.shown]
+
+    @property
+    def beneath(self) -> StoreyDraft | None:
+        """The storey that the shown one is laid on: of those before it, the nearest in height."""
+        before = self.storeys[: self.shown]
+        return min(before, key=lambda other: abs(other.elevation_m - self.storey.elevation_m), default=None)
+
+    def with_storey(self, storey: StoreyDraft, number: int | None = None) -> BuildingDraft:
+        """The draft with another storey instead of the one with a number, or else of the shown one."""
+        number = self.shown if number is None else number
+        return replace(self, storeys=(*self.storeys[:number], storey, *self.storeys[number + 1 :]))
+
+
+AnyDraft: TypeAlias = PlanDraft | BuildingDraft
+
+
+def shown_plan(draft: AnyDraft) -> PlanDraft:
+    """The plan that the page shows."""
+    return draft.storey.plan if isinstance(draft, BuildingDraft) else draft

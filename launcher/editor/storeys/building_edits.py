@@ -1,0 +1,182 @@
+"""Makes the next draft of a building from an edit."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from msgspec.structs import replace
+
+from launcher.editor.draft import EditRefused, PlanDraft
+from launcher.editor.editing import edit_draft
+from launcher.editor.messages import (
+    AddStairs,
+    ChooseReading,
+    ChooseRobots,
+    DraftEdit,
+    LayStorey,
+    NameStorey,
+    PlaceSomebody,
+    RemoveStairs,
+    RemoveStorey,
+    ShowStorey,
+    StoreyEdit,
+    TakeAnswer,
+)
+from launcher.editor.reading import read_draft
+from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, StoreyPose
+from launcher.editor.storeys.building_team import choose_team
+from launcher.editor.storeys.laying import stack_draft
+from launcher.editor.storeys.opening import spread_storeys
+from planning.map_files.storeys.drawn_building import DrawnStairs
+from planning.map_files.storeys.joints import LONGEST_NAME
+
+LEAST_ARM_M: Final = 2.0
+"""A storey is turned by a point that is at least so far from its pin."""
+
+MOST_STRETCH: Final = 0.05
+"""If that distance differs by a greater share on the two storeys, a scale or a click is wrong."""
+
+SQUARE_RAD: Final = math.radians(0.5)
+"""An angle that is so near to a right one, or to none, is taken for it. No click is more exact."""
+
+
+def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:
+    """The draft of a floor or of a building after an edit.
+
+    Raises:
+        EditRefused: the edit makes no sense here.
+    """
+    if isinstance(draft, PlanDraft):
+        if isinstance(edit, StoreyEdit):
+            raise EditRefused("This plan is a single floor. Add another storey first.")
+        return spread_storeys(edit_draft(draft, edit))
+    if isinstance(edit, ShowStorey):
+        return replace(draft, shown=_known(edit.number, len(draft.storeys), "storey"))
+    if isinstance(edit, NameStorey):
+        return _name_storey(draft, edit)
+    if isinstance(edit, RemoveStorey):
+        return _remove_storey(draft)
+    if isinstance(edit, LayStorey):
+        return _lay_storey(draft, edit)
+    if isinstance(edit, AddStairs):
+        return _add_stairs(draft, edit)
+    if isinstance(edit, RemoveStairs):
+        number = _known(edit.number, len(draft.stairs), "flight of stairs")
+        return replace(draft, stairs=draft.stairs[:number] + draft.stairs[number + 1 :])
+    if isinstance(edit, PlaceSomebody):
+        return _place(draft, edit)
+    if isinstance(edit, ChooseRobots | TakeAnswer):  # the search moves no base station in a building
+        first, choice = draft.storeys[0], ChooseRobots(count=edit.count) if isinstance(edit, TakeAnswer) else edit
+        return draft.with_storey(replace(first, plan=edit_draft(first.plan, choice)), 0)
+    return _edit_plan(draft, edit)
+
+
+def _known(number: int, there_are: int, what: str) -> int:
+    if number >= there_are:
+        raise EditRefused(f"There is no such {what} any more.")
+    return number
+
+
+def _edit_plan(draft: BuildingDraft, edit: DraftEdit) -> BuildingDraft:
+    storey = draft.storey
+    if isinstance(edit, ChooseReading) and storey.plan.storey is not None:
+        raise EditRefused("This storey is read with its whole building. Open that file again with other options.")
+    plan = edit_draft(storey.plan, edit)
+    before, after = read_draft(storey.plan), read_draft(plan)
+    if after.floor is not None and after.floor.building is not None:
+        raise EditRefused("That is a whole building. Choose the level of this storey.")
+    if plan.level != storey.plan.level:
+        storey = replace(storey, pose=StoreyPose(), pin=None)
+    elif storey.pin is not None and before.bounds and after.bounds and plan.ruler != storey.plan.ruler:
+        factor = after.bounds[2] / before.bounds[2]
+        pin = factor * storey.pin[0], factor * storey.pin[1]
+        storey = replace(storey, pose=storey.pose.pinned(pin, storey.pose.to_building(storey.pin)), pin=pin)
+    return draft.with_storey(replace(storey, plan=plan))
+
+
+def _name_storey(draft: BuildingDraft, edit: NameStorey) -> BuildingDraft:
+    old, new = draft.storey.name, edit.name.strip()
+    if not (0 < len(new) <= LONGEST_NAME and new.isprintable()):
+        raise EditRefused(f"Give the storey a name of 1 to {LONGEST_NAME} printable characters.")
+    if new != old and new in (one.name for one in draft.storeys):
+        raise EditRefused(f"Another storey is named “{new}”. Choose another name.")
+    stairs = tuple(
+        replace(one, ends=tuple((x, y, new if name == old else name) for x, y, name in one.ends))
+        for one in draft.stairs
+    )
+    lifts = tuple(
+        replace(one, storeys=tuple(new if name == old else name for name in one.storeys)) for one in draft.lifts
+    )
+    named = draft.with_storey(replace(draft.storey, name=new, elevation_m=edit.elevation_m))
+    return replace(named, stairs=stairs, lifts=lifts)
+
+
+def _remove_storey(draft: BuildingDraft) -> AnyDraft:
+    """Its stairs go with it. A single storey that is left is a single floor again."""
+    if not draft.shown:
+        raise EditRefused("The other storeys are laid on this one. Choose another file for it instead.")
+    gone = draft.storey
+    storeys = tuple(one for one in draft.storeys if one is not gone)
+    if len(storeys) == 1:
+        return storeys[0].plan
+    stairs = tuple(one for one in draft.stairs if gone.name not in (end[2] for end in one.ends))
+    lifts = (replace(one, storeys=tuple(name for name in one.storeys if name != gone.name)) for one in draft.lifts)
+    kept = tuple(one for one in lifts if len(one.storeys) > 1)
+    return replace(draft, storeys=storeys, shown=draft.shown - 1, stairs=stairs, lifts=kept)
+
+
+def _lay_storey(draft: BuildingDraft, edit: LayStorey) -> BuildingDraft:
+    storey, beneath = draft.storey, draft.beneath
+    if beneath is None:
+        raise EditRefused("The first storey stays where it is. Lay the others on it.")
+    if read_draft(storey.plan).needs_scale:
+        raise EditRefused("Set the scale first.")
+    pose, pin = storey.pose, storey.pin
+    if edit.how == "shift":
+        return draft.with_storey(replace(storey, pose=pose.pinned(edit.own, pose.to_building(edit.to)), pin=edit.own))
+    if pin is None:
+        raise EditRefused("Shift the storey first. It then turns around that point.")
+    here_m, there_m = math.dist(edit.own, pin), math.dist(edit.to, pin)
+    if here_m < LEAST_ARM_M:
+        raise EditRefused("This point is too close to the first one. Click a corner that is far from it.")
+    if abs(here_m - there_m) > MOST_STRETCH * there_m:
+        raise EditRefused(
+            f"This point is {here_m:.1f} m from the first one here, and {there_m:.1f} m on “{beneath.name}”. Click the "
+            "same point on both, or check their scales."
+        )
+    was_rad, is_rad = (math.atan2(y - pin[1], x - pin[0]) for x, y in (edit.own, edit.to))
+    angle_rad = math.remainder(pose.angle_rad + is_rad - was_rad, math.tau)
+    if abs(askew_rad := math.remainder(angle_rad, math.pi / 2)) < SQUARE_RAD:
+        angle_rad -= askew_rad
+    return draft.with_storey(replace(storey, pose=StoreyPose(angle_rad=angle_rad).pinned(pin, pose.to_building(pin))))
+
+
+def _add_stairs(draft: BuildingDraft, edit: AddStairs) -> BuildingDraft:
+    start, end = (draft.storeys[_known(number, len(draft.storeys), "storey")].name for number in edit.storeys)
+    first, *turns, last = ((round(x, 2), round(y, 2)) for x, y in edit.path)
+    stairs = DrawnStairs(ends=((*first, start), (*last, end)), turns=tuple(turns), width_m=round(edit.width_m, 2))
+    joined = replace(draft, stairs=(*draft.stairs, stairs))
+    stack_draft(joined)
+    return joined
+
+
+def _place(draft: BuildingDraft, edit: PlaceSomebody) -> BuildingDraft:
+    """The person starts on the storey of the base station, and comes along if that moves to another one."""
+    own = draft.storey.plan
+    storeys = tuple(replace(one, plan=replace(one.plan, base=None, start=None)) for one in draft.storeys)
+
+    def with_plan(plan: PlanDraft) -> BuildingDraft:
+        return replace(draft, storeys=storeys).with_storey(replace(draft.storey, plan=plan))
+
+    if edit.who == "base":
+        placed = replace(own, base=edit.position)
+        fault = choose_team(with_plan(replace(placed, start=None))).team.fault
+    else:
+        placed, chosen = replace(own, start=edit.position), choose_team(draft)
+        if chosen.storey not in (None, draft.shown):
+            raise EditRefused("The person starts on the storey of the base station. Put the base station here first.")
+        fault = choose_team(with_plan(placed)).team.fault
+    if fault:
+        raise EditRefused(fault)
+    return with_plan(placed)

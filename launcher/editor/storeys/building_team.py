@@ -1,0 +1,128 @@
+"""Completes the user's choices of a building's team with suggestions, and judges the result."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+from typing import Final
+
+from msgspec.structs import replace
+
+from launcher.editor.draft import EditRefused
+from launcher.editor.messages import DraftTeam
+from launcher.editor.storeys.building_draft import BuildingDraft
+from launcher.editor.storeys.laying import stack_draft
+from launcher.editor.team_choice import judge_together, kind_of, offer_team
+from launcher.scenario_file.ground import Ground, check_corners
+from launcher.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.sizing.reach import ChainReach
+from launcher.starter.building_team import draft_scenario
+from launcher.starter.first_scenario import OpenedScenario, place_team
+from launcher.starter.kinds import FIELD_COUNT, OfferedKind
+from launcher.starter.places import NoRoom, describe_doors, judge_base, judge_start
+from launcher.starter.radios import RADIOS, OfferedRadio
+from launcher.starter.storey_starts import count_starts, describe_shares, with_starts
+from launcher.starter.storey_ways import storey_around
+from planning.environment.building_floor import BuildingFloor
+from protocol.messages import Point
+
+_FILE: Final = Path("building")
+"""Stands for the files, which are not written yet."""
+
+_REACHED: Final = 0.9
+"""The page warns of a storey of which chains reach a smaller share."""
+
+
+@dataclass(frozen=True)
+class BuildingTeam:
+    """The team of a building. Positions are in metres, in the plane."""
+
+    team: DraftTeam
+    storey: int | None = None
+    """Of the base station, if that has a position."""
+    scenario: Scenario | None = None
+    """With the starts of robots on wheels; None if the team has a fault."""
+
+
+def choose_team(draft: BuildingDraft) -> BuildingTeam:
+    """The team of a draft."""
+    choices = draft.storeys[0].plan
+    kind, radio = kind_in(draft), RADIOS[choices.radio or "sight"]
+    try:
+        floor = stack_draft(draft)
+    except EditRefused as problem:
+        found = BuildingTeam(offer_team(kind, radio, choices.count or FIELD_COUNT, fault=str(problem)))
+    else:
+        base = start = None
+        for number, storey in enumerate(draft.storeys):
+            own_base, own_start = (
+                point and floor.building.place(_in_millimetres(storey.pose.to_building(point)), number)
+                for point in (storey.plan.base, storey.plan.start)
+            )
+            base, start = base or own_base, start or own_start
+        found = _choose(floor, kind, radio, choices.count, base, start)
+    team = replace(found.team, heeds=choices.heeds or kind.is_slow, is_slow=kind.is_slow, climbs=choices.climbs)
+    return BuildingTeam(team, found.storey, found.scenario)
+
+
+def kind_in(draft: BuildingDraft) -> OfferedKind:
+    """The kind of the draft's robots, which may climb."""
+    choices = draft.storeys[0].plan
+    return kind_of(choices).climbing if choices.climbs else kind_of(choices)
+
+
+def _in_millimetres(point: Point) -> Point:
+    return round(point[0], 3), round(point[1], 3)
+
+
+@lru_cache(maxsize=8)
+def _choose(
+    floor: BuildingFloor,
+    kind: OfferedKind,
+    radio: OfferedRadio,
+    count: int | None,
+    base: Point | None,
+    start: Point | None,
+) -> BuildingTeam:
+    fault, warnings, rough, scenario, shares = "", [], None, None, ""
+    ground, building = Ground(_FILE, floor), floor.building
+    try:
+        for layer in floor.layers:
+            check_corners("", layer)
+        own, gathered = storey_around(floor, base or start), count if kind.climbs else None
+        if fault := (base and judge_base(own, base, kind, 1)) or (start and judge_start(own, start)) or "":
+            raise NoRoom(fault)
+        (base, suggested), _ = place_team(str(_FILE), own, kind.clear_radius_m, gathered, base=base)
+        start = start or suggested
+        reach = _find_reach(floor, kind, radio, base, suggested)
+        assert reach.chains is not None
+        rough = reach.answer_roughly().robots
+        warnings.append(describe_doors(own, base, kind))
+        warnings += [
+            f"Chains of these robots reach {int(100.0 * one.reached)} % of the storey “{one.name}”."
+            if one.toured
+            else f"No stairs lead to the storey “{one.name}”, so nobody goes there."
+            for one in reach.describe_storeys(rough) or ()
+            if one.reached < _REACHED
+        ]
+        drafted = draft_scenario(ground, base, start, kind, radio)
+        drafted = replace(drafted, robots=replace(drafted.robots, count=count or rough))
+        drafted = with_starts(drafted, ground, reach.chains.wanted)
+        if fault := judge_base(own, base, kind, (count or rough) * kind.climbs):
+            raise NoRoom(fault)
+        if fault := judge_together(OpenedScenario(_FILE, drafted, ground)):
+            raise NoRoom(fault)
+        scenario, starts = drafted, drafted.robots.starts
+        shares = describe_shares(count_starts(building, starts)) if starts else ""
+    except (NoRoom, ScenarioFault) as problem:
+        fault = str(problem).removeprefix(f"{_FILE}: ")
+    team = offer_team(kind, radio, count or rough or FIELD_COUNT, fault=fault, warnings=warnings)
+    team = replace(team, rough_count=rough, base=base, start=start, shares=shares)
+    return BuildingTeam(team, None if base is None else building.storey_of(base), scenario)
+
+
+@lru_cache(maxsize=2)
+def _find_reach(floor: BuildingFloor, kind: OfferedKind, radio: OfferedRadio, base: Point, start: Point) -> ChainReach:
+    ground = Ground(_FILE, floor)
+    return ChainReach(OpenedScenario(_FILE, draft_scenario(ground, base, start, kind, radio), ground))

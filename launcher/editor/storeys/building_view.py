@@ -1,0 +1,61 @@
+"""Describes the draft of a building for the page."""
+
+from __future__ import annotations
+
+import shapely
+from msgspec.structs import replace
+
+from launcher.editor.draft import EditRefused
+from launcher.editor.draft_view import rings_of, view_draft
+from launcher.editor.messages import BuildingView, DraftTeam, DraftView, StairsView, StoreyView
+from launcher.editor.storeys.building_draft import BuildingDraft
+from launcher.editor.storeys.building_team import choose_team
+from launcher.editor.storeys.laying import lay_storey, stack_draft
+from launcher.starter.storey_ways import find_arrivals
+
+
+def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
+    """The storey that is shown, with the building around it, and with the team if that is wanted."""
+    view, storey, beneath = view_draft(draft.storey.plan, with_team=False), draft.storey, draft.beneath
+    floor_beneath, names = beneath and lay_storey(beneath), [one.name for one in draft.storeys]
+    fault, apart = "", []
+    try:
+        building = stack_draft(draft).building
+        joined = find_arrivals(building, (building.middle_x_m, 0.0))
+        apart = [name for number, name in enumerate(names) if number not in joined]
+    except EditRefused as problem:
+        fault = str(problem)
+    whole = BuildingView(
+        name=draft.name,
+        storeys=[StoreyView(name=one.name, elevation_m=one.elevation_m, pose=one.pose) for one in draft.storeys],
+        shown=draft.shown,
+        pin=storey.pin,
+        beneath=beneath.name if beneath else "",
+        floor_beneath=rings_of(floor_beneath.polygon) if floor_beneath else [],
+        stairs=[
+            StairsView(
+                path=(path := [one.ends[0][:2], *one.turns, one.ends[1][:2]]),
+                rings=rings_of(shapely.LineString(path).buffer(one.width_m / 2, cap_style="flat", join_style="mitre")),
+                storeys=(names.index(one.ends[0][2]), names.index(one.ends[1][2])),
+            )
+            for one in draft.stairs
+        ],
+        lifts=[list(one.outline) for one in draft.lifts if storey.name in one.storeys],
+        apart=apart,
+        fault=fault,
+    )
+    return replace(view, building=whole, team=_view_team(draft) if with_team and view.floor else None)
+
+
+def _view_team(draft: BuildingDraft) -> DraftTeam:
+    """Base station and person have positions only if they are on the shown storey, in the frame of its plan."""
+    chosen = choose_team(draft)
+    if chosen.storey is None:
+        return replace(chosen.team, start=None)
+    base, start = (
+        draft.storey.pose.to_plan(stack_draft(draft).building.in_frame(one))
+        if one and chosen.storey == draft.shown
+        else None
+        for one in (chosen.team.base, chosen.team.start)
+    )
+    return replace(chosen.team, base=base, start=start, storey=draft.storeys[chosen.storey].name)

@@ -1,0 +1,128 @@
+"""Drafts of buildings, held against positions that are worked out by hand, and against the check of a scenario."""
+
+from __future__ import annotations
+
+import json
+import math
+from pathlib import Path
+
+import numpy as np
+import pytest
+from PIL import Image
+
+from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
+from launcher.editor.messages import (
+    AddStairs,
+    AddStroke,
+    ChooseRobots,
+    LayStorey,
+    NameRoom,
+    NameStorey,
+    PlaceSomebody,
+    RemoveStorey,
+    ShowStorey,
+)
+from launcher.editor.storeys.building_draft import BuildingDraft
+from launcher.editor.storeys.building_edits import edit_any
+from launcher.editor.storeys.building_files import make_building_files
+from launcher.editor.storeys.building_view import view_building
+from launcher.editor.storeys.laying import lay_storey, stack_draft
+from launcher.editor.storeys.opening import open_file
+from launcher.scenario_file.preparation import prepare
+
+STAIRS = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0)), width_m=1.2)
+
+
+def edited(draft, *edits):
+    for edit in edits:
+        draft = edit_any(draft, edit)
+    return draft
+
+
+@pytest.fixture
+def apart(tmp_path: Path) -> BuildingDraft:
+    """Two halls of 12 m by 6 m. The upper one is drawn upright and elsewhere, on a plan that is dark in one corner."""
+    (tmp_path / "hall.json").write_text(json.dumps({"outer": [[0, 0], [12, 0], [12, 6], [0, 6]]}))
+    picture = Image.new("RGB", (60, 120), "white")
+    picture.paste("black", (40, 100, 60, 120))
+    picture.save(tmp_path / "loft.png")
+    plan = {"picture": "loft.png", "bounds": [20, 10, 26, 22]}
+    (tmp_path / "loft.json").write_text(json.dumps({"outer": [[20, 10], [26, 10], [26, 22], [20, 22]], "plan": plan}))
+    hall = open_file(PlanDraft(file=str(tmp_path / "hall.json")))
+    return open_file(PlanDraft(file=str(tmp_path / "loft.json")), hall, adds=True)
+
+
+@pytest.fixture
+def laid(apart: BuildingDraft) -> BuildingDraft:
+    """The dark corner lies on the hall's origin. The second pair of clicks is a little off."""
+    shift = LayStorey(how="shift", own=(26.0, 10.0), to=(0.0, 0.0))
+    return edited(apart, shift, LayStorey(how="turn", own=(26.0, 22.0), to=(38.0, 10.05)))
+
+
+def test_two_pairs_of_clicks_lay_a_storey_with_its_corrections_and_rooms(laid: BuildingDraft) -> None:
+    block = AddStroke(stroke=Stroke("block", (22.0, 18.0), (23.0, 20.0)))
+    floor = lay_storey(edited(laid, block, NameRoom(room=RoomName((25.0, 12.0), "Loft"))).storey)
+    assert floor.bounds == pytest.approx((0, 0, 12, 6))
+    assert [*floor.holes[0].min(axis=0), *floor.holes[0].max(axis=0)] == pytest.approx([8, 3, 10, 4])
+    assert floor.rooms[0].polygon.bounds == pytest.approx((0, 0, 12, 6), abs=0.1)
+
+
+def test_what_does_not_fit_is_refused_in_a_sentence(apart: BuildingDraft, laid: BuildingDraft) -> None:
+    for draft, edit, words in (
+        (apart, LayStorey(how="turn", own=(26.0, 22.0), to=(38.0, 10.0)), "Shift the storey first"),
+        (laid, LayStorey(how="turn", own=(26.0, 22.0), to=(26.0, 19.0)), "12.0 m from the first one here, and 9.0 m"),
+        (apart, STAIRS, "stairs 1 end at .8, 1. on 'first' in a wall or off the map"),
+        (laid, AddStairs(storeys=(0, 1), path=((4.0, 1.0), (5.0, 1.0)), width_m=1.2), "stairs 1 is 1.0 m long"),
+        (laid, NameStorey(name="ground", elevation_m=3.0), "Another storey is named"),
+        (laid, ShowStorey(number=2), "no such storey"),
+        (edited(laid, ShowStorey(number=0)), RemoveStorey(), "laid on this one"),
+    ):
+        with pytest.raises(EditRefused, match=words):
+            edit_any(draft, edit)
+
+
+def test_stairs_follow_the_name_of_their_storey_and_go_with_it(laid: BuildingDraft, tmp_path: Path) -> None:
+    assert view_building(laid, with_team=False).building.apart == ["first"]
+    cellar = edited(laid, STAIRS, NameStorey(name="cellar", elevation_m=-3.0))
+    building = stack_draft(cellar).building
+    assert building.name_layer(2) == "stairs from cellar to ground"
+    assert building.flights[0].path == ((8, 1), (4, 1))
+    three = open_file(PlanDraft(file=str(tmp_path / "hall.json")), cellar, adds=True)
+    assert edited(three, ShowStorey(number=1), RemoveStorey()).stairs == ()
+    assert edited(cellar, RemoveStorey()) == laid.storeys[0].plan
+
+
+def test_a_building_has_at_most_ten_storeys(apart: BuildingDraft, tmp_path: Path) -> None:
+    named = PlanDraft(file=str(tmp_path / "hall.json"))
+    for _ in range(8):
+        apart = open_file(named, apart, adds=True)
+    assert (apart.storey.name, apart.storey.elevation_m) == ("ninth", 31.5)
+    with pytest.raises(EditRefused, match="at most 10 storeys"):
+        open_file(named, apart, adds=True)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("climbs", [False, True])
+def test_a_saved_building_is_sound_and_opens_again(laid: BuildingDraft, tmp_path: Path, climbs: bool) -> None:
+    bent = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0), (8.0, 3.5)), width_m=1.0)
+    name, base = NameStorey(name='the "loft"', elevation_m=3.0), PlaceSomebody(who="base", position=(21.5, 12.0))
+    draft = edited(laid, bent, name, base, ChooseRobots(count=5, climbs=climbs))
+    for file, content in make_building_files(draft, "house").items():
+        (tmp_path / file).write_bytes(content)
+    ready = prepare(tmp_path / "house.toml", lambda _: None)
+    building, robots = ready.environment.building, ready.mission.robots
+    assert building.in_frame(ready.scenario.base.position) == pytest.approx((2.0, 4.5))
+    assert building.storey_of(ready.scenario.base.position) == 1
+    assert building.flights[0].path == bent.path
+    below = [robot.start for robot in robots if building.storey_of(robot.start) == 0]
+    assert len(robots) == 5 and len(below) in ((0,) if climbs else (2, 3))
+    assert all(0.9 < math.dist(start, (4, 1)) < 3.0 for start in below)
+    plan = ready.environment.drawn[1].plan
+    greys = np.asarray(Image.open(plan.file).convert("L"))
+    assert plan.bounds == pytest.approx((0, 0, 12, 6))
+    assert greys.shape == (60, 120) and greys[-10, 10] < 50 < greys[10, 10]
+
+    ready.environment.save(tmp_path / "whole.json")
+    again, whole = (open_file(PlanDraft(file=str(tmp_path / file))) for file in ("house.toml", "whole.json"))
+    assert make_building_files(again, "house")["house.toml"] == (tmp_path / "house.toml").read_bytes()
+    assert whole.stairs == again.stairs and view_building(edited(whole, ShowStorey(number=1)), with_team=False).picture
