@@ -100,19 +100,19 @@ def test_new_writes_a_sound_scenario_for_the_map_of_a_building(tmp_path: Path) -
         own = [start[:2] for start in starts if start[2] == storey]
         assert len(own) >= 2 and all(1.0 < math.dist(start, arrival) < 3.5 for start in own)
     assert "is sound" in run("check", tmp_path / "made/house.toml")
-    assert "has storeys" in run("plan", tmp_path / "house.json", "--base", "1,4", "--agent", "2,1", status=1)
+    assert "has storeys" in run("plan", tmp_path / "house.json", "--base", "1,4", "--agent", "2,1", status=2)
 
 
 def test_plan_refuses_a_scenario_with_storeys(tmp_path: Path) -> None:
-    assert "has storeys, and plan uses" in run("plan", write_halls(tmp_path, STRAIGHT), status=1)
+    assert "has storeys, and plan uses" in run("plan", write_halls(tmp_path, STRAIGHT), status=2)
 
 
 @pytest.mark.long
 @pytest.mark.processes
 def test_evaluate_compares_the_policies_that_can_plan_in_a_building(tmp_path: Path) -> None:
     words = "evaluate", write_halls(tmp_path, STRAIGHT), "--output", tmp_path, "--robots", "k", "--seeds", 1
-    assert "'thesis' plans on one floor" in run(*words, "--policies", "foresight,thesis", status=1)
-    assert "leave out +hidden" in run(*words, "--behaviours", "tour+hidden", status=1)
+    assert "'thesis' plans on one floor" in run(*words, "--policies", "foresight,thesis", status=2)
+    assert "leave out +hidden" in run(*words, "--behaviours", "tour+hidden", status=2)
     run(*words, "--duration", 15, "--quick", "--behaviours", "tour+announces")
     outcomes = [json.loads(line) for line in (tmp_path / "missions.jsonl").read_text().splitlines()]
     assert {one["policy"] for one in outcomes} == {"foresight", "convoy"}
