@@ -261,7 +261,7 @@ def _tell_end(answer: SizeAnswer, report: Path) -> None:
     tell("")
     if answer.teams:
         tell(answer.headline, style="bold")
-    told = [] if answer.teams else list(explain_rough(answer))
+    told = [] if answer.teams else list(explain_rough(answer.rough))
     for remark in answer.remarks[len(told) :]:
         tell(f"  {remark}" if answer.teams else remark)
     if answer.weak_places:

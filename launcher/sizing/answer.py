@@ -43,6 +43,8 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     """How many persons go their own ways."""
     standing: int | UnsetType = UNSET
     """If no robot in a building climbs: the robots of all storeys that such chains need. One chain has fewer."""
+    storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
+    """Of a building, with the team of the first guess."""
 
 
 class LostContact(Struct, frozen=True, kw_only=True):
@@ -199,4 +201,5 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     """The most promising first; empty if no other position was considered."""
     remedies: tuple[Remedy, ...] = ()
     storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
+    """Of a building, with the recommended team."""
     base_storey: str | UnsetType = UNSET

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -79,7 +80,7 @@ class ChainReach:
         self._scenario, building = opened.scenario, self.floor.building
         if building is not None and ground.environment.building is None:
             raise ScenarioFault(f"{file}: world.map has storeys, and the team's map has none; give it as map instead")
-        self.chains = None if building is None else StoreyChains(opened.scenario, ground.environment)
+        self.chains = find_chains(opened)
         """In a building: the chains by storeys."""
         spots = _spread(self.walks.environment)
         if building is not None:
@@ -107,13 +108,15 @@ class ChainReach:
         if self.chains is not None and not self.chains.climbs:
             standing = self.chains.most_needed
             robots = (self._persons - 1) * standing + sum(self.chains.wanted.values())
+        robots = min(max(1, robots), MOST_ROBOTS)
         return RoughAnswer(
-            robots=min(max(1, robots), MOST_ROBOTS),
+            robots=robots,
             chain=chain,
             reached=tuple(reached.tolist()),
             walkable=min(1.0, near_walls.area / self.floor.area),
             persons=self._persons,
             standing=standing or UNSET,
+            storeys=self.describe_storeys(robots),
         )
 
     def describe_storeys(self, robots: int) -> tuple[StoreyFacts, ...] | UnsetType:
@@ -145,6 +148,16 @@ class ChainReach:
         return passed
 
 
+@lru_cache(maxsize=1)
+def _find_chains(opened: OpenedScenario) -> StoreyChains:
+    return StoreyChains(opened.scenario, opened.ground.environment)
+
+
+def find_chains(opened: OpenedScenario) -> StoreyChains | None:
+    """The chains of a scenario in a building; None on a single floor. The last ones are kept."""
+    return None if opened.ground.environment.building is None else _find_chains(opened)
+
+
 def shortest_chain(reached: Sequence[float], share: float) -> int:
     """The fewest robots that reach a share of what any chain reaches; ``reached`` as in the rough answer."""
     return next(robots for robots, part in enumerate(reached) if part >= share * reached[-1])
@@ -163,4 +176,4 @@ def _spread(free: Environment) -> Floats:
         return spots
     cabins = shapely.union_all([cabin for lift in building.lifts for cabin in building.cabins(lift)])
     is_level = (building.layers_of(spots) < len(building.storeys)) & (building.settle_all(spots) == spots).all(axis=1)
-    return spots[is_level & ~shapely.contains_xy(cabins, *spots.T)]
+    return np.asarray(spots[is_level & ~shapely.contains_xy(cabins, *spots.T)])

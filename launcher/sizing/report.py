@@ -78,7 +78,7 @@ def _floor(search: SizeSearch) -> Iterator[str]:
         dots = "".join("M{:.1f} {:.1f}h0".format(*part.sheet.point(spot)) for spot in part.own(beyond))
         return f'<path class="beyond" d="{dots}"/>{"".join(_marks(search, part))}'
 
-    whole, has_plan = name_whole(answer), any(one.plan for one in reach.floor.drawn or [reach.floor])
+    whole, has_plan = name_whole(answer.rough), any(one.plan for one in reach.floor.drawn or [reach.floor])
     yield f"<section><h2>The {whole}{' and its weak places' * bool(answer.weak_places)}</h2><figure>"
     yield draw_floor(reach.floor, f"The {whole} as it was read", starts_of(scenario), mark)
     yield "<figcaption>"

@@ -251,7 +251,7 @@ class SizeSearch:
                 del self._prepared[next(iter(self._prepared))]
                 gc.collect()
             try:
-                ready = self._prepared[key] = prepare_team(tour.site.opened, tour.robots, tour.site.reach.chains)
+                ready = self._prepared[key] = prepare_team(tour.site.opened, tour.robots)
             except ScenarioFault:
                 if tour.purpose == "team" and not self._rule_out(tour.robots):
                     raise

@@ -58,9 +58,8 @@ def state_rough(rough: RoughAnswer) -> str:
     return f"Rough answer, not simulated: about {counted(rough.robots, 'robot')}."
 
 
-def explain_rough(answer: SizeAnswer) -> Iterator[str]:
+def explain_rough(rough: RoughAnswer) -> Iterator[str]:
     """Where the rough answer comes from, and what no team can do on this floor."""
-    rough = answer.rough
     chain, reached = rough.chain, rough.reached
     if rough.standing:
         each = f" Each of the {rough.persons} persons may need as many." * (rough.persons > 1)
@@ -69,23 +68,23 @@ def explain_rough(answer: SizeAnswer) -> Iterator[str]:
             f"because each storey needs its own.{each} As a rule of thumb, a walking person needs one more on each."
         )
     elif not chain:
-        yield f"The base station itself reaches {percent(reached[0])} of the {name_whole(answer)}."
+        yield f"The base station itself reaches {percent(reached[0])} of the {name_whole(rough)}."
     else:
         fewer = f", and a chain of {chain - 1} reaches" if chain > 1 else ", and the base station alone reaches"
         each = f"Each of the {rough.persons} persons may need such a chain. " if rough.persons > 1 else ""
         ahead = rough.robots - rough.persons * chain
         yield (
             f"A standing chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the "
-            f"{name_whole(answer)}{fewer} {percent(reached[chain - 1])}. {each}"
+            f"{name_whole(rough)}{fewer} {percent(reached[chain - 1])}. {each}"
             + f"As a rule of thumb, a walking person needs {ahead} more to go ahead."
             * (ahead > 0)
         ).rstrip()
-    yield from _limits(answer)
+    yield from _limits(rough, rough.storeys or ())
 
 
-def name_whole(answer: SizeAnswer) -> str:
+def name_whole(rough: RoughAnswer) -> str:
     """What the answer is about: ``floor`` or ``building``."""
-    return "building" if answer.storeys else "floor"
+    return "building" if rough.storeys else "floor"
 
 
 def _describe_storeys(storeys: Sequence[StoreyFacts]) -> Iterator[str]:
@@ -101,10 +100,9 @@ def _describe_storeys(storeys: Sequence[StoreyFacts]) -> Iterator[str]:
         )
 
 
-def _limits(answer: SizeAnswer) -> Iterator[str]:
-    rough = answer.rough
-    if answer.storeys:
-        yield from _describe_storeys(answer.storeys)
+def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts]) -> Iterator[str]:
+    if storeys:
+        yield from _describe_storeys(storeys)
     elif rough.reached[-1] < WORTH_SAYING:
         yield (
             f"No chain of these robots reaches the last {percent(1.0 - rough.reached[-1])} of the floor, however many "
@@ -126,7 +124,7 @@ def state_answer(answer: SizeAnswer) -> str:
     who = "somebody who walks" if answer.rough.persons == 1 else "a whole crew that walks"
     where = "anywhere in this building" if answer.storeys else "anywhere on this floor"
     if answer.covered < WELL_COVERED or (team.pace is not None and answer.rough.reached[-1] < WORTH_SAYING):
-        where = f"tours over {percent(answer.covered)} of this {name_whole(answer)}"
+        where = f"tours over {percent(answer.covered)} of this {name_whole(answer.rough)}"
     if team.stalled:
         return (
             f"With {counted(team.robots, 'robot')}, a person who heeds the advice did not get to the end of the tour."
@@ -151,9 +149,9 @@ def state_answer(answer: SizeAnswer) -> str:
 def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     """What a reader has to know besides the headline. It names the remedies that the answer has."""
     if not answer.teams:
-        yield from explain_rough(answer)
+        yield from explain_rough(answer.rough)
         if answer.ended_by == "time" and answer.spent_s:
-            whole = name_whole(answer)
+            whole = name_whole(answer.rough)
             yield f"The time given is too short for this {whole}: no tour was finished. {_more_time(answer)}"
         elif answer.ended_by == "user":
             yield "The simulation was stopped before a tour was finished."
@@ -171,11 +169,12 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     far_end = ", and went to its far end" if first.goals_reached else ", and never got to its far end"
     yield (
         f"The figure rests on {counted(team.tours, 'quick tour' if answer.quick else 'full tour')} of "
-        f"{team.counted_s:.0f} s in all, which passed {percent(answer.covered)} of the {name_whole(answer)}{far_end}."
+        f"{team.counted_s:.0f} s in all, which passed {percent(answer.covered)} of the "
+        f"{name_whole(answer.rough)}{far_end}."
         + f" Quick tours are simulated {LEFT_OUT}." * answer.quick
         + f" Quick tours cannot show {answer.beyond_quick}." * bool(answer.beyond_quick)
     )
-    yield from _limits(answer)
+    yield from _limits(answer.rough, answer.storeys or ())
     if easier := _find_easier(scenario):
         yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
     if failed := [one for one in (*answer.tours, *(answer.check.tours if answer.check else ())) if one.failures]:
@@ -229,7 +228,7 @@ def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
         reached = answer.rough.reached[min(team.robots - 1, len(answer.rough.reached) - 1)]
         yield (
             f"A team of {team.robots - 1} was not judged{', and may do as well' * (reached >= answer.aim)}: a standing "
-            f"chain of {team.robots - 1} reaches {percent(reached)} of the {name_whole(answer)}."
+            f"chain of {team.robots - 1} reaches {percent(reached)} of the {name_whole(answer.rough)}."
         )
     for larger in teams[place + 1 : place + 2] if best == team else ():
         if not (larger.stalled or is_worse(team, larger, answer.tours, answer.aim)):

@@ -18,13 +18,13 @@ from launcher.scenario_file.preparation import Preparation, kernel_parts, make_m
 from launcher.simulation.quick_team import QuickTeam, beyond_quick
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from launcher.sizing.answer import LostContact, TourResult
+from launcher.sizing.reach import find_chains
 from launcher.sizing.routes import PAUSE_S, TourRoute
 from launcher.starter.storey_starts import with_starts
 from planning.plane import between, split_at_layers, step_m
 
 if TYPE_CHECKING:
     from launcher.starter.first_scenario import OpenedScenario
-    from launcher.starter.storey_chains import StoreyChains
     from launcher.trace.mission_trace import MissionTrace, Trail
     from planning.arrays import Floats
     from protocol.messages import Point
@@ -55,10 +55,10 @@ def compile_for_tours(opened: OpenedScenario, announce: Callable[[str], None]) -
     warm_up(announce, kernel_parts(mission))
 
 
-def prepare_team(opened: OpenedScenario, robots: int, chains: StoreyChains | None = None) -> Preparation:
+def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
     """Check the scenario with so many robots, without its faults and the persons' own routes.
 
-    In a building, robots on wheels are shared among the storeys as its ``chains`` want.
+    In a building, robots on wheels are shared among the storeys as their chains want.
 
     Raises:
         ScenarioFault: the team does not fit, or cannot be simulated.
@@ -72,7 +72,7 @@ def prepare_team(opened: OpenedScenario, robots: int, chains: StoreyChains | Non
         scenario, agent=next(iter(persons.values())), agents=persons if scenario.agents else {}, faults=(),
         robots=structs.replace(scenario.robots, count=robots, starts=()), duration_s=None,
     )  # fmt: skip
-    if chains is not None:
+    if (chains := find_chains(opened)) is not None:
         scenario = with_starts(scenario, opened.ground, chains.wanted)
     ready = prepare(opened.file, lambda _: None, (scenario, opened.ground))
     check_virtual(opened.file, ready.mission)

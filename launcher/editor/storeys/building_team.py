@@ -97,13 +97,14 @@ def _choose(
         start = start or suggested
         reach = _find_reach(floor, kind, radio, base, suggested)
         assert reach.chains is not None
-        rough = reach.answer_roughly().robots
+        answer = reach.answer_roughly()
+        rough = answer.robots
         warnings.append(describe_doors(own, base, kind))
         warnings += [
             f"Chains of these robots reach {int(100.0 * one.reached)} % of the storey “{one.name}”."
             if one.toured
             else f"No stairs lead to the storey “{one.name}”, so nobody goes there."
-            for one in reach.describe_storeys(rough) or ()
+            for one in answer.storeys or ()
             if one.reached < _REACHED
         ]
         drafted = draft_scenario(ground, base, start, kind, radio)

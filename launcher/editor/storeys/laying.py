@@ -29,7 +29,7 @@ _NAME: Final = "building"
 def lay_storey(storey: StoreyDraft) -> Environment | None:
     """A storey's map as it would be saved, but for its plan; metres, building's frame. None if it has no floor."""
     survey = survey_draft(storey.plan, read_draft(storey.plan))
-    return survey and _lay(survey.floor, storey.plan.names, storey.pose, storey.name)
+    return None if survey is None else _lay(survey.floor, storey.plan.names, storey.pose, storey.name)
 
 
 def stack_draft(draft: BuildingDraft) -> BuildingFloor:
