@@ -97,7 +97,8 @@ MAY_USE = {
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
     " launcher/pages planning/map_files protocol protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
-    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware planning/* protocol/messages",
+    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware agents/policies planning/*"
+    " protocol/messages",
     "launcher/hosts": "agents/peer agents/simulated"
     " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
     " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages",
@@ -110,7 +111,7 @@ MAY_USE = {
     " launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
     " protocol protocol/credentials protocol/messages",
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
-    " planning/environment planning/map_files protocol/messages",
+    " planning planning/environment planning/map_files protocol/messages",
     "launcher/sizing": "launcher launcher/* agents agents/policies planning/* protocol/messages",
     "launcher/tak": "agents/peer"
     " launcher launcher/console launcher/live launcher/scenario_file agents agents/situation"

@@ -177,6 +177,8 @@ class SizeSearch:
         # goals of a person who waits for it.
         waits = any(person.heeds for person in site.opened.scenario.persons.values())
         least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
+        if (chains := site.reach.chains) is not None and not chains.climbs:  # no storey can lend a robot to another
+            least = min(max(least, chains.most_needed if waits else len(chains.storeys)), MOST_ROBOTS)
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
         self._site, self._allocation = site, TourAllocation(rough.robots, sizes, aim, self._teams)
 
@@ -324,6 +326,7 @@ class SizeSearch:
         )  # fmt: skip
 
     def _worded(self, answer: SizeAnswer) -> SizeAnswer:
+        answer = structs.replace(answer, storeys=self.reach.describe_storeys(answer.robots))
         answer = structs.replace(answer, remedies=tuple(find_remedies(answer, self.opened.scenario)))
         remarks = tuple(explain_answer(answer, self.opened.scenario))
         return structs.replace(answer, headline=state_answer(answer), remarks=remarks)
