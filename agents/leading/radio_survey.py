@@ -95,7 +95,8 @@ class RadioSurvey:
         self._before = self._published = known.map
         """The map that the book's readings are added to, and the last one that this peer has put into force."""
         self._closes, self._told_odd = False, set[str]()
-        self._told_wall_db, self._told_links = known.map.wall_db, deque[tuple[Point, Point]](maxlen=32)
+        self._told_wall_db, self._told_floor_db = known.map.wall_db, known.map.floor_db
+        self._told_links = deque[tuple[Point, Point]](maxlen=32)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note reports; learn from them once a period, and put the result into force."""

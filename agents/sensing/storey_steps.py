@@ -156,10 +156,12 @@ class StoreySteps(OneSidedSteps):
 
     def _without_near(self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float) -> shapely.Geometry:
         own, parts = self._building.layer_of(anchor), self._by_layer(shape)
+        slack_m = bound_m + self._longer_m
         if own in parts:
-            parts[own] = super()._without_near(parts[own], anchor, self._level_m(own, range_m), bound_m)
+            level_m = self._level_m(own, range_m - slack_m) + slack_m
+            parts[own] = super()._without_near(parts[own], anchor, level_m, bound_m)
         for gate, flight in self._gates_of(own):
-            least_m = self._level_m(flight, range_m) - bound_m - self._longer_m
+            least_m = self._level_m(flight, range_m - slack_m)
             if own == gate.storey and flight in parts and least_m > 0.0 and (view := self._look_along(gate, anchor)):
                 near = shapely.intersection(view, disc((anchor[0] + (flight - own) * PITCH_M, anchor[1]), least_m))
                 parts[flight] = areas(shapely.difference(parts[flight], near))
@@ -167,7 +169,7 @@ class StoreySteps(OneSidedSteps):
 
     def _level_m(self, layer: int, range_m: float) -> float:
         """The least that a range along a layer is as seen from above."""
-        if (flight := self._building.flight_of(layer)) is None:
+        if (flight := self._building.flight_of(layer)) is None or range_m <= 0.0:
             return range_m
         rise_m = float(np.diff(self._building.heights_m(layer))[0])
         level_m = math.sqrt(max(range_m**2 - rise_m**2, 0.0))

@@ -19,6 +19,7 @@ from agents.tracking.constants import FORECAST
 from agents.tracking.habit import share_of_errands
 from agents.tracking.track import ParticleTrack
 from planning.arrays import Floats, Ints
+from planning.paths.geodesic import NO_WAY_M
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import length, walk
 from planning.plane import mean_place
@@ -95,7 +96,7 @@ class Forecaster:
         """The forecast for a person who announces nothing, at these times (t,) after the track's time. O(p n)."""
         places, velocities, shares = _gather(course)
         starts = [self._geodesics.nearest(place) for place in places]
-        away_m = np.array([self._goals.lengths_again(start) for start in starts])
+        away_m = np.array([self._measure_m(start) for start in starts])
         errands = share_of_errands(course, self._geodesics, self._speed_m_s)
         likely = np.array([self._weigh(*one, errands) for one in zip(starts, velocities, away_m, strict=True)])
         likely *= shares[:, None]
@@ -121,7 +122,7 @@ class Forecaster:
     def of_path(self, way: Floats, times_s: Floats) -> PathForecast:
         """The forecast for a person at the beginning of their announced path (m, 2), metres, at these times (t,)."""
         arrives_s, end = length(way) / self._speed_m_s, self._geodesics.nearest(way[-1])
-        away_m = self._goals.lengths_again(end)
+        away_m = self._measure_m(end)
         goals, chances = self._choose(self._weigh(end, np.zeros(2), away_m, FORECAST.errands), away_m)
         walks = self._walk(end, goals, times_s - arrives_s - REST_S)
         ends_s = arrives_s + REST_S + away_m[goals] / self._speed_m_s
@@ -131,6 +132,14 @@ class Forecaster:
         rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
         return PathForecast(np.concatenate([walks, [announced]]), chances, rested_s, stands=float(arrives_s == 0.0))
 
+    def _measure_m(self, start: Floats) -> Floats:
+        return np.minimum(self._goals.lengths_again(start), NO_WAY_M)
+
+    @cached_property
+    def _between_m(self) -> Floats:
+        between_m = self._goals.between
+        return between_m if self._geodesics.environment.building is None else np.minimum(between_m, NO_WAY_M)
+
     def _weigh(self, start: Floats, velocity: Floats, away_m: Floats, errands: float) -> Floats:
         """The chance of each goal, (n,), sum 1, if this share of all walks is short."""
         speed_m_s = float(np.hypot(*velocity))
@@ -139,13 +148,13 @@ class Forecaster:
         if speed_m_s == 0.0:
             return chances
         behind = self._geodesics.nearest(start - PROBE_M * velocity / speed_m_s)
-        nearer = np.clip((self._goals.lengths_again(behind) - away_m) / PROBE_M, -1.0, 1.0)
+        nearer = np.clip((self._measure_m(behind) - away_m) / PROBE_M, -1.0, 1.0)
         ahead = chances * np.exp(FORECAST.insistence * speed_m_s / self._speed_m_s * nearer)
         return np.asarray(FORECAST.turns * chances + (1.0 - FORECAST.turns) * ahead / ahead.sum())
 
     def _choose(self, chances: Floats, away_m: Floats) -> tuple[Ints, Floats]:
         """Goals that are likely and far from each other, each with the chance of all that are nearest to it."""
-        between, matters = self._goals.between, chances / (away_m + FORECAST.errand_m)
+        between, matters = self._between_m, chances / (away_m + FORECAST.errand_m)
         chosen = [int(chances.argmax())]
         gaps_m = between[chosen[0]]
         for _ in range(min(FORECAST.ways, len(chances)) - 1):

@@ -11,6 +11,7 @@ In a building, a path also bends at the ends of portals, and jumps from one to t
 from __future__ import annotations
 
 import math
+from typing import Final
 
 import numpy as np
 from numpy.typing import ArrayLike
@@ -30,6 +31,9 @@ from planning.paths.corner_paths import (
     search_from,
 )
 from planning.paths.legs import find_all_legs, find_legs, list_legs
+
+NO_WAY_M: Final = 1e6
+"""Stands for the infinite length between two storeys that nothing joins, where lengths are subtracted."""
 
 
 class NotInFreeSpace(ValueError):

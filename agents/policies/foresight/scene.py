@@ -18,6 +18,7 @@ from agents.policies.foresight.ranging_posts import RangingPosts
 from agents.tracking.forecast import PathForecast
 from agents.tracking.target import Target
 from planning.arrays import Bools, Floats, Ints
+from planning.paths.geodesic import NO_WAY_M
 from planning.radio.radio_model import RadioModel
 from planning.readiness.effort import ChainEfforts
 from protocol.messages import Point
@@ -127,7 +128,9 @@ class MoveScene:
         """Some orders in which the robots that take part could make chains; the relays keep their order in all."""
         team, geodesics = self.team, self.model.graph.geodesics
         ends = (geodesics.nearest(end) for end in (self.model.base, self.soon.middle))
-        from_base_m, to_aim_m = (np.array([geodesics.length(end, robot) for robot in team.positions]) for end in ends)
+        from_base_m, to_aim_m = (
+            np.array([min(geodesics.length(end, robot), NO_WAY_M) for robot in team.positions]) for end in ends
+        )
         spare = np.array([row not in self.relays for row in range(len(team.positions))])
         most = self.target.chains * int(self.network.relays.max()) + FORESIGHT_COSTS.more_robots
         rows = np.lexsort((to_aim_m, spare))
