@@ -37,7 +37,8 @@ def thin(points: Floats, number: int, pitch_m: float = 0.0) -> Floats:
 def spread(geodesics: GeodesicMap) -> GeodesicTable:
     """Ways to places that stand for the whole map: its convex corners, which are hard to see into, and a grid."""
     free = geodesics.environment
-    spacing_m = math.sqrt(free.area / (SEARCH.nodes * (1 if free.building is None else len(free.building.storeys))))
+    storeys = 1 if free.building is None else len(free.building.storeys)
+    spacing_m = math.sqrt(free.area / (SEARCH.nodes * math.sqrt(storeys)))  # their table grows with the square
     low, high = np.array(free.bounds[:2]), np.array(free.bounds[2:])
     numbers = np.floor((high - low) / spacing_m).astype(int) + 1
     first = low + 0.5 * (high - low - (numbers - 1) * spacing_m)

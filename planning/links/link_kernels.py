@@ -104,7 +104,7 @@ def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
     triangle, groups = find_triangle(x, y, triangles[0], triangles[2], triangles[3]), 0
     for row in range(len(routers)):
         u, v = routers[row, 0], routers[row, 1]
-        if len(layers) and abs(u - x) > APART_M:
+        if abs(u - x) > APART_M and len(layers):
             is_linked = _links_across(x, y, u, v, links)
         else:
             is_linked = carries(x, y, u, v, max_length, dead) and (
@@ -119,7 +119,7 @@ def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
 def linked_from(located: tuple[int, int], px: float, py: float, qx: float, qy: float, links: LinkTables) -> bool:
     """Whether p, which :func:`locate` has described, is linked with q, directly or over routers."""
     triangle, groups = located
-    if len(links[6]) and abs(qx - px) > APART_M:
+    if abs(qx - px) > APART_M and len(links[6]):
         if _links_across(px, py, qx, qy, links):
             return True
     elif carries(px, py, qx, qy, links[1], links[2]) and (

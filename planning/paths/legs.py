@@ -145,7 +145,7 @@ def list_legs(
     n = best = 0
     for k in range(size):
         i = bends[k] if sure else possible[possible[t] + k] if k < listed else first + k - listed
-        x, y = corners[i, 1]
+        x, y = corners[i, 1, 0], corners[i, 1, 1]
         if sure or (is_tangent(px, py, corners, i, triangles[4]) if k < listed else abs(x - px) < APART_M):
             bends[n], lengths[n] = i if sure else -1 - i, math.sqrt((x - px) * (x - px) + (y - py) * (y - py))
             dx = x - qx if first == len(corners) else x - qx - PITCH_M * round((x - qx) / PITCH_M)
