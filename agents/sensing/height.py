@@ -17,6 +17,7 @@ from statistics import median
 from typing import Final
 
 import numpy as np
+import shapely
 
 from agents.briefing import Person
 from agents.rhythm import Rhythm
@@ -94,6 +95,7 @@ class HeightWatch:
         self, building: Building, person: Person, base: str, outlines: Callable[[], Sequence[Sequence[Point]]]
     ) -> None:
         self._building, self._person, self._base, self._outlines = building, person, base, outlines
+        self._cabins = [cabin for lift in building.lifts for cabin in building.cabins(lift)]
         self._at_base = math.nan, -math.inf
         self._latest = math.nan, -math.inf
         """The pressure at the base station, pascals, and the height above it that the barometers say; with times."""
@@ -140,7 +142,7 @@ class HeightWatch:
         """The rings of a set in the layers that agree with the barometers, each with the elevations left to it."""
         spans = [(ring, *self._span_m(ring)) for ring in rings]
         low_m, high_m = self.bounds_m(now_s)
-        left = [(ring, max(low, low_m), min(high, high_m)) for ring, low, high in spans]
+        left = [one if self._is_in_lift(one[0]) else (one[0], max(one[1], low_m), min(one[2], high_m)) for one in spans]
         return [one for one in left if one[1] <= one[2]] or spans
 
     def storeys(self, rings: Sequence[Sequence[Point]], likeliest: Point, now_s: float) -> tuple[str, ...]:
@@ -153,6 +155,10 @@ class HeightWatch:
                 [layer] if flight is None else [flight.foot] * (low_m < middle_m) + [flight.head] * (high_m >= middle_m)
             )
         return tuple(building.storeys[storey].name for storey in dict.fromkeys(found))
+
+    def _is_in_lift(self, ring: Sequence[Point]) -> bool:
+        """A person in a lift may be at another storey before the next reading."""
+        return bool(self._cabins and len(ring) > 2 and shapely.intersects(self._cabins, shapely.Polygon(ring)).any())
 
     def _span_m(self, ring: Sequence[Point]) -> tuple[float, float]:
         elevations_m = self._building.elevations_m(np.array(ring))

@@ -7,7 +7,7 @@ from launcher.review.report import measure
 from launcher.review.verdict import counted_shares
 from launcher.scenario_file.preparation import prepare
 from launcher.simulation import simulate
-from tests.launcher.scenario_file.test_storeys import write
+from tests.launcher.scenario_file.test_storeys import STAIRS, write
 
 pytestmark = pytest.mark.long
 
@@ -47,13 +47,12 @@ def test_a_robot_on_wheels_takes_the_person_over_upstairs(tmp_path):
     assert figures.estimate.right_storey > 0.95 and figures.estimate.sure_and_wrong == 0
 
 
-def test_a_person_rides_the_lift_and_the_robots_take_the_stairs(tmp_path):
-    lift = "[base]", "[[lifts]]\noutline = [[2, -1.5], [3.5, -1.5], [3.5, 0.3], [2, 0.3]]\n[base]"
-    far = "[[8.0, 2.0, ", "[[9.2, 1.0, ", '[8.0, 6.0, "first"]]', '[9.2, 7.0, "first"]]'
-    goal = '[2.0, 7.0, "first"]', '[1.0, 1.0, "first"]', "[3.0, 1.0]", "[2.7, 0.6]", "[1.0, 1.0]\n", "[1.0, 3.0]\n"
-    _, figures, layers = run(tmp_path, 45.0, *RANGED, *BY_RADIO, *lift, *far, *goal, "count = 4", "count = 2")
-    assert (layers["agent"], figures.lift_entries, figures.estimate.contained) == ([0, 1], 0, 1.0)
-    assert any(2 in layers[robot] for robot in ("robot1", "robot2"))
+def test_a_person_rides_the_lift_and_the_robots_stay_out_of_it(tmp_path):
+    lift = STAIRS, "[[lifts]]\noutline = [[2, -1.5], [3.5, -1.5], [3.5, 0.3], [2, 0.3]]\n"
+    starts = "count = 4", 'starts = [[2.0, 3.0], [5.0, 4.0, "first"]]'
+    _, figures, layers = run(tmp_path, 24.0, *RANGED, *BY_RADIO, *lift, *starts)
+    assert (layers["agent"], layers["robot1"], figures.lift_entries) == ([0, 1], [0], 0)
+    assert (figures.estimate.contained, figures.estimate.sure_and_wrong) == (1.0, 0)
 
 
 def test_scanners_correct_the_map_of_an_upper_storey_for_a_person_who_announces_the_way(tmp_path):
