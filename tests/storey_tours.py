@@ -37,14 +37,14 @@ TEAMS = ("climbing", "wheels", "sight")
 
 
 def write_tour(folder: Path, data: Path, building: str, team: str, seed: int, more: str = "") -> Path:
-    """The file of a tour. Its person walks to one or two places on a storey, and then takes the stairs up or down."""
+    """The file of a tour. Its person walks to a place on a storey, and then takes the stairs up or down."""
     free = _read_floor(folder, data, building).inflated(0.36)
     chance, goals, storey = np.random.default_rng(seed), [], 0
     places = draw_places(free, chance, 2000)
     for _ in range(12):
         storey += 1 if storey == 0 else -1 if storey == 2 else int(chance.choice([-1, 1, 1]))
         own = places[free.building.layers_of(places) == storey]
-        goals += [_text(free, place) for place in chance.choice(own, chance.integers(1, 3))]
+        goals += [_text(free, place) for place in chance.choice(own, 1)]
     robots = f"count = {6 if team == 'climbing' else 10}\nclimbs = true"
     if team == "wheels":
         robots = f"starts = [{', '.join(_text(free, place) for place in _wait_at_stairs(free, building))}]"

@@ -26,7 +26,7 @@ from planning.building import OVERLAP_M, Gate
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.sight_across import LANDING_M
-from planning.plane import PITCH_M
+from planning.plane import APART_M, PITCH_M
 from protocol.messages import Point
 
 ANTENNAS_M: Final = 1.5
@@ -137,19 +137,25 @@ class StoreySteps(OneSidedSteps):
         if layer == own:
             seen = self._seen_from(anchor)
             return areas(shapely.intersection(part, widened(seen, moved_m + self._stated_m)))
-        looks_m = LANDING_M + self._stated_m
-        gates = self._building.gates_of
-        flights = [one.flight for one in gates[own] if own == one.flight or math.dist(anchor, one.at(own)) <= looks_m]
-        if layer in flights:
-            return part
-        ends = [self._beyond(one, anchor, looks_m, moved_m) for one in gates[layer] if one.flight in flights]
-        return areas(shapely.intersection(part, shapely.union_all(ends)))
+        gates, seen = self._building.gates_of, []
+        for near in gates[own]:
+            looks_along = own == near.flight or math.dist(anchor, near.at(own)) <= LANDING_M + self._stated_m
+            if layer == near.flight:
+                if looks_along:
+                    return part
+                seen.append(widened(near.strip(layer, 0.0, OVERLAP_M), moved_m + SIMPLER_M))
+            elif looks_along:
+                seen += [self._beyond(far, anchor, moved_m) for far in gates[layer] if far.flight == near.flight]
+        return areas(shapely.intersection(part, shapely.union_all(seen)))
 
-    def _beyond(self, gate: Gate, anchor: Point, looks_m: float, moved_m: float) -> shapely.Geometry:
-        """All of a landing that a radio on the flight, or at its other end, may see through the gate."""
+    def _beyond(self, gate: Gate, anchor: Point, moved_m: float) -> shapely.Geometry:
+        """All of a storey that a radio on the flight, or at its other end, may see through the gate."""
         inside_m, left_m = gate.measure(anchor, self._building.layer_of(anchor))
+        looks_m = LANDING_M + self._stated_m if inside_m > OVERLAP_M + self._stated_m else APART_M / 2.0
         half_m, spread = 0.5 * gate.width_m, looks_m / max(inside_m - self._stated_m, SEAM_M)
-        left, right = (min(half_m + spread * (half_m + self._stated_m - side * left_m), 1e2) for side in (1.0, -1.0))
+        left, right = (
+            min(half_m + spread * (half_m + self._stated_m - side * left_m), APART_M) for side in (1.0, -1.0)
+        )
         corners = (0.0, half_m), (0.0, -half_m), (-looks_m, -max(right, half_m)), (-looks_m, max(left, half_m))
         wedge = shapely.Polygon([gate.at(gate.storey, *corner) for corner in corners])
         return widened(shapely.intersection(wedge, disc(gate.at(gate.storey), AROUND * looks_m)), moved_m + SIMPLER_M)

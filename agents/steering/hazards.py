@@ -35,6 +35,7 @@ from agents.briefing import Person, Ranging, RobotTraits
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.height import HeightWatch
 from agents.sensing.latest_ranges import read_least
+from agents.sensing.one_sided_set import WALLS_M
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.walked_region import WalkedRegion
 from agents.steering.body import SteeredBody
@@ -72,6 +73,10 @@ _AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, 
 
 UNANSWERED: Final = 4.0
 """A radio that has had no answer for so many periods does not have the person on the flight in front of it."""
+
+
+ABOVE_M: Final = 1.5
+"""Whoever is so far above or below a robot is at least two metres away, even on a flight."""
 
 
 class PersonRadio(Protocol):
@@ -135,7 +140,7 @@ class HazardFinder:
             and (across := self._across_gate(source, position, floor, now_s)) is not None
         ):
             return across
-        if not region.is_near(reach_m, position):
+        if not region.is_near(reach_m, position) or self._is_on_other_storey(position, floor, now_s):
             return None
         if isinstance(source, AnnouncedPlace):
             return self._announced(source, position, floor, reach_m, now_s)
@@ -168,7 +173,7 @@ class HazardFinder:
         """Whether the person may be on the flight behind a gate, for a robot at a position on its storey.
 
         The set of a person who has left a flight still reaches it, as long as no radio is near its far end. So a robot
-        also believes its own radio: if that is near the gate and works, it gets answers from all over the flight.
+        also believes its own radio: if that is in line with the flight and works, it gets answers from all over the flight.
         """
         building, known = floor.possible.building, self._source.where(now_s)
         assert building is not None
@@ -185,19 +190,27 @@ class HazardFinder:
         source, to_gate_m = self._source, math.dist(position, gate.at(gate.storey))
         if not isinstance(source, SharedEstimate) or not self._is_asked or not self._is_silent(source, position, now_s):
             return True
-        inside_m, left_m = gate.measure(position, gate.storey)
-        if self._needs_sight:
-            looks_along = len(flight.path) == 2 and inside_m <= 0.0 and abs(left_m) <= 0.5 * gate.width_m
-            if not looks_along or to_gate_m > LANDING_M:
-                return not source.is_out_of_sight(now_s) or len(flight.path) == 2
-        elif to_gate_m > LANDING_M:
+        left_m, is_straight = gate.measure(position, gate.storey)[1], len(flight.path) == 2
+        if to_gate_m > LANDING_M or (is_straight and abs(left_m) > 0.5 * gate.width_m):
             return True
-        own = source.own_ranges
-        if not own or now_s > own[-1].time_s + UNANSWERED * self._period_s:
-            return False
+        if self._needs_sight and not is_straight:  # nobody sees all of it, so the person is either ranged or lost
+            return not source.is_out_of_sight(now_s)
         corners = np.array([building.place(corner, gate.flight) for corner in flight.path])
         farthest_m = np.hypot(*(building.as_seen_from(position, corners) - position).T).max() + 0.5 * gate.width_m
-        return bool(read_least(own[-1], source.radios) <= farthest_m)
+        farthest_m += 0.0 if is_straight else WALLS_M
+        lately = (one for one in source.own_ranges if now_s <= one.time_s + UNANSWERED * self._period_s)
+        return any(read_least(one, source.radios) <= farthest_m for one in lately)
+
+    def _is_on_other_storey(self, position: Point, floor: SteeredFloor, now_s: float) -> bool:
+        """Whether the barometers put the person far above or below a position, and the robot's radio agrees."""
+        building, source = floor.possible.building, self._source
+        if building is None or self._height is None or not isinstance(source, SharedEstimate):
+            return False
+        (low_m, high_m), own_m = self._height.bounds_m(now_s), float(building.elevations_m([position])[0])
+        if low_m - ABOVE_M <= own_m <= high_m + ABOVE_M:
+            return False
+        lately = [one for one in source.own_ranges if now_s <= one.time_s + UNANSWERED * self._period_s]
+        return not lately and self._is_silent(source, position, now_s)
 
     def _note_leaving(self, estimate: SharedEstimate, position: Point, now_s: float) -> None:
         """Also from afar: a robot that lags would otherwise creep up to each corner, and never catch up."""

@@ -51,6 +51,8 @@ class BuildingFloor(Environment):
     """
 
     building: Building
+    margin_m: float = 0.0
+    """By how much its walls have grown, if it is an inflated floor."""
 
     def __init__(
         self,
@@ -124,6 +126,10 @@ class BuildingFloor(Environment):
                 made.append(new)
         return BuildingFloor(made, building, self.name)
 
+    def with_margin(self, margin_m: float) -> BuildingFloor:
+        """The same floor, known to have walls that have grown by this length."""
+        return cast("BuildingFloor", self._with(margin_m=margin_m))
+
     def without(self, areas: Sequence[shapely.Geometry], containing: ArrayLike | None = None) -> BuildingFloor:
         """The same building less some areas of the plane. A layer that they part keeps what :meth:`remade` says."""
         from planning.map_files.space_parts import NoSpace, find_part
@@ -194,4 +200,4 @@ class BuildingFloor(Environment):
     @cached_property
     def layer_table(self) -> Floats:
         """The building as kernels take it (:mod:`planning.environment.sight_across`)."""
-        return tabulate(self.building)
+        return tabulate(self.building, self.margin_m)

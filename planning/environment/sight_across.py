@@ -24,24 +24,26 @@ from planning.kernel import callee, kernel
 from planning.plane import APART_M, PITCH_M
 
 LANDING_M: Final = 2.5
-"""A position on a storey sees along a flight only from so near to its gate. Chosen, not measured."""
+"""A position on a storey sees beyond the first metre of a flight only from so near to its gate. Chosen, not measured."""
 
 Line: TypeAlias = tuple[float, float, bool, tuple[float, float, float, float], tuple[float, float, float, float]]
 """Its length in space, metres; the floors that it passes; whether it runs along a flight; its two pieces."""
 
-_POINTS, _FOOT, _HEAD, _LOW, _HIGH, _LOW_LEVEL, _HIGH_LEVEL, _WIDTH, _LENGTH, _PATH = range(10)
+_POINTS, _FOOT, _HEAD, _LOW, _HIGH, _LOW_LEVEL, _HIGH_LEVEL, _WIDTH, _LENGTH, _MARGIN, _PATH = range(11)
 _ROW: Final = _PATH + 2 * (MOST_TURNS + 2)
 
 
-def tabulate(building: Building) -> Floats:
+def tabulate(building: Building, margin_m: float = 0.0) -> Floats:
     """A building as one flat array: the middle of its frame along x, and then a row for each layer.
 
     A row has the number of points of a flight's path, or 0; its lower and its upper storey, their elevations, and their
-    levels, which count the storeys from below; its width, its length, and its path.
+    levels, which count the storeys from below; its width, its length, the margin, and its path. The margin,
+    metres, is that by which the walls of the map have grown; the limits of sight along a flight shrink by as much.
     """
     elevations_m = [storey.elevation_m for storey in building.storeys]
     levels = [sorted({*elevations_m}).index(elevation_m) for elevation_m in elevations_m]
     rows = np.zeros((building.layers, _ROW))
+    rows[:, _MARGIN] = margin_m
     for layer, row in enumerate(rows):
         flight = building.flight_of(layer)
         foot, head = (layer, layer) if flight is None else (flight.foot, flight.head)
@@ -83,7 +85,9 @@ def _pass_gate(ax: float, ay: float, bx: float, by: float, row: int, storey: int
     x, y, u, v = table[end], table[end + 1], table[onward] - table[end], table[onward + 1] - table[end + 1]
     length = math.sqrt(u * u + v * v)
     a_inside, b_inside = ((ax - x) * u + (ay - y) * v) / length, ((bx - x) * u + (by - y) * v) / length
-    if a_inside > OVERLAP_M or b_inside < -OVERLAP_M or (ax - x) ** 2 + (ay - y) ** 2 > LANDING_M**2:
+    margin = table[row + _MARGIN]
+    is_far = (ax - x) ** 2 + (ay - y) ** 2 > (LANDING_M - margin) ** 2 and b_inside > OVERLAP_M - margin
+    if a_inside > OVERLAP_M or b_inside < -OVERLAP_M or is_far:
         return -1.0
     # An end that has just crossed the gate is in both layers.
     share = 0.0 if a_inside >= 0.0 else 1.0 if b_inside <= 0.0 else a_inside / (a_inside - b_inside)
@@ -163,30 +167,29 @@ def pairs_see_across(p: Floats, q: Floats, triangles: Triangulation, table: Floa
 @kernel
 def places_see_across(points: Floats, others: Floats, triangles: Triangulation, table: Floats) -> Bools:
     """Which ``points`` (m, 2) see which ``others`` (n, 2) of another layer: (m, n) bool."""
-    seen, columns = np.zeros((len(points), len(others)), np.bool_), _list_near_flights(others, table)
-    for i in _list_near_flights(points, table):
-        for j in columns:
-            if abs(others[j, 0] - points[i, 0]) > APART_M:
+    seen = np.zeros((len(points), len(others)), np.bool_)
+    rows, columns = _rank_by_flights(points, table), _rank_by_flights(others, table)
+    for i in range(len(points)):
+        for j in range(len(others)):
+            if rows[i] + columns[j] >= 2 and abs(others[j, 0] - points[i, 0]) > APART_M:
                 seen[i, j] = sees_across(points[i, 0], points[i, 1], others[j, 0], others[j, 1], triangles, table)
     return seen
 
 
 @callee
-def _list_near_flights(points: Floats, table: Floats) -> Ints:
-    """The rows of the points (n, 2) that are on a flight, or near enough to a gate to see along one."""
-    rows, count = np.empty(len(points), np.int64), 0
+def _rank_by_flights(points: Floats, table: Floats) -> Ints:
+    """For each of the points (n, 2): 2 on a flight, 1 near enough to a gate to see along one, and else 0."""
+    ranks = np.empty(len(points), np.int64)
     for i in range(len(points)):
         layer = _find_layer(points[i, 0], table)
-        is_near, x, y = table[1 + layer * _ROW + _POINTS] > 0.0, points[i, 0] - layer * PITCH_M, points[i, 1]
+        is_near, x, y = False, points[i, 0] - layer * PITCH_M, points[i, 1]
         for row in range(1, len(table), _ROW):
             last = 2 * int(table[row + _POINTS]) - 2
             if last > 0 and (layer == int(table[row + _FOOT]) or layer == int(table[row + _HEAD])):
                 end = row + _PATH + (0 if layer == int(table[row + _FOOT]) else last)
                 is_near = is_near or (x - table[end]) ** 2 + (y - table[end + 1]) ** 2 <= LANDING_M**2
-        if is_near:
-            rows[count] = i
-            count += 1
-    return rows[:count]
+        ranks[i] = 2 if table[1 + layer * _ROW + _POINTS] > 0.0 else int(is_near)
+    return ranks
 
 
 @kernel
