@@ -173,7 +173,7 @@ class HazardFinder:
         """Whether the person may be on the flight behind a gate, for a robot at a position on its storey.
 
         The set of a person who has left a flight still reaches it, as long as no radio is near its far end. So a robot
-        also believes its own radio: if that is in line with the flight and works, it gets answers from all over the flight.
+        also believes its own radio: if that is in line with the flight and works, it gets answers from all over it.
         """
         building, known = floor.possible.building, self._source.where(now_s)
         assert building is not None

@@ -24,7 +24,7 @@ from planning.kernel import callee, kernel
 from planning.plane import APART_M, PITCH_M
 
 LANDING_M: Final = 2.5
-"""A position on a storey sees beyond the first metre of a flight only from so near to its gate. Chosen, not measured."""
+"""A position on a storey sees beyond the first metre of a flight only from so near. Chosen, not measured."""
 
 Line: TypeAlias = tuple[float, float, bool, tuple[float, float, float, float], tuple[float, float, float, float]]
 """Its length in space, metres; the floors that it passes; whether it runs along a flight; its two pieces."""
