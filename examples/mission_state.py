@@ -25,10 +25,9 @@ with zenoh.open(config) as session:
     while True:
         body = json.loads(said.get().payload.to_string())["body"]
         if body["kind"] == "estimate" and body["center"]:
-            (x, y, *_layer), area_m2, age_s = body["center"], body["area_m2"], body["age_s"]
-            who = body["agent"] if mission.get("crew") else "person"
-            label = f"{who} on storey {' or '.join(body['storeys'])}," if body["storeys"] else who
-            places[who] = f"{label} in a region of {area_m2:.1f} m² around ({x:.1f}, {y:.1f}), heard {age_s:.1f} s ago"
+            (x, y, *_layer), m2, age_s, storeys = body["center"], body["area_m2"], body["age_s"], body["storeys"]
+            who, on = body["agent"] if mission.get("crew") else "person", " or".join(f" on {s}" for s in storeys)
+            places[who] = f"{who}{on} in a region of {m2:.1f} m² around ({x:.1f}, {y:.1f}), heard {age_s:.1f} s ago"
         elif body["kind"] == "chain":
             persons = "; ".join(places.values()) or "person not found yet"
             print(f"\r{body['leader'] or 'nobody'} leads; {body['text']}; {persons}\033[K", end="", flush=True)

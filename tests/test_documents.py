@@ -184,6 +184,9 @@ def _tables() -> dict[str, type[msgspec.Struct]]:
     """Tables of a scenario by their names."""
     types = get_type_hints(Scenario)
     types["anchor"] = get_args(types["anchor"])[0]  # it may be left out
+    types |= {"storeys": get_args(types["storeys"])[1]} | {
+        name: get_args(types[name])[0] for name in ("stairs", "lifts")
+    }
     return {name: kind for name, kind in types.items() if isinstance(kind, type) and issubclass(kind, msgspec.Struct)}
 
 
@@ -195,6 +198,7 @@ def _scenario_keys() -> dict[str, frozenset[str]]:
     faults = frozenset[str]({"kind"}).union(*(kind.__struct_fields__ for kind in get_args(Fault)))
     channels = frozenset({"pictures"})  # users choose these names, and the manual has chosen this one
     keys["agents"] = frozenset({"anna", "ben"})  # likewise
+    keys["storeys"] = frozenset({"ground", "first"})
     return keys | {"": frozenset(Scenario.__struct_fields__), "faults": faults, "channels": channels}
 
 
@@ -301,7 +305,11 @@ def _keys_with_defaults(table: type[msgspec.Struct]) -> dict[str, str]:
 def test_the_reference_of_scenarios_has_every_key_with_its_default() -> None:
     page = (ROOT / "docs" / "scenario.md").read_text(encoding="utf-8")
     sections = dict(
-        re.findall(r"^## (?:`\[+(\w+)\]+`|Top of the file)\n(.*?)(?=^## |\Z)", page, re.MULTILINE | re.DOTALL)
+        re.findall(
+            r"^## (?:`\[+(\w+)(?:(?<=storeys)\.NAME)?\]+`|Top of the file)\n(.*?)(?=^## |\Z)",
+            page,
+            re.MULTILINE | re.DOTALL,
+        )
     )
     sections["agent"] += page.partition("## `[agents.NAME]`")[2].partition("\n## ")[0]  # the keys of a crew's persons
     for name, table in {"": Scenario, **_tables()}.items():

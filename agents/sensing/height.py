@@ -94,7 +94,7 @@ class HeightWatch:
     def __init__(
         self, building: Building, person: Person, base: str, outlines: Callable[[], Sequence[Sequence[Point]]]
     ) -> None:
-        self._building, self._person, self._base, self._outlines = building, person, base, outlines
+        self.building, self._person, self._base, self._outlines = building, person, base, outlines
         self._cabins = [cabin for lift in building.lifts for cabin in building.cabins(lift)]
         self._at_base = math.nan, -math.inf
         self._latest = math.nan, -math.inf
@@ -116,7 +116,7 @@ class HeightWatch:
         self._at_base = pressure_pa, now_s
 
     def _note(self, height_m: float, now_s: float) -> None:
-        self._latest, building = (height_m, now_s), self._building
+        self._latest, building = (height_m, now_s), self.building
         layers = {building.layer_of(ring[0]) for ring in self._outlines()}
         if now_s < self._person.enters_s + AT_START_S + LEAST_READINGS * PERIOD_S:
             layers = {building.layer_of(self._person.start)}
@@ -134,7 +134,7 @@ class HeightWatch:
 
     def allows(self, positions: Floats, now_s: float) -> Bools:
         """Which positions (n, 2), metres, agree with the barometers; all of them if none does."""
-        (low_m, high_m), elevations_m = self.bounds_m(now_s), self._building.elevations_m(positions)
+        (low_m, high_m), elevations_m = self.bounds_m(now_s), self.building.elevations_m(positions)
         agrees = (low_m <= elevations_m) & (elevations_m <= high_m)
         return agrees if agrees.any() else ~agrees
 
@@ -147,7 +147,7 @@ class HeightWatch:
 
     def storeys(self, rings: Sequence[Sequence[Point]], likeliest: Point, now_s: float) -> tuple[str, ...]:
         """The names of the storeys that a set and the barometers allow; first that of the likeliest position."""
-        building, found = self._building, [self._building.storey_of(likeliest)]
+        building, found = self.building, [self.building.storey_of(likeliest)]
         for ring, low_m, high_m in self.narrow(rings, now_s):
             layer = building.layer_of(ring[0])
             flight, middle_m = building.flight_of(layer), 0.5 * sum(building.heights_m(layer))
@@ -161,5 +161,5 @@ class HeightWatch:
         return bool(self._cabins and len(ring) > 2 and shapely.intersects(self._cabins, shapely.Polygon(ring)).any())
 
     def _span_m(self, ring: Sequence[Point]) -> tuple[float, float]:
-        elevations_m = self._building.elevations_m(np.array(ring))
+        elevations_m = self.building.elevations_m(np.array(ring))
         return float(elevations_m.min()), float(elevations_m.max())

@@ -135,8 +135,7 @@ class StoreySteps(OneSidedSteps):
         assert self._seen_from is not None
         own = self._building.layer_of(anchor)
         if layer == own:
-            seen = self._seen_from(anchor)
-            return areas(shapely.intersection(part, widened(seen, moved_m + self._stated_m)))
+            return areas(shapely.intersection(part, widened(self._seen_from(anchor), moved_m + self._stated_m)))
         gates, seen = self._building.gates_of, []
         for near in gates[own]:
             looks_along = own == near.flight or math.dist(anchor, near.at(own)) <= LANDING_M + self._stated_m

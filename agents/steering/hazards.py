@@ -140,7 +140,7 @@ class HazardFinder:
             and (across := self._across_gate(source, position, floor, now_s)) is not None
         ):
             return across
-        if not region.is_near(reach_m, position) or self._is_on_other_storey(position, floor, now_s):
+        if not region.is_near(reach_m, position) or self._is_on_other_storey(position, now_s):
             return None
         if isinstance(source, AnnouncedPlace):
             return self._announced(source, position, floor, reach_m, now_s)
@@ -201,12 +201,12 @@ class HazardFinder:
         lately = (one for one in source.own_ranges if now_s <= one.time_s + UNANSWERED * self._period_s)
         return any(read_least(one, source.radios) <= farthest_m for one in lately)
 
-    def _is_on_other_storey(self, position: Point, floor: SteeredFloor, now_s: float) -> bool:
+    def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
         """Whether the barometers put the person far above or below a position, and the robot's radio agrees."""
-        building, source = floor.possible.building, self._source
-        if building is None or self._height is None or not isinstance(source, SharedEstimate):
+        height, source = self._height, self._source
+        if height is None or not isinstance(source, SharedEstimate):
             return False
-        (low_m, high_m), own_m = self._height.bounds_m(now_s), float(building.elevations_m([position])[0])
+        (low_m, high_m), own_m = height.bounds_m(now_s), float(height.building.elevations_m([position])[0])
         if low_m - ABOVE_M <= own_m <= high_m + ABOVE_M:
             return False
         lately = [one for one in source.own_ranges if now_s <= one.time_s + UNANSWERED * self._period_s]

@@ -22,7 +22,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
         is_reached |= np.isfinite(kind.graph.distances_from(kind.graph.geodesics.nearest(team.starts[robot])))
     members = np.vstack([team.base_position, positions[is_reached]])
     joined = members[count_links(links.linked(members, members), np.arange(len(members)) == 0) >= 0]
-    is_linked = links.linked(joined, positions).any(axis=0)
+    is_linked = np.asarray(links.linked(joined, positions).any(axis=0))
     layers, names = building.layers_of(positions), [storey.name for storey in building.storeys]
     without_robot, without_link = (
         [name for number, name in enumerate(names) if not is_true[layers == number].any()]

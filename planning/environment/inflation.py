@@ -75,8 +75,8 @@ def inflate(
         pieces_per_quarter = PIECES_PER_QUARTER if reflex <= _ROUND_UP_TO else max(1, _MOST_CORNERS // reflex)
     if isinstance(environment, BuildingFloor):
         pieces = pieces_per_quarter
-        grown = inflate_layers(environment, containing, lambda one, at: inflate(one, radius_m, at, pieces, lanes=lanes))
-        return grown.with_margin(environment.margin_m + radius_m)
+        floor = inflate_layers(environment, containing, lambda one, at: inflate(one, radius_m, at, pieces, lanes=lanes))
+        return floor.with_margin(environment.margin_m + radius_m)
     refusal = InvalidEnvironment()
     for margin in _MARGINS:
         grown = shapely.union_all(

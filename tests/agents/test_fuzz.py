@@ -42,7 +42,7 @@ def payloads(draw: st.DrawFn) -> bytes:
     return draw(st.binary(max_size=200) | st.just(example[:begin] + noise + example[end:]))
 
 
-@pytest.mark.parametrize("team", range(4))
+@pytest.mark.parametrize("team", range(5))
 @pytest.mark.parametrize("name", NAMES[:3])
 @given(st.lists(st.tuples(keys(), payloads()), max_size=20))
 @settings(max_examples=15, deadline=None)
@@ -57,7 +57,7 @@ def test_noise_is_counted_and_survived(name: str, team: int, said: list[tuple[st
 def test_messages_that_make_no_sense_are_survived() -> None:
     """A short piece of the campaign: a life of each kind of peer in each kind of team, and no kind is left out."""
     heard: Counter[str] = Counter()
-    assert fuzz(6000, 12, castings(), life=500, heard=heard) == []
+    assert fuzz(7500, 12, castings(), life=500, heard=heard) == []
     for_outsiders = {"goal_reply", "order_reply", "estimate", "alarm", "map", "map_corrections"}
     assert BODIES.keys() - heard.keys() == for_outsiders
     assert frozenset().union(*(one.cast(name)[0].hears for one in castings() for name in NAMES)) == heard.keys()

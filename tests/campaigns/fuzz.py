@@ -30,6 +30,8 @@ from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell
 from agents.records import AnyRecord, LogLine, TermChange
 from agents.role import Compute, Effect, Event, Heard, JobDone, Persist, Written
 from planning.environment import Environment
+from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
+from planning.map_files.storeys.stacking import stack
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import BusEvent, Received
 from protocol.keys import Address
@@ -158,14 +160,19 @@ def make_castings() -> tuple[Casting, ...]:
 
     One agent announces its way, and its robots steer themselves. The second is measured, its trees are auctioned, and
     its robots drive in stages. The third team is the first with links by radio. In the fourth, the person's tag
-    measures the ranges.
+    measures the ranges. The fifth team is the fourth in a building, with links by radio.
     """
     steering = msgspec.structs.replace(make_team(), motion="steering")
     by_radio = msgspec.structs.replace(steering, radio=RadioModel(model="path-loss", links="radio"))
     at_tag = RangingModel(tag="body", at_tag=True, radios_at_once=2)
     tagged = msgspec.structs.replace(steering, announces=False, ranging=at_tag)
     missions = steering, make_team(announces=False, topology="auction"), by_radio, tagged
-    castings = tuple(Casting(mission, ROOMS) for mission in missions)
+    storeys = DrawnStorey("ground", 0.0, ROOMS), DrawnStorey("first", 3.5, ROOMS)
+    building = stack(
+        DrawnBuilding("house", storeys, (DrawnStairs(ends=((16.0, 2.0, "ground"), (16.0, 6.0, "first"))),))
+    )
+    climbing = msgspec.structs.replace(tagged, radio=by_radio.radio, climb_m_s=0.5, barometer=True)
+    castings = (*(Casting(mission, ROOMS) for mission in missions), Casting(climbing, building))
     for casting in castings:
         casting.team_planner()
     return castings

@@ -54,7 +54,7 @@ class LightCasting:
     """Casts peers that only range and stroll."""
 
     def __init__(self, mission: Mission) -> None:
-        self._mission = mission
+        self._mission, self.environment = mission, CORNER
         self.sight = AgentSight(CORNER, CORNER.inflated(AGENT_RADIUS_M))
         self.truth = SimpleNamespace(physics=lambda _: None)
 
