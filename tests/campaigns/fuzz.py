@@ -169,7 +169,7 @@ def make_castings() -> tuple[Casting, ...]:
     missions = steering, make_team(announces=False, topology="auction"), by_radio, tagged
     storeys = DrawnStorey("ground", 0.0, ROOMS), DrawnStorey("first", 3.5, ROOMS)
     building = stack(
-        DrawnBuilding("house", storeys, (DrawnStairs(ends=((16.0, 2.0, "ground"), (16.0, 6.0, "first"))),))
+        DrawnBuilding("house", storeys, (DrawnStairs(ends=((16.0, 1.5, "ground"), (16.0, 4.5, "first"))),))
     )
     climbing = msgspec.structs.replace(tagged, radio=by_radio.radio, climb_m_s=0.5, barometer=True)
     castings = (*(Casting(mission, ROOMS) for mission in missions), Casting(climbing, building))
