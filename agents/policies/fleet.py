@@ -27,6 +27,11 @@ class RobotKind:
     climb_m_s: float | None = None
     """Its pace on stairs; None if it takes none."""
 
+    @property
+    def stretch(self) -> float:
+        """How many more metres the robot could have driven on the level, for each metre of stairs."""
+        return 0.0 if self.climb_m_s is None else max(self.speed_m_s / self.climb_m_s - 1.0, 0.0)
+
 
 Fleet: TypeAlias = Mapping[str, RobotKind]
 """Name of each robot → its kind."""

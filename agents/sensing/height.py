@@ -101,6 +101,8 @@ class HeightWatch:
         """The pressure at the base station, pascals, and the height above it that the barometers say; with times."""
         self._offsets_m: deque[float] = deque(maxlen=KNOWN_READINGS)
         self._offset_m: float | None = None
+        self._spanned: tuple[object, list[tuple[float, float]]] = None, []
+        """The rings of the last set, and the lowest and the highest elevation of each."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take the readings of both barometers."""
@@ -131,6 +133,14 @@ class HeightWatch:
         (height_m, read_s), offset_m = self._latest, self._offset_m
         within_m = WITHIN_M + RISES_M_S * max(now_s - read_s - 1.5 * PERIOD_S, 0.0)
         return height_m - offset_m - within_m, height_m - offset_m + within_m
+
+    def trusted_bounds_m(self, now_s: float) -> tuple[float, float]:
+        """:meth:`bounds_m` if they agree with some part of the feasible set, and else infinite ones."""
+        rings, (low_m, high_m) = self._outlines(), self.bounds_m(now_s)
+        if rings is not self._spanned[0]:
+            self._spanned = rings, [self._span_m(ring) for ring in rings]
+        agrees = any(low <= high_m and low_m <= high for low, high in self._spanned[1])
+        return (low_m, high_m) if agrees else (-math.inf, math.inf)
 
     def allows(self, positions: Floats, now_s: float) -> Bools:
         """Which positions (n, 2), metres, agree with the barometers; all of them if none does."""

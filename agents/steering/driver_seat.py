@@ -196,7 +196,7 @@ class DriverSeat:
             for gate in gates
             if layer == gate.storey and self._climb_m_s is not None
             for name, person in self._persons.items()
-            if person.is_near(now_s) and person.hazards.may_be_on(gate, position, snapshot.floor, now_s)
+            if person.is_near(now_s) and person.hazards.may_be_on(building, gate, position, now_s)
         }
         if self._silent is None or self._silent[0] is not snapshot.silent or self._silent[1] != layer:
             self._silent = snapshot.silent, layer, as_met_in(layer, snapshot.silent, building)

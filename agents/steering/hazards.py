@@ -35,14 +35,13 @@ from agents.briefing import Person, Ranging, RobotTraits
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.height import HeightWatch
 from agents.sensing.latest_ranges import read_least
-from agents.sensing.one_sided_set import WALLS_M
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.walked_region import WalkedRegion
 from agents.steering.body import SteeredBody
+from agents.steering.flight_watch import may_be_ranged_on, may_have_walked_onto
 from agents.steering.snapshot import SteeredFloor
 from planning.arrays import Floats
-from planning.building import Gate
-from planning.environment.sight_across import LANDING_M
+from planning.building import Building, Gate
 from planning.plane import APART_M
 from planning.steering.blind_corners import find_blind_corners
 from protocol.messages import Point
@@ -71,8 +70,8 @@ CREEP_M: Final = 0.2
 _AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
 
 
-UNANSWERED: Final = 4.0
-"""A radio that has had no answer for so many periods does not have the person on the flight in front of it."""
+UNANSWERED: Final = (4.0, 12.0)
+"""Nobody is near a radio that has had no answer for so many periods: without a worn tag, and with one."""
 
 
 ABOVE_M: Final = 1.5
@@ -169,48 +168,30 @@ class HazardFinder:
         known = self._source.where(now_s)
         return known is not None and known[0].is_near(distance_m, position)
 
-    def may_be_on(self, gate: Gate, position: Point, floor: SteeredFloor, now_s: float) -> bool:
-        """Whether the person may be on the flight behind a gate, for a robot at a position on its storey.
-
-        The set of a person who has left a flight still reaches it, as long as no radio is near its far end. So a robot
-        also believes its own radio: if that is in line with the flight and works, it gets answers from all over it.
-        """
-        building, known = floor.possible.building, self._source.where(now_s)
-        assert building is not None
-        flight = building.flight_of(gate.flight)
-        assert flight is not None
-        steps = building.steps_of(gate.flight)
-        if known is not None and not shapely.intersects(known[0].shape, steps):
-            return False
-        if known is not None and self._height is not None:
-            low_m, high_m = self._height.bounds_m(now_s)
-            elevations_m = building.elevations_m(shapely.get_coordinates(shapely.intersection(known[0].shape, steps)))
-            if high_m < elevations_m.min() or low_m > elevations_m.max():
-                return False
-        source, to_gate_m = self._source, math.dist(position, gate.at(gate.storey))
-        if not isinstance(source, SharedEstimate) or not self._is_asked or not self._is_silent(source, position, now_s):
-            return True
-        left_m, is_straight = gate.measure(position, gate.storey)[1], len(flight.path) == 2
-        if to_gate_m > LANDING_M or (is_straight and abs(left_m) > 0.5 * gate.width_m):
-            return True
-        if self._needs_sight and not is_straight:  # nobody sees all of it, so the person is either ranged or lost
-            return not source.is_out_of_sight(now_s)
-        corners = np.array([building.place(corner, gate.flight) for corner in flight.path])
-        farthest_m = np.hypot(*(building.as_seen_from(position, corners) - position).T).max() + 0.5 * gate.width_m
-        farthest_m += 0.0 if is_straight else WALLS_M
-        lately = (one for one in source.own_ranges if now_s <= one.time_s + UNANSWERED * self._period_s)
-        return any(read_least(one, source.radios) <= farthest_m for one in lately)
+    def may_be_on(self, building: Building, gate: Gate, position: Point, now_s: float) -> bool:
+        """Whether the person may be on the flight behind a gate, for a robot at a position on its storey."""
+        source = self._source
+        if isinstance(source, AnnouncedPlace):
+            said = source.latest
+            return said is not None and may_have_walked_onto(building, gate, said[0], now_s - said[1], self._speed_m_s)
+        known = source.where(now_s)
+        heights_m = (-math.inf, math.inf) if self._height is None else self._height.trusted_bounds_m(now_s)
+        region, own_m = None if known is None else known[0].shape, self._read_own_m(source, position, now_s)
+        return may_be_ranged_on(building, gate, region, heights_m, position, own_m, needs_sight=self._needs_sight)
 
     def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
-        """Whether the barometers put the person far above or below a position, and the robot's radio agrees."""
+        """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""
         height, source = self._height, self._source
         if height is None or not isinstance(source, SharedEstimate):
             return False
-        (low_m, high_m), own_m = height.bounds_m(now_s), float(height.building.elevations_m([position])[0])
-        if low_m - ABOVE_M <= own_m <= high_m + ABOVE_M:
-            return False
-        lately = [one for one in source.own_ranges if now_s <= one.time_s + UNANSWERED * self._period_s]
-        return not lately and self._is_silent(source, position, now_s)
+        (low_m, high_m), own_m = height.trusted_bounds_m(now_s), float(height.building.elevations_m([position])[0])
+        return not low_m - ABOVE_M <= own_m <= high_m + ABOVE_M and self._read_own_m(source, position, now_s) == []
+
+    def _read_own_m(self, estimate: SharedEstimate, position: Point, now_s: float) -> list[float] | None:
+        """The least distance that each recent range of the robot allows; None if its silence proves nothing."""
+        since_s = now_s - UNANSWERED[self._has_tag] * self._period_s
+        least_m = [read_least(one, estimate.radios) for one in estimate.own_ranges if one.time_s >= since_s]
+        return least_m if least_m or (self._is_asked and self._is_silent(estimate, position, now_s)) else None
 
     def _note_leaving(self, estimate: SharedEstimate, position: Point, now_s: float) -> None:
         """Also from afar: a robot that lags would otherwise creep up to each corner, and never catch up."""

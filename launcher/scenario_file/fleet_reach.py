@@ -12,7 +12,8 @@ from planning.environment.narrow_doors import NarrowDoor, find_reach
 from planning.world.door_radii import OUTLINE_M
 
 if TYPE_CHECKING:
-    from launcher.scenario_file.preparation import Preparation
+    from launcher.scenario_file.ground import Ground
+from launcher.scenario_file.preparation import Preparation
 
 MOST_DOORS: Final = 5
 """So many doors are named for each size."""
@@ -38,7 +39,7 @@ def describe_reach(preparation: Preparation) -> list[str]:
         who = ", ".join(names) if len(sizes) > 1 else "The robots"
         size = f"radius {radius_m:g} m, margin {round(margin_m, 3):g} m"
         lines.append(f"{who} ({size}) can reach {math.floor(100.0 * share)} % of the floor.")
-        lines += [f"  {_describe_door(door, radius_m, margin_m, door_m)}" for door in doors[:MOST_DOORS]]
+        lines += [f"  {_describe_door(ground, door, radius_m, margin_m, door_m)}" for door in doors[:MOST_DOORS]]
         if len(doors) > MOST_DOORS:
             lines.append(f"  The floor has {counted(len(doors) - MOST_DOORS, 'more such door')}.")
     if len(sizes) > 1 and not abilities_of(brief(mission).planning).fleets:
@@ -46,9 +47,8 @@ def describe_reach(preparation: Preparation) -> list[str]:
     return lines
 
 
-def _describe_door(door: NarrowDoor, radius_m: float, margin_m: float, door_m: float) -> str:
-    x, y = door.middle
-    what = f"The door at [{x:.1f}, {y:.1f}] to {door.behind_m2:.0f} m² is {door.width_m:.2f} m wide"
+def _describe_door(ground: Ground, door: NarrowDoor, radius_m: float, margin_m: float, door_m: float) -> str:
+    what = f"The door at {ground.roughly(door.middle)} to {door.behind_m2:.0f} m² is {door.width_m:.2f} m wide"
     if door.width_m <= 2.0 * radius_m:
         return f"{what}. The radius is to blame: the body is {2.0 * radius_m:.2f} m wide."
     crawls = door_m < radius_m + margin_m

@@ -107,6 +107,26 @@ class Ground:
         """A position as scenario files write it."""
         return text_of(point, self.environment.building)
 
+    def roughly(self, point: Point) -> str:
+        """The same with one decimal."""
+        x, y = point
+        return f"[{x:.1f}, {y:.1f}]" if self.environment.building is None else self.text_of((round(x, 1), round(y, 1)))
+
+    def check_before_stairs(self, place: str, point: Point, radius_m: float) -> None:
+        """Check that a robot on wheels at a position keeps its distance from the first and last steps.
+
+        Raises:
+            ScenarioFault: it does not.
+        """
+        from planning.environment.building_floor import BuildingFloor  # loads the kernels
+
+        floor = self.environment
+        if isinstance(floor, BuildingFloor) and not floor.without_flights(radius_m).contains([point])[0]:
+            raise ScenarioFault(
+                f"{self.file}: {place} {self.text_of(point)} is too near to the stairs for a robot that does not "
+                "climb; move it away from them"
+            )
+
     def _drawn_at(self, point: Point) -> Environment:
         """The map as its file has it; in a building, that of the storey of a position."""
         floor = self.environment

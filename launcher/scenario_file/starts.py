@@ -65,6 +65,11 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     sizes = _sizes(scenario)
     for (place, start), (key, radius_m) in zip(named("robots.starts", robots.starts).items(), sizes, strict=False):
         drawn.check_walk(key, {place: start}, radius_m, base, "base.position", scenario.door_radii)
+    for (place, start), own in zip(
+        named("robots.starts", robots.starts).items(), scenario.by_robot.values(), strict=False
+    ):
+        if not own.robots.climbs:
+            drawn.check_before_stairs(place, start, own.clear_radius_m)
     starts = robots.starts or _automatic_starts(drawn, scenario)
     if truth is not None:
         _check_bodies(truth, scenario, starts)

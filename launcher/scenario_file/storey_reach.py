@@ -37,6 +37,16 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
             f"no link reaches {_name(without_link)}, so a person there is out of contact; put routers or robots at "
             "the stairs"
         )
+    if stranded := [
+        robot
+        for robot, kind in roadmap.fleet.items()
+        if team.robots[robot].battery_s is not None
+        and not kind.graph.geodesics.joins(team.starts[robot], team.base_position)
+    ]:
+        warnings.append(
+            f"no way leads {', '.join(stranded)} to the base station to charge, so the battery has to last for the "
+            "whole mission"
+        )
     starts = np.array([team.base_position, *(team.starts[robot] for robot in team.robots)])
     hops = count_links(links.linked(starts, starts), np.arange(len(starts)) == 0)
     cut_off = [robot for robot, count in zip(team.robots, hops[1:], strict=True) if count < 0]

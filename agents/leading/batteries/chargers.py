@@ -28,11 +28,14 @@ class HomeSurvey(NamedTuple):
     """What the map says about charging."""
 
     lengths_m: dict[str, float]
-    """Robot → length of its shortest path to the base station. A robot that has no path is left out."""
+    """Robot → length of its shortest path to the base station, in which stairs count as longer by the robot's slower
+    pace. A robot that has no path is left out."""
     positions: tuple[Point, ...]
     """Where robots can charge, the best first; metres, map frame."""
     most_relays: int
     """The relays that the map can need for one person."""
+    stranded: frozenset[str] = frozenset()
+    """The robots that cannot leave a storey other than that of the base station."""
 
 
 def survey(roadmap: Roadmap, robots: Mapping[str, Point]) -> HomeSurvey:
@@ -41,7 +44,16 @@ def survey(roadmap: Roadmap, robots: Mapping[str, Point]) -> HomeSurvey:
     base = geodesics.nearest(roadmap.team.base_position)
     inside = np.reshape([geodesics.nearest(position) for position in robots.values()], (-1, 2))
     lengths_m = zip(robots, geodesics.lengths(base, inside).tolist(), strict=True)
-    return HomeSurvey({name: one for name, one in lengths_m if math.isfinite(one)}, *_survey_map(roadmap))
+    found = {name: one for name, one in lengths_m if math.isfinite(one)}
+    if (building := geodesics.environment.building) is None:
+        return HomeSurvey(found, *_survey_map(roadmap))
+    kinds = {name: roadmap.fleet[name] for name in robots}
+    stranded = frozenset(name for name, kind in kinds.items() if not kind.graph.geodesics.joins(robots[name], base))
+    rises_m = dict(
+        zip(robots, np.abs(building.elevations_m(inside) - building.elevations_m(base)).tolist(), strict=True)
+    )
+    slowed = {name: one + kinds[name].stretch * building.run_per_rise * rises_m[name] for name, one in found.items()}
+    return HomeSurvey(slowed, *_survey_map(roadmap), stranded)
 
 
 @lru_cache(maxsize=2)
@@ -61,7 +73,8 @@ def charging_positions(roadmap: Roadmap) -> tuple[Point, ...]:
     grid = grid[geodesics.environment.contains(grid)]
     grid = grid[np.asarray(roadmap.links.direct(base, grid))]
     start, far = geodesics.nearest(base), graph.positions[np.hypot(*(graph.positions - base).T) > CHARGES_WITHIN_M]
-    paths = [geodesics.path(start, goal) for goal in far[:: math.ceil(len(far) / MOST_PATHS) or 1]]
+    goals = far[:: math.ceil(len(far) / MOST_PATHS) or 1]
+    paths = [geodesics.path(start, goal) for goal in goals if geodesics.joins(start, goal)]
     traffic = [walk(path, np.arange(0.0, min(length(path), 2.0 * NEAR_M), PITCH_M)) for path in paths]
     # The base station may be in a dead end, and all paths pass near it. So the sum counts, and not only the nearest.
     near = np.zeros(len(grid))

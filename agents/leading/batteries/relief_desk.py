@@ -151,8 +151,8 @@ class ReliefDesk:
         if order is not None and order.decision:
             self._posts.append(posts)
         roll = Roll(
-            reserves={name: one for name, one in reserves.items() if name not in held | empty},
-            others=len(positions.keys() - heard.keys() - held - sent),
+            reserves={name: one for name, one in reserves.items() if name not in held | empty | found.stranded},
+            others=len(positions.keys() - (heard.keys() - (found.stranded - empty)) - held - sent),
             relays=() if order is None else {relay.robot for relay in order.relays},
             at_home={name for name in heard if self._is_home(name, positions[name])},
             driving={name for name, at in positions.items() if math.dist(at, self._were.get(name, at)) > MOVED_M},

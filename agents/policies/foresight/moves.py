@@ -180,7 +180,7 @@ class MoveModel:
         """The lengths (c, N) from goals to placements, with those on stairs stretched by the robot's slower pace."""
         if (building := self.graph.free.building) is None or kind.climb_m_s is None or not building.flights:
             return onward_m
-        stretch = max(kind.speed_m_s / kind.climb_m_s - 1.0, 0.0) * building.run_per_rise
+        stretch = kind.stretch * building.run_per_rise
         rises_m = np.abs(building.elevations_m(goals)[:, None] - self._elevations_m)
         return np.asarray(onward_m + stretch * rises_m, dtype=np.float32)
 

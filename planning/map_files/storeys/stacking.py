@@ -88,7 +88,12 @@ def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Env
         BadBuilding: its stairs or its lifts do not fit its floor.
     """
     gates, shift_m, name = building.gates_of[number], number * PITCH_M, building.storeys[number].name
-    own = [flight for flight in building.flights if number in (flight.foot, flight.head)]
+    heights_m = [storey.elevation_m for storey in building.storeys]
+    own = [
+        one
+        for one in building.flights
+        if number in (one.foot, one.head) or heights_m[one.foot] < heights_m[number] < heights_m[one.head]
+    ]
     wells = translate(shapely.union_all([_find_well(flight) for flight in own]), shift_m)
     floor = shapely.difference(translate(drawn.polygon, shift_m), wells)
     for gate in gates:

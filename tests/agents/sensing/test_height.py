@@ -53,3 +53,6 @@ def test_a_height_that_contradicts_the_whole_set_is_ignored():
     *_, (watch, now_s) = watch_walk([GROUND[0]] * 10, [GROUND])
     assert watch.storeys([FIRST], FIRST[0], now_s) == ("first",)
     assert watch.allows(np.array(FIRST), now_s).all()
+    assert watch.trusted_bounds_m(now_s)[1] < 2.0
+    *_, (watch, now_s) = watch_walk([GROUND[0]] * 8 + [FIRST[0]] * 2, [GROUND])
+    assert watch.trusted_bounds_m(now_s) == (-np.inf, np.inf)

@@ -1,11 +1,17 @@
 """What a robot does at a gate: its limit, its ground, and the part of its path that it follows."""
 
+from dataclasses import replace
+from functools import partial
+
 import numpy as np
 import pytest
+import shapely
 
 from agents.situation.advice.stairs_advice import advise_at_stairs
+from agents.steering.flight_watch import may_be_ranged_on, may_have_walked_onto
 from agents.steering.ground_book import GroundBook, GroundNeed
 from agents.steering.stairs import Stairs, localise, nearest_goal, permit
+from planning.building import Flight
 from planning.paths.geodesic import GeodesicMap
 from planning.steering.stopping import list_speeds, stop_along
 from protocol.election.roster import Roster
@@ -68,3 +74,35 @@ def test_a_person_ahead_of_the_robots_is_told_to_wait_at_the_far_end_of_the_flig
     assert advise_at_stairs(HOUSE, up.place, (0.0, 0.0), [below, person], 0.5).text == "Wait at the top, about 4 s."
     assert advise_at_stairs(HOUSE, person, (0.0, -0.6), [below], 0.5) is None, "the person comes back to the robots"
     assert advise_at_stairs(HOUSE, person, (0.0, 0.6), [below, above], 0.5) is None, "a robot is there already"
+
+
+ANY_HEIGHT, ON_STEPS = (-np.inf, np.inf), shapely.Point(HOUSE.place((8.0, 3.5), FLIGHT)).buffer(0.3)
+
+
+@pytest.mark.parametrize(
+    ("region", "heights_m", "position", "own_m", "is_barred"),
+    [
+        pytest.param(shapely.box(0, 0, 1, 1), ANY_HEIGHT, (8.0, 0.7), [1.0], False, id="the set is elsewhere"),
+        pytest.param(ON_STEPS, ANY_HEIGHT, (8.0, 0.7), [9.0, 3.0], True, id="one range is short"),
+        pytest.param(ON_STEPS, ANY_HEIGHT, (8.0, 0.7), [9.0], False, id="the range is longer than the flight"),
+        pytest.param(ON_STEPS, ANY_HEIGHT, (6.8, 1.5), [9.0], True, id="a wall may have made it long"),
+        pytest.param(ON_STEPS, ANY_HEIGHT, (8.0, 0.7), [], False, id="a working radio gets no answer"),
+        pytest.param(None, ANY_HEIGHT, (8.0, 0.7), None, True, id="no set, and no radio"),
+        pytest.param(ON_STEPS, (2.3, 4.7), (6.8, 1.5), None, False, id="the barometers say upstairs"),
+        pytest.param(ON_STEPS, (2.3, 4.7), (8.0, 0.7), [3.0], True, id="a short range overrules them"),
+    ],
+)
+def test_when_a_ranged_person_bars_a_straight_flight(region, heights_m, position, own_m, is_barred):
+    assert may_be_ranged_on(HOUSE, HOUSE.gates[0], region, heights_m, position, own_m, needs_sight=False) == is_barred
+
+
+def test_silence_frees_a_flight_that_turns_only_for_radios_that_pass_walls():
+    turning = replace(HOUSE, flights=(Flight(((8.0, 2.0), (8.0, 6.0), (4.0, 6.0)), 0, 1),))
+    ask = partial(may_be_ranged_on, turning, turning.gates[0], None, ANY_HEIGHT, (8.0, 0.7), [])
+    assert (ask(needs_sight=True), ask(needs_sight=False)) == (True, False)
+
+
+def test_a_person_who_falls_silent_at_the_stairs_bars_them_until_a_slow_walker_has_passed():
+    said = HOUSE.place((8.0, 7.3), 1)
+    barred = [may_have_walked_onto(HOUSE, HOUSE.gates[0], said, age_s, 1.3) for age_s in (0.1, 1.1, 14.0, 15.0)]
+    assert barred == [False, True, True, False]

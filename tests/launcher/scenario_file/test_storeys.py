@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from agents.leading.batteries.chargers import survey
 from launcher.scenario_file.preparation import prepare
 from launcher.scenario_file.scenario import ScenarioFault, read_scenario
 from planning.plane import PITCH_M
@@ -65,6 +66,10 @@ def test_a_position_is_on_the_storey_that_it_names_and_else_on_the_first(tmp_pat
             ('[2.0, 7.0, "first"]', '[12.0, 4.0, "first"]'),
             "off the map (x 0 to 10, y 0 to 8); move it, for example to [9.",
         ),
+        (
+            ("count = 4\nclimbs = true", 'starts = [[8.0, 6.35, "first"]]'),
+            "too near to the stairs for a robot that does not",
+        ),
         ((STAIRS, ""), 'no stairs or lift lead from agent.start to agent.goals[0] [2, 7, "first"]'),
         (("[radio]", '[planning]\npolicy = "thesis"\n[radio]'), "plans on one floor, and the map has storeys"),
         (("[radio]", '[planning]\nmotion = "stages"\n[radio]'), "a method of the thesis for one floor"),
@@ -108,3 +113,16 @@ def test_a_router_in_the_stairwell_stands_on_the_flight(tmp_path):
         write(tmp_path, 'model = "sight"', 'model = "sight"\nrouters = [[8.4, 4.0, "first"]]'), lambda _: None
     )
     assert ready.mission.radio.routers == (ready.environment.building.place((8.4, 4.0), 2),)
+
+
+@pytest.mark.long
+def test_a_robot_on_wheels_upstairs_has_no_way_to_charge_and_a_climber_needs_longer(tmp_path):
+    team = 'starts = [[1, 3], [2, 2, "first"], [2, 4, "first"]]\nbattery_s = 600\n[robots.robot3]\nclimbs = true'
+    ready = prepare(write(tmp_path, "count = 4\nclimbs = true", team), lambda _: None)
+    assert any(one.startswith("no way leads robot2 to the base station to charge") for one in ready.warnings)
+    roadmap = ready.casting.roadmap
+    starts = {robot: roadmap.team.starts[robot] for robot in roadmap.team.robots}
+    found = survey(roadmap, starts)
+    assert found.stranded == {"robot2"}
+    level_m = roadmap.graph.geodesics.length(starts["robot3"], (1.0, 1.0))
+    assert found.lengths_m["robot3"] == pytest.approx(level_m + 4.0), "4 m of stairs at half its speed"
