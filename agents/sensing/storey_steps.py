@@ -151,12 +151,12 @@ class StoreySteps(OneSidedSteps):
         """All of a storey that a radio on the flight, or at its other end, may see through the gate."""
         inside_m, left_m = gate.measure(anchor, self._building.layer_of(anchor))
         looks_m = LANDING_M + self._stated_m if inside_m > OVERLAP_M + self._stated_m else APART_M / 2.0
-        half_m, spread = 0.5 * gate.width_m, looks_m / max(inside_m - self._stated_m, SEAM_M)
-        left, right = (
-            min(half_m + spread * (half_m + self._stated_m - side * left_m), APART_M) for side in (1.0, -1.0)
-        )
-        corners = (0.0, half_m), (0.0, -half_m), (-looks_m, -max(right, half_m)), (-looks_m, max(left, half_m))
-        wedge = shapely.Polygon([gate.at(gate.storey, *corner) for corner in corners])
+        half_m, corners = 0.5 * gate.width_m, [(-2.0 * looks_m, 0.0)]
+        for side in (1.0, -1.0):  # each post, and far along the outermost ray that passes it
+            ray_rad = math.atan2(max(half_m + self._stated_m - side * left_m, 0.0), max(inside_m - self._stated_m, 0.0))
+            far = -2.0 * looks_m * math.cos(ray_rad), side * (half_m + 2.0 * looks_m * math.sin(ray_rad))
+            corners += [(0.0, side * half_m), far]
+        wedge = shapely.convex_hull(shapely.multipoints([gate.at(gate.storey, *corner) for corner in corners]))
         return widened(shapely.intersection(wedge, disc(gate.at(gate.storey), AROUND * looks_m)), moved_m + SIMPLER_M)
 
     def _without_near(self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float) -> shapely.Geometry:

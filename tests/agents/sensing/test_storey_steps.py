@@ -8,6 +8,7 @@ from agents.briefing import Ranging
 from agents.sensing.sighted_set import AgentSight
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
+from planning.plane import all_beside
 from tests.planning.buildings.houses import draw, house
 
 STEP_M, BOUND_M = 0.45, 0.2
@@ -61,3 +62,25 @@ def test_a_set_grows_up_a_flight_and_not_through_a_ceiling():
     walked = held.region
     held.hurry()
     assert shapely.buffer(held.region, 0.2).covers(walked), "a leap holds all that a walk reaches"
+
+
+def test_the_first_range_of_a_radio_that_ends_at_walls_holds_whatever_it_sees_across_a_gate():
+    floor, chance = house(), np.random.default_rng(0)
+    building, room = floor.building, floor.inflated(0.15)
+    sight = AgentSight(floor, room, ranging=Ranging(bound_m=0.05, needs_sight=True))
+    near_gates = [
+        gate.at(gate.flight, inside_m, chance.uniform(-0.4, 0.4))
+        for gate in building.gates
+        for inside_m in (0.02, 0.5, 1.5)
+    ]
+    places, pairs = draw(room, 600), 0
+    for near in near_gates:
+        seen = places[floor.sees(near, places) & (building.layers_of(places) != building.layer_of(near))]
+        bearings = np.arctan2(*(all_beside(seen, near) - near).T)
+        for x, y in seen[np.argsort(bearings)[np.linspace(0, len(seen) - 1, min(len(seen), 4), dtype=int)]].tolist():
+            for anchor, person in ((near, (x, y)), ((x, y), near)):
+                held = sight.begin()
+                held.measure(anchor, building.distance_m(anchor, person), 0.05)
+                assert shapely.dwithin(held.region, shapely.Point(person), 1e-6), (anchor, person)
+                pairs += 1
+    assert pairs > 60
