@@ -43,7 +43,7 @@ def measure(size: Size, folder: Path) -> Table:
     work = [
         (team, write_tour(folder, SHARED, names[number % 2], team, FIRST_SEED + number, "\nbarometer = true"))
         for team in ROWS
-        for number in range(size.count(2))
+        for number in range(size.count(4))
     ]
     found = [*run_seeds(lambda at: run_tour(work[at][1], duration_s), range(len(work)))]
     rows = [_sum_up(team, [one for (its, _), one in zip(work, found, strict=True) if its == team]) for team in ROWS]
