@@ -8,6 +8,8 @@ import numpy as np
 
 from agents.simulated.person.drawing_places import draw_places
 from launcher.scenario_file.ground import read_with_map
+from planning.paths.geodesic import GeodesicMap
+from planning.paths.polyline import length, walk
 
 
 class TourBuilding(NamedTuple):
@@ -33,7 +35,7 @@ BUILDINGS = {
 STOREYS = ("ground", "first", "second")
 
 TEAMS = ("climbing", "wheels", "sight")
-"""By radio with six robots that climb, or with three on wheels on each storey; by sight with ten that climb."""
+"""By radio with six robots that climb, or with three on wheels on each storey; by sight with twelve that climb."""
 
 
 def write_tour(folder: Path, data: Path, building: str, team: str, seed: int, more: str = "") -> Path:
@@ -45,7 +47,7 @@ def write_tour(folder: Path, data: Path, building: str, team: str, seed: int, mo
         storey += 1 if storey == 0 else -1 if storey == 2 else int(chance.choice([-1, 1, 1]))
         own = places[free.building.layers_of(places) == storey]
         goals += [_text(free, place) for place in chance.choice(own, 1)]
-    robots = f"count = {6 if team == 'climbing' else 10}\nclimbs = true"
+    robots = f"count = {6 if team == 'climbing' else 12}\nclimbs = true"
     if team == "wheels":
         robots = f"starts = [{', '.join(_text(free, place) for place in _wait_at_stairs(free, building))}]"
     radio = 'model = "sight"' if team == "sight" else 'model = "path-loss"\nlinks = "radio"'
@@ -78,22 +80,16 @@ def _read_floor(folder: Path, data: Path, building: str):
 
 
 def _wait_at_stairs(free, name: str) -> list[np.ndarray]:
-    """Three starts on each storey: at the base station and on the way to the stairs, and upstairs near these."""
-    from planning.paths.geodesic import GeodesicMap
-    from planning.paths.polyline import length, walk
-
+    """Three starts on each storey: in front of its stairs, and on the way to them or from them."""
     building, paths = free.building, GeodesicMap(free)
-    way = paths.path(paths.nearest(BUILDINGS[name].base), building.gates[0].at(0, -1.5))
-    starts = [*walk(way, np.array([0.3, 0.6, 0.95]) * length(way))]
-    places = draw_places(free, np.random.default_rng(0), 6000)
-    for gate in building.gates[1::2]:
-        away_m = paths.lengths(gate.at(gate.storey, -1.0), places)
-        own = places[(building.layers_of(places) == gate.storey) & (away_m > 1.5)]
-        own = own[np.argsort(paths.lengths(gate.at(gate.storey, -1.0), own))]
-        for _ in range(3):
-            starts.append(own[0])
-            own = own[np.hypot(*(own - own[0]).T) > 1.5]
-    return starts
+    landings = [gate.at(gate.storey, -1.3) for gate in building.gates]
+    lower, middle = paths.path(paths.nearest(BUILDINGS[name].base), landings[0]), paths.path(*landings[1:3])
+    top = paths.path(landings[3], paths.nearest(building.place(BUILDINGS[name].base, 2)))
+    return [
+        *walk(lower, np.array([0.4, 0.7, 1.0]) * length(lower)),
+        *walk(middle, np.array([0.0, 0.5, 1.0]) * length(middle)),
+        *walk(top, [0.0, 2.0, 4.0]),
+    ]
 
 
 def _text(free, place) -> str:

@@ -20,7 +20,7 @@ from tests.storey_tours import BUILDINGS, write_tour
 ROWS = {
     "climbing": ("by radio, six robots that climb", 0.98),
     "wheels": ("by radio, three robots on wheels on each storey", 0.98),
-    "sight": ("by sight, ten robots that climb, a person who heeds", 0.97),
+    "sight": ("by sight, twelve robots that climb, a person who heeds", 0.97),
 }
 
 TITLES = (
@@ -39,20 +39,21 @@ def run_tour(file: Path, duration_s: float) -> tuple[Metrics, float]:
 def measure(size: Size, folder: Path) -> Table:
     if not all((SHARED / name.partition("#")[0]).is_file() for one in BUILDINGS.values() for name in one.maps):
         raise MissingInput(f"{SHARED} lacks the floors or the hotel; set SIGHTLINE_DATA to the folder that has them")
-    duration_s, names = size.seconds(150.0), [*BUILDINGS]
+    names, durations_s = [*BUILDINGS], {team: size.seconds(150.0 if team == "sight" else 120.0) for team in ROWS}
     work = [
         (team, write_tour(folder, SHARED, names[number % 2], team, FIRST_SEED + number, "\nbarometer = true"))
-        for team in ROWS
+        for team in reversed(ROWS)  # the longest first
         for number in range(size.count(4))
     ]
-    found = [*run_seeds(lambda at: run_tour(work[at][1], duration_s), range(len(work)))]
+    found = [*run_seeds(lambda at: run_tour(work[at][1], durations_s[work[at][0]]), range(len(work)))]
     rows = [_sum_up(team, [one for (its, _), one in zip(work, found, strict=True) if its == team]) for team in ROWS]
     failures = [
         f"{file.stem}: {failure}"
         for (_, file), (one, _) in zip(work, found, strict=True)
         for failure in (*one.failures, *one.first_errors)
     ]
-    notes = [f"Quick tours of {duration_s:g} s, half of them in each building. The person has a barometer."]
+    lasts = f"Tours last {durations_s['sight']:g} s by sight, and {durations_s['wheels']:g} s by radio"
+    notes = [f"{lasts}. Half of them are in each building, and the person has a barometer."]
     return Table(TITLES, rows, notes, failures=failures)
 
 
