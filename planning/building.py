@@ -138,7 +138,7 @@ class Building:
 
     @cached_property
     def _borders_m(self) -> Floats:
-        return self.middle_x_m + PITCH_M * (np.arange(1, self.layers) - 0.5)
+        return np.asarray(self.middle_x_m + PITCH_M * (np.arange(1, self.layers) - 0.5), dtype=np.float64)
 
     def place(self, point: Position, layer: int) -> Position:
         """The position of a point of the building's frame in a layer."""
