@@ -258,7 +258,8 @@ REPORTS = """async () => {
     };
     for (let time_s = 0; time_s <= 27; time_s++) say(time_s, { kind: "chain", holds: time_s !== 22, since_s: time_s });
     const corridor = [[-2, -0.5], [13.62, -0.5], [13.62, 0.5], [-2, 0.5]];
-    const now = say(27, { kind: "estimate", center: [0, 0], area_m2: 15.62, outline: [corridor], age_s: 9 });
+    const region = { center: [0, 0], area_m2: 15.62, outline: [corridor], storeys: [] };
+    const now = say(27, { kind: "estimate", ...region, age_s: 9 });
     return [history.steady_s(now), ...[now, say(29)].map(({ persons }) => within(persons[0].within_m)), within(2.01)];
 }"""
 
