@@ -29,7 +29,8 @@ def grant_claim(claim: Floats, radius_m: float, taken: Floats, bounds: Floats) -
     """The capsules (g, 5) of the first part of a claim that is free.
 
     A robot that is at the edge of another's ground already, or in it after a push, is granted a way out: the part of
-    its claim that leads no nearer, with all leeway on the far side.
+    its claim that leads no nearer, with all leeway on the far side. Between two such grounds, the way out begins up to
+    :data:`planning.steering.stopping.ONTO_M` beside the robot.
 
     Args:
         claim: (k, 2), k ≥ 2: a path from the robot's position on.
@@ -57,17 +58,20 @@ def _widen(
     ax: float, ay: float, bx: float, by: float, radius_m: float, taken: Floats, at_start: Floats, bounds: Floats
 ) -> tuple[float, float, float, float, float]:
     """The capsule that can be granted for a segment; its radius is below 0 if the segment is not free."""
-    gaps, nearest, least_m = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m, -1, LEAST_LEEWAY_M
+    gaps, u, v = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m, 0.0, 0.0
     for t in range(len(taken)):
         if gaps[t] < min(LEAST_LEEWAY_M, at_start[t] - 0.001):
             return ax, ay, bx, by, -1.0
-        if gaps[t] < least_m:
-            nearest, least_m = t, gaps[t]
-    if nearest >= 0:
-        u, v = _away_from(taken[nearest], ax, ay)
-        shift_m = LEAST_LEEWAY_M - max(least_m, 0.0)
-        ax, ay, bx, by = round(ax + shift_m * u, 3), round(ay + shift_m * v, 3), bx + shift_m * u, by + shift_m * v
-        bx, by = round(bx, 3), round(by, 3)
+    for _ in range(3):  # each turn comes nearer to a shift that has the least leeway on all sides
+        for t in range(len(taken)):
+            if gaps[t] < LEAST_LEEWAY_M:
+                away_x, away_y = _away_from(taken[t], ax, ay)
+                lacks_m = max(LEAST_LEEWAY_M - max(gaps[t], 0.0) - u * away_x - v * away_y, 0.0)
+                u, v = u + lacks_m * away_x, v + lacks_m * away_y
+    if u != 0.0 or v != 0.0:
+        share = min(LEAST_LEEWAY_M / math.sqrt(u * u + v * v), 1.0)
+        ax, ay = round(ax + share * u, 3), round(ay + share * v, 3)
+        bx, by = round(bx + share * u, 3), round(by + share * v, 3)
         gaps = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m
     leeway_m = LEEWAY_M
     for t in range(len(taken)):

@@ -25,6 +25,10 @@ POINTS: Final = 13
 STANDS_M_S: Final = 0.03
 """A slower body stands."""
 
+ONTO_M: Final = 0.02
+"""A robot may drive onto ground that its disc overhangs by so much. No wider ground fits round a robot between two
+others, and every robot holds at least this much more ground than it needs."""
+
 AWAY: Final = -0.3
 """A robot drives away from a position if the cosine between its course and the direction there is below this."""
 
@@ -115,12 +119,14 @@ def stop_along(
 
 @kernel
 def stay_within(stops: Floats, ground: Floats, radius_m: float) -> Bools:
-    """On which tracks a disc stays within some capsules (g, 5)."""
+    """On which tracks a disc stays within some capsules (g, 5), or gets onto them from just beside."""
     permitted = np.ones(stops.shape[:2], np.bool_)
     for i in range(len(stops)):
+        beside_m = min(max(distance_to_capsules(stops[i, 0, 0, 0], stops[i, 0, 0, 1], ground) + radius_m, 0.0), ONTO_M)
         for k in range(SPEEDS):
             for point in range(POINTS - 1, 0, -1):
-                if distance_to_capsules(stops[i, k, point, 0], stops[i, k, point, 1], ground) > 1e-9 - radius_m:
+                may_m = 1e-9 + (beside_m if point < POINTS - 1 else 0.0)
+                if distance_to_capsules(stops[i, k, point, 0], stops[i, k, point, 1], ground) + radius_m > may_m:
                     permitted[i, k] = False
                     break
     return permitted

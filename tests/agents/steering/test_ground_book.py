@@ -10,6 +10,7 @@ from agents.steering import ground_book
 from agents.steering.ground_book import GroundBook, GroundNeed
 from agents.steering.held_ground import HeldGround
 from planning.steering.grounds import grant_claim
+from planning.steering.stopping import ONTO_M
 from protocol.election.roster import Roster
 from protocol.messages import Authority, Term
 from tests.agents.steering.ground_model import BODY, GROUND_M, GroundModel, excess_m, overlap_m
@@ -73,6 +74,17 @@ def test_a_way_out_has_leeway_and_reaches_no_deeper_than_the_robot(gap_m):
     assert granted[0, 4] >= GROUND_M + 0.035
     assert excess_m(np.array([(0.0, 0.0, 0.3, 0.02, GROUND_M)]), granted[0]) <= 0.002
     assert not len(grant_claim(np.array([(0.0, 0.0), (0.3, -0.05)]), GROUND_M, taken, none))
+
+
+@pytest.mark.parametrize("gap_m", [0.03, 0.0, -0.06])
+@pytest.mark.parametrize("apart_deg", [60, 90, 110])
+def test_a_robot_between_two_others_can_drive_on_its_way_out(gap_m, apart_deg):
+    angles = np.radians([180 - apart_deg / 2, 180 + apart_deg / 2])
+    taken = np.array([(*at, *at, 0.25) for at in (0.5 + gap_m) * np.column_stack([np.cos(angles), np.sin(angles)])])
+    granted = grant_claim(np.array([(0.0, 0.0), (0.3, 0.0)]), GROUND_M, taken, np.empty((0, 5)))
+    assert overlap_m(granted, taken) <= max(-gap_m, 0.0) + 1e-9
+    assert excess_m(np.array([(0.1, 0.0, 0.3, 0.0, GROUND_M)]), granted[0]) <= 0.0
+    assert excess_m(np.array([(0.0, 0.0, 0.0, 0.0, GROUND_M)]), granted[0]) <= ONTO_M + 0.002
 
 
 class Team:

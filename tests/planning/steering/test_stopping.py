@@ -11,6 +11,7 @@ from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, TICK_S
 from agents.steering.body import CommandLog
 from planning.steering.rollouts import PERSON_M_S2
 from planning.steering.stopping import (
+    ONTO_M,
     POINTS,
     SPEEDS,
     give_way,
@@ -92,7 +93,8 @@ def test_the_limits_of_ground_and_obstacles_agree_with_shapely():
         gaps_m = shapely.distance(shapely.LineString(capsule[0, :4].reshape(2, 2)), shapely.points(stops[..., :2]))
         gaps_m -= capsule[0, 4]
         within, clear = stay_within(stops, capsule, 0.1), keep_clear(stops, capsule, 0.0, 0.0)
-        assert np.array_equal(within, gaps_m[..., 1:].max(axis=2) <= -0.1)
+        beside_m = np.clip(gaps_m[..., 0] + 0.1, 0.0, ONTO_M)
+        assert np.array_equal(within, (gaps_m[..., 1:].max(axis=2) <= beside_m - 0.1) & (gaps_m[..., -1] <= -0.1))
         assert np.array_equal(clear, gaps_m.min(axis=2) >= np.minimum(gaps_m[..., 0], 0.0))
         answers |= {*zip(within.flat, clear.flat, strict=True)}
     assert len(answers) == 4
