@@ -218,6 +218,7 @@ _HOLD_UPS: Final = {
     "operator": "a task",
     "walls": "room beside a wall",
     "scan": "a free scan",
+    "passer_by": "a passer-by",
     "person": PERSON,
     "ground": "the leader's grant",
     "stairs": f"{PERSON} on the stairs",
@@ -229,15 +230,23 @@ _HOLD_UPS: Final = {
 def hold_up_of(driving: DrivingReport) -> str:
     """What keeps a robot that steers itself from getting on; empty if nothing does.
 
-    That is the name of the limit that binds, or ``teammate`` for ground that another robot holds, or ``stuck``. It is
-    ``choice`` if no limit binds, and the robot's own cost terms make it stay although it has a way left.
+    That is the name of the limit that binds, or ``teammate`` for ground that another robot holds, or ``passer_by``, or
+    ``stuck``. It is ``choice`` if no limit binds, and the robot's cost terms make it stay although it has a way left.
     """
     if driving.activity == "stuck":
         return "stuck"
     if driving.limit == "ground" and driving.waits_for is not None:
         return "teammate"
+    if driving.passer_by:
+        return "passer_by"
     stays = driving.activity == "blocked" or (driving.activity == "waiting" and not driving.intention)
     return driving.limit or ("choice" if stays else "")
+
+
+def describe_braking(robot: str, brakes_m_s2: float | None = None) -> str:
+    """That a robot brakes worse than stated, and on what it counts now if that is given."""
+    text = f"{robot} brakes worse than its scenario says, and therefore drives more slowly"
+    return text if brakes_m_s2 is None else f"{text}; it counts on {brakes_m_s2:.1f} m/s²"
 
 
 def describe_escort(person: str) -> str:

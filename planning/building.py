@@ -30,6 +30,9 @@ Position: TypeAlias = tuple[float, float]
 OVERLAP_M: Final = 1.0
 """The floors of two layers reach so far beyond their gate, so that a body can drive across it."""
 
+ASTRAY_M, JUMPS_M = 0.5, 4.0
+"""The pose of a body on a flight may lie so far beside it, and a pose may jump onto a flight from so far in front."""
+
 
 @dataclass(frozen=True)
 class Storey:
@@ -221,6 +224,28 @@ class Building:
             beyond_m, other = (inside_m, gate.flight) if layer == gate.storey else (-inside_m, gate.storey)
             if 0.0 < beyond_m <= OVERLAP_M and abs(left_m) <= 0.5 * gate.width_m:
                 return position[0] + (other - layer) * PITCH_M, position[1]
+        return position
+
+    def follow(self, before: Position, position: Position) -> Position:
+        """A body's new position in its true layer, given in the layer of its position before; the pose may have jumped.
+
+        A body that is now off its flight is on the storey at the end that it was nearer to. One that is now
+        within the steps of a flight, and was in front of them, is on that flight.
+        """
+        if (settled := self.settle(position)) != position:
+            return settled
+        layer = self.layer_of(position)
+        if self.flight_of(layer) is not None:
+            if shapely.dwithin(self.steps_of(layer), shapely.Point(position), ASTRAY_M):
+                return position
+            line = shapely.LineString([before, position])
+            passed = [one for one in self.gates_of[layer] if line.intersects(one.strip(layer, -0.01, 0.0, ASTRAY_M))]
+            return self.place(self.in_frame(position), passed[0].storey if passed else self.storey_of(before))
+        for gate in sorted(self.gates_of[layer], key=lambda one: math.dist(one.at(layer), before)):
+            there = self.place(self.in_frame(position), gate.flight)
+            is_in_front = gate.measure(before, layer)[0] <= 0.0 and math.dist(gate.at(layer), before) <= JUMPS_M
+            if is_in_front and shapely.contains_xy(self.steps_of(gate.flight), *there):
+                return there
         return position
 
     def step_on(self, position: Position) -> Position:

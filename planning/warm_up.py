@@ -16,9 +16,6 @@ POINTS = np.array([[1.0, 1.0], [17.0, 1.0], [9.0, 4.0], [17.0, 7.0]])
 PAST_EACH_OTHER = [(7.0, 4.0), (11.0, 4.0)], [(11.0, 4.0), (7.0, 4.0)]
 """Starts and goals in the door between them."""
 
-STANDING, WHEELS = (1.0, 1.0, 0.0, 0.0, 0.0), (1.5, 0.6, 3.0, 3.0, 12.0, 0.1)
-"""The state and the dynamics of a robot."""
-
 
 def look() -> None:
     """Compute lines of sight, and all that is in sight, in two rooms with a pillar."""
@@ -171,16 +168,18 @@ def check_view() -> None:
 
 def roll_out_motions() -> None:
     """Drive some rollouts along a wall, and price them."""
+    from planning.guard.body import BodyState, Dynamics
     from planning.links.link_model import LinkModel
     from planning.steering import costs, rollouts, window
 
+    standing, wheels = BodyState(1.0, 1.0, 0.0, 0.0, 0.0), Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1)
     walls, route, links = np.array([[0.0, 0.0, 4.0, 0.0, 0.0]]), POINTS[:1].copy(), LinkModel(_rooms()).tables
     clearances = window.measure_clearances(walls, 0.0, 0.0, 0.1, 40, 0.5), 0.0, 0.0, 0.1
     route = window.centre_route(route, clearances, 0.3)
     ways = window.measure_ways(clearances, 0.2, route, 0.0, 0.2, walls), 0.0, 0.0, 0.2
-    aims = rollouts.sample_aims(STANDING, WHEELS, np.zeros((1, 5)), ways, np.zeros((5, 8)))
-    persons = np.empty((0, rollouts.STEPS, 7))
-    tracks, _, _ = rollouts.roll_out(STANDING, WHEELS, aims, route, clearances, (0.2, 0.2, 0.4), persons)
+    aims = rollouts.sample_aims(standing, wheels, np.zeros((1, 5)), ways, np.zeros((5, 8)))
+    persons = np.empty((0, rollouts.STEPS, 8))
+    tracks, _, _ = rollouts.roll_out(standing, wheels, aims, route, clearances, (0.2, 0.2, 0.4), persons)
     others, ones = np.ones((1, rollouts.MOMENTS, 2)), np.ones(5)
     costs.measure_way_left(tracks, ways, np.zeros(1, dtype=np.int64), ones)
     costs.measure_wall_nearness(tracks, clearances, 0.3)
@@ -195,17 +194,24 @@ def roll_out_motions() -> None:
 
 def stop_in_time() -> None:
     """Judge some stopping tracks by each limit, and grant a claim."""
+    from planning import segments
+    from planning.guard import body, scene, verdict
+    from planning.paths.blind_corners import find_blind_corners
     from planning.paths.corner_paths import list_corners
-    from planning.steering import grounds, rollouts, segments, stopping
-    from planning.steering.blind_corners import find_blind_corners
+    from planning.steering import grounds
 
-    capsules, speeds = np.ones((1, 5)), stopping.list_speeds(0.0, np.ones(1), 0.5)
-    rollouts.advance(STANDING, 1.0, 0.0, 0.1, WHEELS)
-    stopping.stop_along(POINTS[None].copy(), (0.0, 0.0), 3.0, speeds, 0.1, 0.2)
-    stops = stopping.stop_on_wheels(STANDING, WHEELS, speeds, np.zeros(1), 0.1, 0.2)
-    stopping.find_fastest(stopping.stay_within(stops, capsules, 0.2), speeds, stops, 0.0)
-    stopping.keep_clear(stops, capsules, 0.0, 0.0)
-    stopping.give_way(stops, np.ones((1, 7)))
+    capsules, ones = np.ones((1, 5)), np.ones(1)
+    robot = body.Body(
+        takes="velocities", dynamics=body.Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1), late_s=0.1, usual_s=0.1,
+        lasts_s=0.1, radius_m=0.2, pose_error_m=0.0, wall_m=0.2, ground_m=0.2,
+    )  # fmt: skip
+    around = scene.Scene(
+        body=robot, motion=scene.Motion(body.BodyState(1.0, 1.0, 0.0, 0.0, 0.0)), walls=capsules, ground=capsules,
+        persons=[scene.Hazard(None, np.ones((1, 2)), ones, ones, 0.0, 1.0)],
+    )  # fmt: skip
+    verdict.judge(around, scene.Commands(ones, ones))
+    verdict.judge(around, scene.Commands(ones, ones, POINTS[None].copy()))
+    body.next_speed(0.0, 1.0, 3.0, 3.0, 0.1)
     find_blind_corners(1.0, 1.0, 3.0, list_corners(_rooms()), _rooms().triangles)
     segments.distance_to_capsules(0.0, 0.0, capsules)
     segments.gaps_to_capsules(0.0, 0.0, 1.0, 0.0, capsules)
@@ -325,6 +331,7 @@ def read_grid() -> None:
 def map_scans() -> None:
     """Lay a scan onto walls, add it to a grid, and compare that with the map."""
     from planning.environment.ray_cast import cast_rays
+    from planning.mapping import moved_hits
     from planning.mapping.expectation import Expectation
     from planning.mapping.scan_grid import ScanGrid
     from planning.mapping.scan_matching import match_scan
@@ -337,6 +344,11 @@ def map_scans() -> None:
     grid.add((1.0, 1.0), np.zeros(2), np.ones(2), np.ones(2, dtype=np.bool_))
     grid.use_map(expectation)
     grid.contradictions()
+    points = np.ones((2, 2))
+    moved_hits.find_free(points, points, points, points, 0.1)
+    moved_hits.find_near(points, points, 0.1)
+    moved_hits.find_clear(points, np.ones((1, 5)), 0.1)
+    moved_hits.group(points, 0.1)
 
 
 def _rooms() -> Environment:

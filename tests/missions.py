@@ -6,10 +6,12 @@ from collections.abc import Sequence
 from typing import Any
 
 from agents.mission import Mission, OnDemand, RosterEntry, brief
+from agents.scene.announced_hazards import AnnouncedHazards
+from agents.scene.body import SteeredBody
+from agents.scene.ranged_hazards import RangedHazards
+from agents.sensing.announced_place import AnnouncedPlace
 from agents.simulated.person.passing import Passing
 from agents.simulated.person.tracked_agent import TrackedAgent
-from agents.steering.body import SteeredBody
-from agents.steering.hazards import HazardFinder
 from protocol.messages import Point
 
 WHOLE_DEPLOYMENTS = {"search": "exact"}
@@ -60,7 +62,9 @@ def hazard_finder(mission, source):
     """What finds the hazards of the mission's first person for its first robot."""
     told = brief(mission)
     robot, person = told.team.robots["robot1"], told.team.first_person
-    return HazardFinder(robot, person, told.ranging, source, None, has_shadows=told.radio.is_relayed)
+    if isinstance(source, AnnouncedPlace):
+        return AnnouncedHazards(robot, person, told.ranging, source, has_shadows=told.radio.is_relayed)
+    return RangedHazards(robot, person, told.ranging, source, None)
 
 
 def passing_of(mission, floor, free):

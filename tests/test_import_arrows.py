@@ -34,7 +34,8 @@ MAY_USE = {
     " planning/radio",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
     "planning/readiness": "planning planning/environment planning/links planning/paths planning/placements",
-    "planning/steering": "planning planning/environment planning/links planning/paths",
+    "planning/guard": "planning",  # and of that only what GUARD_MAY_USE lists
+    "planning/steering": "planning planning/environment planning/guard planning/links planning/paths",
     "planning/scheduling": "planning planning/environment planning/links planning/cells planning/placements",
     "planning/certificate": "planning",  # an independent judge: it shares nothing with those whom it judges
     "planning/motion": "planning planning/environment planning/certificate planning/paths planning/placements"
@@ -65,7 +66,7 @@ MAY_USE = {
     "agents/tracking": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/readiness planning/world protocol/messages",
     "agents/mapping": "agents agents/hardware agents/leading agents/policies agents/sensing agents/situation"
-    " agents/steering agents/team agents/tracking estimation/measurements planning/environment"
+    " agents/scene agents/steering agents/team agents/tracking estimation/measurements planning/environment"
     " planning/links planning/mapping planning/paths planning/world protocol/messages",
     "agents/team": "agents agents/sensing planning/certificate planning/environment planning/links"
     " planning/paths planning/radio planning/scheduling protocol protocol/buses protocol/carrying"
@@ -76,20 +77,22 @@ MAY_USE = {
     "agents/policies": "agents agents/sensing agents/team agents/thesis agents/tracking planning/environment"
     " planning/links planning/paths planning/placements planning/radio planning/readiness"
     " planning/trees planning/world protocol/messages",
-    "agents/steering": "agents agents/hardware agents/sensing agents/team agents/tracking planning/environment"
-    " planning/links planning/paths planning/steering planning/world protocol/election"
-    " protocol/messages",
+    "agents/scene": "agents agents/hardware agents/sensing planning/environment planning/guard planning/mapping"
+    " planning/paths planning/world protocol/messages",
+    "agents/steering": "agents agents/hardware agents/scene agents/sensing agents/team agents/tracking"
+    " planning/environment planning/guard planning/links planning/paths planning/steering planning/world"
+    " protocol/election protocol/messages",
     "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
     " planning/environment planning/links planning/paths planning/radio planning/steering planning/world"
     " protocol/election protocol/messages protocol/relaying",
     "agents/peer": "agents agents/hardware agents/leading agents/mapping agents/policies agents/sensing"
-    " agents/simulated agents/situation agents/steering agents/team agents/thesis agents/tracking"
+    " agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis agents/tracking"
     " estimation/measurements planning/environment planning/links planning/world protocol protocol/buses"
     " protocol/carrying protocol/credentials protocol/election protocol/messages protocol/relaying",
     "agents/simulated": "agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
     " planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
     "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"
-    " estimation/exact_sets planning/cells planning/certificate planning/environment"
+    " agents/scene planning/guard estimation/exact_sets planning/cells planning/certificate planning/environment"
     " planning/links planning/motion planning/paths planning/placements planning/radio"
     " planning/scheduling planning/steering planning/trees planning/world protocol"
     " protocol/election protocol/messages protocol/tree",
@@ -143,6 +146,8 @@ EXCEPT = {
     "estimation/warm_up.py": "runs kernels of every room",
 }
 
+GUARD_MAY_USE = ("planning.guard.", "planning.arrays.", "planning.kernel.", "planning.segments.")
+
 FOR_TYPES_ONLY = {"planning/certificate": "planning/environment"}
 """Named for the type checker alone, and not loaded."""
 
@@ -176,6 +181,7 @@ PURE += [
     "protocol/relaying/",
     "protocol/carrying/",
     "agents/situation/advice/",
+    "agents/scene/",
     "agents/steering/",
     "agents/tracking/",
     "agents/peer/person_senses.py",
@@ -241,6 +247,12 @@ def test_folders_use_only_what_the_table_allows(package: str) -> None:
                 allowed = allows(folder, other) or (for_types and FOR_TYPES_ONLY.get(folder) == other)
                 assert allowed, f"{file}:{line}: {folder} may not use {other}"
             assert not name.startswith("tests"), f"{file}:{line}: the product does not import its tests"
+
+
+def test_the_guard_knows_no_pilot_planner_election_or_storey() -> None:
+    for file in sources("planning/guard"):
+        for line, name, _ in imports(file):
+            assert name.partition(".")[0] not in PACKAGES or name.startswith(GUARD_MAY_USE), f"{file}:{line}: {name}"
 
 
 def test_no_package_uses_one_beside_or_above_it() -> None:

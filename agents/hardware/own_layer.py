@@ -22,7 +22,7 @@ class OwnLayer:
     """
 
     def __init__(self, plan: Environment | None, start: Point, *, climbs: bool) -> None:
-        self._plan, self._climbs = plan, climbs
+        self._plan, self._climbs, self._last = plan, climbs, start
         self._building = None if plan is None else plan.building
         self._layer = 0 if self._building is None else self._building.layer_of(start)
 
@@ -65,7 +65,6 @@ class OwnLayer:
     def reach(self, point: Point) -> Point:
         """The position of the body in the plane, now that it is at a point of the driver's frame."""
         if self._building is not None and self._climbs:
-            position = self.into_plane(point)
-            if (settled := self._building.settle(position)) != position:
-                self._layer = self._building.layer_of(settled)
-        return self.into_plane(point)
+            self._layer = self._building.layer_of(self._building.follow(self._last, self.into_plane(point)))
+        self._last = self.into_plane(point)
+        return self._last

@@ -19,6 +19,7 @@ from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.latest_reports import LatestReports
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats, Ints
+from planning.mapping.moved_hits import find_clear
 from protocol.messages import Point
 
 SCATTER_M: Final = 0.2
@@ -78,20 +79,23 @@ class KnownBodies:
         self._robot, self._reports, self._persons = team.envelope, reports, persons
         self._patience_s = patience_s(rates.control_hz)
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
-        self._fixed = [(x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
+        self._fixed = [(x, y, x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
 
-    def on_team(self, hits: Floats) -> Bools:
-        """Which hits (m, 2), metres, are on teammates, the base station or a router: (m,) bool."""
-        robot, discs = self._robot, [*self._fixed]
+    def teammates(self) -> Floats:
+        """Discs (t, 5), metres, that contain the other robots, as capsules."""
+        robot, discs = self._robot, []
         for name, start in self._starts.items():
             state = self._reports.last_state(name)
             driven_m = OLD_S * robot.speed_m_s * (state is not None and state.velocity != (0.0, 0.0))
             if driven_m and self._reports.state(name) is None:  # it has driven on until its command ran out
                 driven_m += self._patience_s * robot.speed_m_s + robot.braking_m
-            discs.append((*(start if state is None else state.position), robot.clear_radius_m + SCATTER_M + driven_m))
-        x, y, radius_m = np.array(discs).T[..., None]
-        known: Bools = ((hits[:, 0] - x) ** 2 + (hits[:, 1] - y) ** 2 <= radius_m**2).any(axis=0)
-        return known
+            position = start if state is None else state.position
+            discs.append((*position, *position, robot.clear_radius_m + SCATTER_M + driven_m))
+        return np.array(discs).reshape(-1, 5)
+
+    def on_team(self, hits: Floats, teammates: Floats) -> Bools:
+        """Which hits (m, 2), metres, are on some ``teammates``, the base station or a router: (m,) bool."""
+        return ~find_clear(hits, np.vstack([teammates, self._fixed]), 0.0)
 
     def on_person(self, hits: Floats, now_s: float) -> Bools:
         """Which hits (m, 2), metres, in the order of their rays, may be on a person: (m,) bool."""

@@ -20,6 +20,7 @@ from agents.situation.advice.breaks_ahead import BreaksAhead
 from agents.steering.floors import steered_floor
 from agents.steering.snapshot import SteeredFloor
 from agents.tracking.particle_filter import ParticleFilter
+from planning.arrays import Floats
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.mapping.expectation import Expectation
@@ -185,6 +186,12 @@ class MapTables:
         speed_m_s, ranging = self._team.persons[person].speed_m_s, self._atlas.briefing.ranging
         links, goals = self.likely_links.in_sight, self.roadmap.destinations
         return ParticleFilter(links, goals, speed_m_s, 1.0 / ranging.rate_hz, ranging.tag)
+
+    @cached_property
+    def plan_walls(self) -> Floats:
+        """(w, 5): the walls that nobody doubts, as capsules without a radius. No thing is among them."""
+        walls = self.world.possible.walls.reshape(-1, 4)
+        return np.column_stack([walls, np.zeros(len(walls))])
 
     @cached_property
     def expectation(self) -> Expectation:

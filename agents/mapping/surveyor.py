@@ -19,10 +19,11 @@ from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
 from agents.role import Effect, Event, Publish, Scanned, Woken
-from agents.steering.scan_view import ScanView
+from agents.scene.scan_view import ScanView
 from planning.mapping.raster import Index
 from planning.mapping.scan_grid import REACH_M, ScanGrid
 from planning.mapping.scan_matching import match_scan, walls_near
+from planning.unfolding import Unfolding
 from protocol.messages import MOST_TILES, MapObservation, Point, State
 
 SCAN_S: Final = 0.15
@@ -62,7 +63,7 @@ class Surveyor:
         traits: of this robot.
         tables: returns those of the present map.
         bodies: tells the hits that are no part of the building.
-        guard: gets each scan, and by how much the pose is off.
+        view: gets each scan, and by how much the pose is off.
         robot: reports where the scanner sees the person.
         tell_own: takes each observation, too, as this robot may lead and does not hear itself.
     """
@@ -75,11 +76,11 @@ class Surveyor:
         traits: RobotTraits,
         tables: Callable[[], MapTables],
         bodies: KnownBodies,
-        guard: ScanView,
+        view: ScanView,
         robot: ScanningRobot,
         tell_own: Callable[[MapObservation, float], None],
     ) -> None:
-        self._traits, self._present, self._bodies, self._guard, self._robot = traits, tables, bodies, guard, robot
+        self._traits, self._present, self._bodies, self._view, self._robot = traits, tables, bodies, view, robot
         self._tables = tables()
         """The tables that the grid compares with."""
         # The headings of real robots are not exact.
@@ -110,9 +111,13 @@ class Surveyor:
         grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
-        kinds, on_team = grid.classify(scan.hits), self._bodies.on_team(scan.hits)
+        team = self._bodies.teammates()
+        if (building := self._tables.world.free.building) is not None:
+            around = Unfolding(building, scan.origin)
+            team = np.concatenate([team[:0], *(around.met(one[None], REACH_M) for one in team)])
+        kinds, on_team = grid.classify(scan.hits), self._bodies.on_team(scan.hits, team)
         known = on_team | self._bodies.on_person(scan.hits, now_s)
-        self._guard.see(scan.origin, scan.hits, now_s, mapped=~kinds.on_open_floor, known=known, sudden=kinds.sudden)
+        self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=self._tables.plan_walls, team=team)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
         if now_s < self._added_s + SCAN_S:
             return
@@ -130,7 +135,7 @@ class Surveyor:
         dx, dy, turn_rad = match_scan(scan.origin, scan.hits, walls, self._traits.pose_error_m)
         if not self._traits.steers_by_walls:
             dx, dy = 0.0, 0.0  # the guard needs hits and pose in one frame
-        self._guard.shift = dx, dy
+        self._view.shift = dx, dy
         return scan.carried(composed((x + dx, y + dy, turn_rad), (-x, -y, 0.0)))
 
     def _due(self, grid: ScanGrid, now_s: float) -> list[Index]:

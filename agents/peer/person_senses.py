@@ -9,6 +9,9 @@ from agents.briefing import Briefing, Person
 from agents.mapping.known_bodies import LocatedPerson
 from agents.mapping.map_tables import MapTables
 from agents.mind import Part
+from agents.scene.announced_hazards import AnnouncedHazards
+from agents.scene.hazards import HazardFinder
+from agents.scene.ranged_hazards import RangedHazards
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.height import HeightWatch
 from agents.sensing.radio_checks import RadioChecks
@@ -19,7 +22,6 @@ from agents.sensing.silent_radio import SilentRadio
 from agents.sensing.told_ranger import ToldRanger
 from agents.situation.agent_in_view import AgentInView, AnnouncedInView, RangedInView
 from agents.steering.driver_seat import WatchedPerson
-from agents.steering.hazards import HazardFinder
 from agents.steering.lookout import PersonLookout
 from agents.team.latest_reports import LatestReports
 from agents.tracking.tracker import AnnouncedTracker, RangedTracker
@@ -117,16 +119,17 @@ class PersonSenses:
 
     def watched(self, is_led: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
         """Build the components with which this voter, a robot, minds the person."""
-        briefing, person, silent = self._briefing, self.person, None
+        briefing, person, source = self._briefing, self.person, self.source
         robot, ranging, radio = briefing.team.robots[self._name], briefing.ranging, briefing.radio
-        if self.estimate is not None:
+        hazards: HazardFinder
+        if isinstance(source, AnnouncedPlace):
+            hazards = AnnouncedHazards(robot, person, ranging, source, has_shadows=radio.is_relayed)
+        else:
             silent = SilentRadio(
-                ranging, radio, self._name, lambda: self._tables().hidden[person.name], self.estimate,
+                ranging, radio, self._name, lambda: self._tables().hidden[person.name], source,
                 self._reports.heard_at, is_led,
             )  # fmt: skip
-        hazards = HazardFinder(
-            robot, person, ranging, self.source, silent, has_shadows=radio.is_relayed, height=self.height
-        )
+            hazards = RangedHazards(robot, person, ranging, source, silent, self.height)
         return WatchedPerson(PersonLookout(robot, person, ranging, self.tracker), hazards, is_near)
 
     @property

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple
 
 from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
+from planning.plane import step_m
 from protocol.messages import Point
 
 LATEST_S: Final = 1.0
@@ -69,7 +69,7 @@ def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds
     expected_m = second_m + min(0.0, second_m - first_m)
     third_m = expected_m if third_m > expected_m + OUTLIER_BOUNDS * bound_m else min(third_m, expected_m + bound_m)
     away_m_s = min(
-        (third_m - before_m + math.dist(one.anchor, newest.anchor)) / max(newest.time_s - one.time_s, 1e-3)
+        (third_m - before_m + step_m(one.anchor, newest.anchor)) / max(newest.time_s - one.time_s, 1e-3)
         for one, before_m in zip(own[:-1], least_m, strict=False)
     )
     return Receding(Gap(third_m, newest.time_s - age_s, newest.time_s), away_m_s)

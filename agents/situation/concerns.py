@@ -13,7 +13,15 @@ from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
 from agents.situation.situation_words import describe_region, describe_time
-from agents.wording import building_of, count_relays, describe_hold_up, describe_place, describe_position, hold_up_of
+from agents.wording import (
+    building_of,
+    count_relays,
+    describe_braking,
+    describe_hold_up,
+    describe_place,
+    describe_position,
+    hold_up_of,
+)
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
 from protocol.messages import DeploymentOrder, Instruction, MapArea, Plan, Point, State
@@ -231,9 +239,12 @@ def robot_concerns(
 
 
 def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) -> list[Concern]:
-    """Which robots that steer themselves do not get past a teammate, a wall or a thing, given their reports."""
+    """Which robots that steer themselves brake badly, or do not get past a teammate, a wall or a thing."""
     concerns = []
     for robot, state in states.items():
+        if state.brakes_m_s2 is not None:
+            remedy = "check its floor, its load and its deceleration_m_s2; then restart its peer"
+            concerns.append(Concern("robot_slides", describe_braking(robot, state.brakes_m_s2), remedy, robot))
         if (driving := state.driving) is None or driving.activity != "blocked":
             continue
         if hold_up_of(driving) in ("teammate", "walls", "scan"):

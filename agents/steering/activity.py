@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from typing import Final, Literal, TypeAlias
 
 from agents.role import Drive
-from agents.steering.pilot import Manoeuvre
+from agents.steering.commander import Command
 from protocol.messages import Point
 
 Activity: TypeAlias = Literal["resting", "driving", "waiting", "blocked", "stuck"]
@@ -92,17 +92,18 @@ class ActivityWatch:
         return min(1.0 + max(held_s, 0.0) / IMPATIENCE_S, MOST_HASTE)
 
     def note(
-        self, position: Point, heading_rad: float | None, goal: Point | None, manoeuvre: Manoeuvre, now_s: float
-    ) -> None:
-        """Take one control period. ``goal`` is None for a robot that holds, or follows a person."""
+        self, position: Point, heading_rad: float | None, goal: Point | None, command: Command, left_m: float,
+        now_s: float,
+    ) -> None:  # fmt: skip
+        """Take one control period with so much way left. ``goal`` is None for a robot that holds, or escorts."""
         if goal is None or self._goal is None or math.dist(goal, self._goal) > GOT_ON_M:
             self._goal, self._goal_s = goal, now_s
         passed_s = min(now_s - self._noted_s, self._command.for_s)
-        drives = math.hypot(*manoeuvre.command.velocity) > self._stands_m_s
+        drives = math.hypot(*command.drive.velocity) > self._stands_m_s
         has_failed = self._has_failed(position, heading_rad, passed_s)
-        self._command, self._noted_s, self._heading_rad = manoeuvre.command, now_s, heading_rad
-        self._scan_s += passed_s * (manoeuvre.limit == "scan" and not drives)
-        is_there = manoeuvre.left_m <= THERE_M
+        self._command, self._noted_s, self._heading_rad = command.drive, now_s, heading_rad
+        self._scan_s += passed_s * (command.limit == "scan" and not (drives or command.yields_to_passer_by))
+        is_there = left_m <= THERE_M
         if is_there and not drives:
             self._trial, has_failed = None, False
         if math.dist(position, self._place) > self._far_m or self._trial is None:

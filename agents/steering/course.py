@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.steering.body import SteeredBody
+from agents.scene.body import SteeredBody
 from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import LocalPath, localise, nearest_goal
 from planning.arrays import Floats
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import distance, length, walk
+from planning.segments import gaps_to_capsules
 from planning.steering.rollouts import STEP_S, STEPS
-from planning.steering.segments import gaps_to_capsules
 from planning.steering.window import Grid, centre_route, measure_clearances, measure_ways
 from protocol.messages import Point
 
@@ -68,12 +69,12 @@ class CourseKeeper:
         """What the clearances were measured from."""
         self._course: Course | None = None
         self._goal, self._made_s = self._middle, -math.inf
-        self._barred: dict[int, str] = {}
+        self._barred: Mapping[int, str] = {}
 
     def update(self, snapshot: Snapshot, goal: Point, obstacles: Floats) -> Course:
         """The course to a goal. ``obstacles`` (o, 5) are bodies that stand, which the robot's centre should avoid."""
         course, position = self._course, snapshot.position
-        drawn = snapshot.floor.walls, snapshot.silent, snapshot.things
+        drawn = snapshot.scene.walls, snapshot.silent, snapshot.things
         if course is None or math.dist(position, self._middle) > SHIFT_M or drawn[0] is not self._drawn[0]:
             self._middle, course = position, None
         if course is None or any(one is not known for one, known in zip(drawn, self._drawn, strict=True)):

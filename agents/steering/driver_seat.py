@@ -1,13 +1,12 @@
-"""One robot's whole control period without any message: it looks, steers, holds its ground, and sums that up.
+"""One robot's whole control period without any message: it looks, lets its pilot wish, and asks its guard.
 
-A peer (:mod:`agents.steering.steered_robot`) and the quick tours both drive by this class.
+The pilot only proposes. The command comes from the guard's verdict (:mod:`agents.steering.commander`), and the ground
+that the robot keeps from that command.
 """
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 from typing import Final, NamedTuple, Protocol
 
@@ -15,35 +14,35 @@ import numpy as np
 from msgspec import structs
 
 from agents.briefing import Briefing
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.role import Drive, Woken
+from agents.scene.body import SteeredBody
+from agents.scene.hazards import HazardFinder
+from agents.scene.measured_motion import MotionWatch
+from agents.scene.scan_view import ScanView
+from agents.scene.scene_maker import MindedPerson, SceneMaker
+from agents.scene.vicinity import Vicinity
 from agents.steering.activity import ActivityWatch
-from agents.steering.body import SteeredBody
-from agents.steering.ground_across import as_met_in
-from agents.steering.hazards import HazardFinder
+from agents.steering.commander import Command, Commander, Options
+from agents.steering.driving_report import report_driving
+from agents.steering.handed_path import HandedPath
 from agents.steering.held_ground import HeldGround
 from agents.steering.lookout import PersonLookout
-from agents.steering.pilot import LEADING, Manoeuvre, Pilot
-from agents.steering.scan_view import ScanView
-from agents.steering.snapshot import PersonForecast, Snapshot, SteeredFloor
-from agents.steering.stairs import Stairs
+from agents.steering.pilot import Manoeuvre, Pilot
+from agents.steering.snapshot import SteeredFloor, Teammate
+from agents.steering.snapshot_maker import SnapshotMaker
 from agents.steering.teammates import Teammates
 from agents.steering.trail import RetreatTrail
-from planning.arrays import Floats
-from planning.building import Building
+from planning.guard.body import BodyState
+from planning.guard.scene import Scene
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
-from planning.steering.segments import distance_to_capsules
-from planning.world.doorways import is_in_door
-from protocol.messages import DrivingReport, Mode, Point, RobotTask, State
+from protocol.messages import RobotTask, State
 
-FORECAST_M: Final = 3.5
-"""A robot forecasts the persons who may be so near, and the one whom it is among the first to escort."""
+TURNS_S: Final = 0.5
+"""A robot without a pose may turn on the spot for so long on one command."""
 
-GATE_M: Final = 6.0
-"""A robot minds the stairs from so near. Neither its rollouts nor its stopping tracks reach farther."""
-
-MOST_WAYPOINTS: Final = 40
+_STANDING: Final = Options(np.zeros(1), np.zeros(1), np.zeros(1), np.zeros(1), np.zeros((1, 1, 2)))
 
 
 class SteeringTables(Protocol):
@@ -67,7 +66,7 @@ class WatchedPerson(NamedTuple):
 
 
 class DriverSeat:
-    """Runs one control period of a robot: it takes a snapshot, steers, and reports.
+    """Runs one control period of a robot.
 
     Args:
         briefing: has the robots' traits, the rates, and the seed of the rollouts.
@@ -91,30 +90,25 @@ class DriverSeat:
         measure: Callable[[LinkModel, float], LinkModel] = lambda links, _: links,
     ) -> None:
         team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
-        self._base, self._name, self._tables, self._held, self._persons = (
-            team.base_position,
-            name,
-            tables,
-            held,
-            persons,
-        )
+        self._name, self._tables, self._held, self._measure = name, tables, held, measure
         self._body_with = partial(SteeredBody.of, own, team.door_radii, rates)
         seed, flanks = [briefing.seed, team.voters.voters.index(name)], briefing.ranging.tag is not None and own.ranges
         self._pilot_of = partial(Pilot, seed=seed, flanks=flanks)
-        self._pilot, self._wheels = self._pilot_of(self._body_with(None)), Woken((0.0, 0.0)).wheels
+        self._fit(None)
         bodies = {one: SteeredBody.of(its, team.door_radii, rates, BUILT_IN_LIMITS) for one, its in team.robots.items()}
         self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
-        self.scans = ScanView(needs_scans=needs_scans)
+        self.scans = ScanView(own, needs_scans=needs_scans)
+        minded = {person: MindedPerson(one.hazards, one.is_near) for person, one in persons.items()}
+        self._scenes = SceneMaker(self.scans, minded, own.climb_m_s)
+        lookouts = {person: one.lookout for person, one in persons.items()}
+        self._snapshots = SnapshotMaker(team.base_position, own.climb_m_s, minded, lookouts, self.scans)
         self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.speed_m_s)
         self._trail = RetreatTrail(rates, briefing.radio)
-        self._measure, self._climb_m_s = measure, own.climb_m_s
-        self._silent: tuple[Floats, int, Floats] | None = None
-        """The ground of silent robots, a layer of a building, and that ground as it is met there."""
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
         """The floor of the map in force, and the same as measured."""
 
     def drive(
-        self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float, *, may_retreat: bool = True
+        self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float, *, is_held: bool = False
     ) -> tuple[Drive, State]:
         """The command for the body, and the robot's report without what only a peer knows.
 
@@ -123,41 +117,74 @@ class DriverSeat:
             tasks: of all robots, by falling right of way.
             lease_s: for how much longer these are in force.
             now_s: the present time.
-            may_retreat: False if an operator has told the robot to hold.
+            is_held: whether an operator has told the robot to hold.
         """
         if woken.wheels != self._wheels:
-            self._pilot, self._wheels = self._pilot_of(self._body_with(woken.wheels)), woken.wheels
-        body, (dx, dy) = self._pilot.body, self.scans.shift
+            self._fit(woken.wheels)
+        (dx, dy), held, motions = self.scans.shift, self._held, self._motions
         position = woken.position[0] + dx, woken.position[1] + dy
-        task = None if woken.lost else next((one for one in tasks if one.robot == self._name), None)
+        heading_rad = self._commander.heading_rad if woken.heading_rad is None else woken.heading_rad
+        motion = motions.miss(position, now_s) if woken.lost else motions.see(position, heading_rad, now_s)
+        body, floor = motions.body, self._find_floor(now_s)
+        task = None if woken.lost or is_held else next((one for one in tasks if one.robot == self._name), None)
         is_led, retreats = lease_s > 0.0 and not woken.lost, False
         if not is_led:
-            self._held.decline()
-            if may_retreat and not woken.lost and (goal := self._trail.lead_back(position, now_s)) is not None:
+            held.decline()
+            if not (is_held or woken.lost) and (goal := self._trail.lead_back(position, now_s)) is not None:
                 task, lease_s, retreats = RobotTask(robot=self._name, goal=goal, insists=True), body.lasts_s, True
-        floor = self._find_floor(now_s)
         if floor.possible.building is not None:
-            self._held.follow_into(position[0])
-        snapshot = Snapshot(
-            time_s=now_s, position=position, heading_rad=woken.heading_rad, is_bumped=woken.blocked,
-            floor=floor, base=self._base, task=task,
-            lease_s=lease_s, ground=self._held.usable,
-        )  # fmt: skip
-        if task is not None and lease_s > 0.0:
-            snapshot = self.scans.add_to(self._look_around(snapshot, task, tasks), body)
-        manoeuvre = self._pilot.steer(snapshot, self._watch.haste(now_s))
-        if manoeuvre.track is not None:
-            self._held.commit(manoeuvre.track, body, now_s)
+            held.follow_into(position[0])
+        scene = Scene(body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable)
+        state, near = self._commander.foresee(scene, woken.heading_rad), Vicinity(floor, position)
+        teammates = self.teammates.now(tasks, now_s)
+        if task is None or lease_s <= 0.0:
+            command, manoeuvre = self._commander.choose(scene, _STANDING, now_s), Manoeuvre()
+        else:
+            command, manoeuvre = self._steer(scene, state, near, floor, task, teammates, now_s)
+        if woken.lost:
+            turning = Scene(body=body, motion=motion, lease_s=lease_s, is_held=is_held)
+            command = command._replace(drive=self._commander.let_turn(turning, TURNS_S, now_s))
+        if command.track is not None:
+            held.commit(command.track, body, now_s)
         goal = None if task is None or task.escorts else task.goal
-        self._watch.note(position, woken.heading_rad, goal, manoeuvre, now_s)
+        self._watch.note(position, woken.heading_rad, goal, command, manoeuvre.left_m, now_s)
+        claim = None if retreats or manoeuvre.claim is None else np.vstack([position, manoeuvre.claim[1:]])
         if is_led:
-            trail = self._trail.follow(position, self._held.latest_s, snapshot.teammates, now_s)
-            self._held.let_go(trail, body, now_s, claims=manoeuvre.claim is not None)
-        command = manoeuvre.command
-        if command.way and (dx or dy):  # the driver steers by its own pose
-            command = structs.replace(command, way=tuple((x - dx, y - dy) for x, y in command.way))
-        state = self._report(snapshot, manoeuvre._replace(claim=None) if retreats else manoeuvre, lost=woken.lost)
-        return command, structs.replace(state, mode="retreating") if retreats else state
+            trail = self._trail.follow(position, held.latest_s, teammates, now_s)
+            held.let_go(trail, body, now_s, claims=claim is not None)
+        holder = held.holder_near(claim, body) if claim is not None and command.limit == "ground" else None
+        report = structs.replace(
+            report_driving(command, manoeuvre, self._watch.activity, near, task, teammates, holder),
+            lost=woken.lost,
+            ground=held.report(None if woken.lost else position, body, claim, now_s),
+            brakes_m_s2=round(body.dynamics.brake_m_s2, 2) if motions.brakes_badly else None,
+        )
+        drive = command.drive
+        if drive.way and (dx or dy):  # the driver steers by its own pose
+            drive = structs.replace(drive, way=tuple((x - dx, y - dy) for x, y in drive.way))
+        return drive, structs.replace(report, mode="retreating") if retreats else report
+
+    def _fit(self, wheels: WheelLimits | None) -> None:
+        """Begin with a body whose driver has these limits, or takes no velocities."""
+        body, self._wheels = self._body_with(wheels), wheels
+        self._motions, self._pilot = MotionWatch(body), self._pilot_of(body)
+        self._commander = Commander(self._motions.log, HandedPath(body) if body.takes == "paths" else None)
+
+    def _steer(
+        self, bare: Scene, state: BodyState, near: Vicinity, floor: SteeredFloor, task: RobotTask,
+        teammates: Sequence[Teammate], now_s: float,
+    ) -> tuple[Command, Manoeuvre]:  # fmt: skip
+        body = self._motions.body
+        if self._pilot.body is not body:
+            self._pilot = self._pilot_of(body)
+        if (rest := self._pilot.rest(task, now_s)) is not None:
+            return rest[0]._replace(drive=self._commander.brake(now_s), track=None), rest[1]
+        around = self._scenes.surround(bare, body, near, now_s)
+        snapshot = self._snapshots.make(
+            around, body, state, near, floor, task, teammates, self._held.silent, self._tables().destinations, now_s
+        )
+        command = self._commander.choose(around.scene, self._pilot.propose(snapshot, self._watch.haste(now_s)), now_s)
+        return command, self._pilot.conclude(snapshot, command)
 
     def _find_floor(self, now_s: float) -> SteeredFloor:
         """An equal floor is kept, with all that has been worked out for it."""
@@ -166,94 +193,3 @@ class DriverSeat:
         links = self._measure(floor.team_links, now_s)
         self._floors = drawn, floor if links is floor.team_links else floor.as_measured(links)
         return self._floors[1]
-
-    def _look_around(self, snapshot: Snapshot, task: RobotTask, tasks: Sequence[RobotTask]) -> Snapshot:
-        body, position, now_s = self._pilot.body, snapshot.position, snapshot.time_s
-        forecasts, hazards = dict[str, PersonForecast](), dict[str, Floats]()
-        for name, person in self._persons.items():
-            if not person.is_near(now_s):
-                continue
-            if (found := person.hazards.find(position, body, snapshot.floor, now_s)) is not None and len(found):
-                hazards[name] = found
-            if (task.escorts == name and task.behind < LEADING) or person.hazards.may_be_within(
-                FORECAST_M, position, now_s
-            ):
-                forecast = person.lookout.forecast(body, self._tables().destinations, now_s)
-                forecasts |= {} if forecast is None else {name: forecast}
-        snapshot = replace(
-            snapshot, teammates=self.teammates.now(tasks, now_s), silent=self._held.silent, forecasts=forecasts,
-            hazards=hazards,
-        )  # fmt: skip
-        building = snapshot.floor.possible.building
-        return snapshot if building is None else self._look_across_gates(snapshot, building)
-
-    def _look_across_gates(self, snapshot: Snapshot, building: Building) -> Snapshot:
-        """A snapshot with the flights that are barred, and with all who are just beyond a gate in the robot's layer."""
-        position, now_s, layer = snapshot.position, snapshot.time_s, building.layer_of(snapshot.position)
-        gates = [gate for gate in building.gates_of[layer] if math.dist(gate.at(layer), position) < GATE_M]
-        barred = {
-            gate.flight: name
-            for gate in gates
-            if layer == gate.storey and self._climb_m_s is not None
-            for name, person in self._persons.items()
-            if person.is_near(now_s) and person.hazards.may_be_on(building, gate, position, now_s)
-        }
-        if self._silent is None or self._silent[0] is not snapshot.silent or self._silent[1] != layer:
-            self._silent = snapshot.silent, layer, as_met_in(layer, snapshot.silent, building)
-        snapshot = replace(snapshot, stairs=Stairs(building, layer, self._climb_m_s, barred), silent=self._silent[2])
-        if not gates:
-            return snapshot
-        forecasts = {
-            name: one._replace(
-                paths=building.mirror(one.paths, layer),
-                likely=np.hstack([building.mirror(one.likely[:, :2], layer), one.likely[:, 2:]]),
-            )
-            for name, one in snapshot.forecasts.items()
-        }
-        teammates = [one._replace(intention=building.mirror(one.intention, layer)) for one in snapshot.teammates]
-        return replace(snapshot, teammates=teammates, forecasts=forecasts)
-
-    def _report(self, snapshot: Snapshot, manoeuvre: Manoeuvre, *, lost: bool) -> State:
-        activity, position = self._watch.activity, snapshot.position
-        waits_for = self._holder_ahead(manoeuvre.claim) if manoeuvre.limit == "ground" else manoeuvre.because_of
-        mode: Mode = "moving" if activity == "driving" else "arrived" if activity == "resting" else "yielding"
-        path = () if manoeuvre.path is None or mode == "arrived" else _points(manoeuvre.path[1:MOST_WAYPOINTS])
-        return State(
-            position=position,
-            velocity=manoeuvre.command.velocity,
-            mode="holding" if manoeuvre.limit in ("lease", "operator") else mode,
-            target=None if manoeuvre.path is None else _points(manoeuvre.path[-1:])[0],
-            path=(position, *path) if path else (),
-            lost=lost,
-            driving=DrivingReport(
-                activity=activity,
-                limit=manoeuvre.limit,
-                waits_for=waits_for,
-                in_door=(bool(manoeuvre.limit) or mode == "yielding") and _is_door_in_the_way(snapshot, waits_for),
-                escorts=None if snapshot.task is None else snapshot.task.escorts,
-                intention=() if manoeuvre.intention is None else _points(manoeuvre.intention),
-            ),
-            ground=self._held.report(None if lost else position, self._pilot.body, manoeuvre.claim, snapshot.time_s),
-        )
-
-    def _holder_ahead(self, claim: Floats | None) -> str | None:
-        """The teammate whose ground is nearest to a claim; None if the robot only waits for the leader's answer."""
-        grants, nearest, least_m = self._held.latest, None, self._pilot.body.ground_m
-        for holding in () if grants is None or claim is None else grants.holdings:
-            within = np.array([holding.within])
-            off_m = (
-                min(distance_to_capsules(x, y, within) for x, y in claim.tolist()) if claim is not None else math.inf
-            )
-            if holding.robot != self._name and off_m < least_m:
-                nearest, least_m = holding.robot, off_m
-        return nearest
-
-
-def _is_door_in_the_way(snapshot: Snapshot, waits_for: str | None) -> bool:
-    """Whether the robot, or the teammate for whom it waits, is in a door."""
-    mates = (_points(one.intention[:1])[0] for one in snapshot.teammates if one.name == waits_for)
-    return any(is_in_door(snapshot.floor.possible, position) for position in (snapshot.position, *mates))
-
-
-def _points(positions: Floats) -> tuple[Point, ...]:
-    return tuple(map(tuple, positions.round(2).tolist()))

@@ -1,10 +1,11 @@
 """The leader's book of ground, on which the whole argument against collisions rests.
 
 1. A robot is always on ground that it holds, because it takes no command whose stopping track leaves that ground
-   (:mod:`agents.steering.limits`). That is also true while it retreats (:mod:`agents.steering.trail`).
+   (:mod:`planning.guard.limits`). That is also true while it retreats (:mod:`agents.steering.trail`).
 2. The book has at least all that a robot holds: what the robot has last reported, and every grant that the report does
    not name yet. So a lost or late message frees nothing, and a silent robot keeps its ground.
-3. The leader grants no ground that the book has for another robot.
+3. The leader grants no ground that the book has for another robot. In a building it compares them in true space
+   (:mod:`planning.unfolding`).
 4. Each ``grants`` message encloses a robot's ground in one capsule, with some room to grow. The leader grants only
    within the capsules of all messages since the last one that a majority has heard. A new leader first collects the
    last message of each voter of a majority. So the latest of these bounds every robot that it does not hear.
@@ -26,12 +27,13 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.briefing import Rates, Team
-from agents.steering.body import SteeredBody
-from agents.steering.ground_across import as_met_in, into_layer_of
-from agents.steering.snapshot import NO_CAPSULES
+from agents.scene.body import SteeredBody
 from planning.arrays import Floats
 from planning.building import Building
-from planning.steering.grounds import enclose, grant_claim
+from planning.paths.polyline import length
+from planning.segments import NO_CAPSULES
+from planning.steering.grounds import LEEWAY_M, enclose, grant_claim
+from planning.unfolding import Unfolding, into_layer_of
 from protocol.election.roster import Roster
 from protocol.messages import Authority, Capsule, Grants, GroundReport, Holding, Point
 
@@ -200,12 +202,13 @@ class GroundBook:
                 continue
             if any(name not in one for one in bounds):
                 continue  # it was freed, and a majority has yet to hear that it is back
-            taken = np.concatenate([NO_CAPSULES, *(ground for other, ground in grounds.items() if other != name)])
+            others = [ground for other, ground in grounds.items() if other != name]
             within = np.array([one[name] for one in bounds])
             if self._building is not None:
                 x, y = account.claim[0].tolist()
-                taken = as_met_in(self._building.layer_of((x, y)), taken, self._building)
-                within = into_layer_of(within, x)
+                around, reach_m = Unfolding(self._building, (x, y)), length(account.claim) + account.radius_m + LEEWAY_M
+                others, within = [around.met(ground, reach_m) for ground in others], into_layer_of(within, x)
+            taken = np.concatenate([NO_CAPSULES, *others])
             if len(capsules := grant_claim(account.claim, account.radius_m, taken, within)):
                 granted[name] = account.open_grants[self._sequence] = capsules
                 grounds[name] = np.concatenate([grounds[name], capsules])

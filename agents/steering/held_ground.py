@@ -15,13 +15,13 @@ import numpy as np
 from msgspec import structs
 
 from agents.role import Effect, Event, Heard
-from agents.steering.body import SteeredBody
-from agents.steering.ground_across import into_layer_of
-from agents.steering.snapshot import NO_CAPSULES
+from agents.scene.body import SteeredBody
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk
 from planning.plane import all_beside
+from planning.segments import NO_CAPSULES, distance_to_capsules
 from planning.steering.grounds import from_here_on, needed_capsules
+from planning.unfolding import into_layer_of
 from protocol.messages import Authority, Capsule, Grants, GroundReport, Point, Term
 
 MOST_BEHIND: Final = 24
@@ -156,6 +156,16 @@ class HeldGround:
             holds=tuple(map(tuple, held.round(3).tolist())),
             claim=() if claim is None else tuple(map(tuple, claim.round(2).tolist())),
         )
+
+    def holder_near(self, claim: Floats, body: SteeredBody) -> str | None:
+        """The teammate whose ground is nearest to a claim (k, 2); None if the robot only waits for the leader."""
+        nearest, least_m = None, body.ground_m
+        for holding in () if self.latest is None else self.latest.holdings:
+            within = np.array([holding.within])
+            off_m = min(distance_to_capsules(x, y, within) for x, y in claim.tolist())
+            if holding.robot != self._name and off_m < least_m:
+                nearest, least_m = holding.robot, off_m
+        return nearest
 
     def acknowledge(self) -> GroundReport:
         """The report of a peer that names no ground, such as the base station."""

@@ -8,7 +8,7 @@ from typing import Final
 import numpy as np
 
 from agents.briefing import Person, Ranging, RobotTraits
-from agents.steering.body import USUAL_DELAY, SteeredBody
+from agents.scene.body import USUAL_DELAY, SteeredBody
 from agents.steering.snapshot import PersonForecast
 from agents.tracking.track import ParticleTrack
 from agents.tracking.tracker import AnnouncedTracker, RangedTracker
@@ -73,12 +73,12 @@ class PersonLookout:
             first = min(max(round((begins_s - track.time_s) / STEP_S), 0), len(TIMES_S) - STEPS - 1)
             paths = self._paths[:, first : first + STEPS + 1]
             unaware_s, unsure_m = unaware_s + 0.5 * self._period_s, self._bound_m
-        likely = np.empty((STEPS, 7))
+        likely = np.empty((STEPS, 8))
         likely[:, :2], likely[:, 2:4] = (
             paths[0, :-1],
             (all_beside(paths[0, 1:], paths[0, :-1]) - paths[0, :-1]) / STEP_S,
         )
-        likely[:, 4:] = body.radius_m + person.radius_m + unsure_m, unaware_s, person.speed_m_s
+        likely[:, 4:] = body.radius_m + person.radius_m + unsure_m, unaware_s, person.speed_m_s, math.inf
         return PersonForecast(paths[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, person.radius_m)
 
 

@@ -1,45 +1,37 @@
-"""One robot's decision in one control period: from a snapshot to a command, an intention and a claim.
+"""One robot's preferences in one control period: from a snapshot to some options, an intention and a claim.
 
 The robot *wishes* the cheapest of its rollouts, whatever ground it holds. That is its intention, and it claims the
-ground for the first part of it. It *drives* the best command that its limits permit now. Without that difference, a
-robot that stands could only ever choose to stand.
+ground for the first part of it. It *drives* the best of its options that its guard permits now. Without that
+difference, a robot that stands could only ever choose to stand. Nothing here keeps the robot safe.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.role import Drive
-from agents.steering.body import CRAWL_M_S, SteeredBody
-from agents.steering.commander import Commander
+from agents.scene.body import SteeredBody
+from agents.steering.commander import TURNS_RAD_S, Command, Options
 from agents.steering.course import Course, CourseKeeper
 from agents.steering.flank import find_flank
-from agents.steering.snapshot import NO_CAPSULES, Snapshot
+from agents.steering.snapshot import Snapshot
 from agents.steering.terms import PROGRESS_MOMENTS, Rollouts, add_up, price
 from planning.arrays import Floats
+from planning.guard.limits import CRAWL_M_S
+from planning.guard.stopping import STANDS_M_S
 from planning.paths.polyline import length, walk_points
 from planning.plane import APART_M, all_beside
-from planning.steering.rollouts import (
-    STEP_S,
-    STEPS,
-    STEPS_PER_MOMENT,
-    BodyState,
-    measure_rollout,
-    roll_out,
-    sample_aims,
-)
-from planning.steering.stopping import STANDS_M_S
+from planning.segments import NO_CAPSULES
+from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT, measure_rollout, roll_out, sample_aims
 from protocol.messages import Point, RobotTask
 
 TRIES: Final = (100, 50)
 """The number of rollouts of a robot that is near a person, and of any other."""
 
 OPTIONS: Final = 3
-"""This many of the cheapest rollouts are put before the limits, besides the two of the last period."""
+"""This many of the cheapest rollouts are put before the guard, besides the two of the last period."""
 
 STEADY, SETTLED = 0.05, 0.4
 """Another wish has to be so much cheaper than the last one; the same for an escort behind somebody who stays."""
@@ -57,7 +49,7 @@ LEADING: Final = 2
 """This many escorts follow the person. Each further one follows the escort before it."""
 
 MOST_DELAY: Final = 15
-"""The intention of a robot that its limits hold back begins later, by up to so many steps. Else the others would
+"""The intention of a robot that its guard holds back begins later, by up to so many steps. Else the others would
 count on links that it does not make."""
 
 AIM_MOMENT: Final = 4
@@ -74,6 +66,9 @@ LONG_CLAIM_S, LONGEST_CLAIM_M = 1.6, 2.4
 
 CLAIM_PITCH_M: Final = 0.3
 
+SETS_OFF_M, SETS_OFF_S = 0.3, 0.4
+"""A driver that takes paths gets the greatest speed that a rollout has on so many metres, or within so many seconds."""
+
 RESTS_S: Final = 0.3
 """A robot that wishes to stand, and is near no person, reconsiders after so long."""
 
@@ -86,11 +81,8 @@ _DELAYED_STEPS: Final = [
 
 
 class Manoeuvre(NamedTuple):
-    """What a robot does in one control period. Positions are metres in the map frame."""
+    """What a robot wants in one control period. Positions are metres in the map frame."""
 
-    command: Drive
-    track: Floats | None = None
-    """(n, 2): all positions to which the command may take the robot; None if it is told to stand."""
     intention: Floats | None = None
     """(MOMENTS, 2): where it wishes to be at the moments of its rollout; None if it wishes to stay."""
     claim: Floats | None = None
@@ -99,16 +91,22 @@ class Manoeuvre(NamedTuple):
     """(m, 2): the shortest path to its goal."""
     left_m: float = 0.0
     """How far it still has to drive to be where it should."""
-    limit: str = ""
-    """The name of the limit that keeps it below the speed that it wishes; empty if none does."""
-    because_of: str | None = None
-    """The person whom that limit is about."""
-    costs: Mapping[str, float] = {}
-    """The costs of the robot's preferred rollout, by the names of the terms."""
+    waits_for: str | None = None
+    """The person on a flight, if it stays in front of that."""
+
+
+class _Proposal(NamedTuple):
+    """The rollouts behind some options; the first is the wish."""
+
+    aims: Floats
+    wish: Floats
+    """(STEPS + 1, 5): the track of the wish."""
+    course: Course
+    left_m: float
 
 
 class Pilot:
-    """Steers one robot. Equal snapshots in the same order give equal manoeuvres.
+    """Steers one robot. Equal snapshots and commands in the same order give equal results.
 
     Args:
         body: of the robot.
@@ -118,55 +116,60 @@ class Pilot:
 
     def __init__(self, body: SteeredBody, seed: list[int], *, flanks: bool = False) -> None:
         self.body, self._flanks = body, flanks
-        self._chance, self._commander, self._courses = np.random.default_rng(seed), Commander(body), CourseKeeper(body)
+        self._chance, self._courses = np.random.default_rng(seed), CourseKeeper(body)
+        self._proposal: _Proposal | None = None
         self._kept = np.zeros((2, 5))
         """The aims of the last wish, and of the last rollout that was driven."""
         self._chosen_s, self._delay, self._stays = -math.inf, 0, True
         self._followed: tuple[Point, float] = (math.inf, math.inf), 0.0
         """Where the one whom an escort follows has been, and since when."""
-        self._rest: tuple[object, Manoeuvre] | None = None
-        """The task and the manoeuvre of a robot that wishes to stand."""
+        self._rest: tuple[RobotTask, Command, Manoeuvre] | None = None
+        """The task of a robot that wishes to stand, and its last decision."""
 
-    def steer(self, snapshot: Snapshot, haste: float = 1.0) -> Manoeuvre:
-        """The manoeuvre of this period. ``haste`` above 1 makes progress count more against links and room."""
-        body, task, now_s = self.body, snapshot.task, snapshot.time_s
-        state = self._commander.foresee(snapshot)
-        if task is None or snapshot.lease_s <= 0.0:
-            self._rest = None
-            return Manoeuvre(self._commander.halt(now_s), limit="lease" if snapshot.lease_s <= 0.0 else "operator")
-        if self._rest is not None and self._rest[0] == task and now_s < self._chosen_s + RESTS_S - 0.01:
-            return self._rest[1]
+    def rest(self, task: RobotTask, now_s: float) -> tuple[Command, Manoeuvre] | None:
+        """The last decision, if that was to stand and need not be reconsidered yet."""
+        if self._rest is None or self._rest[0] != task or now_s >= self._chosen_s + RESTS_S - 0.01:
+            return None
+        return self._rest[1:]
+
+    def propose(self, snapshot: Snapshot, haste: float = 1.0) -> Options:
+        """The options of this period. ``haste`` above 1 makes progress count more against links and room."""
+        body, task = self.body, snapshot.task
         goal, enough_m = self._find_goal(snapshot, task)
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
-        aims, tracks, commands, crashes = self._roll_out(snapshot, state, course)
+        aims, tracks, commands, crashes = self._roll_out(snapshot, course)
         haste = max(haste, INSISTENCE if task.insists else 1.0)
         costs = price(Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste), len(self._kept), OPTIONS)
         totals = add_up(costs.values())
         totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
-        options = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
-        command = self._commander.choose(snapshot, state, totals[options], tracks[options], commands[options])
-        driven = int(options[command.row])
-        wish, self._kept, self._chosen_s = int(options[0]), aims[[options[0], driven]], now_s
-        path, figures = measure_rollout(tracks[wish], *snapshot.position, STEPS // 3, _FAR_STEPS)
+        rows = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
+        left_m = max(length(course.path) - float(enough_m[0]) - THERE_M * bool(task.escorts), 0.0)
+        self._proposal, tracks = _Proposal(aims[rows], tracks[rows[0]], course, left_m), tracks[rows]
+        speeds_m_s, turnings_rad_s, headings_rad = np.ascontiguousarray(commands[rows].T)
+        if body.takes == "paths":
+            speeds_m_s = np.array([*map(_set_off, tracks, speeds_m_s.tolist(), turnings_rad_s.tolist())])
+        return Options(totals[rows], speeds_m_s, turnings_rad_s, headings_rad, tracks[:, :, :2])
+
+    def conclude(self, snapshot: Snapshot, command: Command) -> Manoeuvre:
+        """The intention and the claim, given what has become of the last options."""
+        assert self._proposal is not None
+        (aims, wish, course, left_m), drive = self._proposal, command.drive
+        self._kept, self._chosen_s = aims[[0, command.row]], snapshot.time_s
+        path, figures = measure_rollout(wish, *snapshot.position, STEPS // 3, _FAR_STEPS)
         length_m, far_m, first_m_s, fastest_m_s, farthest_m = figures.tolist()
         stays = self._stays = farthest_m < 0.02 or fastest_m_s <= STANDS_M_S  # it would be told to stand
-        is_held = command.limit and math.hypot(*command.drive.velocity) < 0.3 * body.top_m_s
+        is_held = command.limit and math.hypot(*drive.velocity) < 0.3 * self.body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
-        steps = _DELAYED_STEPS[self._delay]
-        waits = stays and not command.limit and course.waits_for is not None
         manoeuvre = Manoeuvre(
-            command.drive,
-            command.track,
-            limit="stairs" if waits else command.limit,
-            because_of=course.waits_for if waits else command.because_of,
-            intention=None if stays else tracks[wish, steps, :2],
+            intention=None if stays else wish[_DELAYED_STEPS[self._delay], :2],
             claim=None if stays else self._claim(snapshot, path, length_m, far_m, first_m_s),
             path=course.path,
-            left_m=max(length(course.path) - float(enough_m[0]) - THERE_M * bool(task.escorts), 0.0),
-            costs={name: cost.item(wish) for name, cost in costs.items()},
+            left_m=left_m,
+            waits_for=course.waits_for if stays else None,
         )
-        rests = stays and manoeuvre.command.wheels is None and manoeuvre.track is None and not snapshot.hazards
-        self._rest = (task, manoeuvre) if rests else None
+        is_alone = not (snapshot.scene.persons or snapshot.passers_by)
+        rests = stays and is_alone and drive.wheels is None and command.track is None
+        self._rest = (snapshot.task, command, manoeuvre) if rests else None
         return manoeuvre
 
     def _find_goal(self, snapshot: Snapshot, task: RobotTask) -> tuple[Point, Floats]:
@@ -187,20 +190,23 @@ class Pilot:
         )
         return (x, y), np.maximum(gap_m - ahead_m, 0.0)
 
-    def _roll_out(self, snapshot: Snapshot, state: BodyState, course: Course) -> tuple[Floats, Floats, Floats, Floats]:
+    def _roll_out(self, snapshot: Snapshot, course: Course) -> tuple[Floats, Floats, Floats, Floats]:
         body, kept = self.body, self._kept.copy()
         kept[:, 4] -= min(snapshot.time_s - self._chosen_s, 1.0)
         for aim in kept:
             if aim[4] <= 0.0:
                 aim[:2], aim[4] = aim[2:4], 1.0
-        draws = self._chance.random((TRIES[not snapshot.hazards], 8))
-        dynamics, stairs = body.dynamics, snapshot.stairs
-        if stairs is not None and stairs.is_on_flight and stairs.climb_m_s is not None:
-            dynamics = (min(dynamics[0], stairs.climb_m_s), min(dynamics[1], stairs.climb_m_s), *dynamics[2:])
+        state, scene, dynamics = snapshot.state, snapshot.scene, body.dynamics
+        draws = self._chance.random((TRIES[not (scene.persons or snapshot.passers_by)], 8))
+        if scene.pace_m_s < dynamics.top_m_s:
+            pace_m_s = float(scene.pace_m_s)
+            dynamics = dynamics._replace(top_m_s=pace_m_s, reverse_m_s=min(dynamics.reverse_m_s, pace_m_s))
         aims = sample_aims(state, dynamics, kept, course.ways, draws)
-        persons = np.array([one.likely for one in snapshot.forecasts.values()]).reshape(-1, STEPS, 7)
-        room = body.wall_m - snapshot.slack_m, body.wall_m if snapshot.slack_m else 0.0, CRAWL_M_S
-        return aims, *roll_out(state, dynamics, aims, course.route, course.clearances, room, persons)
+        persons = np.array([one.likely for one in (*snapshot.forecasts.values(), *snapshot.passers_by)])
+        room = body.wall_m - scene.door_slack_m, body.wall_m if scene.door_slack_m else 0.0, CRAWL_M_S
+        return aims, *roll_out(
+            state, dynamics, aims, course.route, course.clearances, room, persons.reshape(-1, STEPS, 8)
+        )
 
     def _claim(self, snapshot: Snapshot, path: Floats, length_m: float, far_m: float, speed_m_s: float) -> Floats:
         """The first part of a wish: long enough to drive on until the next answer, and longer where that is free.
@@ -235,3 +241,11 @@ def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
         (*one.intention[0], *one.intention[0], one.ground_m + body.ground_m) for one in snapshot.teammates if one.stands
     ]
     return np.array(discs) if discs else NO_CAPSULES
+
+
+def _set_off(track: Floats, speed_m_s: float, turning_rad_s: float) -> float:
+    """The speed for a driver that follows a rollout's path. It turns by itself, so the first speed would be too low."""
+    if speed_m_s == 0.0 and abs(turning_rad_s) <= TURNS_RAD_S:
+        return 0.0
+    steps = max(int(np.searchsorted(np.cumsum(track[1:, 3]) * STEP_S, SETS_OFF_M)), round(SETS_OFF_S / STEP_S))
+    return max(speed_m_s, float(track[2 : steps + 2, 3].max()))

@@ -1,23 +1,24 @@
-"""All that a robot knows in one control period, as immutable values. Positions are metres in the map frame."""
+"""All that a robot's pilot knows in one control period, as immutable values. Positions are metres in the map frame."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 
 from agents.steering.stairs import Stairs
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.guard.body import BodyState
+from planning.guard.scene import Scene
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
+from planning.segments import NO_CAPSULES
 from planning.steering.rollouts import MOMENTS
 from protocol.messages import Point, RobotTask
-
-NO_CAPSULES: Final[Floats] = np.empty((0, 5))
 
 
 @lru_cache(maxsize=64)
@@ -69,47 +70,36 @@ class Teammate(NamedTuple):
 
 
 class PersonForecast(NamedTuple):
-    """Where a person will probably walk. It guides the robot, and no limit rests on it."""
+    """Where a person or a passer-by will probably walk. It guides the robot, and no limit rests on it."""
 
     paths: Floats
     """(p, MOMENTS, 2): the positions at each moment of a rollout that begins now."""
     likely: Floats
-    """(STEPS, 7): the likeliest path, as :func:`planning.steering.rollouts.roll_out` takes it."""
+    """(STEPS, 8): the likeliest path, as :func:`planning.steering.rollouts.roll_out` takes it."""
     radius_m: float
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
 class Snapshot:
-    """What the cost terms and the limits of one robot go by."""
+    """What the pilot of one robot goes by."""
 
     time_s: float
     position: Point
-    heading_rad: float | None = None
-    """Counter-clockwise from the x axis; None if the driver gives none."""
-    is_bumped: bool = False
-    """Whether something has just stopped the body."""
+    state: BodyState
+    """Where its rollouts begin."""
+    scene: Scene
+    """What its guard will judge by."""
     floor: SteeredFloor
     base: Point
-    task: RobotTask | None
-    """None: the robot is to hold."""
-    lease_s: float
-    """For how much longer the leader's orders are in force."""
-    ground: Floats
-    """(g, 5): the capsules on which the robot may drive."""
+    task: RobotTask
     teammates: Sequence[Teammate] = ()
     """The teammates that are heard, or were a moment ago."""
     silent: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(s, 5): the ground of robots that will not make way."""
     forecasts: Mapping[str, PersonForecast] = field(default_factory=dict)
     """The forecasts of the persons who are near, or whom this robot escorts."""
-    hazards: Mapping[str, Floats] = field(default_factory=dict)
-    """Person → from where they may come, (h, 7), as :func:`planning.steering.stopping.give_way` takes it."""
-    hits: Floats | None = field(default_factory=lambda: NO_CAPSULES)
-    """(n, 5): discs around the hits of the last scan that the robot's centre has to stay out of. None: the scanner
-    has fallen silent."""
-    slack_m: float = 0.0
-    """By how much the robot may come nearer to walls at a crawl, because its scanner shows it a narrow door."""
+    passers_by: Sequence[PersonForecast] = ()
     stairs: Stairs | None = None
     """None on a single floor."""
     things: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """(t, 5): those of the hits that are neither on the map nor on a known body, without a radius."""
+    """(t, 5): the hits of the last scan that are neither on the map nor on a known or moving body, without a radius."""

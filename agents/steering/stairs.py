@@ -8,12 +8,13 @@ taken the stairs.
 from __future__ import annotations
 
 import math
+from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 import numpy as np
 
-from planning.arrays import Bools, Floats
-from planning.building import Building, Gate
+from planning.arrays import Floats
+from planning.building import Building
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length
 from planning.plane import beside, find_jumps
@@ -25,9 +26,6 @@ BEYOND_M: Final = 0.7
 WAITS_M: Final = 1.3
 """It waits so far in front of a gate, from where it sees along the flight."""
 
-STOPS_M: Final = 0.1
-"""A robot that may not enter a flight keeps its front so far from the first step."""
-
 
 class Stairs(NamedTuple):
     """What a robot knows of the stairs in one control period."""
@@ -37,7 +35,7 @@ class Stairs(NamedTuple):
     """The one that the robot is in."""
     climb_m_s: float | None
     """The robot's pace on a flight; None if it takes none."""
-    barred: dict[int, str]
+    barred: Mapping[int, str]
     """The layer of each flight that it must not enter → the person who may be on it."""
 
     @property
@@ -80,33 +78,3 @@ def localise(path: Floats, routes: GeodesicMap, stairs: Stairs) -> LocalPath:
     if math.dist(path[0], near[-1]) < BEYOND_M and routes.environment.line_of_sight(path[0], gate.at(layer, beyond_m)):
         near = path[:1]  # it need not pass the very middle
     return LocalPath(np.vstack([near, routes.nearest(gate.at(layer, beyond_m))]), max(rest_m - BEYOND_M, 0.0))
-
-
-def permit(stairs: Stairs, stops: Floats, radius_m: float) -> list[tuple[Bools, str | None]]:
-    """At which speeds the stairs permit some commands, each time with the person who is the reason.
-
-    Args:
-        stairs: of a robot that climbs.
-        stops: (n, SPEEDS, k, 4): the stopping tracks (:mod:`planning.steering.stopping`).
-        radius_m: of the robot, with the error of its pose.
-    """
-    assert stairs.climb_m_s is not None
-    if stairs.is_on_flight:  # its rollouts are no faster than its pace there
-        return []
-    found: list[tuple[Bools, str | None]] = []
-    for gate in stairs.building.gates_of[stairs.layer]:
-        inside_m, is_before = _measure(gate, stairs.layer, stops[..., :2], radius_m)
-        if (inside_m > -radius_m - STOPS_M)[is_before].any():
-            if gate.flight in stairs.barred:
-                enters = is_before & (inside_m > np.maximum(inside_m[..., :1], -radius_m - STOPS_M) + 1e-9)
-            else:
-                enters = is_before & (inside_m > 0.0) & (stops[..., 3] > stairs.climb_m_s + 1e-9)
-            found.append((np.asarray(~enters.any(axis=2)), stairs.barred.get(gate.flight)))
-    return found
-
-
-def _measure(gate: Gate, layer: int, points: Floats, radius_m: float) -> tuple[Floats, Bools]:
-    """How far points (..., 2) are onto a flight, metres, and which of them are in front of its gate or just beyond."""
-    arms, (u, v) = points - gate.at(layer), gate.inward
-    inside_m = arms @ (u, v)
-    return inside_m, (np.abs(arms @ (-v, u)) <= 0.5 * gate.width_m) & (inside_m <= BEYOND_M + radius_m)

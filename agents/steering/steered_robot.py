@@ -11,16 +11,13 @@ from msgspec import structs
 from agents.briefing import Rates, RobotTraits
 from agents.records import LogLine
 from agents.rhythm import EARLY_S
-from agents.role import Drive, Effect, Event, Heard, Record, Woken
+from agents.role import Effect, Event, Heard, Record, Woken
 from agents.steering.driver_seat import DriverSeat
 from agents.team.allegiance import Allegiance
 from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders
-from agents.wording import describe_hold_up
+from agents.wording import describe_braking, describe_hold_up
 from protocol.messages import MapRevision, Point, State
-
-TURNS_S: Final = 0.5
-"""A robot without a pose may turn on the spot for so long on one command."""
 
 RETREATS: Final = "no leader: retreating to where one was last heard"
 
@@ -60,8 +57,7 @@ class SteeredRobot:
         """Where its last scan shows the person."""
         self._name, self._seat, self._allegiance, self._orders = name, seat, allegiance, orders
         self._revision, self._report = revision, SelfReport(rates, "robot", robot.radius_m, now_s)
-        self._period_s, self._braking_s = 1.0 / rates.control_hz, robot.braking_s
-        self._steered_s = self._drove_s = -math.inf
+        self._period_s, self._steered_s = 1.0 / rates.control_hz, -math.inf
         self._complaint = ""
 
     @property
@@ -84,11 +80,9 @@ class SteeredRobot:
         orders, latest = self._orders.in_force(now_s), self._orders.latest
         lease_s = 0.0 if orders is None else self._allegiance.obeyed_until_s - now_s
         tasks = () if orders is None else orders.tasks
-        command, state = self._seat.drive(woken, tasks, lease_s, now_s, may_retreat=not self._is_held())
+        command, state = self._seat.drive(woken, tasks, lease_s, now_s, is_held=self._is_held())
         turns_back = state.mode == "retreating" and (self.said is None or self.said.mode != "retreating")
-        self._steered_s, self._drove_s = now_s, now_s if command.velocity != (0.0, 0.0) else self._drove_s
-        if woken.lost and self._may_turn(now_s):
-            command = Drive((0.0, 0.0), min(TURNS_S, lease_s), may_turn=True)
+        self._steered_s, has_braked_well = now_s, self.said is None or self.said.brakes_m_s2 is None
         self.said = state = structs.replace(
             state,
             mode=state.mode if state.mode == "retreating" or (latest is not None and latest.decision) else "waiting",
@@ -97,13 +91,10 @@ class SteeredRobot:
             person_at=self.person_at,
         )
         self.state = None if woken.lost else state
-        lines = [Record(LogLine(level="warning", text=RETREATS))] if turns_back else self._explain(state)
+        lines: list[Effect] = [Record(LogLine(level="warning", text=RETREATS))] if turns_back else self._explain(state)
+        if has_braked_well and state.brakes_m_s2 is not None:
+            lines.append(Record(LogLine(level="warning", text=describe_braking(self._name))))
         return [command, *lines, *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
-
-    def _may_turn(self, now_s: float) -> bool:
-        """Whether the body stands, a leader's orders are in force, and no operator holds the team or this robot."""
-        stands = now_s >= self._drove_s + self._braking_s + 2.0 * self._period_s
-        return stands and self._orders.in_force(now_s) is not None and not self._is_held()
 
     def _is_held(self) -> bool:
         """Whether an operator has stopped the team or this robot, by the last orders that it knows."""

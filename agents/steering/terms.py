@@ -1,19 +1,19 @@
 """The cost terms by which a robot chooses among its rollouts. A new concern is a new function in :data:`TERMS`.
 
-Costs have no unit; only their ratios count. They are preferences: :mod:`agents.steering.limits` keeps the robot safe.
+Costs have no unit; only their ratios count. They are preferences: :mod:`planning.guard` keeps the robot safe.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.steering.body import SteeredBody
+from agents.scene.body import SteeredBody
 from agents.steering.course import Course
-from agents.steering.snapshot import Snapshot, standing_at
+from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
 from planning.arrays import Floats, Ints
 from planning.steering.costs import (
     find_entries,
@@ -57,6 +57,9 @@ DETOUR, STAYS_STEPS = 1.2, 15
 
 PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
 """Room wanted between the discs of robot and person, metres, and the cost of each metre that it lacks at a moment."""
+
+PASSER_BY: Final = ((0.35, 4.0),)
+"""The same for a passer-by."""
 
 BLIND_M, BLIND = 0.6, 1.0
 """Room and cost for a blind corner that a lost person may come round. It is low, because each door has two such
@@ -109,8 +112,7 @@ def driving(rollouts: Rollouts) -> Floats:
 
 def facing(rollouts: Rollouts) -> Floats | None:
     """For an escort on wheels: facing away from its way. So it turns while it waits, and not when it should go."""
-    task = rollouts.snapshot.task
-    if task is None or task.escorts is None or rollouts.body.takes != "velocities":
+    if rollouts.snapshot.task.escorts is None or rollouts.body.takes != "velocities":
         return None
     return FACING * measure_facing(rollouts.tracks, rollouts.course.ways, FACING_MOMENT)
 
@@ -147,6 +149,17 @@ def detour(rollouts: Rollouts) -> Floats | None:
 
 def near_person(rollouts: Rollouts) -> Floats | None:
     """Coming near to a path on which a person may walk. So a person who turns round sweeps the robots aside."""
+    return _price_nearness(rollouts, rollouts.snapshot.forecasts.values(), PERSON)
+
+
+def near_passer_by(rollouts: Rollouts) -> Floats | None:
+    """Coming near to where a passer-by is heading. So a robot passes at a distance, and the guard need not stop it."""
+    return _price_nearness(rollouts, rollouts.snapshot.passers_by, PASSER_BY)
+
+
+def _price_nearness(
+    rollouts: Rollouts, forecasts: Iterable[PersonForecast], prices: Sequence[tuple[float, float]]
+) -> Floats | None:
     costs = [
         measure_nearness(
             rollouts.tracks,
@@ -154,22 +167,25 @@ def near_person(rollouts: Rollouts) -> Floats | None:
             np.full(len(one.paths), rollouts.body.radius_m + one.radius_m + room_m),
             np.full((len(one.paths), MOMENTS), weight / len(one.paths)),
         )
-        for one in rollouts.snapshot.forecasts.values()
-        for room_m, weight in PERSON
+        for one in forecasts
+        for room_m, weight in prices
     ]
     return add_up(costs) if costs else None
 
 
 def near_blind_corner(rollouts: Rollouts) -> Floats | None:
-    """Passing close to a corner that a lost person may come round. The limit only makes the robot creep there."""
-    if not rollouts.snapshot.hazards:
-        return None
-    hazards = np.concatenate([*rollouts.snapshot.hazards.values()])
-    corners = hazards[(hazards[:, 5] > 0.0) & (hazards[:, 6] > 0.0)]
-    if not len(corners):
-        return None
-    standing, weights = np.repeat(corners[:, None, :2], MOMENTS, axis=1), np.full((len(corners), MOMENTS), BLIND)
-    return measure_nearness(rollouts.tracks, standing, corners[:, 2] + BLIND_M, weights)
+    """Passing close to a corner that a lost person may come round. The guard only makes the robot creep there."""
+    costs = [
+        measure_nearness(
+            rollouts.tracks,
+            np.repeat(one.places[:, None], MOMENTS, axis=1),
+            one.touch_m + BLIND_M,
+            np.full((len(one.places), MOMENTS), BLIND),
+        )
+        for one in rollouts.snapshot.scene.persons
+        if one.top_m_s and one.creep_m_s
+    ]
+    return add_up(costs) if costs else None
 
 
 TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
@@ -180,9 +196,10 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     near_teammate,
     detour,
     near_person,
+    near_passer_by,
     near_blind_corner,
 )
-"""Each returns the cost (c,) of every rollout, or None if it does not apply. The recording shows its name."""
+"""Each returns the cost (c,) of every rollout, or None if it does not apply."""
 
 
 def add_up(costs: Iterable[Floats]) -> Floats:
@@ -219,7 +236,7 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
         one.task is not None and not one.task.behind and one.task.escorts not in (None, *forecasts) for one in mates
     )
     task = snapshot.task
-    each_mate = MATE_LEFT if task is not None and task.escorts and not task.behind else MATE_CUT_OFF
+    each_mate = MATE_LEFT if task.escorts and not task.behind else MATE_CUT_OFF
     weights = [0.0, *(OUT_OF_CONTACT if is_end else each_mate for is_end in ends), CUT_OFF]
     paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
     chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])

@@ -37,6 +37,7 @@ _CAUSES: Final = {
     "operator": "a task",
     "walls": "room beside walls",
     "scan": "a free scan",
+    "passer_by": "passers-by",
     "choice": "links or room",
     "stuck": "stuck wheels",
 }

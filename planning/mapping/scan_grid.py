@@ -51,8 +51,6 @@ class HitKinds(NamedTuple):
     explained: Bools
     """At a wall or a thing of the map."""
     on_open_floor: Bools
-    sudden: Bools
-    """On open floor, in a cell that this robot has just seen free."""
 
 
 class ScanGrid:
@@ -111,8 +109,7 @@ class ScanGrid:
         """What hits (m, 2), metres, are, before their scan is added."""
         i, j = np.clip(np.floor(hits / CELL_M) - self._corner, 0, TILES * TILE - 1).astype(np.int64).T
         flags = self._flags[i, j]
-        on_open_floor = flags & (FLOOR | EXPLAINED) == FLOOR
-        return HitKinds(flags & EXPLAINED > 0, on_open_floor, on_open_floor & (self._odds[i, j] <= FREE_UP_TO))
+        return HitKinds(flags & EXPLAINED > 0, flags & (FLOOR | EXPLAINED) == FLOOR)
 
     def contradictions(self) -> dict[Index, tuple[int, int]]:
         """Tile → how many of its cells are occupied, and how many free, against the map; only tiles that have any."""

@@ -1,6 +1,6 @@
 """The geometry of ground: how much of a claim is free, and which capsules a robot still needs.
 
-Ground is an array of capsules (:mod:`planning.steering.segments`), in metres in the map frame.
+Ground is an array of capsules (:mod:`planning.segments`), in metres in the map frame.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats
 from planning.kernel import callee, kernel
-from planning.steering.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
+from planning.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
 
 LEEWAY_M: Final = 0.15
 """Where it is free, a robot is granted so much on either side of its claim, so that it can change its mind."""
@@ -30,7 +30,7 @@ def grant_claim(claim: Floats, radius_m: float, taken: Floats, bounds: Floats) -
 
     A robot that is at the edge of another's ground already, or in it after a push, is granted a way out: the part of
     its claim that leads no nearer, with all leeway on the far side. Between two such grounds, the way out begins up to
-    :data:`planning.steering.stopping.ONTO_M` beside the robot.
+    :data:`planning.guard.tracks.ONTO_M` beside the robot.
 
     Args:
         claim: (k, 2), k ≥ 2: a path from the robot's position on.

@@ -8,22 +8,16 @@ the cheapest rollout is taken as it is: the mean of two ways round a pillar lead
 from __future__ import annotations
 
 import math
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 
 from planning.arrays import Floats
+from planning.guard.body import BodyState, Dynamics, advance
+from planning.guard.tracks import approach_m
 from planning.kernel import callee, kernel
 from planning.plane import PITCH_M
 from planning.steering.window import Grid, interpolate, look_up_way
-
-Dynamics: TypeAlias = tuple[float, float, float, float, float, float]
-"""Of a body: greatest speed forward and in reverse (m/s), acceleration (m/s²), turning rate (rad/s) and its change
-(rad/s²), and the time between two commands (s). A body with infinite acceleration takes any velocity
-at once."""
-
-BodyState: TypeAlias = tuple[float, float, float, float, float]
-"""x, y, heading, speed along the heading (m/s), and turning rate (rad/s)."""
 
 STEP_S: Final = 0.1
 STEPS: Final = 24
@@ -37,31 +31,8 @@ MOMENT_S: Final = STEP_S * STEPS_PER_MOMENT
 ALONG_ROUTE: Final = 100.0
 """In place of a heading: pursue the route."""
 
-PERSON_M_S2: Final = 6.0
-"""Greatest acceleration of a person: twice what walkers need, who take most of a second to turn round."""
-
 TURN_SHARE: Final = 0.4
 """A robot turns so fast that it takes out this share of the error of its heading in each period."""
-
-
-@kernel
-def approach_m(away_m_s: float, top_m_s: float, within_s: float) -> float:
-    """How much nearer a person can be after some time, who walks away at a speed now; 0 if they cannot be back."""
-    away_m_s = max(-top_m_s, min(away_m_s, top_m_s))
-    turns_s = min(within_s, (away_m_s + top_m_s) / PERSON_M_S2)
-    return max((0.5 * PERSON_M_S2 * turns_s - away_m_s) * turns_s + top_m_s * (within_s - turns_s), 0.0)
-
-
-@kernel
-def advance(state: BodyState, speed: float, turning: float, for_s: float, dynamics: Dynamics) -> BodyState:
-    """The state of a body on wheels that has been told a speed and a turning rate for a short time."""
-    x, y, heading, v, w = state
-    gain, turn_gain = dynamics[2] * for_s, dynamics[4] * for_s
-    next_v, next_w = v + max(-gain, min(gain, speed - v)), w + max(-turn_gain, min(turn_gain, turning - w))
-    middle, forth = heading + 0.25 * (w + next_w) * for_s, 0.5 * (v + next_v) * for_s
-    if forth == 0.0:  # most of a stopping track, and many rollouts, need no sine
-        return x, y, 2.0 * middle - heading, next_v, next_w
-    return x + forth * math.cos(middle), y + forth * math.sin(middle), 2.0 * middle - heading, next_v, next_w
 
 
 @kernel
@@ -78,7 +49,7 @@ def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, 
         ways: the way left to the goal.
         draws: (c, 8), uniform from 0 to 1; c ≥ k + 4.
     """
-    x, y, heading, top, reverse = state[0], state[1], state[2], dynamics[0], dynamics[1]
+    x, y, heading, top, reverse = state.x_m, state.y_m, state.heading_rad, dynamics.top_m_s, dynamics.reverse_m_s
     downhill, least = heading, math.inf
     for turn in range(16):
         angle = turn * math.pi / 8.0
@@ -125,15 +96,16 @@ def _pace_behind(
     x: float, y: float, heading: float, persons: Floats, step: int, dynamics: Dynamics, clearances: Grid
 ) -> float:
     """About the speed to which the limit of the persons would hold a robot that drives in a direction."""
-    top, allowed = dynamics[0], dynamics[0]
+    top, allowed = dynamics.top_m_s, dynamics.top_m_s
     for p in range(len(persons)):
         u, v = persons[p, step, 0] - x, persons[p, step, 1] - y
         apart_m, unaware_s, walks_m_s = persons[p, step, 4], persons[p, step, 5], persons[p, step, 6]
-        gap_m, brakes_s = math.sqrt(u * u + v * v) + 1e-9, top / dynamics[2]
+        gap_m, brakes_s = math.sqrt(u * u + v * v) + 1e-9, top / dynamics.brake_m_s2
         if gap_m > apart_m + (top + walks_m_s) * (unaware_s + brakes_s):
             continue
         u, v = u / gap_m, v / gap_m
         towards, away = u * math.cos(heading) + v * math.sin(heading), persons[p, step, 2] * u + persons[p, step, 3] * v
+        away = min(away, persons[p, step, 7])
         stands_m = apart_m + approach_m(away, walks_m_s, unaware_s)
         drives_m = max(towards, 0.0) * top * (unaware_s + 0.5 * brakes_s)
         free_m = apart_m + drives_m + approach_m(away, walks_m_s, unaware_s + brakes_s)
@@ -156,19 +128,20 @@ def roll_out(
         route: (m, 2), m ≥ 1: evenly spaced points from the robot on.
         clearances: the distances to walls.
         room: the least clearance, metres; the clearance below which the robot crawls; and its speed there.
-        persons: (p, STEPS, 7): for each person and step the likely position and velocity, the distance at which the
-            robot has to stand, the time for which it would not react, and the person's greatest speed.
+        persons: (p, STEPS, 8): for each person or passer-by and each step, the likely position and velocity, the
+            distance at which the robot has to stand, the time for which it would not react, their greatest speed, and
+            the greatest speed away from the robot that the guard would count on.
 
     Returns:
-        The tracks (c, STEPS + 1, 5), each a :data:`BodyState` from the start on. The commands (c, 3) of the first
+        The tracks (c, STEPS + 1, 5), each a :class:`BodyState` from the start on. The commands (c, 3) of the first
         step: speed, turning rate, and the heading aimed at. For each rollout the speed at which it has met a wall and
         the step of that, (c, 2); zeros if it has met none.
     """
     tracks, commands = np.empty((len(aims), STEPS + 1, 5)), np.zeros((len(aims), 3))
     crashes, (values, x0, y0, cell_m) = np.zeros((len(aims), 2)), clearances
-    at_start = interpolate(values, x0, y0, cell_m, state[0], state[1])
-    least_m, is_nimble = min(room[0], at_start - 0.002), dynamics[2] == math.inf
-    period_s = max(dynamics[5], STEP_S)  # with fewer commands, each has to be gentler
+    at_start = interpolate(values, x0, y0, cell_m, state.x_m, state.y_m)
+    least_m, is_nimble = min(room[0], at_start - 0.002), dynamics.brake_m_s2 == math.inf
+    period_s = max(dynamics.period_s, STEP_S)  # with fewer commands, each has to be gentler
     for c in range(len(aims)):
         now, nearest, clearance = state, 0, at_start
         for step in range(STEPS + 1):
@@ -177,29 +150,35 @@ def roll_out(
             if step == STEPS or crashes[c, 0] > 0.0:
                 continue
             column = 2 if step * STEP_S >= max(aims[c, 4], STEP_S) else 0
-            x, y, aim, speed = now[0], now[1], aims[c, column], aims[c, column + 1]
+            x, y, aim, speed = now.x_m, now.y_m, aims[c, column], aims[c, column + 1]
             if aim == ALONG_ROUTE:
-                ahead_m = 1.2 * period_s * abs(speed) if is_nimble else 0.25 + 0.3 * abs(now[3])
+                ahead_m = 1.2 * period_s * abs(speed) if is_nimble else 0.25 + 0.3 * abs(now.speed_m_s)
                 nearest, aim, left_m = _pursue(route, nearest, x, y, ahead_m)
-                speed = min(abs(speed), math.sqrt(dynamics[2] * left_m + 1e-9) if left_m else 0.0)
+                speed = min(abs(speed), math.sqrt(dynamics.brake_m_s2 * left_m + 1e-9) if left_m else 0.0)
                 speed = min(speed, (1.0 if is_nimble else 0.6) * left_m / period_s)
-                aim = aim if left_m > 0.03 or is_nimble else now[2]
+                aim = aim if left_m > 0.03 or is_nimble else now.heading_rad
             if clearance < room[1]:
                 speed = max(-room[2], min(speed, room[2]))
-            off = aim - now[2]
+            off = aim - now.heading_rad
             off -= 2.0 * math.pi * math.floor((off + math.pi) / (2.0 * math.pi))
-            turning = 0.0 if is_nimble else max(-dynamics[3], min(dynamics[3], TURN_SHARE * off / period_s))
+            turning = (
+                0.0
+                if is_nimble
+                else max(-dynamics.turning_rad_s, min(dynamics.turning_rad_s, TURN_SHARE * off / period_s))
+            )
             speed *= 1.0 if is_nimble else max(0.0, 1.0 - 0.45 * off * off)
             if not is_nimble and speed != 0.0 and abs(off) > 0.05:
                 # As the limit of the walls would, it brakes for a wall straight ahead, and turns on.
-                ahead_m = math.copysign(0.05 + 0.5 * now[3] ** 2 / dynamics[2], speed) + STEP_S * now[3]
-                course = now[2] + 0.5 * STEP_S * now[4] * abs(now[3])
+                ahead_m = (
+                    math.copysign(0.05 + 0.5 * now.speed_m_s**2 / dynamics.brake_m_s2, speed) + STEP_S * now.speed_m_s
+                )
+                course = now.heading_rad + 0.5 * STEP_S * now.turning_rad_s * abs(now.speed_m_s)
                 ahead = interpolate(
                     values, x0, y0, cell_m, x + ahead_m * math.cos(course), y + ahead_m * math.sin(course)
                 )
                 speed = 0.0 if ahead < min(least_m + 0.01, clearance) else speed
             if len(persons) and speed != 0.0:
-                course = (aim if is_nimble else now[2]) + (math.pi if speed < 0.0 else 0.0)
+                course = (aim if is_nimble else now.heading_rad) + (math.pi if speed < 0.0 else 0.0)
                 allowed = _pace_behind(x, y, course, persons, step, dynamics, clearances)
                 commands[c, 0] = speed if step == 0 else commands[c, 0]  # the limit itself decides on the first step
                 speed = max(-allowed, min(speed, allowed))
@@ -207,11 +186,11 @@ def roll_out(
                 commands[c, 0] = speed
             if step == 0:
                 commands[c, 1], commands[c, 2] = turning, aim
-            after = advance((x, y, aim, speed, 0.0) if is_nimble else now, speed, turning, STEP_S, dynamics)
-            clearance = interpolate(values, x0, y0, cell_m, after[0], after[1])
-            if clearance < least_m and abs(now[3]) + abs(after[3]) > 0.0:
-                crashes[c, 0], crashes[c, 1] = max(abs(after[3]), 0.05), step
-                now = (x, y, now[2], 0.0, 0.0)
+            after = advance(BodyState(x, y, aim, speed, 0.0) if is_nimble else now, speed, turning, STEP_S, dynamics)
+            clearance = interpolate(values, x0, y0, cell_m, after.x_m, after.y_m)
+            if clearance < least_m and abs(now.speed_m_s) + abs(after.speed_m_s) > 0.0:
+                crashes[c, 0], crashes[c, 1] = max(abs(after.speed_m_s), 0.05), step
+                now = BodyState(x, y, now.heading_rad, 0.0, 0.0)
             else:
                 now = after
     return tracks, commands, crashes

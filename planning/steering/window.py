@@ -13,7 +13,7 @@ import numpy as np
 
 from planning.arrays import Floats
 from planning.kernel import kernel
-from planning.steering.segments import distance_to_capsules, distance_to_segment
+from planning.segments import distance_to_capsules, distance_to_segment
 
 Grid: TypeAlias = tuple[Floats, float, float, float]
 """The values (n, n) at the nodes, by column and row; x and y of the first node; the distance between two nodes."""

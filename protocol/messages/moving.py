@@ -48,6 +48,8 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     if no limit binds."""
     waits_for: Name | None = None
     """The person or teammate behind that limit; null if there is none."""
+    passer_by: bool = False
+    """True if that limit is ``scan``, and the robot gives way to somebody who moves in its scans."""
     in_door: bool = False
     """True if the robot is held up, and its map shows a door where it or that teammate is."""
     escorts: Name | None = None
@@ -97,6 +99,8 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """Null for the base station, and for a robot that drives in stages."""
     ground: GroundReport | None = None
     """Null in a team that drives in stages."""
+    brakes_m_s2: Extent | None = None
+    """The braking that the robot counts on, because it has braked worse than its scenario says; else null."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):

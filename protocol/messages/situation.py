@@ -133,7 +133,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
 
     cause: Name
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
-    ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_off_floor``,
+    ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
+    ``robot_off_floor``,
     ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``, ``no_relief``, ``battery_low`` or
     ``battery_empty``. Later versions may add more."""
     who: Name | None = None

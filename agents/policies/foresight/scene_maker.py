@@ -189,7 +189,7 @@ def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel
 
 
 def _keeps_off_m(team: Team, rates: Rates, ranging: Ranging) -> float:
-    """About how near to the person a robot has to wait (:mod:`agents.steering.hazards`), between centres."""
+    """About how near to the person a robot has to wait (:mod:`agents.scene.hazards`), between centres."""
     unnoticed_s = 2.0 / rates.control_hz + (0.0 if team.all_announce else 1.0 / ranging.rate_hz)
     touching_m = team.envelope.clear_radius_m + team.person_radius_m
     return touching_m + team.person_speed_m_s * unnoticed_s + FORESIGHT_COSTS.unsure_m

@@ -1,7 +1,7 @@
 """The person has the right of way before a robot that drives in stages.
 
 The rule is that of robots that steer themselves: a robot always stands before the person can touch its front
-(:mod:`agents.steering.hazards`). But this robot has to keep to its certified path. So it only slows down or waits, and
+(:mod:`agents.scene.hazards`). But this robot has to keep to its certified path. So it only slows down or waits, and
 never makes way.
 """
 
@@ -15,10 +15,12 @@ import numpy as np
 from agents.briefing import Rates
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg, slowed
-from agents.steering.body import SteeredBody
-from agents.steering.hazards import HazardFinder
+from agents.scene.body import SteeredBody
+from agents.scene.hazards import HazardFinder
+from agents.scene.vicinity import Vicinity
 from agents.steering.snapshot import SteeredFloor
-from planning.steering.stopping import STANDS_M_S, give_way, list_speeds, stop_along
+from planning.guard.limits import yield_to
+from planning.guard.stopping import StoppingTracks, list_speeds, stop_along
 from protocol.messages import Point
 
 
@@ -51,19 +53,22 @@ class RightOfWay:
             now_s: the present time.
         """
         body, before_m_s = self._body, self._fastest_m_s(now_s)
-        granted, hazards = leg, self._hazards.find(position, self._unhindered, self._floor, now_s)
-        if leg != STANDING and hazards is not None:
+        granted, hazards = leg, self._hazards.find(Vicinity(self._floor, position), self._unhindered, now_s).hazards
+        if leg != STANDING and hazards:
             wished_m_s, step = math.hypot(*leg.velocity), slowed(leg, position, 1.0, body.lasts_s)
             path, speeds = np.array([[position, *step.way]]), list_speeds(0.0, np.array([wished_m_s]), math.inf)
-            stops = stop_along(path, (before_m_s, before_m_s), body.dynamics[2], speeds, body.late_s, body.lasts_s)
-            permitted = speeds[give_way(stops, hazards) & (speeds > STANDS_M_S)].tolist()  # slower ones pass any hazard
+            found = stop_along(
+                path, before_m_s, before_m_s, body.dynamics.brake_m_s2, speeds, body.late_s, body.lasts_s
+            )
+            permits = [yield_to(hazard, StoppingTracks(speeds, *found)) for hazard in hazards]
+            permitted = speeds[np.all([speeds > 0.0, *permits], axis=0)].tolist()
             granted = slowed(leg, position, permitted[0] / wished_m_s, body.lasts_s) if permitted else STANDING
         self._speed_m_s, self.waits = math.hypot(*granted.velocity), granted == STANDING != leg
         return granted
 
     def _fastest_m_s(self, now_s: float) -> float:
         """The greatest speed that the body can have now. It obeys late, and then loses speed at a steady rate."""
-        late_s, gain_m_s2 = self._body.late_s, self._body.dynamics[2]
+        late_s, gain_m_s2 = self._body.late_s, self._body.dynamics.brake_m_s2
         if gain_m_s2 == math.inf:
             return 0.0
         told = (*self._told, (self._speed_m_s, now_s))

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from agents.briefing import Briefing
 from agents.policies.roadmap import Roadmap
-from agents.steering.body import SteeredBody
-from agents.steering.hazards import HazardFinder
+from agents.scene.body import SteeredBody
+from agents.scene.hazards import HazardFinder
 from agents.steering.snapshot import SteeredFloor
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports

@@ -11,6 +11,7 @@ const HOLD_UPS = new Map([
   ["operator", "a task"],
   ["walls", "room beside a wall"],
   ["scan", "a free scan"],
+  ["passer_by", "a passer-by"],
   ["person", "the person"],
   ["ground", "the leader's grant"],
   ["stairs", "the person on the stairs"],
@@ -24,9 +25,9 @@ const HOLD_UPS = new Map([
  */
 export function describeDriving({ driving, place }, rooms) {
   if (!driving) return "";
-  const { activity, limit, waits_for, in_door, intention } = driving;
+  const { activity, limit, waits_for, passer_by, in_door, intention } = driving;
   const stays = activity === "blocked" || (activity === "waiting" && !intention?.length);
-  const cause = activity === "stuck" ? "stuck" : limit || (stays ? "choice" : "");
+  const cause = activity === "stuck" ? "stuck" : passer_by ? "passer_by" : limit || (stays ? "choice" : "");
   if (!cause) return activity === "resting" ? "rests" : "drives freely";
   const named = waits_for && waits_for !== "agent" ? shortened(waits_for, 18) : "";
   const what =

@@ -101,6 +101,7 @@ export interface Driving {
   activity: "resting" | "driving" | "waiting" | "blocked" | "stuck";
   limit?: string;
   waits_for?: string;
+  passer_by?: boolean;
   in_door?: boolean;
   escorts?: string;
   intention?: Point[];

@@ -12,17 +12,18 @@ from random import Random
 import numpy as np
 import shapely
 
-from agents.steering.body import SteeredBody
+from agents.scene.body import SteeredBody
 from agents.steering.ground_book import GroundBook, GroundNeed
 from agents.steering.held_ground import HeldGround
+from planning.guard.body import Dynamics
 from protocol.election.roster import Roster
 from protocol.messages import Authority, Grants, Term
 
 PERIOD_S, GROUND_M, ROUNDING_M = 0.1, 0.25, 0.01
 BODY = SteeredBody(
-    takes="steps", dynamics=(1.5, 0.0, math.inf, 3.0, 10.0, PERIOD_S), late_s=0.0, lasts_s=0.15, radius_m=0.2,
-    pose_error_m=0.0, clear_m=GROUND_M, wall_m=GROUND_M, door_m=GROUND_M, ground_m=GROUND_M, usual_s=0.0,
-    tracking_m=0.0,
+    takes="steps", dynamics=Dynamics(1.5, 0.0, math.inf, math.inf, 3.0, 10.0, PERIOD_S), late_s=0.0, lasts_s=0.15,
+    radius_m=0.2, pose_error_m=0.0, clear_m=GROUND_M, wall_m=GROUND_M, door_m=GROUND_M, ground_m=GROUND_M,
+    usual_s=0.0, tracking_m=0.0,
 )  # fmt: skip
 
 

@@ -6,18 +6,21 @@ import pytest
 
 from agents.role import Drive
 from agents.steering.activity import ActivityWatch
-from agents.steering.pilot import Manoeuvre
+from agents.steering.commander import Command
+from tests.planning.guard.scenes import hazard_at
 
 FORTH, STAND = Drive((1.0, 0.0), 0.15, wheels=(1.0, 0.0)), Drive((0.0, 0.0), 0.15)
 TURN, ALONG = Drive((0.0, 0.0), 0.15, wheels=(0.0, 1.5)), Drive((1.0, 0.0), 0.2, ((9.0, 0.0),))
 
 
-def activities(command, pose, limit="", pose_error_m=0.05):
+def activities(command, pose, limit="", pose_error_m=0.05, cause=None):
     """One for each tenth of twelve seconds."""
     watch, found = ActivityWatch(pose_error_m, 1.0), []
     for tenth in range(120):
         x_m, heading_rad = pose(0.1 * tenth)
-        watch.note((x_m, 0.0), heading_rad, (20.0, 0.0), Manoeuvre(command, left_m=5.0, limit=limit), 0.1 * tenth)
+        watch.note(
+            (x_m, 0.0), heading_rad, (20.0, 0.0), Command(command, limit=limit, because_of=cause), 5.0, 0.1 * tenth
+        )
         found.append(watch.activity)
     return found
 
@@ -48,9 +51,13 @@ def test_a_robot_that_waits_is_stuck_only_if_its_scanner_holds_it(limit, later):
     assert set(found[:29]) == {"waiting"} and set(found[32:]) == {later}
 
 
+def test_a_robot_that_gives_way_to_a_passer_by_is_not_stuck():
+    assert activities(STAND, lambda _: (0.0, 0.0), "scan", cause=hazard_at(1.0, 0.0, who=None))[-1] == "blocked"
+
+
 def test_a_robot_that_sets_off_after_dithering_is_not_stuck_for_obeying_late():
     watch, creep = ActivityWatch(0.05, 1.0), Drive((0.03, 0.0), 0.15, wheels=(0.03, 0.0))
     for tenth in range(80):
-        manoeuvre = Manoeuvre(creep if tenth < 50 else FORTH, left_m=5.0)
-        watch.note((0.1 * max(tenth - 55, 0), 0.0), 0.0, (20.0, 0.0), manoeuvre, 0.1 * tenth)
+        command = Command(creep if tenth < 50 else FORTH)
+        watch.note((0.1 * max(tenth - 55, 0), 0.0), 0.0, (20.0, 0.0), command, 5.0, 0.1 * tenth)
         assert watch.activity != "stuck"

@@ -9,8 +9,8 @@ from msgspec import structs
 from agents.steering import ground_book
 from agents.steering.ground_book import GroundBook, GroundNeed
 from agents.steering.held_ground import HeldGround
+from planning.guard.tracks import ONTO_M
 from planning.steering.grounds import grant_claim
-from planning.steering.stopping import ONTO_M
 from protocol.election.roster import Roster
 from protocol.messages import Authority, Term
 from tests.agents.steering.ground_model import BODY, GROUND_M, GroundModel, excess_m, overlap_m

@@ -5,7 +5,7 @@ import pytest
 import shapely
 
 from agents.hardware.differential import DifferentialDriver
-from agents.steering.doorway import find_doorway
+from agents.scene.doorway import find_doorway
 from planning.environment import Environment
 from tests.agents.mapping.mapped_team import WHEELS, MappedTeam, box
 from tests.launcher.starter.test_narrow_doors import rooms

@@ -7,33 +7,22 @@ import numpy as np
 import pytest
 import shapely
 
+from agents.scene.flight_watch import may_be_ranged_on, may_have_walked_onto
 from agents.situation.advice.stairs_advice import advise_at_stairs
-from agents.steering.flight_watch import may_be_ranged_on, may_have_walked_onto
 from agents.steering.ground_book import GroundBook, GroundNeed
-from agents.steering.stairs import Stairs, localise, nearest_goal, permit
-from planning.building import Flight
+from agents.steering.stairs import Stairs, localise, nearest_goal
+from planning.building import Building, Flight, Storey
+from planning.map_files.storeys.drawn_building import DrawnBuilding
+from planning.map_files.storeys.stacking import stack
 from planning.paths.geodesic import GeodesicMap
-from planning.steering.stopping import list_speeds, stop_along
+from planning.unfolding import into_layer_of
 from protocol.election.roster import Roster
 from protocol.messages import Authority, GroundReport
+from tests.agents.steering.ground_model import overlap_m
+from tests.planning.buildings.test_unfolding import STOREYS, STRAIGHT
 from tests.small_building import HOUSE, house_floor
 
 FLIGHT = 2
-
-
-def fastest_m_s(y, barred, *, onward=1.0):
-    """The greatest speed that the stairs permit a robot at (8, y) that drives along y."""
-    speeds = list_speeds(1.0, np.array([1.5]), np.inf)
-    stops = stop_along(np.array([[(8.0, y), (8.0, y + 3.0 * onward)]]), (0.0, 0.0), 2.0, speeds, 0.0, 0.2)
-    permits = [one for one, _ in permit(Stairs(HOUSE, 0, 0.5, barred), stops, 0.2)]
-    return speeds[np.all([speeds >= 0.0, *permits], axis=0)].max(initial=0.0)
-
-
-def test_a_robot_slows_down_for_the_first_step_and_stops_for_a_person_on_the_flight():
-    assert fastest_m_s(0.0, {}) == fastest_m_s(0.0, {FLIGHT: "agent"}) == 1.5
-    assert 0.0 < fastest_m_s(1.95, {}) <= 0.5
-    assert fastest_m_s(1.75, {FLIGHT: "agent"}) == 0.0
-    assert fastest_m_s(1.95, {FLIGHT: "agent"}, onward=-1.0) == 1.5, "it may always drive away"
 
 
 def test_a_robot_heads_beyond_the_gate_or_waits_in_front_of_it():
@@ -64,6 +53,30 @@ def test_no_ground_is_granted_that_a_robot_holds_on_the_other_side_of_the_gate(b
             )
     granted = next(one.granted for one in grants.holdings if one.robot == "below")
     assert max(capsule[3] for capsule in granted) == pytest.approx(reaches_m, abs=0.11)
+
+
+def test_two_robots_from_two_flights_are_not_granted_the_same_landing():
+    tower = stack(DrawnBuilding("tower", STOREYS, STRAIGHT, ())).building
+    starts, reached = {"up": tower.place((5, 5.9), 3), "down": tower.place((5, 7.3), 4)}, {}
+    needs = {name: GroundNeed(start, 0.31, 1.5, 0.1) for name, start in starts.items()}
+    book = GroundBook(Authority(epoch=1, leader="up", sequence=0), needs, Roster(voters=(*starts,)), 0.0, tower)
+    for number in range(4):
+        grants = book.grant([*starts], 0.1 * number)
+        for name, (x, y) in starts.items():
+            claim = tuple((x, y + (0.25 if name == "up" else -0.25) * step) for step in range(4))
+            report = GroundReport(heard=grants.authority, holds=((x, y, x, y, 0.31),), claim=claim)
+            book.hear(name, 0, report, 0.1 * number)
+    for one in grants.holdings:
+        x, y = starts[one.robot]
+        reached[one.robot] = into_layer_of(np.array([(x, y, x, y, 0.31), *one.granted]), 5.0)
+    assert len(reached["up"]) > 1 and overlap_m(reached["up"], reached["down"]) <= 0.0
+
+
+def test_a_silent_person_on_the_next_flight_bars_this_one_as_soon_as_one_on_the_landing():
+    flights = Flight(((19, 3), (19, 8)), 0, 1), Flight(((16.5, 8), (16.5, 3)), 1, 2)
+    three = Building((Storey("g", 0), Storey("f", 3.5), Storey("s", 7)), flights, middle_x_m=10)
+    for said in (three.place((16.5, 8.1), 1), three.place((16.5, 7.9), 4)):
+        assert [may_have_walked_onto(three, three.gates[0], said, age_s, 1.3) for age_s in (0.5, 2.0)] == [False, True]
 
 
 def test_a_person_ahead_of_the_robots_is_told_to_wait_at_the_far_end_of_the_flight():

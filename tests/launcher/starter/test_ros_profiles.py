@@ -16,11 +16,11 @@ from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import VelocityCommands
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
-from agents.steering.body import CRAWL_M_S
 from launcher.scenario_file.drivers import checked_drivers
 from launcher.scenario_file.scenario import Scenario, parse_scenario
 from launcher.starter.kinds import KINDS
 from launcher.starter.scenario_text import write_scenario
+from planning.guard.limits import CRAWL_M_S
 from planning.world.door_radii import DOOR_MARGIN_M
 from tests.agents.ros2.stand_ins import FakeNode
 from tests.launcher.starter.test_profiles import FILE, read

@@ -5,48 +5,30 @@ import math
 import numpy as np
 import pytest
 
+from planning.guard.body import BodyState, Dynamics
 from planning.steering.rollouts import (
     ALONG_ROUTE,
-    PERSON_M_S2,
     STEP_S,
     STEPS,
-    advance,
-    approach_m,
     roll_out,
     sample_aims,
 )
 from planning.steering.window import measure_clearances
 
-WHEELS = (1.5, 0.6, 2.0, 2.5, 6.0, 0.1)
-NIMBLE = (1.5, 0.0, math.inf, 2.5, 6.0, 0.1)
+WHEELS = Dynamics(1.5, 0.6, 2.0, 2.0, 2.5, 6.0, 0.1)
+NIMBLE = Dynamics(1.5, 0.0, math.inf, math.inf, 2.5, 6.0, 0.1)
 ROOM = (0.25, 0.0, 0.4)
-NOBODY = np.empty((0, STEPS, 7))
+NOBODY = np.empty((0, STEPS, 8))
 WALL = (measure_clearances(np.array([(2.0, -5.0, 2.0, 5.0, 0.0)]), -5.0, -5.0, 0.05, 201, 1.0), -5.0, -5.0, 0.05)
 """A wall along x = 2."""
 
 NORTH = np.column_stack([np.zeros(26), np.linspace(0.0, 2.0, 26)])
 
 
-def test_steady_wheels_drive_a_circle():
-    state = (0.0, 0.0, 0.0, 1.0, 0.5)
-    for _ in range(30):
-        state = advance(state, 1.0, 0.5, STEP_S, WHEELS)
-    assert state == pytest.approx((2.0 * math.sin(1.5), 2.0 - 2.0 * math.cos(1.5), 1.5, 1.0, 0.5), abs=1e-3)
-
-
-@pytest.mark.parametrize("away_m_s", [-1.3, -0.4, 0.0, 0.7, 1.3])
-@pytest.mark.parametrize("within_s", [0.1, 0.5, 2.0])
-def test_the_approach_of_a_person_is_the_integral_of_their_hardest_turn(away_m_s, within_s):
-    times_s = np.linspace(0.0, within_s, 2001)
-    towards_m_s = np.minimum(PERSON_M_S2 * times_s - away_m_s, 1.3)
-    nearer_m = within_s * 0.5 * (towards_m_s[1:] + towards_m_s[:-1]).mean()
-    assert approach_m(away_m_s, 1.3, within_s) == pytest.approx(max(nearer_m, 0.0), abs=1e-4)
-
-
 @pytest.mark.parametrize("seed", range(5))
 def test_no_rollout_exceeds_the_body_or_comes_near_a_wall(seed):
     chance = np.random.default_rng(seed)
-    state = (0.0, 0.0, chance.uniform(-math.pi, math.pi), chance.uniform(0.0, 1.5), chance.uniform(-1.0, 1.0))
+    state = BodyState(0.0, 0.0, chance.uniform(-math.pi, math.pi), chance.uniform(0.0, 1.5), chance.uniform(-1.0, 1.0))
     aims = sample_aims(state, WHEELS, np.zeros((1, 5)), WALL, chance.random((200, 8)))
     tracks, _, crashes = roll_out(state, WHEELS, aims, NORTH, WALL, ROOM, NOBODY)
     assert tracks[:, :, 0].max() <= 2.0 - ROOM[0] + 1e-9
@@ -60,14 +42,14 @@ def test_no_rollout_exceeds_the_body_or_comes_near_a_wall(seed):
 @pytest.mark.parametrize("dynamics", [WHEELS, NIMBLE])
 def test_a_rollout_along_the_route_stops_at_its_end(dynamics):
     aims = np.array([(ALONG_ROUTE, 1.5, ALONG_ROUTE, 1.5, 1.0)])
-    tracks, _, crashes = roll_out((0.0, 0.0, math.pi / 2, 0.0, 0.0), dynamics, aims, NORTH, WALL, ROOM, NOBODY)
+    tracks, _, crashes = roll_out(BodyState(0.0, 0.0, math.pi / 2, 0.0, 0.0), dynamics, aims, NORTH, WALL, ROOM, NOBODY)
     assert tracks[0, -1, :2] == pytest.approx((0.0, 2.0), abs=0.1)
     assert not crashes.any()
 
 
 def test_a_rollout_slows_behind_a_person_who_stands():
-    person = np.tile((0.0, 2.0, 0.0, 0.0, 0.4, 0.3, 1.3), (1, STEPS, 1))
-    aims, start = np.array([(math.pi / 2, 1.5, math.pi / 2, 1.5, 1.0)]), (0.0, 0.0, math.pi / 2, 0.0, 0.0)
+    person = np.tile((0.0, 2.0, 0.0, 0.0, 0.4, 0.3, 1.3, 1.3), (1, STEPS, 1))
+    aims, start = np.array([(math.pi / 2, 1.5, math.pi / 2, 1.5, 1.0)]), BodyState(0.0, 0.0, math.pi / 2, 0.0, 0.0)
     alone, behind = (roll_out(start, WHEELS, aims, NORTH, WALL, ROOM, one)[0][0, -1, 1] for one in (NOBODY, person))
     assert alone == pytest.approx(1.5 * 2.4 - 1.5**2 / (2 * 2.0), abs=0.01)
     assert 0.5 < behind < 2.0 - 0.4

@@ -10,7 +10,7 @@ from agents.policies.foresight.cost_term import CostTerm
 from launcher.review.report import measure
 from launcher.simulation import simulate
 from planning.environment import Environment
-from planning.steering.rollouts import PERSON_M_S2
+from planning.guard.tracks import PERSON_M_S2
 from tests.missions import make_mission
 
 CORRIDOR = Environment([(0, 1.2), (30, 1.2), (30, 2.8), (0, 2.8)])

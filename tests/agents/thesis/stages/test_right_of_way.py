@@ -14,7 +14,7 @@ from agents.mission import brief
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.thesis.stages.right_of_way import RightOfWay
 from planning.environment import Environment
-from planning.steering.rollouts import PERSON_M_S2
+from planning.guard.tracks import PERSON_M_S2
 from tests.agents.conftest import make_mission
 from tests.agents.thesis.stages.floors import floor_of
 from tests.agents.thesis.stages.ordered_robot import HALL, intend

@@ -12,7 +12,7 @@ import numpy as np
 import shapely
 
 from planning.arrays import Bools, Floats
-from planning.steering.segments import distance_to_capsules, gaps_to_capsules
+from planning.segments import distance_to_capsules, gaps_to_capsules
 from protocol.messages import Point
 
 AHEAD_M: Final = 1.0

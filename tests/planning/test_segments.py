@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 import shapely
 
-from planning.steering.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
+from planning.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
 
 
 def axes(capsules):

@@ -7,11 +7,14 @@ and y of the other, and the radius. A disc is a capsule whose ends coincide.
 from __future__ import annotations
 
 import math
+from typing import Final
 
 import numpy as np
 
 from planning.arrays import Floats
 from planning.kernel import kernel
+
+NO_CAPSULES: Final[Floats] = np.empty((0, 5))
 
 
 @kernel
@@ -34,18 +37,23 @@ def distance_to_capsules(x: float, y: float, capsules: Floats) -> float:
 
 
 @kernel
+def gap_between(ax: float, ay: float, bx: float, by: float, cx: float, cy: float, dx: float, dy: float) -> float:
+    """The distance between the segment from a to b and that from c to d."""
+    c_side, d_side = (bx - ax) * (cy - ay) - (by - ay) * (cx - ax), (bx - ax) * (dy - ay) - (by - ay) * (dx - ax)
+    a_side, b_side = (dx - cx) * (ay - cy) - (dy - cy) * (ax - cx), (dx - cx) * (by - cy) - (dy - cy) * (bx - cx)
+    if c_side * d_side < 0.0 and a_side * b_side < 0.0:
+        return 0.0
+    return min(
+        min(distance_to_segment(ax, ay, cx, cy, dx, dy), distance_to_segment(bx, by, cx, cy, dx, dy)),
+        min(distance_to_segment(cx, cy, ax, ay, bx, by), distance_to_segment(dx, dy, ax, ay, bx, by)),
+    )
+
+
+@kernel
 def gaps_to_capsules(ax: float, ay: float, bx: float, by: float, capsules: Floats) -> Floats:
     """The distance (n,) of the segment between a and b from each capsule; below 0 where it enters one."""
     gaps = np.empty(len(capsules))
     for i in range(len(capsules)):
-        cx, cy, dx, dy = capsules[i, 0], capsules[i, 1], capsules[i, 2], capsules[i, 3]
-        c_side, d_side = (bx - ax) * (cy - ay) - (by - ay) * (cx - ax), (bx - ax) * (dy - ay) - (by - ay) * (dx - ax)
-        a_side, b_side = (dx - cx) * (ay - cy) - (dy - cy) * (ax - cx), (dx - cx) * (by - cy) - (dy - cy) * (bx - cx)
-        apart = 0.0
-        if c_side * d_side >= 0.0 or a_side * b_side >= 0.0:
-            apart = min(
-                min(distance_to_segment(ax, ay, cx, cy, dx, dy), distance_to_segment(bx, by, cx, cy, dx, dy)),
-                min(distance_to_segment(cx, cy, ax, ay, bx, by), distance_to_segment(dx, dy, ax, ay, bx, by)),
-            )
-        gaps[i] = apart - capsules[i, 4]
+        gaps[i] = gap_between(ax, ay, bx, by, capsules[i, 0], capsules[i, 1], capsules[i, 2], capsules[i, 3])
+        gaps[i] -= capsules[i, 4]
     return gaps

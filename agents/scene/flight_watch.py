@@ -16,6 +16,8 @@ import shapely
 from agents.sensing.one_sided_set import WALLS_M
 from planning.building import Building, Gate
 from planning.environment.sight_across import LANDING_M
+from planning.plane import step_m
+from planning.unfolding import Unfolding
 from protocol.messages import Point
 
 SLOWEST_M_S: Final = 0.3
@@ -36,7 +38,7 @@ def may_be_ranged_on(
 
     Args:
         building: in which all positions are; metres.
-        gate: on the robot's storey.
+        gate: that the robot would pass.
         region: the feasible set; None before the first range.
         heights_m: the lowest and the highest elevation that the barometers allow.
         position: of the robot.
@@ -50,14 +52,16 @@ def may_be_ranged_on(
         return False
     corners = np.array([building.place(corner, gate.flight) for corner in flight.path])
     farthest_m = float(np.hypot(*(building.as_seen_from(position, corners) - position).T).max()) + 0.5 * gate.width_m
-    nearest_m, is_near = min(own_m or (), default=math.inf), math.dist(position, gate.at(gate.storey)) <= LANDING_M
+    nearest_m, is_near = min(own_m or (), default=math.inf), step_m(position, gate.at(gate.storey)) <= LANDING_M
     elevations_m = building.elevations_m(on_steps)
     if heights_m[1] < elevations_m.min() or heights_m[0] > elevations_m.max():
         return is_near and nearest_m <= farthest_m - LANDING_M  # a stairwell under pressure misleads barometers
     if own_m is None or not is_near:
         return True
     if len(flight.path) == 2:
-        return abs(gate.measure(position, gate.storey)[1]) > 0.5 * gate.width_m or nearest_m <= farthest_m
+        return (
+            abs(gate.measure(position, building.layer_of(position))[1]) > 0.5 * gate.width_m or nearest_m <= farthest_m
+        )
     return needs_sight or nearest_m <= farthest_m + WALLS_M
 
 
@@ -65,6 +69,6 @@ def may_have_walked_onto(building: Building, gate: Gate, said: Point, age_s: flo
     """Whether a person who has announced a position, metres, so long ago may be on the flight behind a gate."""
     flight = building.flight_of(gate.flight)
     assert flight is not None
-    away_m = min(math.dist(said, one.at(one.storey)) for one in building.gates_of[gate.flight])
-    away_m = 0.0 if building.layer_of(said) == gate.flight else away_m
+    around = Unfolding(building, said)
+    away_m = 0.0 if around.layer == gate.flight else min(map(around.walk_to_gate_m, building.gates_of[gate.flight]))
     return away_m / speed_m_s <= max(age_s, 0.0) <= away_m / speed_m_s + flight.length_m / SLOWEST_M_S

@@ -1,0 +1,86 @@
+"""The hazards of a person who announces their position.
+
+In sight, the person may turn round as hard as people can from the velocity that they have announced. Out of sight, they
+come round the corners that hide them. A person who is lost in a radio shadow may be anywhere: the robot may then creep,
+but not into where they last stood.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from agents.briefing import Person, Ranging, RobotTraits
+from agents.scene.flight_watch import may_have_walked_onto
+from agents.scene.hazards import AROUND, LOST_M, HazardFinder, PersonHazards
+from agents.scene.passers_by import Mover
+from agents.scene.scan_view import ScanView
+from agents.scene.vicinity import Vicinity
+from agents.sensing.announced_place import AnnouncedPlace
+from planning.building import Building, Gate
+from planning.guard.body import Body
+from planning.guard.scene import Hazard
+from protocol.messages import Point
+
+SAME_M: Final = 0.5
+"""A body in a scan that is so near to the announced position is the person."""
+
+
+class AnnouncedHazards(HazardFinder):
+    """Takes the arguments of its base, and these.
+
+    Args:
+        source: has the last announcement.
+        has_shadows: whether the person may be silent just because nobody is near.
+    """
+
+    def __init__(
+        self, robot: RobotTraits, person: Person, ranging: Ranging, source: AnnouncedPlace, *, has_shadows: bool
+    ) -> None:
+        super().__init__(robot, person, ranging)
+        self._source, self._has_shadows = source, has_shadows
+
+    def find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None = None) -> PersonHazards:
+        """As :meth:`HazardFinder.find`."""
+        latest, position = self._source.latest, near.position
+        if self._has_shadows and (latest is None or 2.0 * self._speed_m_s * (now_s - latest[1]) >= LOST_M):
+            return PersonHazards(self._unheard(position, now_s))
+        if latest is None:
+            return PersonHazards((self._walking(position + AROUND, 0.0),))
+        place, age_s = latest[0], now_s - latest[1]
+        places, reach_m = np.array([place]), self._reach_m(body, age_s)
+        hazards: tuple[Hazard, ...] = ()
+        if len(beyond := near.beyond_gates(places, reach_m)):
+            hazards, place = (self._walking(beyond, age_s),), (float(beyond[0, 0]), place[1])
+        elif math.dist(place, position) <= reach_m:
+            receding = self._source.receding(position, now_s)
+            if near.sees(places)[0]:
+                hazards = (self._walking(places, age_s, away_m_s=-math.inf if receding is None else receding.away_m_s),)
+            else:
+                hazards = (self._round_corners(near, places, reach_m, age_s),)
+        return PersonHazards(hazards, None if scans is None else _nearest(scans.watch.movers, place))
+
+    def may_be_within(self, distance_m: float, near: Vicinity, now_s: float) -> bool:  # noqa: ARG002 - no more is known
+        """As :meth:`HazardFinder.may_be_within`."""
+        if (latest := self._source.latest) is None:
+            return False
+        is_beyond = len(near.beyond_gates(np.array([latest[0]]), distance_m)) > 0
+        return is_beyond or math.dist(latest[0], near.position) <= distance_m
+
+    def may_be_on(self, building: Building, gate: Gate, position: Point, now_s: float) -> bool:  # noqa: ARG002
+        """As :meth:`HazardFinder.may_be_on`."""
+        said = self._source.latest
+        return said is not None and may_have_walked_onto(building, gate, said[0], now_s - said[1], self._speed_m_s)
+
+    def _unheard(self, position: Point, now_s: float) -> tuple[Hazard, ...]:
+        latest, anywhere = self._source.latest, self._walking(position + AROUND, 0.0, creep_m_s=self._creep_m_s)
+        if latest is None or (receding := self._source.receding(position, now_s)) is None or receding.away_m_s:
+            return (anywhere,)
+        return anywhere, self._walking(np.array([latest[0]]), 0.0, away_m_s=0.0)
+
+
+def _nearest(movers: list[Mover], place: Point) -> Mover | None:
+    mover = min(movers, key=lambda one: math.dist(one.centre, place), default=None)
+    return mover if mover is not None and math.dist(mover.centre, place) < SAME_M else None

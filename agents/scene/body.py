@@ -1,0 +1,110 @@
+"""What the scenario and the driver say of a robot's body: how it moves, and how much room it needs."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, replace
+from typing import Final, Literal
+
+from agents.briefing import Rates, RobotTraits
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
+from planning.guard.body import Body, Dynamics
+from planning.world.door_radii import DoorRadii
+
+REVERSE: Final = 0.4
+"""A robot that is told velocities reverses at up to this share of its speed."""
+
+LASTS_PERIODS: Final = 1.3
+"""A velocity is obeyed for so many control periods. The robot has to be able to stop after that."""
+
+PATH_PERIODS: Final = 2.0
+"""A path is obeyed for this many control periods, since it may pass through another process."""
+
+USUAL_DELAY: Final = 0.8
+"""A command usually takes effect after this share of the longest delay."""
+
+KEEPS_PATH_S: Final = 0.6
+"""A robot whose driver takes paths claims ground for so much longer, so that the driver can keep each for a while."""
+
+PATH_SLACK_M: Final = 0.02
+"""Paths may come so much nearer to walls than routes do, or none would be found through the narrowest door."""
+
+LEAST_SPARE_M: Final = 0.03
+"""Even an exact robot holds so much more ground than its disc."""
+
+CORNERING: Final = 0.6
+"""A body that brakes badly may slide. Its turns use at most this share of the grip that its braking has shown."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SteeredBody(Body):
+    """A body with what its pilot and its scanner need besides. Distances are metres from its centre."""
+
+    tracking_m: float
+    """Greatest distance from a path that it follows."""
+    clear_m: float
+    """The distance from walls that routes keep."""
+    door_m: float
+    """The distance from walls at a crawl; ``wall_m`` for a robot without a door margin."""
+
+    @classmethod
+    def of(
+        cls, robot: RobotTraits, door_radii: DoorRadii, rates: Rates, wheels: WheelLimits | None = None
+    ) -> SteeredBody:
+        """The body of a robot in a team with these door radii. ``wheels`` is given if its driver takes velocities."""
+        top_m_s, period_s, limits = robot.speed_m_s, 1.0 / rates.control_hz, wheels or BUILT_IN_LIMITS
+        takes: Literal["velocities", "paths", "steps"] = "steps"
+        gain_m_s2, late_s = math.inf, 0.0
+        if robot.braking_s:
+            brakes_s = max(2.0 * (robot.braking_s - robot.braking_m / top_m_s), 1e-3)
+            takes, gain_m_s2 = "velocities" if wheels else "paths", top_m_s / brakes_s
+            late_s = max(robot.braking_s - brakes_s, 0.0)
+        usual_s = USUAL_DELAY * late_s
+        if takes == "velocities":
+            gain_m_s2, usual_s = min(gain_m_s2, limits.gain_m_s2), limits.latency_s or usual_s
+        # A velocity begins at the robot's pose, so only half of the tracking error can build up until it stands.
+        slack_m = 0.5 * robot.tracking_error_m
+        wall_m = robot.clear_radius_m - (min(slack_m, PATH_SLACK_M) if takes == "paths" else slack_m)
+        door_m = door_radii.least_m(robot.clear_radius_m)
+        ground_m = robot.clear_radius_m if takes == "paths" else wall_m
+        top_m_s, turning_rad_s = (
+            limits.within_wheels(top_m_s, 0.0)[0],
+            limits.within_wheels(0.0, limits.turning_rad_s)[1],
+        )
+        return cls(
+            takes=takes,
+            dynamics=Dynamics(
+                float(top_m_s), REVERSE * top_m_s * (takes == "velocities"), float(gain_m_s2), float(gain_m_s2),
+                float(turning_rad_s), float(limits.turn_gain_rad_s2), period_s,
+            ),
+            wheel_m_s=math.inf if limits.wheel_m_s is None or limits.axle_m is None else float(limits.wheel_m_s),
+            axle_m=float(limits.axle_m or 0.0),
+            late_s=max(late_s, usual_s),
+            usual_s=usual_s,
+            lasts_s=(PATH_PERIODS if takes == "paths" else LASTS_PERIODS) * period_s,
+            radius_m=robot.radius_m,
+            pose_error_m=robot.pose_error_m,
+            tracking_m=robot.tracking_error_m,
+            clear_m=robot.clear_radius_m,
+            wall_m=wall_m,
+            door_m=min(wall_m, 0.5 * (door_m + robot.radius_m)) if door_m < robot.clear_radius_m else wall_m,
+            ground_m=max(ground_m, robot.radius_m + LEAST_SPARE_M),
+        )  # fmt: skip
+
+    @property
+    def keeps_s(self) -> float:
+        """The time for which its driver should be able to go on without a new path; 0 if it takes none."""
+        return KEEPS_PATH_S if self.takes == "paths" else 0.0
+
+    def braking_at(self, brake_m_s2: float) -> SteeredBody:
+        """The same body with weaker brakes. It is so much slower that it stops within the same distance."""
+        stated, unaware_s = self.dynamics, self.late_s + self.lasts_s
+        room_m = self.stopping_m(stated.top_m_s)
+        top_m_s = brake_m_s2 * (math.sqrt(unaware_s**2 + 2.0 * room_m / brake_m_s2) - unaware_s)
+        weakened = stated._replace(
+            top_m_s=top_m_s,
+            reverse_m_s=min(stated.reverse_m_s, REVERSE * top_m_s),
+            brake_m_s2=brake_m_s2,
+            turning_rad_s=min(stated.turning_rad_s, CORNERING * brake_m_s2 / top_m_s),
+        )
+        return replace(self, dynamics=weakened)

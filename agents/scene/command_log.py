@@ -1,0 +1,115 @@
+"""What a robot's last commands can have made of its body. Times are seconds of the peer's clock."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from typing import Final, NamedTuple
+
+from planning.guard.body import Body, BodyState, next_speed
+from protocol.messages import Point
+
+STEP_S: Final = 0.05
+
+KEPT_S: Final = 2.5
+"""A command is remembered for so long after the body should stand."""
+
+
+class Told(NamedTuple):
+    """One command. The body obeys it between two times, both later by its delay."""
+
+    from_s: float
+    until_s: float
+    speed_m_s: float
+    turning_rad_s: float
+
+
+class _Step(NamedTuple):
+    """What the wheels do during a short time, on average."""
+
+    end_s: float
+    for_s: float
+    speed_m_s: float
+    turning_rad_s: float
+
+
+class CommandLog:
+    """Keeps a robot's commands, and follows a body that obeys them as the scenario says.
+
+    Args:
+        body: stands at first.
+    """
+
+    def __init__(self, body: Body) -> None:
+        self.body, self._top_m_s = body, body.top_m_s
+        self.drove_s = -math.inf
+        """The time of the last command that had a speed."""
+        self._told: deque[Told] = deque()
+        self._time_s, self._speed_m_s, self._turning_rad_s = -math.inf, 0.0, 0.0
+        """What the wheels will do when a command of that time takes effect."""
+        self._steps: deque[_Step] = deque()
+
+    def tell(self, speed_m_s: float, turning_rad_s: float, for_s: float, now_s: float) -> None:
+        """Note a command, which replaces the one before."""
+        self._live(now_s)
+        told, self.drove_s = self._told, now_s if speed_m_s else self.drove_s
+        if told and told[-1].until_s > now_s:
+            told[-1] = told[-1]._replace(until_s=now_s)
+        if speed_m_s or turning_rad_s:
+            told.append(Told(now_s, now_s + for_s, speed_m_s, turning_rad_s))
+        while told and told[0].until_s < now_s - self.body.stands_after_s - KEPT_S:
+            told.popleft()
+
+    def rest_of_turn(self, now_s: float) -> tuple[float, float]:
+        """The turning rate of the last command, and for how long that would still be obeyed."""
+        if not self._told or now_s >= (last := self._told[-1]).until_s:
+            return 0.0, 0.0
+        return last.turning_rad_s, last.until_s - now_s
+
+    def fastest_m_s(self, time_s: float, brake_m_s2: float, late_s: float) -> float:
+        """The greatest speed at a time of a body that gains speed at once, and loses it so fast and so late."""
+        fastest_m_s = 0.0
+        for from_s, until_s, speed_m_s, _ in reversed(self._told):
+            lost_m_s = brake_m_s2 * (time_s - until_s - late_s) if time_s > until_s + late_s else 0.0
+            if from_s <= time_s:
+                fastest_m_s = max(fastest_m_s, abs(speed_m_s) - lost_m_s)
+            if lost_m_s > self._top_m_s:
+                break
+        return fastest_m_s
+
+    def driven_m(self, from_s: float, until_s: float) -> float:
+        """How far along its heading a body on wheels gets between two recent times; below 0 in reverse."""
+        self._live(until_s)
+        from_s, until_s, driven_m = from_s - self.body.usual_s, until_s - self.body.usual_s, 0.0
+        for end_s, for_s, speed_m_s, _ in self._steps:
+            driven_m += speed_m_s * max(min(end_s, until_s) - max(end_s - for_s, from_s), 0.0)
+        return driven_m
+
+    def foresee(self, position: Point, heading_rad: float, now_s: float) -> BodyState:
+        """The state of a body on wheels when a command of now takes effect; metres and radians, map frame."""
+        self._live(now_s)
+        (x, y), since_s = position, now_s - self.body.usual_s
+        while self._steps and self._steps[0].end_s <= since_s:
+            self._steps.popleft()
+        for end_s, for_s, speed_m_s, turning_rad_s in self._steps:
+            for_s = min(for_s, end_s - since_s)
+            middle_rad = heading_rad + 0.5 * for_s * turning_rad_s
+            x, y = x + for_s * speed_m_s * math.cos(middle_rad), y + for_s * speed_m_s * math.sin(middle_rad)
+            heading_rad += for_s * turning_rad_s
+        return BodyState(x, y, heading_rad, self._speed_m_s, self._turning_rad_s)
+
+    def _live(self, now_s: float) -> None:
+        if self.body.takes != "velocities":
+            return
+        dynamics, time_s = self.body.dynamics, max(self._time_s, now_s - 2.0 * self.body.stands_after_s)
+        _, until_s, told_m_s, told_rad_s = self._told[-1] if self._told else Told(-math.inf, -math.inf, 0.0, 0.0)
+        while time_s < now_s and (time_s < until_s or self._speed_m_s or self._turning_rad_s):
+            obeys = time_s < until_s
+            for_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf) - time_s
+            before_m_s, before_rad_s, most = self._speed_m_s, self._turning_rad_s, dynamics.turn_gain_rad_s2 * for_s
+            self._speed_m_s = next_speed(before_m_s, obeys * told_m_s, dynamics.gain_m_s2, dynamics.brake_m_s2, for_s)
+            self._turning_rad_s = max(before_rad_s - most, min(obeys * told_rad_s, before_rad_s + most))
+            time_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf)
+            means = 0.5 * (before_m_s + self._speed_m_s), 0.5 * (before_rad_s + self._turning_rad_s)
+            self._steps.append(_Step(time_s, for_s, *means))
+        self._time_s = max(now_s, self._time_s)

@@ -1,0 +1,100 @@
+"""From where a person may come in front of a robot. The limit ``person`` keeps the robot able to stand before that.
+
+This is what the finders of both kinds of person have in common: :mod:`agents.scene.announced_hazards` and
+:mod:`agents.scene.ranged_hazards`. No hazard rests on particles. Some let a robot *creep*, which is no guarantee:
+without that, no robot could follow round a corner, or search.
+"""
+
+from __future__ import annotations
+
+import math
+from abc import ABC, abstractmethod
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.briefing import Person, Ranging, RobotTraits
+from agents.scene.passers_by import Mover
+from agents.scene.scan_view import ScanView
+from agents.scene.vicinity import Vicinity
+from planning.arrays import Floats
+from planning.building import Building, Gate
+from planning.guard.body import Body
+from planning.guard.scene import Hazard
+from protocol.messages import Point
+
+PITCH_M: Final = 0.1
+"""Between the points that stand for the outline of a region."""
+
+LOST_M: Final = 2.5
+"""A person who may be anywhere within this width is lost to a robot that does not see them."""
+
+CREEP_M: Final = 0.2
+"""A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
+
+AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
+"""From a robot to where somebody is who may be on any side of it."""
+
+
+class PersonHazards(NamedTuple):
+    """What one robot makes of one person."""
+
+    hazards: tuple[Hazard, ...] = ()
+    """Empty if the person cannot get near."""
+    body: Mover | None = None
+    """The person in the robot's scans. That body is no passer-by."""
+
+
+class HazardFinder(ABC):
+    """The hazards of one person for one robot. Positions are metres in the map frame.
+
+    Args:
+        robot: its traits.
+        person: whom it minds.
+        ranging: has the rate of ranges.
+    """
+
+    def __init__(self, robot: RobotTraits, person: Person, ranging: Ranging) -> None:
+        self._person, self._pose_error_m = person, robot.pose_error_m
+        self._touch_m = robot.radius_m + person.radius_m + robot.pose_error_m
+        self._speed_m_s, self._period_s = float(person.speed_m_s), 1.0 / ranging.rate_hz
+        self._creep_m_s = CREEP_M / self._period_s
+
+    @abstractmethod
+    def find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None = None) -> PersonHazards:
+        """The hazards for a robot with this body, at the position of a vicinity."""
+
+    @abstractmethod
+    def may_be_within(self, distance_m: float, near: Vicinity, now_s: float) -> bool:
+        """Whether the person may be within a distance of the robot; never if they have not been found."""
+
+    @abstractmethod
+    def may_be_on(self, building: Building, gate: Gate, position: Point, now_s: float) -> bool:
+        """Whether the person may be on the flight behind a gate, for a robot at a position in front of it."""
+
+    def _reach_m(self, body: Body, age_s: float) -> float:
+        """A person who was farther away so long ago cannot touch the robot before it stands."""
+        return self._touch_m + body.stopping_m(body.top_m_s) + self._speed_m_s * (body.stands_after_s + age_s)
+
+    def _walking(
+        self, places: Floats, age_s: float, behind_m: Floats | float = 0.0, creep_m_s: float = 0.0,
+        away_m_s: Floats | float = -math.inf,
+    ) -> Hazard:  # fmt: skip
+        """A person who was so far behind some places (n, 2) so long ago. By default they come at full speed."""
+        touch_m, away = np.empty((2, len(places)))
+        touch_m[:], away[:] = self._touch_m - behind_m, np.maximum(away_m_s, -self._speed_m_s)
+        return Hazard(self._person.name, places, touch_m, away, max(age_s, 0.0), self._speed_m_s, creep_m_s)
+
+    def _standing(self, places: Floats, behind_m: Floats | float, creep_m_s: float) -> Hazard:
+        """A person who stays so far behind some places (n, 2)."""
+        return self._walking(places, 0.0, behind_m, creep_m_s, 0.0)._replace(top_m_s=0.0)
+
+    def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:
+        """A person who walks at the robot from any of some hidden places (n, 2)."""
+        corners = near.blind_corners(reach_m)
+        return self._walking(corners, age_s, gaps_m(corners, hidden))
+
+
+def gaps_m(points: Floats, others: Floats) -> Floats:
+    """The distance (n,) of each point (n, 2) from the nearest of some others (m, 2); infinite without any."""
+    return np.asarray(np.linalg.norm(points[:, None] - others, axis=2).min(axis=1, initial=math.inf))

@@ -1,0 +1,118 @@
+"""How a robot's body moves, by its poses. Commands only ever add to that.
+
+Two poses give a speed that is noisy and late. So the poses are compared with a body that obeys its commands as the
+scenario says (:mod:`agents.scene.command_log`). Where they show more motion than that, beyond their error, the excess
+counts. Where they show less, the body may be stuck or slipping, and may grip again at any moment.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from typing import Final, NamedTuple
+
+from agents.scene.body import SteeredBody
+from agents.scene.brake_check import BrakeCheck
+from agents.scene.command_log import CommandLog
+from planning.guard.body import BodyState
+from planning.guard.scene import Motion
+from planning.plane import beside
+from protocol.messages import Point
+
+OVER_S: Final = 0.35
+"""The speed is measured between two poses that are at least so far apart."""
+
+ROUNDING_M: Final = 0.02
+"""They may differ by so much besides the error of a pose, since no body obeys at exactly the usual delay."""
+
+
+class _Step(NamedTuple):
+    """From one pose to the next; metres along the heading, and to the left of it."""
+
+    from_s: float
+    forth_m: float
+    left_m: float
+    told_m: float
+    """What the commands explain of ``forth_m``."""
+
+
+class MotionWatch:
+    """Follows the poses and the commands of one robot.
+
+    Args:
+        body: as the scenario and the driver state it; it stands at first.
+    """
+
+    def __init__(self, body: SteeredBody) -> None:
+        self.body = self._stated = body
+        """The body as it has shown itself to be."""
+        self.log = CommandLog(body)
+        """Has to be told every command."""
+        self._brakes = BrakeCheck(self.log)
+        self._last: tuple[Point, float, float] | None = None
+        """Position, heading and time of the last pose."""
+        self._steps: deque[_Step] = deque()
+
+    @property
+    def brakes_badly(self) -> bool:
+        """Whether the body has braked worse than stated."""
+        return self.body is not self._stated
+
+    def miss(self, position: Point, now_s: float) -> Motion:
+        """Take a control period without a pose, given the last position. The next pose may be anywhere."""
+        self._last, self._brakes = None, BrakeCheck(self.log)
+        self._steps.clear()
+        speed_m_s = self._fastest_m_s(now_s - self.body.period_s)
+        return Motion(BodyState(*position, 0.0, speed_m_s, 0.0), speed_m_s)
+
+    def see(self, position: Point, heading_rad: float, now_s: float) -> Motion:
+        """Take the pose of a control period: metres and radians, map frame."""
+        if self.body.takes == "steps":  # an ideal disc has no inertia
+            return Motion(BodyState(*position, heading_rad, 0.0, 0.0))
+        if (brake_m_s2 := self._brakes.see(position, now_s)) is not None:
+            self.body = self.log.body = self._stated.braking_at(brake_m_s2)
+        self._note_step(position, heading_rad, now_s)
+        forth_m, left_m, told_m = (sum(step[part] for step in self._steps) for part in (1, 2, 3))
+        over_s = now_s - self._steps[0].from_s if self._steps else math.inf
+        error_m = self.body.pose_error_m + ROUNDING_M
+        if self.body.takes == "paths":
+            more_m = math.hypot(forth_m, left_m) - told_m
+            return self._on_path(position, heading_rad, more_m / over_s if more_m > error_m else 0.0, now_s)
+        state, more_m_s = self.log.foresee(position, heading_rad, now_s), 0.0
+        if forth_m * told_m < 0.0 and abs(forth_m) > error_m:
+            more_m_s = forth_m / over_s - state.speed_m_s
+        elif abs(forth_m) > abs(told_m) + error_m and forth_m * state.speed_m_s >= 0.0:
+            more_m_s = (forth_m - told_m) / over_s
+        sideways_m_s = left_m / over_s if abs(left_m) > error_m else 0.0
+        if more_m_s or sideways_m_s:
+            slid = self.body.usual_s * complex(more_m_s, sideways_m_s) * complex(*_unit(heading_rad))
+            x, y, speed_m_s = state.x_m + slid.real, state.y_m + slid.imag, state.speed_m_s + more_m_s
+            state = state._replace(x_m=x, y_m=y, speed_m_s=speed_m_s)
+        return Motion(state, abs(state.speed_m_s), sideways_m_s)
+
+    def _on_path(self, position: Point, heading_rad: float, more_m_s: float, now_s: float) -> Motion:
+        body = self.body
+        fastest_m_s, then_m_s = (self._fastest_m_s(time_s) + more_m_s for time_s in (now_s, now_s + body.late_s))
+        return Motion(BodyState(*position, heading_rad, then_m_s, 0.0), fastest_m_s)
+
+    def _fastest_m_s(self, time_s: float) -> float:
+        return self.log.fastest_m_s(time_s, self.body.dynamics.brake_m_s2, self.body.late_s)
+
+    def _note_step(self, position: Point, heading_rad: float, now_s: float) -> None:
+        last, self._last, steps = self._last, (position, heading_rad, now_s), self._steps
+        if last is None or now_s <= last[2]:
+            return
+        (x, y), from_s = beside(last[0], position), last[2]
+        if self.body.takes == "paths":  # its heading may be unknown
+            (u, v), told_m = (1.0, 0.0), 0.5 * (self._fastest_m_s(from_s) + self._fastest_m_s(now_s)) * (now_s - from_s)
+        else:
+            u, v = _unit(last[1] + 0.5 * math.remainder(heading_rad - last[1], math.tau))
+            told_m = self.log.driven_m(from_s, now_s)
+        dx, dy = position[0] - x, position[1] - y
+        steps.append(_Step(from_s, dx * u + dy * v, dy * u - dx * v, told_m))
+        while len(steps) > 1 and steps[1].from_s <= now_s - OVER_S:
+            steps.popleft()
+
+
+def _unit(heading_rad: float) -> Point:
+    return math.cos(heading_rad), math.sin(heading_rad)

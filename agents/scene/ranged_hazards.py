@@ -1,0 +1,270 @@
+"""The hazards of a person whom the team only ranges. They rest on the feasible set, and on the robot's own senses.
+
+====================================  ============================================================================
+the robot                             takes the person
+====================================  ============================================================================
+sees the person in its scans          to be there, and to turn round as hard as people can from the speed it sees
+has just ranged the person            to be anywhere in the set, but no nearer than its own ranges allow, and to
+                                      turn round likewise from the speed that these show
+does not range them, but others do    to walk at it at full speed, from the set round the corners that hide them
+has just seen them walk out of sight  to stand behind the corner; it may always creep
+ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep
+cannot trust its radio's silence      to walk at it from anywhere in the set, also in plain sight
+====================================  ============================================================================
+
+A worn tag answers through walls, and may be silent in sight. So the robot minds both parts of its set at once. In
+sight, the person is no nearer than its own ranges allow, less the most that the tag reads too long there. Out of sight,
+the person comes round the corners, past which the robot may creep. It creeps into the part in sight only if it hears
+nothing, and the person is lost. A scanner that has shown the person before rules out the floor that it sees free.
+
+In a building, no wall protects the robot from the part of the set that lies beyond a gate.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple, Protocol
+
+import numpy as np
+import shapely
+
+from agents.briefing import Person, Ranging, RobotTraits
+from agents.scene.flight_watch import may_be_ranged_on
+from agents.scene.hazards import AROUND, CREEP_M, LOST_M, PITCH_M, HazardFinder, PersonHazards, gaps_m
+from agents.scene.scan_view import ScanView
+from agents.scene.scanned_person import ScannedPerson
+from agents.scene.vicinity import Vicinity
+from agents.sensing.height import HeightWatch
+from agents.sensing.latest_ranges import read_least
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.walked_region import WalkedRegion
+from planning.arrays import Floats
+from planning.building import Building, Gate
+from planning.guard.body import Body
+from planning.guard.scene import Hazard
+from planning.plane import beside
+from protocol.messages import Point
+
+TAG_LOST_M: Final = 8.0
+"""Takes the place of :data:`~agents.scene.hazards.LOST_M` for a person with a worn tag, whose set is wider."""
+
+MISSED: Final = 1.3
+"""A question was in vain if the last answer is older than so many ranging periods."""
+
+LEFT_S: Final = 2.5
+"""For so long after walking out of sight, a person is not expected back."""
+
+GONE_S: Final = 3.0
+"""A person whom a robot has not seen for so long may stand right behind any corner."""
+
+UNANSWERED: Final = (4.0, 12.0)
+"""Nobody is near a radio that has had no answer for so many periods: without a worn tag, and with one."""
+
+ABOVE_M: Final = 1.5
+"""Whoever is so far above or below a robot is at least two metres away, even on a flight."""
+
+LEVEL: Final = 0.7
+"""On the steepest stairs, this share of a range is level."""
+
+
+class PersonRadio(Protocol):
+    """Tells whether the person's silence means anything."""
+
+    def has_failed(self, position: Point, now_s: float) -> bool:
+        """Whether the radio fell silent in sight of the team, so that silence proves nothing."""
+
+
+class _Case(NamedTuple):
+    """The feasible set, as one robot meets it in one control period."""
+
+    near: Vicinity
+    body: Body
+    region: WalkedRegion
+    age_s: float
+    reach_m: float
+    beyond: Floats
+    """(k, 2): the points of its outline that lie beyond a gate and within reach, where they truly are."""
+    is_silent: bool
+    """Whether this robot would range the person if it saw them."""
+    now_s: float
+
+
+class RangedHazards(HazardFinder):
+    """Takes the arguments of its base, and these.
+
+    Args:
+        estimate: has the set, and this robot's ranges.
+        radio: the person's; None if its silence always counts.
+        height: has what the barometers say; None on a single floor.
+    """
+
+    def __init__(
+        self,
+        robot: RobotTraits,
+        person: Person,
+        ranging: Ranging,
+        estimate: SharedEstimate,
+        radio: PersonRadio | None,
+        height: HeightWatch | None = None,
+    ) -> None:
+        super().__init__(robot, person, ranging)
+        self._estimate, self._radio, self._height, self._has_radio = estimate, radio, height, robot.ranges
+        self._has_tag, self._needs_sight = ranging.tag is not None, ranging.needs_sight
+        self._is_asked = ranging.radios_at_once is None
+        """Whether the tag ranges this robot whenever it ranges others."""
+        self._scanned = ScannedPerson(person, estimate)
+        self._outlined: tuple[WalkedRegion, Floats] | None = None
+        self._ranged_s = self._left_s = -math.inf
+        """The time of this robot's last range, and the same if the person was walking away then."""
+
+    def find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None = None) -> PersonHazards:
+        """As :meth:`HazardFinder.find`."""
+        position, known = near.position, self._estimate.where(now_s)
+        is_silent = self._is_silent(position, now_s)
+        if known is None:
+            corners = near.blind_corners(self._reach_m(body, self._period_s))
+            anywhere = (self._walking(position + AROUND, 0.0),)
+            return PersonHazards(
+                self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
+            )
+        self._note_leaving(position, now_s)
+        region, age_s = known[0], now_s - known[1]
+        is_level = near.is_level(reach_m := self._reach_m(body, age_s))
+        scans = scans if is_level else None  # on stairs a scanner looks at the steps, or over heads
+        mover = None if scans is None else self._scanned.identify(scans, region, age_s, now_s)
+        if scans is not None and mover is not None:
+            return PersonHazards((self._scanned.hazard_of(mover, scans, position, now_s),), mover)
+        beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
+        if not (len(beyond) or region.is_near(reach_m, position)) or self._is_on_other_storey(position, now_s):
+            return PersonHazards()
+        case = _Case(near, body, region, age_s, reach_m, beyond, is_silent, now_s)
+        found = self._of_tag(case, scans) if self._has_tag else self._of_sight(case)
+        return PersonHazards(tuple(one for one in found if len(one.places)))
+
+    def may_be_within(self, distance_m: float, near: Vicinity, now_s: float) -> bool:
+        """As :meth:`HazardFinder.may_be_within`."""
+        if (known := self._estimate.where(now_s)) is None:
+            return False
+        if known[0].is_near(distance_m, near.position):
+            return True
+        return not near.is_level(distance_m) and len(near.beyond_gates(self._outline(known[0]), distance_m)) > 0
+
+    def may_be_on(self, building: Building, gate: Gate, position: Point, now_s: float) -> bool:
+        """As :meth:`HazardFinder.may_be_on`."""
+        known = self._estimate.where(now_s)
+        heights_m = (-math.inf, math.inf) if self._height is None else self._height.trusted_bounds_m(now_s)
+        region, own_m = None if known is None else known[0].shape, self._read_own_m(position, now_s)
+        return may_be_ranged_on(building, gate, region, heights_m, position, own_m, needs_sight=self._needs_sight)
+
+    def _of_sight(self, case: _Case) -> tuple[Hazard, ...]:
+        """The hazards of a person whose ranges have a bound on both sides."""
+        near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
+        is_inside = bool(shapely.contains_xy(region.shape, *near.position))
+        if (ranged := self._ranged(case, np.vstack([outline, case.beyond]), is_inside=is_inside)) is not None:
+            return (ranged,)
+        if case.is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(region, now_s)):
+            corners = near.blind_corners(case.reach_m)
+            return self._hidden(case, corners, np.asarray(shapely.distance(region.shape, shapely.points(corners))))
+        if not case.is_silent and is_inside:
+            return (self._walking(near.position + AROUND, 0.0),)
+        seen = near.sees(outline) & (not case.is_silent)
+        in_the_open = self._walking(np.vstack([outline[seen], case.beyond]), case.age_s)
+        return self._round_corners(near, outline[~seen], case.reach_m, case.age_s), in_the_open
+
+    def _of_tag(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
+        """The hazards of a person with a worn tag: of the part of the set that is in sight, and of the rest."""
+        near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
+        seen, corners = near.sees(outline), near.blind_corners(case.reach_m)
+        hidden = () if seen.all() else self._hidden(case, corners, gaps_m(corners, outline[~seen]))
+        left = None if scans is None else self._scanned.narrow(scans, region, outline[seen], case.age_s, now_s)
+        is_inside = left is None and bool(shapely.contains_xy(region.shape, *near.position))
+        places = outline[seen] if left is None else left
+        if (ranged := self._ranged(case, np.vstack([places, case.beyond]), is_inside=is_inside)) is not None:
+            return ranged, *hidden
+        is_lost = self._is_lost(region, now_s) if self._is_asked else self._estimate.is_out_of_sight(now_s)
+        creeps = case.is_silent and not self._estimate.sees(now_s) and is_lost
+        places = near.position + AROUND if is_inside else places
+        return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
+
+    def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard | None:
+        """The hazard of points (n, 2) in sight at the time of this robot's last range; None unless that is fresh.
+
+        ``is_inside`` says that the robot is in the set, so that the points are only its far side.
+        """
+        estimate, position, now_s = self._estimate, case.near.position, case.now_s
+        own = estimate.own_ranges
+        if not own or now_s > own[-1].time_s + MISSED * self._period_s:
+            return None
+        last, receding = own[-1], estimate.receding(position, now_s)
+        anchor, level = beside(last.anchor, position), 1.0 if case.near.is_level(last.range_m) else LEVEL
+        arms = points - anchor
+        lengths_m = np.maximum(np.hypot(*arms.T), 1e-6)
+        walked_m = self._speed_m_s * abs(last.time_s - (now_s - case.age_s))
+        least_m = np.zeros(len(arms)) if is_inside else lengths_m - self._pose_error_m - walked_m
+        away_m_s: Floats | float = -math.inf
+        if receding is not None and receding.gap.least_m > 0.0:
+            least_m = np.maximum(least_m, level * receding.gap.least_m)
+            there = anchor + arms * (receding.gap.least_m / lengths_m)[:, None]
+            rates = [
+                (np.hypot(*(there - beside(one.anchor, position)).T) - read_least(one, estimate.radios))
+                / max(last.time_s - one.time_s, 1e-3)
+                for one in own[:-1]
+            ]
+            away_m_s = np.min(rates, axis=0)
+        places = anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
+        # An error of the pose has moved both the anchor and the robot, so it does not count.
+        return self._walking(places, now_s - last.time_s, self._pose_error_m, away_m_s=away_m_s)
+
+    def _hidden(self, case: _Case, corners: Floats, behind_m: Floats) -> tuple[Hazard, ...]:
+        """The hazards of a person who has just left or is lost: so far (c,) behind corners (c, 2), or past a gate."""
+        corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
+        if case.now_s < self._left_s + LEFT_S:
+            return (self._standing(corners, behind_m, self._creep_m_s),)
+        return self._creeping(corners, behind_m - self._speed_m_s * case.age_s, case.body, case.now_s)
+
+    def _creeping(self, corners: Floats, behind_m: Floats, body: Body, now_s: float) -> tuple[Hazard, ...]:
+        """The hazards of a lost person, who is at least so far behind each of some corners (n, 2)."""
+        behind_m, creep_m_s = np.maximum(behind_m, 0.0), self._creep_m_s
+        walking = self._walking(corners, self._period_s, behind_m, creep_m_s)
+        if now_s < self._left_s + GONE_S or not body.late_s:
+            return (walking,)
+        slowest_m_s = CREEP_M / (self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s))
+        return walking, self._standing(corners, behind_m, slowest_m_s)
+
+    def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
+        """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""
+        if (height := self._height) is None:
+            return False
+        (low_m, high_m), own_m = height.trusted_bounds_m(now_s), float(height.building.elevations_m([position])[0])
+        return not low_m - ABOVE_M <= own_m <= high_m + ABOVE_M and self._read_own_m(position, now_s) == []
+
+    def _read_own_m(self, position: Point, now_s: float) -> list[float] | None:
+        """The least distance that each recent range of the robot allows; None if its silence proves nothing."""
+        estimate, since_s = self._estimate, now_s - UNANSWERED[self._has_tag] * self._period_s
+        least_m = [read_least(one, estimate.radios) for one in estimate.own_ranges if one.time_s >= since_s]
+        return least_m if least_m or (self._is_asked and self._is_silent(position, now_s)) else None
+
+    def _note_leaving(self, position: Point, now_s: float) -> None:
+        """Also from afar: a robot that lags would otherwise creep up to each corner, and never catch up."""
+        own = self._estimate.own_ranges
+        if own and own[-1].time_s != self._ranged_s:
+            self._ranged_s, receding = own[-1].time_s, self._estimate.receding(position, now_s)
+            if receding is not None and receding.gap.least_m > 0.0:
+                self._left_s = self._ranged_s if receding.away_m_s > 0.0 else -math.inf
+
+    def _is_silent(self, position: Point, now_s: float) -> bool:
+        """Whether this robot would range the person if it saw them."""
+        estimate = self._estimate
+        if not self._has_radio or (self._radio is not None and self._radio.has_failed(position, now_s)):
+            return False
+        return estimate.sees(now_s) is not None or estimate.where(now_s) is None or estimate.is_out_of_sight(now_s)
+
+    def _is_lost(self, region: WalkedRegion, now_s: float) -> bool:
+        widest_m = TAG_LOST_M if self._has_tag else LOST_M
+        return self._estimate.is_out_of_sight(now_s) or float(np.ptp(self._outline(region), axis=0).max()) > widest_m
+
+    def _outline(self, region: WalkedRegion) -> Floats:
+        if self._outlined is None or self._outlined[0] is not region:
+            outline = shapely.segmentize(shapely.simplify(region.shape, 0.1 * PITCH_M), PITCH_M)
+            self._outlined = region, shapely.get_coordinates(outline)
+        return self._outlined[1]

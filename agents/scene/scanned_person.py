@@ -1,0 +1,103 @@
+"""Finds a ranged person in a robot's own scans, which show them far more exactly than a range does.
+
+After a wrong guess the person counts as a passer-by, and has the right of way as such.
+Positions are metres in the map frame.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+import shapely
+
+from agents.briefing import Person
+from agents.scene.passers_by import DEPTH_M, Mover
+from agents.scene.scan_view import WALKS_M_S, ScanView
+from agents.sensing.latest_ranges import read_least
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.walked_region import WalkedRegion
+from planning.arrays import Floats
+from planning.guard.scene import Hazard
+from protocol.messages import Point
+
+FRESH_S: Final = 0.35
+"""An older scan does not say where the person is, or is not."""
+
+RANGED_S: Final = 1.0
+"""A body is taken for the person only with a range that is no older."""
+
+SLACK_M: Final = 0.25
+"""The centre of a body in a scan is so exact."""
+
+UNSURE_M_S: Final = 0.2
+"""So much of the speed at which the scans show the person leaving may be noise."""
+
+
+class ScannedPerson:
+    """Tells which of the bodies in one robot's scans is one person.
+
+    Args:
+        person: whom it looks for.
+        estimate: has the robot's own ranges to them.
+    """
+
+    def __init__(self, person: Person, estimate: SharedEstimate) -> None:
+        self._person, self._estimate = person, estimate
+        self._mover: Mover | None = None
+        self._checked_s = -math.inf
+        """The time of the scan that the guess is from."""
+        self._is_visible = False
+        """Whether the scanner has ever shown the person. It shows none who is simulated among real robots."""
+
+    def identify(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> Mover | None:
+        """The only body that has walked, lies in the set of that age, and fits the robot's last range; else None.
+
+        Once found, a body stays the person for as long as it fits.
+        """
+        if (sweep := scans.watch.latest) is None or now_s > sweep.time_s + FRESH_S:
+            return None
+        if sweep.time_s != self._checked_s:
+            self._checked_s, slack_m = sweep.time_s, SLACK_M + self._person.speed_m_s * max(age_s, FRESH_S)
+            fitting = [
+                one
+                for one in scans.watch.movers
+                if one.has_walked and one.seen_s == sweep.time_s and self._fits(one, now_s)
+                if region.is_near(slack_m, one.centre)
+            ]
+            if self._mover not in fitting:
+                self._mover = fitting[0] if len(fitting) == 1 else None
+            self._is_visible |= self._mover is not None
+        return self._mover
+
+    def hazard_of(self, mover: Mover, scans: ScanView, position: Point, now_s: float) -> Hazard:
+        """The hazard of the person as the scans show them, for a robot at a position."""
+        arms, top_m_s = mover.hits - position, max(float(self._person.speed_m_s), WALKS_M_S)
+        away_m_s = arms @ mover.velocity / np.maximum(np.hypot(*arms.T), 1e-6) - UNSURE_M_S * (not mover.stands)
+        touch_m = np.full(len(arms), scans.touch_m())
+        return Hazard(self._person.name, mover.hits, touch_m, away_m_s, scans.age_s(mover.seen_s, now_s), top_m_s)
+
+    def narrow(self, scans: ScanView, region: WalkedRegion, seen: Floats, age_s: float, now_s: float) -> Floats | None:
+        """Where the person may be in sight, given the last scan: (k, 2). None if that scan proves nothing.
+
+        These are the points of the set's outline in sight (n, 2) that the scan does not show free, and the places just
+        behind its hits within the set.
+        """
+        if not self._is_visible or (sweep := scans.watch.latest) is None or now_s > sweep.time_s + FRESH_S:
+            return None
+        if not sweep.is_all_round:
+            return None
+        arms = sweep.loose - sweep.starts[len(sweep.starts) // 2]
+        behind = sweep.loose + arms * (DEPTH_M / np.maximum(np.hypot(*arms.T), DEPTH_M))[:, None]
+        slack_m = SLACK_M + self._person.speed_m_s * age_s
+        is_in_set = shapely.dwithin(shapely.points(behind), region.shape, slack_m)
+        return np.vstack([seen[~sweep.shows_free(seen, 0.5 * self._person.radius_m)], behind[is_in_set]])
+
+    def _fits(self, mover: Mover, now_s: float) -> bool:
+        own = self._estimate.own_range()
+        if own is None or now_s > own.time_s + RANGED_S:
+            return mover is self._mover
+        slack_m = SLACK_M + self._person.speed_m_s * (abs(own.time_s - mover.seen_s) + 0.5 * FRESH_S)
+        least_m, most_m = read_least(own, self._estimate.radios), own.range_m + float(np.max(own.bound_m))
+        return least_m - slack_m <= math.dist(mover.centre, own.anchor) <= most_m + slack_m

@@ -1,0 +1,84 @@
+"""Makes one robot's scene in each control period, from its pose, its map, its senses and its leader's word."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+from agents.scene.body import SteeredBody
+from agents.scene.hazards import HazardFinder
+from agents.scene.passers_by import Mover
+from agents.scene.scan_view import ScanView
+from agents.scene.vicinity import Vicinity
+from planning.arrays import Floats
+from planning.guard.scene import FlightEntry, Scene
+from planning.segments import NO_CAPSULES
+from planning.unfolding import Unfolding
+
+GATE_M: Final = 6.0
+"""A robot minds the stairs from so near. Neither its rollouts nor its stopping tracks reach farther."""
+
+
+class MindedPerson(NamedTuple):
+    """How one robot minds one person."""
+
+    hazards: HazardFinder
+    is_near: Callable[[float], bool] = lambda _: True
+    """Says whether the person may be in the building at a time."""
+
+
+class Surroundings(NamedTuple):
+    """A scene, and what was found on the way that only a pilot needs."""
+
+    scene: Scene
+    things: Floats = NO_CAPSULES
+    """(t, 5): the hits that are neither on the map nor on a known or moving body."""
+    passers_by: tuple[Mover, ...] = ()
+    barred: Mapping[int, str] = {}
+    """The layer of each flight that the robot must not enter → the person who may be on it."""
+
+
+class SceneMaker:
+    """Adds a robot's surroundings to its scenes.
+
+    Args:
+        scans: has the robot's last scan.
+        persons: by name.
+        climb_m_s: the robot's pace on stairs; None if it takes none. Its map then has a wall in front of them.
+    """
+
+    def __init__(self, scans: ScanView, persons: Mapping[str, MindedPerson], climb_m_s: float | None) -> None:
+        self._scans, self._persons, self._climb_m_s = scans, persons, climb_m_s
+
+    def surround(self, bare: Scene, body: SteeredBody, near: Vicinity, now_s: float) -> Surroundings:
+        """The whole scene, given one that has only the body, its motion, its lease and its ground."""
+        scans, present = self._scans, {name: one.hazards for name, one in self._persons.items() if one.is_near(now_s)}
+        found = [finder.find(near, body, now_s, scans) for finder in present.values()]
+        reading, persons = scans.read(near.floor.walls, body), [one.body for one in found if one.body is not None]
+        scene = replace(
+            bare, walls=reading.walls, door_slack_m=reading.door_slack_m,
+            scan=scans.scene(reading.hits, persons, now_s), persons=[each for one in found for each in one.hazards],
+        )  # fmt: skip
+        around = Surroundings(scene, reading.things, tuple(scans.passers_by(persons, now_s)))
+        if near.unfolding is None or self._climb_m_s is None:
+            return around
+        return _with_stairs(around, near.unfolding, present, self._climb_m_s, now_s)
+
+
+def _with_stairs(
+    around: Surroundings, unfolding: Unfolding, persons: Mapping[str, HazardFinder], pace_m_s: float, now_s: float
+) -> Surroundings:
+    """Add the flights that a robot can enter from its storey, or over a short landing from the flight that it is on."""
+    building, position, layer = unfolding.building, unfolding.position, unfolding.layer
+    is_climbing, body = building.flight_of(layer) is not None, around.scene.body
+    reach_m = body.stopping_m(body.top_m_s) + body.wall_m if is_climbing else GATE_M
+    entries, barred = [], dict[int, str]()
+    for gate in unfolding.gates_within(reach_m):
+        if gate.storey == layer or (is_climbing and gate.flight != layer):
+            who = next((name for name, one in persons.items() if one.may_be_on(building, gate, position, now_s)), None)
+            entries.append(FlightEntry(gate.at(layer), gate.inward, gate.width_m, pace_m_s, who))
+            barred |= {} if who is None else {gate.flight: who}
+    scene = replace(around.scene, flights=entries, pace_m_s=pace_m_s if is_climbing else math.inf)
+    return around._replace(scene=scene, barred=barred)

@@ -1,0 +1,60 @@
+"""The floor around one robot in one control period: what it sees, and round which corners somebody may come."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Protocol
+
+import numpy as np
+
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.paths.blind_corners import find_blind_corners
+from planning.unfolding import Unfolding
+from protocol.messages import Point
+
+
+class WalledFloor(Protocol):
+    """What a scene needs of one revision of the map."""
+
+    @property
+    def walls(self) -> Floats:
+        """(w, 5): all that stops this robot's wheels, as capsules without a radius."""
+
+    @property
+    def possible(self) -> Environment:
+        """All that is not known to be wall. Furniture and doors never shrink where a person may be."""
+
+    @property
+    def corners(self) -> Floats:
+        """(r, 3, 2): its reflex vertices, each between its neighbours."""
+
+
+class Vicinity:
+    """The floor around a position, metres in the map frame. In a building it is unfolded into the position's layer."""
+
+    def __init__(self, floor: WalledFloor, position: Point) -> None:
+        self.floor, self.position = floor, position
+
+    @cached_property
+    def unfolding(self) -> Unfolding | None:
+        """None on a single floor."""
+        building = self.floor.possible.building
+        return None if building is None else Unfolding(building, self.position)
+
+    def is_level(self, reach_m: float) -> bool:
+        """Whether no stairs are within a distance."""
+        around = self.unfolding
+        return around is None or not (around.building.flight_of(around.layer) or around.gates_within(reach_m))
+
+    def sees(self, points: Floats) -> Bools:
+        """Which points (n, 2) of the position's own layer are in its sight."""
+        return np.asarray(self.floor.possible.line_of_sight(np.array(self.position), points))
+
+    def blind_corners(self, reach_m: float) -> Floats:
+        """The corners (c, 2) within a distance that hide something from the position."""
+        return find_blind_corners(*self.position, reach_m, self.floor.corners, self.floor.possible.triangles)
+
+    def beyond_gates(self, points: Floats, reach_m: float) -> Floats:
+        """Those of some points (n, 2) that lie in other layers within a walk of this length, where they truly are."""
+        return points[:0] if self.unfolding is None else self.unfolding.beyond(points, reach_m)

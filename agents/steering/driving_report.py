@@ -1,0 +1,55 @@
+"""Puts what a robot has done in one control period into the words of its ``state``."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from agents.scene.vicinity import Vicinity
+from agents.steering.activity import Activity
+from agents.steering.commander import Command
+from agents.steering.pilot import Manoeuvre
+from agents.steering.snapshot import Teammate
+from planning.arrays import Floats
+from planning.guard.scene import Hazard
+from planning.world.doorways import is_in_door
+from protocol.messages import DrivingReport, Mode, Point, RobotTask, State
+
+MOST_WAYPOINTS: Final = 40
+
+
+def report_driving(
+    command: Command, manoeuvre: Manoeuvre, activity: Activity, near: Vicinity, task: RobotTask | None,
+    teammates: Sequence[Teammate], holder: str | None,
+) -> State:  # fmt: skip
+    """The state of a robot at the position of a vicinity. ``holder`` has the ground nearest to the robot's claim."""
+    position, limit, cause = near.position, command.limit, command.because_of
+    waits_for = holder if limit == "ground" else None
+    if cause is not None:
+        waits_for = cause.who if isinstance(cause, Hazard) else cause.barred_by
+    if not limit and manoeuvre.waits_for is not None:
+        limit, waits_for = "stairs", manoeuvre.waits_for
+    mode: Mode = "moving" if activity == "driving" else "arrived" if activity == "resting" else "yielding"
+    path = () if manoeuvre.path is None or mode == "arrived" else _points(manoeuvre.path[1:MOST_WAYPOINTS])
+    mates = (_points(one.intention[:1])[0] for one in teammates if one.name == waits_for)
+    is_held_up = bool(limit) or mode == "yielding"
+    return State(
+        position=position,
+        velocity=command.drive.velocity,
+        mode="holding" if limit in ("lease", "operator") else mode,
+        target=None if manoeuvre.path is None else _points(manoeuvre.path[-1:])[0],
+        path=(position, *path) if path else (),
+        driving=DrivingReport(
+            activity=activity,
+            limit=limit,
+            waits_for=waits_for,
+            passer_by=command.yields_to_passer_by,
+            in_door=is_held_up and any(is_in_door(near.floor.possible, place) for place in (position, *mates)),
+            escorts=None if task is None else task.escorts,
+            intention=() if manoeuvre.intention is None else _points(manoeuvre.intention),
+        ),
+    )
+
+
+def _points(positions: Floats) -> tuple[Point, ...]:
+    return tuple(map(tuple, positions.round(2).tolist()))

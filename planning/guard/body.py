@@ -1,0 +1,104 @@
+"""What the guard knows of a robot's body: what it can do, how late it obeys, and how much room it needs."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from typing import Literal, NamedTuple
+
+from planning.kernel import kernel
+
+
+class Dynamics(NamedTuple):
+    """What a body can do. One with infinite ``gain_m_s2`` and ``brake_m_s2`` takes any velocity at once."""
+
+    top_m_s: float
+    reverse_m_s: float
+    """Its greatest speeds, forward and in reverse."""
+    gain_m_s2: float
+    brake_m_s2: float
+    """It gains speed no faster, and loses speed no more slowly."""
+    turning_rad_s: float
+    turn_gain_rad_s2: float
+    period_s: float
+    """The time between two of its commands."""
+
+
+class BodyState(NamedTuple):
+    """A body's pose and velocity. Angles are counter-clockwise from the x axis."""
+
+    x_m: float
+    y_m: float
+    heading_rad: float
+    speed_m_s: float
+    """Along the heading; below 0 in reverse."""
+    turning_rad_s: float
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Body:
+    """One robot's body. Distances are metres from its centre as its pose has it."""
+
+    takes: Literal["velocities", "paths", "steps"]
+    """What its driver is told: speed and turning rate, a path, or the straight steps of an ideal disc."""
+    dynamics: Dynamics
+    wheel_m_s: float = math.inf
+    axle_m: float = 0.0
+    """The greatest speed of each wheel, and the distance between the two."""
+    late_s: float
+    """Longest time until a command takes effect."""
+    usual_s: float
+    """The usual time until then."""
+    lasts_s: float
+    """Time for which a command is obeyed unless another one follows."""
+    radius_m: float
+    pose_error_m: float
+    wall_m: float
+    """The distance from walls that its stopping track keeps. It includes the errors of pose and tracking."""
+    ground_m: float
+    """The radius of the ground that it needs around each position of its stopping track, likewise."""
+
+    @property
+    def top_m_s(self) -> float:
+        """Its greatest speed."""
+        return self.dynamics.top_m_s
+
+    @property
+    def period_s(self) -> float:
+        """The time between two of its commands."""
+        return self.dynamics.period_s
+
+    @property
+    def stands_after_s(self) -> float:
+        """Longest time from a command until the body stands, if no other follows."""
+        return self.late_s + self.lasts_s + self.top_m_s / self.dynamics.brake_m_s2
+
+    def stopping_m(self, speed_m_s: float) -> float:
+        """How far the body gets at most on one command of this speed."""
+        return speed_m_s * (self.late_s + self.lasts_s + 0.5 * speed_m_s / self.dynamics.brake_m_s2)
+
+
+@kernel
+def next_speed(speed_m_s: float, told_m_s: float, gain_m_s2: float, brake_m_s2: float, for_s: float) -> float:
+    """The speed of a body that has been told another one for a short time. Before it reverses, it has to stand."""
+    if speed_m_s * (told_m_s - speed_m_s) < 0.0:
+        aim_m_s = told_m_s if speed_m_s * told_m_s > 0.0 else 0.0
+        needs_s = abs(speed_m_s - aim_m_s) / brake_m_s2
+        if needs_s >= for_s:
+            return speed_m_s - math.copysign(brake_m_s2 * for_s, speed_m_s)
+        speed_m_s, for_s = aim_m_s, for_s - needs_s
+    return speed_m_s + max(-gain_m_s2 * for_s, min(gain_m_s2 * for_s, told_m_s - speed_m_s))
+
+
+@kernel
+def advance(state: BodyState, speed_m_s: float, turning_rad_s: float, for_s: float, dynamics: Dynamics) -> BodyState:
+    """The state of a body on wheels that has been told a speed and a turning rate for a short time."""
+    speed_m_s = next_speed(state.speed_m_s, speed_m_s, dynamics.gain_m_s2, dynamics.brake_m_s2, for_s)
+    change_rad_s = dynamics.turn_gain_rad_s2 * for_s
+    turning_rad_s = state.turning_rad_s + max(-change_rad_s, min(change_rad_s, turning_rad_s - state.turning_rad_s))
+    half_rad = 0.25 * (state.turning_rad_s + turning_rad_s) * for_s
+    x_m, y_m, forth_m = state.x_m, state.y_m, 0.5 * (state.speed_m_s + speed_m_s) * for_s
+    if forth_m != 0.0:  # many steps need no sine
+        x_m += forth_m * math.cos(state.heading_rad + half_rad)
+        y_m += forth_m * math.sin(state.heading_rad + half_rad)
+    return BodyState(x_m, y_m, state.heading_rad + 2.0 * half_rad, speed_m_s, turning_rad_s)

@@ -1,0 +1,116 @@
+"""The rules that a command has to keep. Each is a function of one scene, and judges some stopping tracks.
+
+The limit that allows the lowest speed wins, and the robot's ``state`` names it. A new one goes into :data:`LIMITS`.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from planning.arrays import Bools
+from planning.guard.scene import FlightEntry, Hazard, Scene
+from planning.guard.stopping import StoppingTracks
+from planning.guard.tracks import give_way, keep_clear, stay_within
+
+CRAWL_M_S: Final = 0.4
+"""Greatest speed in a narrow door. Up to this speed a robot on wheels keeps within 0.05 m of its path."""
+
+SILENT_S: Final = 0.6
+"""An older scan says nothing."""
+
+BEFORE_STEPS_M: Final = 0.1
+"""A robot that may not enter a flight keeps its front so far from the first step."""
+
+ON_STEPS_M: Final = 1.0
+"""A flight runs straight for at least so long. What lies farther in that direction may be another part of the floor."""
+
+
+class Permit(NamedTuple):
+    """What one limit says of n commands."""
+
+    speeds: Bools | None
+    """(n, SPEEDS): at which of their speeds it permits them. None: the robot may not even turn on the spot."""
+    because_of: Hazard | FlightEntry | None = None
+
+
+def lease(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
+    """A robot drives only while it obeys a leader, or retreats from the want of one."""
+    if not scene.lease_s > 0.0:
+        yield Permit(None)
+
+
+def operator(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
+    """A robot that is held stands."""
+    if scene.is_held:
+        yield Permit(None)
+
+
+def walls(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot keeps its margin from the walls of the map. In a narrow door, it may come nearer at a crawl."""
+    yield Permit(
+        keep_clear(tracks.places, tracks.speeds_m_s, scene.walls, scene.body.wall_m, scene.door_slack_m, CRAWL_M_S)
+    )
+
+
+def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot stops for all that its scanner sees, gives way to all that moves there, and stands without scans."""
+    if (seen := scene.scan) is None:
+        return
+    if not seen.age_s <= max(SILENT_S, 2.0 * scene.body.lasts_s):
+        yield Permit(None)
+        return
+    if len(seen.hits):
+        yield Permit(keep_clear(tracks.places, tracks.speeds_m_s, seen.hits, 0.0, 0.0, 0.0))
+    for hazard in seen.passers_by:
+        yield Permit(yield_to(hazard, tracks), hazard)
+
+
+def person(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot stands before a person can touch its front, whichever way they walk."""
+    for hazard in scene.persons:
+        yield Permit(yield_to(hazard, tracks), hazard)
+
+
+def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot takes a flight at its pace for stairs, and enters none on which a person may be."""
+    if scene.pace_m_s < math.inf:
+        yield Permit(np.abs(tracks.told_m_s) <= scene.pace_m_s + 1e-9)
+    front_m = scene.body.radius_m + scene.body.pose_error_m
+    for flight in scene.flights:
+        arms, (u, v) = tracks.places - flight.middle, flight.inward
+        inside_m = arms @ (u, v)
+        is_in_line = (np.abs(arms @ (-v, u)) <= 0.5 * flight.width_m) & (inside_m <= ON_STEPS_M)
+        if flight.barred_by is None:
+            breaks = (inside_m > 0.0) & (tracks.speeds_m_s > flight.pace_m_s + 1e-9)
+        else:
+            breaks = inside_m > np.maximum(inside_m[..., :1], -front_m - BEFORE_STEPS_M) + 1e-9
+        yield Permit(np.asarray(~(is_in_line & breaks).any(axis=2)), flight)
+
+
+def ground(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot stays on the ground that it holds."""
+    yield Permit(stay_within(tracks.places, scene.ground, scene.body.ground_m))
+
+
+LIMITS: Final[tuple[Callable[[Scene, StoppingTracks], Iterator[Permit]], ...]] = (
+    lease,
+    operator,
+    walls,
+    scan,
+    person,
+    stairs,
+    ground,
+)
+"""If several allow the same speed, the first is named."""
+
+
+def yield_to(hazard: Hazard, tracks: StoppingTracks) -> Bools:
+    """On which tracks (n, SPEEDS) the robot stands before somebody from a hazard can touch its front."""
+    return give_way(
+        tracks.places, tracks.times_s, tracks.told_m_s, hazard.places, hazard.touch_m, hazard.away_m_s,
+        hazard.age_s, hazard.top_m_s, hazard.creep_m_s, hazard.overtakes,
+    )  # fmt: skip

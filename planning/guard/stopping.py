@@ -1,0 +1,141 @@
+"""Stopping tracks: where a body goes that obeys one command until it runs out, and then brakes.
+
+A command is safe if its stopping track is, because the body then stops in time whatever becomes of its peer or its
+links. Each of n commands is tried at several speeds, from the wished one down.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from planning.arrays import Floats
+from planning.guard.body import Body, BodyState, Dynamics, advance
+from planning.guard.scene import Motion
+from planning.kernel import kernel
+
+SPEEDS: Final = 10
+POINTS: Final = 13
+OBEYED: Final = 3
+"""A body on wheels obeys up to this point of its track, and brakes from there on."""
+
+STANDS_M_S: Final = 0.03
+"""A slower body stands. No command is slower, or the robot would creep past any limit in the end."""
+
+
+class StoppingTracks(NamedTuple):
+    """The tracks of n commands, each at :data:`SPEEDS` speeds. All begin at the same position."""
+
+    told_m_s: Floats
+    """(n, SPEEDS): the speeds that are tried, the fastest first; below 0 in reverse."""
+    places: Floats
+    """(n, SPEEDS, POINTS, 2), metres."""
+    times_s: Floats
+    """(n, SPEEDS, POINTS): from now until the body is there."""
+    speeds_m_s: Floats
+    """(n, SPEEDS, POINTS): its speed there, which is never below 0."""
+
+
+def track_velocities(body: Body, motion: Motion, wished_m_s: Floats, turnings_rad_s: Floats) -> StoppingTracks:
+    """The tracks of a body that is told speeds (n,) and turning rates (n,), and brakes straight on afterwards."""
+    state, dynamics = motion.state, body.dynamics
+    told_m_s = list_speeds(state.speed_m_s, wished_m_s, dynamics.gain_m_s2 * body.lasts_s)
+    obeys_s = body.late_s - body.usual_s + body.lasts_s
+    found = stop_on_wheels(state, motion.sideways_m_s, dynamics, told_m_s, turnings_rad_s, body.usual_s, obeys_s)
+    return StoppingTracks(told_m_s, *found)
+
+
+def track_paths(body: Body, motion: Motion, wished_m_s: Floats, paths: Floats) -> StoppingTracks:
+    """The tracks of a body that is told speeds (n,) along paths (n, m, 2), and stands at their ends at the latest."""
+    speed_m_s, dynamics = motion.state.speed_m_s, body.dynamics
+    told_m_s = list_speeds(speed_m_s, wished_m_s, dynamics.gain_m_s2 * (body.late_s + 2.0 * body.lasts_s))
+    found = stop_along(paths, motion.fastest_m_s, speed_m_s, dynamics.brake_m_s2, told_m_s, body.late_s, body.lasts_s)
+    return StoppingTracks(told_m_s, *found)
+
+
+@kernel
+def list_speeds(speed_m_s: float, wished_m_s: Floats, change_m_s: float) -> Floats:
+    """The speeds (n, SPEEDS) to try for n wishes, if a command can change the body's speed by so much at most."""
+    speeds_m_s = np.empty((len(wished_m_s), SPEEDS))
+    for i in range(len(wished_m_s)):
+        sign = -1.0 if wished_m_s[i] < 0.0 else 1.0
+        most_m_s = min(abs(wished_m_s[i]), max(sign * speed_m_s, 0.0) + change_m_s)
+        least_m_s = min(max(sign * speed_m_s - change_m_s, 0.0), most_m_s)
+        for k in range(SPEEDS):
+            tried_m_s = most_m_s - (most_m_s - least_m_s) * k / SPEEDS
+            speeds_m_s[i, k] = sign * tried_m_s if tried_m_s > STANDS_M_S else 0.0
+    return speeds_m_s
+
+
+@kernel
+def stop_on_wheels(
+    state: BodyState, sideways_m_s: float, dynamics: Dynamics, told_m_s: Floats, turnings_rad_s: Floats,
+    late_s: float, obeys_s: float,
+) -> tuple[Floats, Floats, Floats]:  # fmt: skip
+    """The places, times and speeds of a body that is in a state after ``late_s``, and then obeys for ``obeys_s``."""
+    shape = len(told_m_s), SPEEDS, POINTS
+    places, times_s, speeds_m_s = np.empty((len(told_m_s), SPEEDS, POINTS, 2)), np.empty(shape), np.empty(shape)
+    slides_s = abs(sideways_m_s) / dynamics.brake_m_s2
+    left_x, left_y = -math.sin(state.heading_rad), math.cos(state.heading_rad)
+    for i in range(len(told_m_s)):
+        for k in range(SPEEDS):
+            now, time_s, step_s = state, late_s, obeys_s / OBEYED
+            for point in range(POINTS):
+                slid_s = slides_s if point == POINTS - 1 else min(time_s - late_s, slides_s)
+                slid_m = sideways_m_s * slid_s * (1.0 - 0.5 * slid_s / max(slides_s, 1e-9))
+                places[i, k, point, 0], places[i, k, point, 1] = now.x_m + slid_m * left_x, now.y_m + slid_m * left_y
+                times_s[i, k, point], speeds_m_s[i, k, point] = time_s, abs(now.speed_m_s)
+                if point == OBEYED:
+                    step_s = abs(now.speed_m_s) / dynamics.brake_m_s2 / (POINTS - 1 - OBEYED)
+                obeys = 1.0 if point < OBEYED else 0.0
+                now = advance(now, obeys * told_m_s[i, k], obeys * turnings_rad_s[i], step_s, dynamics)
+                time_s += step_s
+    return places, times_s, speeds_m_s
+
+
+@kernel
+def stop_along(
+    paths: Floats, before_m_s: float, then_m_s: float, brake_m_s2: float, told_m_s: Floats, late_s: float,
+    obeys_s: float,
+) -> tuple[Floats, Floats, Floats]:  # fmt: skip
+    """The places, times and speeds of a body that keeps to a path. It may gain speed at once.
+
+    Args:
+        paths: (n, m, 2), m ≥ 2, from the body's position on.
+        before_m_s: its greatest speed until the command takes effect.
+        then_m_s: its greatest speed at that moment.
+        brake_m_s2: infinite if it stands at once.
+        told_m_s: (n, SPEEDS), none below 0.
+        late_s: time until the command takes effect, at most.
+        obeys_s: for how long it is obeyed then.
+    """
+    shape, is_inert = (len(told_m_s), SPEEDS, POINTS), brake_m_s2 < math.inf
+    places, times_s, speeds_m_s = np.empty((len(told_m_s), SPEEDS, POINTS, 2)), np.empty(shape), np.empty(shape)
+    for i in range(len(told_m_s)):
+        for k in range(SPEEDS):
+            # The body slows down to the told speed, keeps that, and brakes. Either of the first two may take no time.
+            told, piece, passed_m = told_m_s[i, k], 0, 0.0
+            first = max(told, then_m_s) if is_inert else told
+            slows_s = min((first - told) / brake_m_s2, obeys_s)
+            kept = first - slows_s * brake_m_s2 if is_inert else told
+            for point in range(POINTS):
+                time_s = (late_s + obeys_s + kept / brake_m_s2) * point / (POINTS - 1)
+                obeyed_s, speed = max(time_s - late_s, 0.0), told
+                gone_m = min(time_s, late_s) * max(before_m_s, told) + obeyed_s * first
+                if is_inert:
+                    slowed_s, braked_s = min(obeyed_s, slows_s), max(obeyed_s - obeys_s, 0.0)
+                    gone_m -= brake_m_s2 * (slowed_s * (obeyed_s - 0.5 * slowed_s) + 0.5 * braked_s**2)
+                    speed = max(before_m_s, told) if time_s < late_s else first - brake_m_s2 * (slowed_s + braked_s)
+                while True:
+                    u, v = paths[i, piece + 1, 0] - paths[i, piece, 0], paths[i, piece + 1, 1] - paths[i, piece, 1]
+                    length_m = math.sqrt(u * u + v * v)
+                    if passed_m + length_m >= gone_m or piece == paths.shape[1] - 2:
+                        break
+                    piece, passed_m = piece + 1, passed_m + length_m
+                share = min((gone_m - passed_m) / max(length_m, 1e-12), 1.0)
+                places[i, k, point, 0] = paths[i, piece, 0] + share * u
+                places[i, k, point, 1] = paths[i, piece, 1] + share * v
+                times_s[i, k, point], speeds_m_s[i, k, point] = time_s, max(speed, 0.0)
+    return places, times_s, speeds_m_s

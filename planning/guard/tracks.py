@@ -1,0 +1,111 @@
+"""The geometry of the limits. Each kernel says which of some stopping tracks it permits: (n, SPEEDS) bool.
+
+``places``, ``times_s``, ``speeds_m_s`` and ``told_m_s`` are those of :class:`planning.guard.stopping.StoppingTracks`.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from planning.arrays import Bools, Floats
+from planning.guard.stopping import POINTS, SPEEDS, STANDS_M_S
+from planning.kernel import kernel
+from planning.segments import distance_to_capsules, distance_to_segment, gap_between
+
+ONTO_M: Final = 0.02
+"""A robot may drive onto ground that its disc overhangs by so much. No wider ground fits round a robot between two
+others, and every robot holds at least this much more ground than it needs."""
+
+PERSON_M_S2: Final = 6.0
+"""Greatest acceleration of a person: twice what walkers need, who take most of a second to turn round."""
+
+AWAY: Final = -0.3
+"""A robot drives away from a position if the cosine between its course and the direction there is below this."""
+
+
+@kernel
+def stay_within(places: Floats, ground: Floats, radius_m: float) -> Bools:
+    """On which tracks a disc stays within some capsules (g, 5), or gets onto them from just beside."""
+    permitted = np.ones(places.shape[:2], np.bool_)
+    beside_m = min(max(distance_to_capsules(places[0, 0, 0, 0], places[0, 0, 0, 1], ground) + radius_m, 0.0), ONTO_M)
+    for i in range(len(places)):
+        for k in range(SPEEDS):
+            for point in range(POINTS - 1, 0, -1):
+                may_m = 1e-9 + (beside_m if point < POINTS - 1 else 0.0)
+                if distance_to_capsules(places[i, k, point, 0], places[i, k, point, 1], ground) + radius_m > may_m:
+                    permitted[i, k] = False
+                    break
+    return permitted
+
+
+@kernel
+def keep_clear(
+    places: Floats, speeds_m_s: Floats, obstacles: Floats, margin_m: float, slack_m: float, slow_m_s: float
+) -> Bools:
+    """On which tracks a point keeps a margin from some capsules (o, 5). A point that is too near may get no nearer.
+
+    Where the body is no faster than ``slow_m_s``, the margin is less by ``slack_m``.
+    """
+    permitted, x, y, reach_m = np.ones(places.shape[:2], np.bool_), places[0, 0, 0, 0], places[0, 0, 0, 1], 0.0
+    for i in range(len(places)):
+        for k in range(SPEEDS):
+            for point in range(POINTS):
+                reach_m = max(reach_m, abs(places[i, k, point, 0] - x) + abs(places[i, k, point, 1] - y))
+    for o in range(len(obstacles)):
+        ax, ay, bx, by = obstacles[o, 0], obstacles[o, 1], obstacles[o, 2], obstacles[o, 3]
+        needed_m, at_start_m = obstacles[o, 4] + margin_m, distance_to_segment(x, y, ax, ay, bx, by)
+        for i in range(len(places) if at_start_m < needed_m + reach_m else 0):
+            for k in range(SPEEDS):
+                track = places[i, k]
+                for point in range(1, POINTS if permitted[i, k] else 0):
+                    px, py, qx, qy = track[point - 1, 0], track[point - 1, 1], track[point, 0], track[point, 1]
+                    if distance_to_segment(qx, qy, ax, ay, bx, by) > needed_m + abs(qx - px) + abs(qy - py):
+                        continue
+                    least_m = needed_m - (slack_m if speeds_m_s[i, k, point] <= slow_m_s else 0.0)
+                    least_m = min(least_m, at_start_m, distance_to_segment(px, py, ax, ay, bx, by))
+                    if gap_between(px, py, qx, qy, ax, ay, bx, by) < least_m - 1e-9:
+                        permitted[i, k] = False
+                        break
+    return permitted
+
+
+@kernel
+def approach_m(away_m_s: float, top_m_s: float, within_s: float) -> float:
+    """How much nearer a person can be after some time, who walks away at a speed now; 0 if they cannot be back."""
+    away_m_s = max(-top_m_s, min(away_m_s, top_m_s))
+    turns_s = min(within_s, (away_m_s + top_m_s) / PERSON_M_S2)
+    return max((0.5 * PERSON_M_S2 * turns_s - away_m_s) * turns_s + top_m_s * (within_s - turns_s), 0.0)
+
+
+@kernel
+def give_way(
+    places: Floats, times_s: Floats, told_m_s: Floats, sources: Floats, touch_m: Floats, away_m_s: Floats,
+    age_s: float, top_m_s: float, creep_m_s: float, overtakes: bool,
+) -> Bools:  # fmt: skip
+    """On which tracks a robot stands before somebody can touch its front.
+
+    The arguments from ``sources`` on are those of a :class:`planning.guard.scene.Hazard`.
+    """
+    permitted = np.ones(places.shape[:2], np.bool_)
+    for i in range(len(places)):
+        for k in range(SPEEDS):
+            track, is_exempt = places[i, k], creep_m_s > 0.0 and abs(told_m_s[i, k]) <= creep_m_s
+            for point in range(1, 0 if is_exempt else POINTS):
+                u, v = track[point, 0] - track[point - 1, 0], track[point, 1] - track[point - 1, 1]
+                step_m, time_s = math.sqrt(u * u + v * v), times_s[i, k, point]
+                if step_m <= STANDS_M_S * (time_s - times_s[i, k, point - 1]) or not permitted[i, k]:
+                    continue
+                for h in range(len(sources)):
+                    dx, dy = sources[h, 0] - track[point, 0], sources[h, 1] - track[point, 1]
+                    gap_m, ahead_m = math.sqrt(dx * dx + dy * dy), (dx * u + dy * v) / step_m
+                    if overtakes and ahead_m < 0.0:  # the nearest part of the front is beside the robot
+                        left_m = math.hypot(ahead_m, abs(dx * v - dy * u) / step_m - touch_m[h])
+                    else:
+                        left_m = math.inf if ahead_m < AWAY * gap_m else gap_m - touch_m[h]
+                    if left_m < approach_m(away_m_s[h], top_m_s, age_s + time_s):
+                        permitted[i, k] = False
+                        break
+    return permitted

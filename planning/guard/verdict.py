@@ -1,0 +1,131 @@
+"""The guard itself: the fastest speed of each command at which its stopping track keeps all limits."""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from planning.arrays import Bools, Floats, Ints
+from planning.guard import limits
+from planning.guard.scene import Commands, FlightEntry, Hazard, Scene
+from planning.guard.stopping import POINTS, SPEEDS, STANDS_M_S, StoppingTracks, track_paths, track_velocities
+from planning.kernel import kernel
+from planning.segments import distance_to_capsules
+
+SAMPLE_M: Final = 0.05
+"""A path is compared with the ground at this spacing."""
+
+
+class Verdict(NamedTuple):
+    """What the guard permits of n commands. A driver is told one of these, or to brake."""
+
+    speeds_m_s: Floats
+    turnings_rad_s: Floats
+    """(n,) each: 0 for a command that is refused."""
+    for_s: float
+    """For how long the driver may obey."""
+    levels: Ints
+    """(n,): the number of each speed among those of the tracks; :data:`SPEEDS` for a command that is refused."""
+    tracks: StoppingTracks
+    permits: list[tuple[str, limits.Permit]]
+    """What each limit has said, with its name."""
+
+    def track_of(self, row: int) -> Floats | None:
+        """The stopping track (POINTS, 2) of a command as it is permitted, metres; None if it is refused."""
+        return self.tracks.places[row, self.levels[row]].copy() if self.levels[row] < SPEEDS else None
+
+    def limit_of(self, row: int) -> tuple[str, Hazard | FlightEntry | None]:
+        """The limit that slows a command most, and what it is about; an empty name if none does."""
+        if not self.levels[row]:
+            return "", None
+        refused = [
+            SPEEDS + 1 if one.speeds is None else [*one.speeds[row].tolist(), True].index(True)
+            for _, one in self.permits
+        ]
+        name, permit = self.permits[refused.index(max(refused))]
+        return name, permit.because_of
+
+
+def judge(scene: Scene, commands: Commands) -> Verdict:
+    """Judge n ≥ 1 commands, whatever values they have. Equal arguments give equal verdicts.
+
+    A body that stands may turn on the spot wherever it is, since it is taken as the disc in which it turns.
+
+    Complexity: O(n) for each obstacle, hazard and capsule of ground within reach, and O(1) for every other one.
+    """
+    body, dynamics = scene.body, scene.body.dynamics
+    wished_m_s, turnings_rad_s = bound_commands(
+        commands.speeds_m_s, commands.turnings_rad_s, dynamics.top_m_s, dynamics.reverse_m_s, dynamics.turning_rad_s,
+        body.wheel_m_s, body.axle_m,
+    )  # fmt: skip
+    if commands.paths is None:
+        tracks = track_velocities(body, scene.motion, wished_m_s, turnings_rad_s)
+    else:
+        is_sound = np.asarray(np.isfinite(commands.paths).all(axis=(1, 2)))
+        paths = np.where(is_sound[:, None, None], commands.paths, scene.motion.state[:2])
+        paths[:, 0] = scene.motion.state[:2]
+        tracks = track_paths(body, scene.motion, wished_m_s * is_sound, paths)
+    permits = [(limit.__name__, permit) for limit in limits.LIMITS for permit in limit(scene, tracks)]
+    permitted, may_move = np.ones(tracks.told_m_s.shape, np.bool_), True
+    for _, permit in permits:
+        may_move &= permit.speeds is not None
+        permitted &= False if permit.speeds is None else permit.speeds
+    levels, speeds_m_s = find_fastest(
+        permitted, tracks.told_m_s, tracks.speeds_m_s, may_move and body.takes == "velocities"
+    )
+    for_s = min(body.lasts_s, max(scene.lease_s, 0.0))
+    return Verdict(speeds_m_s, turnings_rad_s * (levels < SPEEDS), for_s, levels, tracks, permits)
+
+
+def turning_s(scene: Scene) -> float:
+    """For how long a robot without a pose may turn on the spot; 0 unless it stands, and a turn would be permitted."""
+    tracks = track_velocities(scene.body, scene.motion, np.zeros(1), np.zeros(1))
+    may_move = all(permit.speeds is not None for limit in limits.LIMITS for permit in limit(scene, tracks))
+    return scene.lease_s if may_move and scene.motion.fastest_m_s <= STANDS_M_S else 0.0
+
+
+def length_on_ground(scene: Scene, path: Floats) -> float:
+    """How many metres of a path (m, 2) a driver may be given. It might follow them to the end, so all are on ground."""
+    along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(path, axis=0).T)))
+    samples_m, passed_m = np.append(np.arange(SAMPLE_M, along_m[-1], SAMPLE_M), along_m[-1]), 0.0
+    xs, ys = (np.interp(samples_m, along_m, axis).tolist() for axis in path.T)
+    for sample_m, x, y in zip(samples_m.tolist(), xs, ys, strict=True):
+        if not distance_to_capsules(x, y, scene.ground) <= 1e-9 - scene.body.ground_m:
+            break
+        passed_m = sample_m
+    return passed_m
+
+
+@kernel
+def bound_commands(
+    speeds_m_s: Floats, turnings_rad_s: Floats, top_m_s: float, reverse_m_s: float, most_rad_s: float,
+    wheel_m_s: float, axle_m: float,
+) -> tuple[Floats, Floats]:  # fmt: skip
+    """Speeds (n,) and turning rates (n,) that the body can have. No wheel is too fast, and turning goes first."""
+    speeds, turnings = np.zeros(len(speeds_m_s)), np.zeros(len(speeds_m_s))
+    for i in range(min(len(speeds_m_s), len(turnings_rad_s))):
+        if not (math.isnan(speeds_m_s[i]) or math.isnan(turnings_rad_s[i])):
+            turnings[i] = max(-most_rad_s, min(turnings_rad_s[i], most_rad_s))
+            left_m_s = max(wheel_m_s - 0.5 * axle_m * abs(turnings[i]), 0.0)
+            speeds[i] = max(-min(reverse_m_s, left_m_s), min(speeds_m_s[i], top_m_s, left_m_s))
+    return speeds, turnings
+
+
+@kernel
+def find_fastest(permitted: Bools, told_m_s: Floats, speeds_m_s: Floats, may_turn: bool) -> tuple[Ints, Floats]:
+    """For each of n commands, the number of its first permitted speed, and that speed; else ``SPEEDS`` and 0.
+
+    With ``may_turn``, every track is permitted on which the body stands all the time.
+    """
+    levels, allowed_m_s = np.full(len(told_m_s), SPEEDS), np.zeros(len(told_m_s))
+    for i in range(len(told_m_s)):
+        for k in range(SPEEDS):
+            stands = may_turn and told_m_s[i, k] == 0.0
+            for point in range(POINTS if stands else 0):
+                stands &= speeds_m_s[i, k, point] <= STANDS_M_S
+            if permitted[i, k] or stands:
+                levels[i], allowed_m_s[i] = k, told_m_s[i, k]
+                break
+    return levels, allowed_m_s

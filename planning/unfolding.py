@@ -1,0 +1,117 @@
+"""A building as it truly lies around one position. This is the one place where layers become metres again.
+
+Layers lie side by side in the plane (:mod:`planning.plane`), so a distance between two of them means nothing. What can
+be walked to from a position, over any gates, is moved into that position's layer. What lies above or below it, and is
+far on foot, is left out. The guard's scene and the book of ground both rest on this.
+"""
+
+from __future__ import annotations
+
+import math
+from functools import cached_property, lru_cache
+
+import numpy as np
+
+from planning.arrays import Floats
+from planning.building import Building, Gate, Position
+from planning.plane import PITCH_M, all_beside
+
+
+class Unfolding:
+    """The layers of a building around one position. All positions are metres in the plane.
+
+    Args:
+        building: in which the position is.
+        position: of a robot, or of a person.
+    """
+
+    def __init__(self, building: Building, position: Position) -> None:
+        self.building, self.position, self.layer = building, position, building.layer_of(position)
+
+    @cached_property
+    def _to_gates_m(self) -> Floats:
+        """(g,): no walk from the position to each gate of the building is shorter."""
+        building, here = self.building, np.array([self.position])
+        own = [(building.gates.index(gate), gate) for gate in building.gates_of[self.layer]]
+        walks_m = [
+            _between_gates_m(building)[row] + _from_gate_m(building, gate, self.layer, here) for row, gate in own
+        ]
+        return np.min(walks_m, axis=0) if own else np.full(len(building.gates), math.inf)
+
+    def gates_within(self, reach_m: float) -> list[Gate]:
+        """The gates to which a walk may be no longer than this."""
+        return [gate for gate, walk_m in zip(self.building.gates, self._to_gates_m, strict=True) if walk_m <= reach_m]
+
+    def walk_to_gate_m(self, gate: Gate) -> float:
+        """No walk to a gate is shorter; infinite if no stairs lead there."""
+        return float(self._to_gates_m[self.building.gates.index(gate)])
+
+    def walks_m(self, points: Floats) -> Floats:
+        """No walk to each of some points (n, 2) is shorter: (n,), infinite where no stairs lead."""
+        building, layers = self.building, self.building.layers_of(points)
+        straight_m, walks_m = np.hypot(*(self.bring(points) - self.position).T), np.full(len(points), math.inf)
+        for layer in np.unique(layers[layers != self.layer]).tolist():
+            rows = layers == layer
+            for gate in building.gates_of[layer]:
+                by_gate_m = self.walk_to_gate_m(gate) + _from_gate_m(building, gate, layer, points[rows])
+                walks_m[rows] = np.minimum(walks_m[rows], by_gate_m)
+        return np.asarray(np.where(layers == self.layer, straight_m, np.maximum(walks_m, straight_m)))
+
+    def bring(self, points: Floats) -> Floats:
+        """Points (..., 2) where they lie as seen from above, in this position's layer."""
+        return all_beside(points, self.position)
+
+    def beyond(self, points: Floats, reach_m: float) -> Floats:
+        """Those of some points (n, 2) that lie in other layers within a walk of this length, brought into this one."""
+        if not self.gates_within(reach_m):
+            return points[:0]
+        others = points[self.building.layers_of(points) != self.layer]
+        return self.bring(others[self.walks_m(others) <= reach_m])
+
+    def met(self, ground: Floats, reach_m: float) -> Floats:
+        """The capsules (g, 5) of one robot's ground as they are met within a walk of this length from the position.
+
+        A robot holds all its ground in its own layer, also where that reaches beyond a gate. So either all of it is
+        brought into this layer, or none. Ground that cannot be met stays where it is, hundreds of metres away.
+        """
+        ends = ground[:, :4].reshape(-1, 2)
+        if not len(ground) or (self.building.layers_of(ends) == self.layer).all():
+            return ground
+        extent_m = float(np.hypot(*np.ptp(self.bring(ends), axis=0)) + ground[:, 4].max())
+        if not self.gates_within(reach_m + extent_m) or self.walks_m(ends).min() > reach_m + extent_m:
+            return ground
+        return into_layer_of(ground, self.position[0])
+
+
+def into_layer_of(capsules: Floats, x_m: float) -> Floats:
+    """Capsules (n, 5) moved into the layer that has this x, metres."""
+    shifts_m = PITCH_M * np.floor((x_m - capsules[:, :1]) / PITCH_M + 0.5)
+    return capsules + shifts_m * (1.0, 0.0, 1.0, 0.0, 0.0) if shifts_m.any() else capsules
+
+
+def _from_gate_m(building: Building, gate: Gate, layer: int, points: Floats) -> Floats:
+    """No walk within a layer from one of its gates to each of some points (n, 2) is shorter: (n,)."""
+    arms, (u, v) = points - gate.at(layer), gate.inward
+    straight_m: Floats = np.hypot(arms @ (u, v), np.maximum(np.abs(arms @ (-v, u)) - 0.5 * gate.width_m, 0.0))
+    if (flight := building.flight_of(layer)) is None or len(flight.path) == 2:
+        return straight_m
+    # The two runs of a flight that turns lie side by side. Its inner edge is shorter by a width at each right angle.
+    low_m, high_m = building.heights_m(layer)
+    shares = np.abs(building.elevations_m(points) - building.storeys[gate.storey].elevation_m) / (high_m - low_m)
+    return np.maximum(straight_m, shares * flight.length_m - 2.0 * flight.width_m)
+
+
+@lru_cache(maxsize=8)
+def _between_gates_m(building: Building) -> Floats:
+    """(g, g): no walk between two gates is shorter."""
+    gates = building.gates
+    walks_m = np.full((len(gates), len(gates)), math.inf)
+    for row, gate in enumerate(gates):
+        for column, other in enumerate(gates):
+            for layer in {gate.storey, gate.flight} & {other.storey, other.flight}:
+                across = np.array([other.at(layer, 0.0, share * other.width_m) for share in np.linspace(-0.5, 0.5, 21)])
+                least_m = float(_from_gate_m(building, gate, layer, across).min()) - 0.025 * other.width_m
+                walks_m[row, column] = min(walks_m[row, column], max(least_m, 0.0))
+    for over in range(len(gates)):
+        walks_m = np.minimum(walks_m, walks_m[:, over, None] + walks_m[over])
+    return walks_m

@@ -1,0 +1,64 @@
+"""The simulated scanner drives through a room whose furniture no map has, among people who walk."""
+
+import math
+
+import numpy as np
+import pytest
+import shapely
+
+from agents.hardware.localisation import Localisation
+from agents.hardware.simulated_scanner import RAYS, REACH_M, SimulatedScanner
+from agents.scene.passers_by import MoverWatch
+from planning.environment import Environment
+from planning.environment.ray_cast import cast_rays
+from planning.segments import NO_CAPSULES
+
+OUTER = [(-3, -3), (12, -3), (12, 3), (-3, 3)]
+THINGS = [shapely.box(2, 0.6, 5, 1.2), shapely.box(6, -1.0, 6.4, -0.6), shapely.box(3, -2, 3.05, -1.95)]
+ROOM = Environment(OUTER, [one.exterior.coords[:-1] for one in THINGS])
+PLAN = np.column_stack([Environment(OUTER).walls.reshape(-1, 4), np.zeros(4)])
+
+
+def follow(walker, seed=0, *, speed_m_s=1.0, until_s=6.0, team=NO_CAPSULES):
+    """The time of each scan, and the movers after it. The robot drives along x."""
+
+    def cast(origin, first_rad, now_s):
+        return cast_rays(origin, first_rad, RAYS, REACH_M, ROOM.walls, [(*walker(now_s), 0.2)] if walker else ())
+
+    scanner, watch = SimulatedScanner(ROOM, str(seed), cast), MoverWatch(0.06)
+    noise = Localisation(str(seed), noise_m=0.02, jump_m=0.0, bound_m=0.06)
+    for now_s in np.arange(0.0, until_s, 0.1).tolist():
+        place = speed_m_s * now_s, 0.0
+        if (scan := scanner.scan(place, lambda at=place, at_s=now_s: noise.pose(at, at_s), now_s)) is not None:
+            watch.see(scan, PLAN, np.zeros(len(scan.hits), np.bool_), team, now_s)
+            yield now_s, watch.movers
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_furniture_does_not_walk(seed):
+    assert not any(one.has_walked for _, movers in follow(None, seed, speed_m_s=1.5) for one in movers)
+    assert not [*follow(None, seed, speed_m_s=0.0)][-1][1], "a thing that has stayed is no mover"
+
+
+@pytest.mark.parametrize("speed_m_s", [0.3, 1.0, 1.5])
+@pytest.mark.parametrize("course_deg", [0, 90, 180, 250])
+def test_a_walker_is_followed_in_every_scan_with_their_velocity(speed_m_s, course_deg):
+    velocity = speed_m_s * np.array([math.cos(math.radians(course_deg)), math.sin(math.radians(course_deg))])
+
+    def walker(time_s):
+        return (-0.5, -1.5) + (time_s - 0.9) * velocity
+
+    for now_s, movers in follow(walker, speed_m_s=0.0, until_s=1.7):
+        (mover,) = (one for one in movers if math.dist(one.centre, walker(now_s - 0.05)) < 0.3)
+        assert mover.is_new or not mover.stands
+    assert mover.velocity == pytest.approx(velocity, abs=0.3)
+
+
+def test_somebody_who_stops_is_remembered_and_a_teammate_is_nobody():
+    def walker(time_s):
+        return 1.0, min(time_s - 2.5, -1.0)
+
+    (mover,) = [*follow(walker, speed_m_s=0.0)][-1][1]
+    assert mover.stands and mover.has_walked and mover.velocity == (0.0, 0.0)
+    lane = np.array([(1.0, -2.5, 1.0, -1.0, 0.4)])
+    assert not any(one.has_walked for _, movers in follow(walker, speed_m_s=0.0, team=lane) for one in movers)

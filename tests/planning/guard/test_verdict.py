@@ -1,0 +1,91 @@
+"""The guard as a whole: each limit binds and is named, and no command or missing part gets past it."""
+
+import math
+from dataclasses import replace
+
+import numpy as np
+import pytest
+
+from planning.guard.body import BodyState
+from planning.guard.limits import LIMITS
+from planning.guard.scene import Commands, FlightEntry, Motion, ScanScene, Scene
+from planning.guard.verdict import judge, length_on_ground, turning_s
+from tests.missions import steered_body
+from tests.planning.guard.scenes import BODY, MISSION, hazard_at, permitted, scene_of
+
+AHEAD = np.array([(0.7, -5.0, 0.7, 5.0, 0.0)])
+STEPS = FlightEntry((0.6, 0.0), (1.0, 0.0), 1.0, 0.5)
+
+BINDING = [
+    ("lease", {"lease_s": 0.0}),
+    ("lease", {"lease_s": math.nan}),
+    ("operator", {"is_held": True}),
+    ("walls", {"walls": AHEAD}),
+    ("scan", {"scan": ScanScene(0.1, np.array([(0.6, 0.0, 0.6, 0.0, 0.2)]))}),
+    ("scan", {"scan": ScanScene(0.7)}),
+    ("scan", {"scan": ScanScene(0.1, passers_by=[hazard_at(1.8, 0.0, who=None)])}),
+    ("person", {"persons": [hazard_at(1.8, 0.0)]}),
+    ("stairs", {"flights": [STEPS._replace(middle=(0.2, 0.0))]}),
+    ("stairs", {"flights": [STEPS._replace(barred_by="agent")]}),
+    ("stairs", {"pace_m_s": 0.5}),
+    ("ground", {"ground": np.array([(0.0, 0.0, 0.3, 0.0, BODY.ground_m)])}),
+]
+
+
+def test_the_names_of_the_limits_stay():
+    assert [one.__name__ for one in LIMITS] == ["lease", "operator", "walls", "scan", "person", "stairs", "ground"]
+    assert {name for name, _ in BINDING} == {one.__name__ for one in LIMITS}
+
+
+@pytest.mark.parametrize(("name", "part"), BINDING)
+def test_each_limit_slows_the_robot_and_is_named(name, part):
+    assert permitted(scene_of(1.2)) == (1.5, 0.0, "")
+    speed_m_s, _, limit = permitted(scene_of(1.2, **part))
+    assert speed_m_s < 1.2 and limit == name
+
+
+def test_a_scene_that_lacks_its_parts_forbids_all_motion():
+    assert permitted(Scene(body=BODY, motion=scene_of().motion), 1.0, 1.0)[:2] == (0.0, 0.0)
+
+
+@pytest.mark.parametrize("part", [{"lease_s": 0.0}, {"is_held": True}, {"scan": ScanScene(math.inf)}])
+def test_turning_on_the_spot_needs_a_lease_no_hold_and_scans(part):
+    hemmed_in = {"persons": [hazard_at(0.3, 0.0)], "ground": np.empty((0, 5))}
+    assert permitted(scene_of(**hemmed_in), 0.0, 2.0)[1] == 2.0 and turning_s(scene_of(**hemmed_in)) == 1.0
+    assert permitted(scene_of(**part), 0.0, 2.0)[1] == turning_s(scene_of(**part)) == 0.0
+    assert turning_s(scene_of(0.2)) == 0.0, "a robot that still rolls does not turn on the spot"
+
+
+@pytest.mark.parametrize("speed_m_s", [math.nan, math.inf, -math.inf, 1e30, -9.0, 0.02])
+@pytest.mark.parametrize("turning_rad_s", [math.nan, math.inf, -50.0, 0.0])
+def test_no_command_exceeds_the_body_or_creeps(speed_m_s, turning_rad_s):
+    body = replace(BODY, wheel_m_s=1.0, axle_m=0.3)
+    speed_m_s, turning_rad_s, _ = permitted(scene_of(0.9, body=body), speed_m_s, turning_rad_s)
+    assert abs(speed_m_s) + 0.15 * abs(turning_rad_s) <= 1.0 and abs(turning_rad_s) <= 3.0
+    assert speed_m_s == 0.0 or abs(speed_m_s) > 0.03
+
+
+@pytest.mark.parametrize("first", [(-9.0, 0.0), (math.nan, 0.0)])
+def test_a_path_is_judged_from_where_the_robot_is(first):
+    scene = scene_of(body=steered_body(MISSION), walls=AHEAD - (0.35, 0, 0.35, 0, 0))
+    verdict = judge(scene, Commands(np.array([1.5]), np.zeros(1), np.array([[first, (9.0, 0.0)]])))
+    assert verdict.speeds_m_s.item() < 0.2
+
+
+def test_a_driver_gets_a_path_only_as_far_as_the_ground_reaches():
+    scene = scene_of(ground=np.array([(0.0, 0.0, 1.0, 0.0, BODY.ground_m + 0.01)]))
+    assert length_on_ground(scene, np.array([(0.0, 0.0), (0.5, 0.0), (3.0, 0.0)])) == pytest.approx(1.0)
+    assert length_on_ground(scene, np.array([(0.0, 0.0), (0.0, 3.0)])) == 0.0
+
+
+def test_a_body_that_slides_sideways_needs_room_there():
+    beside = np.array([(-5.0, 0.45, 5.0, 0.45, 0.0)])
+    for sideways_m_s, limit in ((-1.2, ""), (1.2, "walls")):
+        sliding = Motion(BodyState(0.0, 0.0, 0.0, 1.0, 0.0), 1.0, sideways_m_s)
+        assert permitted(scene_of(motion=sliding, walls=beside), 1.0)[2] == limit
+
+
+def test_a_robot_may_always_drive_away_from_a_barred_flight():
+    barred = [STEPS._replace(middle=(0.1, 0.0), barred_by="agent")]
+    assert permitted(scene_of(flights=barred))[0] == 0.0
+    assert permitted(scene_of(1.2, heading_rad=math.pi, flights=barred))[0] == 1.5
