@@ -15,6 +15,7 @@ from launcher.review.report_storeys import tell_storeys
 from launcher.review.report_trees import describe_trees
 from launcher.review.wall_contacts import WallContact
 from launcher.trace.charges import describe_battery
+from launcher.trace.deadlocks import describe_deadlock
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import describe_mayday
@@ -210,6 +211,7 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
         ("robots waited", describe_shares([driving.waiting])),
         ("robots slowed down", describe_shares([driving.slowed])),
         ("longest wait for a teammate", "none" if wait is None else f"at {wait.at_s:.1f} s: {describe_wait(wait)}"),
+        *(("deadlock", describe_deadlock(one)) for one in metrics.deadlocks or ()),
     ]
 
 

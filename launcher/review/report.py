@@ -39,6 +39,7 @@ from launcher.review.stair_conduct import judge_stairs
 from launcher.review.true_links import TrueLinks
 from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts, reported_collisions
 from launcher.trace.charges import BatteryFigures, measure_batteries
+from launcher.trace.deadlocks import Deadlock, describe_deadlock, find_deadlocks
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import MaydayCall, list_maydays
@@ -150,6 +151,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Robots that things stopped. None: the world has no things."""
     bystander_contacts: tuple[BystanderContact, ...] | None = None
     """None: the world has no bystanders."""
+    deadlocks: tuple[Deadlock, ...] | None = None
+    """Rings of robots that waited for each other. There should be none. None: the robots drove in stages."""
     falls: int | None = None
     """How often a robot that does not climb came over the first step of a flight. None on a single floor, like the next
     two."""
@@ -254,6 +257,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     }
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
+    deadlocks = find_deadlocks(trace, environment.rooms)
     stairs = building and judge_stairs(trace, building)
     return Metrics(
         duration_s=trace.duration_s,
@@ -301,6 +305,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         wall_contacts=find_wall_contacts(trace),
         thing_contacts=find_thing_contacts(trace),
         bystander_contacts=bystanders,
+        deadlocks=deadlocks,
         falls=stairs.falls if stairs else None,
         shared_flights=stairs.shared_flights if stairs else None,
         lift_entries=stairs.lift_entries if stairs else None,
@@ -328,6 +333,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *wall_entries(trace, environment),
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
+            *map(describe_deadlock, deadlocks or ()),
             *(stairs.failures if stairs else ()),
             *trace.breaches,
             *(failure for name, figures in persons.items() for failure in failures_of(figures.estimate, name)),
