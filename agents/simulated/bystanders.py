@@ -36,11 +36,14 @@ class Bystander:
         world: the floor with all things on it. The bystander stays in the part that holds its anchor.
         starts: (n, 2) float, metres: positions to stay away from.
         seed: decides on the track.
+        speed_m_s: at which the bystander walks.
     """
 
-    def __init__(self, world: World, starts: Floats, seed: tuple[int, int]) -> None:
+    def __init__(
+        self, world: World, starts: Floats, seed: tuple[int, int], speed_m_s: float = BYSTANDER_SPEED_M_S
+    ) -> None:
         self._space = world.space(BYSTANDER_RADIUS_M, world.anchor)
-        self._starts, self._chance = starts, np.random.default_rng(seed)
+        self._starts, self._chance, self._speed_m_s = starts, np.random.default_rng(seed), speed_m_s
         self._times_s, self._corners = [0.0], [self._draw()]
 
     def place(self, time_s: float) -> Point:
@@ -58,7 +61,7 @@ class Bystander:
         self._times_s.append(self._times_s[-1] + self._chance.uniform(*STANDS_S))
         self._corners.append(here)
         for x, y in self._space.geodesics.path(here, self._draw())[1:].tolist():
-            self._times_s.append(self._times_s[-1] + math.dist(self._corners[-1], (x, y)) / BYSTANDER_SPEED_M_S)
+            self._times_s.append(self._times_s[-1] + math.dist(self._corners[-1], (x, y)) / self._speed_m_s)
             self._corners.append((x, y))
 
     def _draw(self) -> Point:
@@ -91,4 +94,7 @@ def bystanders_of(floor: ChangingFloor, scenery: Scenery, seed: int) -> tuple[By
         inside = shapely.get_coordinates([shapely.maximum_inscribed_circle(one.polygon, 0.1) for one in storeys])[::2]
         worlds = [World(one, (x, y)) for one, (x, y) in zip(storeys, inside.tolist(), strict=True)]
     starts = np.array(scenery.starts)
-    return tuple(Bystander(worlds[one % len(worlds)], starts, (seed, one)) for one in range(scenery.bystanders))
+    return tuple(
+        Bystander(worlds[one % len(worlds)], starts, (seed, one), scenery.bystander_speed_m_s)
+        for one in range(scenery.bystanders)
+    )

@@ -51,6 +51,7 @@ class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     things: tuple[Thing, ...] = ()
     bystanders: int = 0
+    bystander_speed_m_s: float = BYSTANDER_SPEED_M_S
     starts: tuple[Point, ...] = ()
     """The starts of the base station, and then of the other peers; metres, map frame. Bystanders begin away from all of
     them, in the part of the floor that holds the first. A restarted peer's mission has other starts, so these are

@@ -1,7 +1,9 @@
-"""Finds the contacts of robots with bystanders, and tells them apart by who moved."""
+"""Finds the contacts of robots with bystanders, and tells them apart by who moved and what the robot could see."""
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Final
 
 import msgspec
@@ -9,11 +11,15 @@ import numpy as np
 
 from agents.simulated.scenery import BYSTANDER_RADIUS_M
 from launcher.review.contacts import STANDING_M_S, TOUCHING_M
+from launcher.review.right_of_way import TouchKind, judge_touch
+from launcher.review.scanner_view import Disc, ScannerView
 from launcher.trace.across_gates import arms_between
-from launcher.trace.mission_trace import MissionTrace
+from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.trace.shown_positions import in_frame, on_storey, storey_at
 from planning.arrays import Floats
+from planning.building import Building
 from planning.plane import all_beside
+from protocol.messages import Point
 
 STOOD_S: Final = 1.0
 """A bystander counts as standing after so long: a robot needs that time to see the bystander stop, and to brake."""
@@ -26,13 +32,31 @@ class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):
     bystander: int
     """Counted from 1."""
     at_s: float
+    """Mission time of the robot's first record with the overlap."""
     position: tuple[float, float]
-    """Of the robot's centre; metres, map frame."""
+    """Of the robot's centre then; metres, map frame."""
     robot_drove: bool
-    """Whether the robot moved towards the bystander."""
+    """Whether the robot moved towards the bystander in the control period before that record."""
     bystander_stood: bool
     storey: str = ""
     """In a building, the name of the storey or the flight of ``position``."""
+    kind: TouchKind = "uncertain"
+    """Whether the robot broke the bystander's right of way, or why not (:mod:`launcher.review.right_of_way`)."""
+    touched_s: float | None = None
+    """Mission time at which the discs met, between that record and the one before. None, like the next, only in stored
+    figures that lack it."""
+    approach_m_s: float | None = None
+    """The robot's speed towards the bystander then; negative if it moved away."""
+
+    @property
+    def hit_standing(self) -> bool:
+        """Whether the robot drove into a bystander who stood. That is a failure with and without a scanner."""
+        return self.robot_drove and self.bystander_stood
+
+    @property
+    def hit_passing(self) -> bool:
+        """Whether the robot drove into any other bystander for whom it had to stop."""
+        return self.kind == "driven_into" and not self.hit_standing
 
 
 def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...] | None:
@@ -42,16 +66,39 @@ def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...]
     from agents.simulated.bystanders import bystanders_of  # loads compiled code, which other reviews do without
     from agents.simulated.changing_floor import ChangingFloor
 
-    found, building = [], trace.true_floor.building
-    bystanders = bystanders_of(ChangingFloor(trace.true_floor, trace.scenery.things), trace.scenery, trace.seed)
-    for trail in (trail for trail in trace.trails if trail.role == "robot" and len(trail.times_s)):
+    floor = ChangingFloor(trace.true_floor, trace.scenery.things)
+    places = [one.place for one in bystanders_of(floor, trace.scenery, trace.seed)]
+    return find_contacts_with(trace, places, floor.walls, trace.true_floor.building)
+
+
+def find_contacts_with(
+    trace: MissionTrace,
+    bystanders: Sequence[Callable[[float], Point]],
+    walls: Callable[[float], Floats],
+    building: Building | None = None,
+) -> tuple[BystanderContact, ...]:
+    """The contacts of a trace's robots with some bystanders, by time.
+
+    Args:
+        trace: has the true tracks of the robots and the persons.
+        bystanders: each returns a true position at a mission time; metres in the plane.
+        walls: returns all sides (w, 2, 2), metres in the plane, that stop a scanner's rays at a mission time.
+        building: if the floor has storeys.
+    """
+    bodies = [trail for trail in trace.trails if trail.role != "base_station" and len(trail.times_s)]
+    found = []
+    for trail in (trail for trail in bodies if trail.role == "robot"):
+        team = [Disc(other.radius_m, partial(_place_of, trace, other)) for other in bodies if other is not trail]
         times_s = trail.times_s.tolist()
-        for number, bystander in enumerate(bystanders, 1):
-            towards = arms_between(trail.positions, np.array([bystander.place(time_s) for time_s in times_s]), building)
+        for number, place in enumerate(bystanders, 1):
+            others = (Disc(BYSTANDER_RADIUS_M, one) for index, one in enumerate(bystanders, 1) if index != number)
+            view = ScannerView(walls, [*team, *others])
+            towards = arms_between(trail.positions, np.array([place(time_s) for time_s in times_s]), building)
             touches = np.hypot(*towards.T) < trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
             for row in (np.flatnonzero(touches[1:] & ~touches[:-1]) + 1).tolist():
                 at_s, before = times_s[row], trail.positions[row - 1]
                 step = all_beside(trail.positions[row], before) - before
+                touch = judge_touch(trail, row, place, BYSTANDER_RADIUS_M, view, trace.control_hz)
                 contact = BystanderContact(
                     robot=trail.peer,
                     bystander=number,
@@ -59,7 +106,10 @@ def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...]
                     position=in_frame(trail.position(row), building),
                     storey=storey_at(trail.position(row), building),
                     robot_drove=_along_m(step, towards[row - 1]) > STANDING_M_S * (at_s - times_s[row - 1]),
-                    bystander_stood=bystander.place(at_s - STOOD_S) == bystander.place(at_s),
+                    bystander_stood=place(at_s - STOOD_S) == place(at_s),
+                    kind=touch.kind,
+                    touched_s=touch.at_s,
+                    approach_m_s=touch.approach_m_s,
                 )
                 found.append(contact)
     return tuple(sorted(found, key=lambda contact: contact.at_s))
@@ -68,11 +118,30 @@ def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...]
 def bystander_failures(contacts: tuple[BystanderContact, ...] | None) -> list[str]:
     """A sentence for each time that a robot drove into a bystander who stood."""
     return [
-        f"{one.robot} drove into a bystander who stood, at {one.at_s:.1f} s, "
-        f"at ({one.position[0]:.1f}, {one.position[1]:.1f}) m{on_storey(one.storey)}"
+        f"{one.robot} drove into a bystander who stood, at {one.at_s:.1f} s, at {_tell_place(one)}"
         for one in contacts or ()
-        if one.robot_drove and one.bystander_stood
+        if one.hit_standing
     ]
+
+
+def passer_by_failures(contacts: tuple[BystanderContact, ...] | None) -> list[str]:
+    """A sentence for each time that a robot drove into a walking bystander for whom it had to stop."""
+    return [
+        f"{one.robot} drove with {one.approach_m_s:.2f} m/s into a passer-by whom its scanner showed in time, "
+        f"at {one.touched_s:.1f} s, at {_tell_place(one)}"
+        for one in contacts or ()
+        if one.hit_passing
+    ]
+
+
+def _tell_place(contact: BystanderContact) -> str:
+    return f"({contact.position[0]:.1f}, {contact.position[1]:.1f}) m{on_storey(contact.storey)}"
+
+
+def _place_of(trace: MissionTrace, trail: Trail, time_s: float) -> Point | None:
+    """Where a robot or a person is. The body of a peer that records nothing stays where it was."""
+    person = trace.persons.get(trail.peer)
+    return trail.position_at(time_s) if person is None or person.is_inside(np.array([time_s]))[0] else None
 
 
 def _along_m(step: Floats, direction: Floats) -> float:

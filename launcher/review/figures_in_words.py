@@ -304,10 +304,12 @@ def _describe_bystander_contacts(contacts: tuple[BystanderContact, ...] | None) 
     """Rows if the world had bystanders."""
     if contacts is None:
         return []
+    blameless = [c for c in contacts if not (c.hit_standing or c.hit_passing)]
     kinds = {
-        "robots that drove into a standing bystander": [c for c in contacts if c.robot_drove and c.bystander_stood],
-        "robots that met a walking bystander": [c for c in contacts if c.robot_drove and not c.bystander_stood],
-        "robots that a bystander walked into": [c for c in contacts if not c.robot_drove],
+        "robots that drove into a standing bystander": [c for c in contacts if c.hit_standing],
+        "robots that drove into a passer-by in view": [c for c in contacts if c.hit_passing],
+        "robots that met a walking bystander": [c for c in blameless if c.kind != "walked_into"],
+        "robots that a bystander walked into": [c for c in blameless if c.kind == "walked_into"],
     }
     return [
         (kind, f"{counted(len(some), 'time')}; first {some[0].robot} at {some[0].at_s:.1f} s" if some else "never")

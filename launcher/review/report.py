@@ -17,7 +17,12 @@ from msgspec import structs
 from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
-from launcher.review.bystander_contacts import BystanderContact, bystander_failures, find_bystander_contacts
+from launcher.review.bystander_contacts import (
+    BystanderContact,
+    bystander_failures,
+    find_bystander_contacts,
+    passer_by_failures,
+)
 from launcher.review.chain_breaks import ChainBreak, find_breaks, find_held_up
 from launcher.review.connection import ContactSeries, members_with
 from launcher.review.connection import Shares as Shares
@@ -333,6 +338,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *wall_entries(trace, environment),
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
+            *passer_by_failures(bystanders),
             *map(describe_deadlock, deadlocks or ()),
             *(stairs.failures if stairs else ()),
             *trace.breaches,

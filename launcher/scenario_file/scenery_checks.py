@@ -30,6 +30,7 @@ def scenery_of(file: Path, scenario: Scenario, mission: Mission) -> Scenery:
     return Scenery(
         things=tuple(table.thing for table in world.things),
         bystanders=world.bystanders,
+        bystander_speed_m_s=world.bystander_speed_m_s,
         starts=tuple(entry.start for entry in mission.roster),
         simulator=simulator,
         radio=world.radio.differences,

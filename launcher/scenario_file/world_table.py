@@ -7,7 +7,7 @@ from typing import Annotated, Any, Final
 import msgspec
 from msgspec import Meta
 
-from agents.simulated.scenery import Thing
+from agents.simulated.scenery import BYSTANDER_SPEED_M_S, Thing
 from launcher.scenario_file.radio_table import LOSS_KEYS, Gigahertz, Loss, Power, Radio, Sensitivity, Shadowing
 from protocol.messages import Point
 
@@ -76,6 +76,7 @@ class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     """The true floor, named as the team's map is, and in the same frame. If not given, the team's map is true."""
     things: tuple[ThingTable, ...] = ()
     bystanders: Annotated[int, Meta(ge=0, le=50)] = 0
+    bystander_speed_m_s: Annotated[float, Meta(ge=0.1, le=5)] = BYSTANDER_SPEED_M_S
     radio: TrueRadio = TrueRadio()
     simulator: str | None = None
     """Somebody else's physics: ``package.module:Class``, or ``mujoco``."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Literal
+from typing import Final, Literal
 
 import numpy as np
 from msgspec import structs
@@ -47,6 +47,11 @@ from protocol.messages import (
     RoleName,
 )
 
+VELOCITY_PERIODS: Final = 1.3
+PATH_PERIODS: Final = 2.0
+"""For how many control periods a velocity and a path may be obeyed. The review states that by itself, so that a
+steering whose commands last longer does not excuse itself."""
+
 
 @dataclass(frozen=True, eq=False)
 class Trail:
@@ -63,6 +68,9 @@ class Trail:
     """(n, 2) float, metres, map frame; in a building, points of the plane (:mod:`planning.plane`)."""
     climbs: bool = False
     """Whether it is a robot that takes stairs."""
+    stopping_s: float | None = None
+    """Of a robot whose simulated scanner shows bystanders: the time that a command lasts, plus its stated braking time.
+    None for all others. The scanner of a driver shows no simulated body."""
 
     def position(self, row: int) -> Point:
         """The position of one record, metres."""
@@ -217,6 +225,7 @@ class MissionTrace:
                 np.array([time_s for time_s, _ in tracks[entry.name]], dtype=np.float64),
                 np.array([track.position for _, track in tracks[entry.name]], dtype=np.float64).reshape(-1, 2),
                 climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
+                stopping_s=_stopping_s(mission, entry.name) if entry.role == "robot" else None,
             )
             for entry in mission.roster
         )
@@ -291,6 +300,14 @@ def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:
         return person.radius_m, person.speed_m_s
     own = mission.build_of(name)
     return own.robot_radius_m, own.robot_speed_m_s
+
+
+def _stopping_s(mission: Mission, robot: str) -> float | None:
+    own = mission.build_of(robot)
+    if not own.scanner or robot in mission.drivers:
+        return None
+    takes_paths = own.body == "disc" and own.braking_s > 0.0
+    return (PATH_PERIODS if takes_paths else VELOCITY_PERIODS) / mission.control_hz + own.braking_s
 
 
 def _revisions(ordered: Iterable[tuple[float, str, AnyRecord]]) -> tuple[tuple[float, MapCorrections], ...]:

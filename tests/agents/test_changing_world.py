@@ -179,6 +179,13 @@ def test_bystanders_walk_and_stand_on_the_floor_whoever_asks_in_whatever_order()
     assert speeds_m_s.max() < 1.001 and 0.2 < np.mean(speeds_m_s == 0.0) < 0.8
 
 
+def test_bystanders_walk_at_the_speed_of_their_scenery():
+    scenery = Scenery(bystanders=1, bystander_speed_m_s=1.5, starts=((1.0, 1.0),))
+    (one,) = bystanders_of(ChangingFloor(RING), scenery, 0)
+    steps = np.diff([one.place(time_s) for time_s in np.arange(0.0, 30.0, 0.1)], axis=0)
+    assert np.hypot(*steps.T).max() == pytest.approx(0.15)
+
+
 def test_contacts_with_bystanders_are_told_apart_by_who_moved():
     scenery, times_s = Scenery(bystanders=1, starts=((0.5, 0.5),)), np.arange(0.0, 30.0, 0.1)
     (bystander,) = bystanders_of(ChangingFloor(CORRIDOR), scenery, with_trail(scenery, [0, 1], [(0, 0)] * 2).seed)

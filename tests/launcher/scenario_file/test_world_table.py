@@ -63,7 +63,8 @@ def test_a_recorded_track_must_not_run_into_a_thing(check, tmp_path):
 
 
 def test_robots_start_beside_things_and_the_scenery_travels_with_the_run(check, tmp_path):
-    ready = check("world.bystanders = 2\n[[world.things]]\nbox = [0.1, 0.1, 0.8, 2.9]")
+    ready = check("world.bystanders = 2\nworld.bystander_speed_m_s = 1.5\n[[world.things]]\nbox = [0.1, 0.1, 0.8, 2.9]")
+    assert ready.casting.scenery.bystander_speed_m_s == 1.5
     assert all(robot.start[0] >= 1.0 for robot in ready.mission.robots)
     save_floors(tmp_path, ready.mission, ready.environment, ready.casting.true_floor, ready.casting.scenery)
     here, there = ready.casting.truth, Casting.load(ready.mission, tmp_path).truth
