@@ -217,6 +217,10 @@ _GREATEST: Final = (
 )  # fmt: skip
 """The fields in which a mission has the greatest value of its fleet."""
 
+FIRST_RULES: Final = 1
+RULES: Final = 2
+"""The editions of the rules by which a review judges a mission. The second adds deadlocks and passers-by."""
+
 
 class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """Everything that the processes of a team must agree on, and what a simulation needs besides."""
@@ -339,6 +343,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     door_margin_m: float | None = None
     """A robot's margin towards walls in narrow doors (:mod:`planning.world.door_radii`); None: it needs its whole
     margin. In a mixed fleet, each build has its own."""
+    rules: int = RULES
+    """The edition of the rules that its robots were built to keep. A file without this field has the first."""
 
     def entry(self, name: str) -> RosterEntry:
         """Roster entry of a peer. Raises KeyError if there is none."""
@@ -360,8 +366,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return next((what for what, value in has.items() if value), "")
 
     def as_run(self) -> Mission:
-        """The mission as a team runs it: its robots steer themselves if stages cannot do what it needs."""
-        return msgspec.structs.replace(self, motion="steering") if self.beyond_stages else self
+        """The mission as a team runs it: by today's rules, and by steering if stages cannot do what it needs."""
+        return msgspec.structs.replace(self, rules=RULES, motion="steering" if self.beyond_stages else self.motion)
 
     @property
     def recording_id(self) -> str:
@@ -584,6 +590,12 @@ def needs_referee(mission: Mission, true_floor: Environment | None) -> bool:
     return bool(mission.crew) or not mission.announces or true_floor is not None or mission.radio.model == "path-loss"
 
 
+class _StoredRules(msgspec.Struct, frozen=True):
+    """The edition of the rules in a mission's file. :class:`Mission` itself has today's as its default."""
+
+    rules: int = FIRST_RULES
+
+
 def read_mission(file: Path) -> Mission:
     """The mission of a file.
 
@@ -591,7 +603,9 @@ def read_mission(file: Path) -> Mission:
         OSError: the file cannot be read.
         msgspec.DecodeError: it is damaged, or of another version.
     """
-    mission = msgspec.json.decode(file.read_bytes(), type=Mission)
+    stored = file.read_bytes()
+    mission = msgspec.json.decode(stored, type=Mission)
+    mission = msgspec.structs.replace(mission, rules=msgspec.json.decode(stored, type=_StoredRules).rules)
     return _refer_to_folders(mission, lambda folder: str((file.parent.resolve() / folder).resolve()))
 
 

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from agents.hardware.loading import BUILT_IN, load
-from agents.mission import Mission, read_mission, write_mission
+from agents.mission import RULES, Mission, read_mission, write_mission
 from agents.peer.floor_files import save_floors
 from agents.policies.loading import SOCKET, check_policy
 from agents.simulated.scenery import NO_SCENERY, Scenery
@@ -143,7 +143,7 @@ def digest_mission(mission: Mission, environment: Environment) -> str:
     policy = mission.policy and msgspec.structs.replace(mission.policy, folder="")
     radio = dataclasses.replace(mission.radio)  # msgspec does not write a field of a dataclass that its file lacked
     common = msgspec.structs.replace(
-        mission, epoch_unix_s=0.0, duration_s=None, drivers=drivers, policy=policy, radio=radio, keys=""
+        mission, epoch_unix_s=0.0, duration_s=None, drivers=drivers, policy=policy, radio=radio, keys="", rules=RULES
     )
     common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as a file would say it
     with TemporaryDirectory(prefix="sightline-") as place:

@@ -14,6 +14,7 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
+from agents.mission import FIRST_RULES
 from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
@@ -185,6 +186,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Violated rules of leading; None for a simulation, which is checked while it runs."""
     failures: tuple[str, ...]
     """What must not happen and did, a sentence each."""
+    noted_failures: tuple[str, ...] = ()
+    """The same for rules that did not hold yet when the run was recorded. They do not fail it."""
     warnings: int
     """Events that peers logged as warnings. An event that several peers logged counts once, also among the errors."""
     errors: int
@@ -263,6 +266,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
     deadlocks = find_deadlocks(trace, environment.rooms)
+    by_newer_rules = (*map(describe_deadlock, deadlocks or ()), *passer_by_failures(bystanders))
+    failed, noted = (by_newer_rules, ()) if trace.rules > FIRST_RULES else ((), by_newer_rules)
     stairs = building and judge_stairs(trace, building)
     return Metrics(
         duration_s=trace.duration_s,
@@ -338,13 +343,13 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *wall_entries(trace, environment),
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
-            *passer_by_failures(bystanders),
-            *map(describe_deadlock, deadlocks or ()),
+            *failed,
             *(stairs.failures if stairs else ()),
             *trace.breaches,
             *(failure for name, figures in persons.items() for failure in failures_of(figures.estimate, name)),
             *_failed_jobs(trace),
         ),
+        noted_failures=noted,
         warnings=len(warnings),
         errors=len(errors),
         first_errors=describe_first(errors, MOST_ERRORS),

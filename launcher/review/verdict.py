@@ -23,6 +23,9 @@ MeasuredMissions: TypeAlias = Mapping[int, Metrics]
 MOST_CAUSES: Final = 3
 """So many causes of waiting are named. ``--verbose`` has all."""
 
+MOST_NOTED: Final = 2
+"""So many of a run's ``noted_failures`` are told. ``--json`` has all."""
+
 _UNKNOWN: Final = "unknown, because the true position of a real person is not known"
 
 
@@ -195,6 +198,9 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         notes.append(f"drivers reported {counted(troubles, 'fault')}")
     if any(metrics.lateness is not None and metrics.lateness.p99_s > OVERLOADED_S for metrics in every):
         notes.append("the host was too slow for this team")
+    if noted := [text for metrics in every for text in metrics.noted_failures]:
+        more = f" (and {len(noted) - MOST_NOTED} more)" if len(noted) > MOST_NOTED else ""
+        notes.append(f"a run of this version would fail, because {'; '.join(noted[:MOST_NOTED])}{more}")
     if notes:
         yield "Note", "; ".join(notes)
     failures = sum(len(metrics.failures) for metrics in every)

@@ -10,7 +10,7 @@ from typing import Final, Literal
 import numpy as np
 from msgspec import structs
 
-from agents.mission import Mission
+from agents.mission import RULES, Mission
 from agents.records import (
     AnyRecord,
     Carried,
@@ -172,6 +172,8 @@ class MissionTrace:
     """The records of each robot's control periods, with what held it up; empty if the team drove in stages."""
     has_tags: bool = False
     """Whether the persons wore tags, whose ranges have no strict bound."""
+    rules: int = RULES
+    """The edition of the rules that held when the mission ran (:attr:`agents.mission.Mission.rules`)."""
 
     @property
     def first_person(self) -> str:
@@ -282,6 +284,7 @@ class MissionTrace:
             steered={one.name: tuple(tracks[one.name]) for one in mission.robots if mission.motion == "steering"},
             has_hosts=bool(mission.meeting),
             has_tags=mission.ranging.tag is not None,
+            rules=mission.rules,
             redundancy=mission.redundancy,
             true_floor=true_floor,
             scenery=scenery,

@@ -141,7 +141,7 @@ def test_a_host_gets_the_private_keys_of_its_own_peers_alone(tmp_path: Path) -> 
 def test_a_folder_that_lacks_newer_keys_is_for_the_same_mission(tmp_path: Path) -> None:
     mission = make_mission((1, 1), (2, 1), [(3, 1)])
     written = json.loads(msgspec.json.encode(mission))
-    del written["radio"]["max_link_m"], written["channels"]
+    del written["radio"]["max_link_m"], written["channels"], written["rules"]
     (tmp_path / "mission.json").write_text(json.dumps(written))
     assert digest_mission(read_host_folder(tmp_path), ROOM) == digest_mission(mission, ROOM)
 
