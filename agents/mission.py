@@ -219,7 +219,8 @@ _GREATEST: Final = (
 
 FIRST_RULES: Final = 1
 RULES: Final = 2
-"""The editions of the rules by which a review judges a mission. The second adds deadlocks and passers-by."""
+"""The editions of the rules by which a review judges a mission. The second adds deadlocks, passers-by, and
+contacts with the walls of a plan that is true."""
 
 
 class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):

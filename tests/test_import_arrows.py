@@ -188,6 +188,12 @@ SEEDED = "random.Random"
 TOUCH_FILES = {"planning/map_cache.py", "agents/simulated/body_places.py"}
 
 
+JUDGES = ["launcher/review", "launcher/trace", "launcher/rules", "launcher/simulation/ground_audit.py"]
+JUDGED = ("agents.guard.", "agents.steering.", "planning.steering.")
+READINGS = {("launcher/rules/ground_rules.py", "agents.steering.steered_robot.SteeredRobot")}
+"""A judge may name these components, to find them in a simulated peer and read what they have said."""
+
+
 @cache
 def imports(file: str) -> list[tuple[int, str, bool]]:
     """Line and full name of every import, however deep it stands, and whether it is for the type checker alone."""
@@ -249,6 +255,11 @@ def test_no_package_uses_one_beside_or_above_it() -> None:
         package = folder.partition("/")[0]
         for other in others.split():
             assert other.partition("/")[0] in {package, "maps"} | below.get(package, set()), f"{folder} uses {other}"
+
+
+def test_the_judges_of_missions_share_no_code_with_the_guard_and_the_steering() -> None:
+    used = {(file, name) for file in sources(*JUDGES) for _, name, _ in imports(file) if f"{name}.".startswith(JUDGED)}
+    assert used == READINGS
 
 
 @pytest.mark.parametrize("library", sorted(GATES))

@@ -9,7 +9,7 @@ import msgspec
 
 from agents.team.self_report import silence_s
 from launcher.review.report_estimate import held_agent
-from launcher.trace.across_gates import in_space_m
+from launcher.trace.true_space import in_space_m
 
 if TYPE_CHECKING:
     from agents.records import Track

@@ -13,9 +13,9 @@ from agents.simulated.scenery import BYSTANDER_RADIUS_M
 from launcher.review.contacts import STANDING_M_S, TOUCHING_M
 from launcher.review.right_of_way import TouchKind, judge_touch
 from launcher.review.scanner_view import Disc, ScannerView
-from launcher.trace.across_gates import arms_between
 from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.trace.shown_positions import in_frame, on_storey, storey_at
+from launcher.trace.true_space import arms_between
 from planning.arrays import Floats
 from planning.building import Building
 from planning.plane import all_beside
@@ -89,15 +89,15 @@ def find_contacts_with(
     found = []
     for trail in (trail for trail in bodies if trail.role == "robot"):
         team = [Disc(other.radius_m, partial(_place_of, trace, other)) for other in bodies if other is not trail]
-        times_s = trail.times_s.tolist()
+        times_s, touch_m = trail.times_s.tolist(), trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
         for number, place in enumerate(bystanders, 1):
             others = (Disc(BYSTANDER_RADIUS_M, one) for index, one in enumerate(bystanders, 1) if index != number)
             view = ScannerView(walls, [*team, *others])
-            towards = arms_between(trail.positions, np.array([place(time_s) for time_s in times_s]), building)
-            touches = np.hypot(*towards.T) < trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
+            track = np.array([place(time_s) for time_s in times_s])
+            touches = np.hypot(*arms_between(trail.positions, track, building, touch_m).T) < touch_m
             for row in (np.flatnonzero(touches[1:] & ~touches[:-1]) + 1).tolist():
                 at_s, before = times_s[row], trail.positions[row - 1]
-                step = all_beside(trail.positions[row], before) - before
+                step, towards = all_beside([trail.positions[row], track[row - 1]], before) - before
                 touch = judge_touch(trail, row, place, BYSTANDER_RADIUS_M, view, trace.control_hz)
                 contact = BystanderContact(
                     robot=trail.peer,
@@ -105,7 +105,7 @@ def find_contacts_with(
                     at_s=at_s,
                     position=in_frame(trail.position(row), building),
                     storey=storey_at(trail.position(row), building),
-                    robot_drove=_along_m(step, towards[row - 1]) > STANDING_M_S * (at_s - times_s[row - 1]),
+                    robot_drove=_along_m(step, towards) > STANDING_M_S * (at_s - times_s[row - 1]),
                     bystander_stood=place(at_s - STOOD_S) == place(at_s),
                     kind=touch.kind,
                     touched_s=touch.at_s,

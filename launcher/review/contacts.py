@@ -10,8 +10,8 @@ from typing import Final
 import msgspec
 import numpy as np
 
-from launcher.trace.across_gates import arms_between
 from launcher.trace.mission_trace import Trail, step_lengths_m
+from launcher.trace.true_space import arms_between
 from planning.arrays import Bools, Floats
 from planning.building import Building
 from planning.plane import all_beside
@@ -78,7 +78,7 @@ def find_overlaps(
         there: (t, n) bool: whether each position is known.
         times_s: (t,) float, mission time of each row.
         lengths_s: (t,) float: seconds that each row stands for.
-        building: if the floor has storeys, so that bodies meet across its gates.
+        building: if the floor has storeys, so that bodies meet in space (:mod:`launcher.trace.true_space`).
 
     Complexity: O(t n²).
     """
@@ -135,8 +135,8 @@ def _find_contacts(
 ) -> Iterator[_Contact]:
     doubts_m = np.column_stack([_doubt(trail, times_s) for trail in trails])
     for i, j in pairs:
-        arms = arms_between(places[:, i], places[:, j], building)
-        gaps_m = np.hypot(*arms.T) - (trails[i].radius_m + trails[j].radius_m - TOUCHING_M)
+        touch_m = trails[i].radius_m + trails[j].radius_m - TOUCHING_M
+        gaps_m = np.hypot(*arms_between(places[:, i], places[:, j], building, touch_m).T) - touch_m
         both = there[:, i] & there[:, j]
         sure = (gaps_m < -doubts_m[:, i] - doubts_m[:, j]) & both
         if sure.any():

@@ -152,7 +152,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     agent_walked: tuple[Overlap, ...] | None
     """The others."""
     wall_contacts: tuple[WallContact, ...] | None = None
-    """Robots that walls of the true floor stopped. None: the scenario names no true floor."""
+    """Robots that walls stopped. None: the scenario names no true floor, and the robots have drivers, drive in stages,
+    or were recorded under the first rules."""
     thing_contacts: tuple[WallContact, ...] | None = None
     """Robots that things stopped. None: the world has no things."""
     bystander_contacts: tuple[BystanderContact, ...] | None = None
@@ -312,7 +313,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         agent_contacts=tuple(contact for contact in contacts if contact not in overlaps) if known else None,
         robot_drove=told_apart.robot_drove if known else None,
         agent_walked=told_apart.agent_walked if known else None,
-        wall_contacts=find_wall_contacts(trace),
+        wall_contacts=find_wall_contacts(trace, environment),
         thing_contacts=find_thing_contacts(trace),
         bystander_contacts=bystanders,
         deadlocks=deadlocks,

@@ -13,8 +13,8 @@ import numpy as np
 
 from agents.records import Estimate
 from agents.sensing.target_set import MISSED_S, RECORD_S, SIMPLER_M
-from launcher.trace.across_gates import in_space_m
 from launcher.trace.mission_trace import MissionTrace, Trail
+from launcher.trace.true_space import in_space_m
 from launcher.wording import counted, in_prose
 from planning.building import Building
 from planning.environment import Environment

@@ -1,4 +1,4 @@
-"""Counts how often things, and walls that the team's map does not have, stopped a robot.
+"""Counts how often walls and things stopped a robot.
 
 Where somebody else's simulator is the world, the contacts that it reports count instead.
 """
@@ -15,12 +15,15 @@ from numpy.typing import NDArray
 
 from agents.driver import CLEARANCE_M
 from agents.hardware.wheel_limits import TICK_S
+from agents.mission import FIRST_RULES
 from agents.simulated.scenery import Thing
 from agents.simulator import THING, WALL, Testimony
 from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.trace.shown_positions import in_frame, storey_at
 from planning.arrays import Floats
 from planning.building import Building
+from planning.environment import Environment
+from planning.environment.inflation import NothingLeft
 
 AT_WALL_M: Final = 0.5 * CLEARANCE_M
 """A body is at a wall if it is this near to where it cannot go on. No planned path comes so near."""
@@ -46,23 +49,35 @@ class WallContact(msgspec.Struct, frozen=True, kw_only=True):
     """In a building, the name of the storey or the flight there."""
 
 
-def find_wall_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
-    """The contacts of each robot that had any, by its true track; None if the trace has no true floor."""
+def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallContact, ...] | None:
+    """The contacts of each robot that had any, by its true track; None if no robot's walls are known.
+
+    Args:
+        trace: of the mission.
+        plan: the team's map. Without a true floor, its walls are those that stop built-in bodies. They count for robots
+            that steer themselves, except by the first rules.
+    """
     if trace.testimony is not None:
         return _reported_contacts(trace.testimony, WALL)
-    if trace.true_floor is None:
-        return None
+    floor, robots = trace.true_floor, [trail for trail in trace.trails if trail.role == "robot"]
+    if floor is None:
+        floor, robots = plan, [trail for trail in robots if not trail.has_driver]
+        if not (robots and trace.steered and trace.rules > FIRST_RULES):
+            return None
     from planning.world.world import World  # loads compiled code, which other reviews do without
 
     found, world = [], None
-    for trail in trace.trails:
-        if trail.role != "robot" or not len(trail.times_s):
-            continue
-        x, y = trail.positions[0].tolist()
-        world = world or World(trace.true_floor, (x, y))
-        room = world.space(max(trail.radius_m - CLEARANCE_M, 0.0), (x, y)).free
-        gaps_m = np.asarray(shapely.distance(room.polygon.boundary, shapely.points(trail.positions)))
-        found += _contacts(trail, gaps_m, trace.control_hz, trace.true_floor.building)
+    for trail in (trail for trail in robots if len(trail.times_s)):
+        world = world or World(floor, trail.position(0))
+        try:
+            border = world.space(max(trail.radius_m - CLEARANCE_M, 0.0), trail.position(0)).free.polygon.boundary
+        except NothingLeft:
+            continue  # the robot began inside a wall, which :mod:`launcher.trace.wall_entries` reports
+        shapely.prepare(border)
+        centres, gaps_m = np.asarray(shapely.points(trail.positions)), np.full(len(trail.times_s), np.inf)
+        is_near = shapely.dwithin(border, centres, CLEAR_M)
+        gaps_m[is_near] = shapely.distance(border, centres[is_near])
+        found += _contacts(trail, gaps_m, trace.control_hz, floor.building)
     return tuple(found)
 
 

@@ -7,8 +7,9 @@ from typing import Final
 from agents.mission import Mission
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
-from launcher.trace.across_gates import apart_m
+from launcher.trace.true_space import touch
 from planning.building import Building
+from planning.plane import step_m
 from protocol.messages import Point
 
 LOOK_S: Final = 0.1
@@ -23,7 +24,7 @@ class BodyRules:
     Args:
         mission: of the team; says how large robots are.
         team: has not begun.
-        building: if the floor has storeys, so that bodies meet across its gates.
+        building: if the floor has storeys, so that bodies meet in space.
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
@@ -46,6 +47,6 @@ class BodyRules:
     def _judge(self, name: str, place: Point) -> None:
         for other, where in self._places.items():
             touch_m = self._radii_m[name] + self._radii_m[other] - ROUNDING_M
-            if other != name and (gap_m := apart_m(place, where, self._building)) < touch_m:
-                text = f"{name} and {other} are {gap_m:.3f} m apart, centre to centre"
+            if other != name and touch(place, where, touch_m, self._building):
+                text = f"{name} and {other} are {step_m(place, where):.3f} m apart, centre to centre"
                 raise BrokenRule("robots do not touch", text)

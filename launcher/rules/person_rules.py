@@ -11,9 +11,10 @@ from agents.simulated.visit import is_there
 from launcher.rules.body_rules import LOOK_S, ROUNDING_M
 from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
-from launcher.trace.across_gates import apart_m
 from launcher.trace.shown_positions import tell_position
+from launcher.trace.true_space import touch
 from planning.building import Building
+from planning.plane import step_m
 from protocol.messages import Point
 
 NEARING_M_S: Final = 0.05
@@ -31,7 +32,7 @@ class PersonRules:
     Args:
         mission: of the team; says how large robots and persons are.
         team: has not begun.
-        building: if the floor has storeys, so that bodies meet across its gates.
+        building: if the floor has storeys, so that bodies meet in space.
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
@@ -55,9 +56,9 @@ class PersonRules:
         for (robot, person), touch_m in self._touch_m.items():
             if person not in now or person not in before:
                 continue
-            before_m = apart_m(before[robot], before[person], building)
-            nearing_m_s = (before_m - apart_m(now[robot], before[person], building)) / LOOK_S
-            if apart_m(now[robot], now[person], building) < touch_m <= before_m and nearing_m_s > NEARING_M_S:
+            touched, touches = (touch(places[robot], places[person], touch_m, building) for places in (before, now))
+            nearing_m_s = (step_m(before[robot], before[person]) - step_m(now[robot], before[person])) / LOOK_S
+            if touches and not touched and nearing_m_s > NEARING_M_S:
                 where = tell_position(now[robot], building, 2, "")
                 text = f"{robot} hit {person} at {where} with {nearing_m_s:.2f} m/s"
                 raise BrokenRule("no robot drives into a person", text)

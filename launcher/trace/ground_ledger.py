@@ -9,19 +9,20 @@ It shares no code with the robots or the leader. It keeps its own ledger of grou
 Positions are metres in the map frame. A capsule is x and y of two ends, and a radius.
 
 In a building, all ground of a robot is kept in the layer in which the robot truly is, and moves with it across a gate.
-Ground near a gate also meets the ground on its other side.
+The grounds of two robots are compared in space (:mod:`launcher.trace.true_space`), whatever their layers are.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
 from launcher.trace.shown_positions import tell_position
-from planning.building import OVERLAP_M, Building, Gate
-from planning.plane import APART_M, shift_m
+from launcher.trace.true_space import can_meet
+from planning.building import Building, Gate
+from planning.plane import APART_M, beside, shift_m
 from protocol.messages import Capsule, Grants, GroundReport, Point
 
 ROUNDING_M: Final = 0.01
@@ -108,13 +109,13 @@ class GroundLedger:
             for other in sorted(on_floor - {holding.robot}):
                 ground = self._entries[other].ground
                 ground.append((*positions[other], *positions[other], self._entries[other].radius_m))
-                ground += self._across_gates(ground, positions[other], positions[holding.robot])
-                if (depth_m := _overlap(granted, ground)) <= ROUNDING_M:
+                holders = positions[holding.robot], positions[other]
+                if (depth_m := self._overlap(granted, ground, holders)) <= ROUNDING_M:
                     continue
                 # The leader knows the robot's position only as its pose has it.
                 x, y = positions[holding.robot]
                 reach_m = entry.stands_on_m + entry.pose_error_m + math.dist((x, y), granted[0][:2])
-                if depth_m > _overlap([(x, y, x, y, reach_m), *entry.ground], ground) + ROUNDING_M:
+                if depth_m > self._overlap([(x, y, x, y, reach_m), *entry.ground], ground, holders) + ROUNDING_M:
                     text = f"was granted ground that reaches {depth_m:.2f} m into that of {other}"
                     self._note(holding.robot, "no two robots are granted the same ground", text, now_s)
             entry.unanswered[grants.authority.epoch, grants.authority.sequence] = granted
@@ -136,17 +137,25 @@ class GroundLedger:
             _moved(one, position) if self._building is None or self._gate(one[:2], position) else one for one in ground
         )
 
-    def _across_gates(self, ground: Iterable[Capsule], holder: Point, position: Point) -> list[Capsule]:
-        """The part of a robot's ground that another one at a position meets across a gate, moved into its layer."""
-        if (building := self._building) is None:
-            return []
-        layers, found = (building.layer_of(holder), building.layer_of(position)), []
-        for gate in building.gates_of[layers[0]]:
-            if {gate.storey, gate.flight} == {*layers}:
-                half_m = 0.5 * gate.width_m
-                line = *gate.at(layers[0], 0.0, -half_m), *gate.at(layers[0], 0.0, half_m), 0.0
-                found += [_moved(one, position) for one in ground if _between_axes(one, line) <= OVERLAP_M]
-        return found
+    def _overlap(self, some: Iterable[Capsule], others: Iterable[Capsule], holders: tuple[Point, Point]) -> float:
+        """The greatest depth by which one robot's ground reaches into another's, given their positions; 0 if none."""
+        building, deepest_m = self._building, 0.0
+        spans = [
+            (two, two if building is None else _moved(two, holders[0]), math.dist(two[:2], two[2:4]) + two[4])
+            for two in others
+        ]
+        for held in some:
+            one = held if building is None else _moved(held, holders[0])
+            start, span_m = one[:2], math.dist(one[:2], one[2:4]) + one[4]
+            for other, two, other_m in spans:
+                if math.dist(start, two[:2]) >= span_m + other_m:
+                    continue
+                for here, there in _nearest_pairs(one, two):
+                    if (depth_m := one[4] + two[4] - math.dist(here, there)) > deepest_m and can_meet(
+                        beside(here, held[:2]), beside(there, other[:2]), building, holders
+                    ):
+                        deepest_m = depth_m
+        return deepest_m
 
     def _gate(self, other: Point, position: Point) -> Gate | None:
         """The gate near a position that leads into the layer of another one."""
@@ -166,36 +175,37 @@ def _moved(capsule: Capsule, position: Point) -> Capsule:
     return ax + by_m, ay, bx + by_m, by, radius_m
 
 
-def _off_axis(position: Point, capsule: Capsule) -> float:
-    """The distance of a position from a capsule's axis."""
+def _on_axis(position: Point, capsule: Capsule) -> Point:
+    """The point of a capsule's axis that is nearest to a position."""
     start = complex(capsule[0], capsule[1])
     axis, offset = complex(capsule[2], capsule[3]) - start, complex(*position) - start
-    return abs(offset - axis * min(max((offset / axis).real, 0.0), 1.0)) if abs(axis) > 1e-9 else abs(offset)
+    nearest = start + axis * min(max((offset / axis).real, 0.0), 1.0) if abs(axis) > 1e-9 else start
+    return nearest.real, nearest.imag
+
+
+def _off_axis(position: Point, capsule: Capsule) -> float:
+    """The distance of a position from a capsule's axis."""
+    return math.dist(position, _on_axis(position, capsule))
 
 
 def _contains(outer: Capsule, inner: Capsule) -> bool:
     return max(_off_axis(inner[:2], outer), _off_axis(inner[2:4], outer)) + inner[4] <= outer[4] + ROUNDING_M
 
 
-def _overlap(some: Iterable[Capsule], others: Iterable[Capsule]) -> float:
-    """The greatest depth by which a capsule of one ground reaches into one of another; 0 if none does."""
-    deepest_m, spans = 0.0, [(two, math.dist(two[:2], two[2:4]) + two[4]) for two in others]
-    for one in some:
-        start, span_m = one[:2], math.dist(one[:2], one[2:4]) + one[4]
-        for two, other_m in spans:
-            if math.dist(start, two[:2]) < span_m + other_m:
-                deepest_m = max(deepest_m, one[4] + two[4] - _between_axes(one, two))
-    return deepest_m
+def _nearest_pairs(one: Capsule, two: Capsule) -> Iterator[tuple[Point, Point]]:
+    """Pairs of a point on each axis, among which is the nearest pair."""
+    for end in one[:2], one[2:4]:
+        yield end, _on_axis(end, two)
+    for end in two[:2], two[2:4]:
+        yield _on_axis(end, one), end
+    (first, second), (third, fourth) = _sides(one, two), _sides(two, one)
+    if first * second < 0.0 and third * fourth < 0.0:
+        share = first / (first - second)
+        crossing = two[0] + share * (two[2] - two[0]), two[1] + share * (two[3] - two[1])
+        yield crossing, crossing
 
 
-def _between_axes(one: Capsule, two: Capsule) -> float:
-    if _parts(one, two) and _parts(two, one):
-        return 0.0
-    return min(_off_axis(one[:2], two), _off_axis(one[2:4], two), _off_axis(two[:2], one), _off_axis(two[2:4], one))
-
-
-def _parts(one: Capsule, two: Capsule) -> bool:
-    """Whether the ends of the second axis lie on different sides of the line through the first."""
+def _sides(one: Capsule, two: Capsule) -> tuple[float, float]:
+    """How far to the left of the first axis the ends of the second lie, times the length of the first."""
     ax, ay, bx, by, _ = one
-    first, second = ((bx - ax) * (y - ay) - (by - ay) * (x - ax) for x, y in (two[:2], two[2:4]))
-    return first * second < 0.0
+    return (bx - ax) * (two[1] - ay) - (by - ay) * (two[0] - ax), (bx - ax) * (two[3] - ay) - (by - ay) * (two[2] - ax)

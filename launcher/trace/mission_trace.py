@@ -68,6 +68,8 @@ class Trail:
     """(n, 2) float, metres, map frame; in a building, points of the plane (:mod:`planning.plane`)."""
     climbs: bool = False
     """Whether it is a robot that takes stairs."""
+    has_driver: bool = False
+    """Whether it is a robot with a driver. Its positions are those that it reports, and no simulated wall stops it."""
     stopping_s: float | None = None
     """Of a robot whose simulated scanner shows bystanders: the time that a command lasts, plus its stated braking time.
     None for all others. The scanner of a driver shows no simulated body."""
@@ -227,6 +229,7 @@ class MissionTrace:
                 np.array([time_s for time_s, _ in tracks[entry.name]], dtype=np.float64),
                 np.array([track.position for _, track in tracks[entry.name]], dtype=np.float64).reshape(-1, 2),
                 climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
+                has_driver=entry.name in mission.drivers,
                 stopping_s=_stopping_s(mission, entry.name) if entry.role == "robot" else None,
             )
             for entry in mission.roster

@@ -108,10 +108,8 @@ def test_a_true_floor_like_the_map_changes_nothing():
     mission = structs.replace(MISSION, announces=False, behaviour=Scripted(goals=((8.5, 9.0),), start_after_s=1.0))
     plain = measure(simulate(mission, MAP, duration_s=7.0), MAP)
     casting = Casting(mission, MAP, true_floor=Environment(OUTLINE))
-    assert plain.total_distance_m > 3.0 and plain.wall_contacts is None
-    assert measure(simulate(mission, MAP, duration_s=7.0, casting=casting), MAP) == structs.replace(
-        plain, wall_contacts=()
-    )
+    assert plain.total_distance_m > 3.0 and plain.wall_contacts == ()
+    assert measure(simulate(mission, MAP, duration_s=7.0, casting=casting), MAP) == plain
 
 
 def test_contact_and_ranges_go_by_the_true_floor():

@@ -1,4 +1,4 @@
-"""The rules on ground and bodies know that a gate joins two layers, and that nothing else does."""
+"""The rules on ground and bodies compare them in space, where only gates lead from one layer to another."""
 
 from contextlib import nullcontext
 from types import SimpleNamespace
@@ -12,6 +12,7 @@ from launcher.trace.ground_ledger import GroundLedger
 from protocol.messages import Grants, GroundReport, Holding
 from tests.faults.rules.test_ground_ledger import number, rules
 from tests.launcher.review.two_storeys import FIRST, FLIGHT, GROUND, at, house, upwards
+from tests.launcher.trace.test_true_space import LOWER, UPPER, tower
 from tests.missions import make_mission
 
 
@@ -65,6 +66,26 @@ def test_ground_of_another_storey_is_not_the_same(ledger):
 @pytest.mark.parametrize(("to_x", "layer", "meets"), [(5.0, FLIGHT, True), (5.4, FLIGHT, False), (5.0, FIRST, False)])
 def test_grounds_meet_across_a_gate_only(ledger, to_x, layer, meets):
     grant(ledger, 2, {"robot1": upwards(3.95), "robot2": at(7.0, 2.0, layer)}, robot2=(way(7.0, to_x, layer),))
+    assert rules(ledger) == ["no two robots are granted the same ground"] * meets
+
+
+@pytest.mark.parametrize(("to_y", "meets"), [(6.55, True), (7.3, False)])
+def test_grounds_from_two_flights_meet_on_the_landing_between_them(to_y, meets):
+    place = tower().building.place
+    ledger = GroundLedger(dict.fromkeys(("robot1", "robot2"), (0.2, 0.0)), tower().building)
+    places = {"robot1": place((5.0, 5.9), LOWER), "robot2": place((5.0, 7.3), UPPER)}
+    grant(ledger, 1, places, robot1=((*places["robot1"], *place((5.0, 6.65), LOWER), 0.31),))
+    assert not ledger.breaches
+    grant(ledger, 2, places, robot2=((*places["robot2"], *place((5.0, to_y), UPPER), 0.31),))
+    assert rules(ledger) == ["no two robots are granted the same ground"] * meets
+
+
+@pytest.mark.parametrize(("x", "y", "meets"), [(3.7, 2.9, True), (4.6, 2.9, False)])
+def test_ground_that_leaves_a_flight_meets_all_of_the_landing_but_nothing_behind_the_rail(x, y, meets):
+    ledger = GroundLedger(dict.fromkeys(("robot1", "robot2"), (0.2, 0.0)), house().building)
+    places = {"robot1": at(4.9, 2.35, FLIGHT), "robot2": at(x, 4.0, GROUND)}
+    grant(ledger, 1, places, robot1=((*places["robot1"], *at(3.7, 2.35, FLIGHT), 0.3),))
+    grant(ledger, 2, places, robot2=((*places["robot2"], *at(x, y, GROUND), 0.3),))
     assert rules(ledger) == ["no two robots are granted the same ground"] * meets
 
 

@@ -33,6 +33,7 @@ def test_deadlocks_and_passers_by_are_only_notes_by_the_first_rules(make):
     today, earlier = measure(make(), HALL), measure(make(rules=FIRST_RULES), HALL)
     (failure,) = today.failures
     assert not today.noted_failures and failure not in dict(tell_verdict({0: today})).get("Note", "")
-    assert earlier == msgspec.structs.replace(today, failures=(), noted_failures=(failure,))
+    assert (earlier.failures, earlier.noted_failures) == ((), (failure,))
+    assert (earlier.deadlocks, earlier.bystander_contacts) == (today.deadlocks, today.bystander_contacts)
     verdict = dict(tell_verdict({0: earlier}))
     assert failure in verdict["Note"] and verdict["Failures"] == "none"

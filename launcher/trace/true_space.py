@@ -1,0 +1,123 @@
+"""Where bodies truly are in a building, and whether they can meet there.
+
+A position of the plane (:mod:`planning.plane`) stands for a point in space: x and y in the building's frame, and the
+elevation of the floor or the step there. Two bodies *meet* if they overlap as seen from above, their floors differ by
+less than :data:`BODY_HEIGHT_M`, and neither a ceiling nor the side of a flight is between them. The last holds if the
+straight line from one to the other changes between storeys and flights only over first and last steps, however many.
+
+Of a building, this module takes only its description. It shares no geometry with the robots.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+import shapely
+
+from planning.arrays import Floats
+from planning.building import Building, Gate
+from planning.plane import PITCH_M, all_beside, beside
+from protocol.messages import Point
+
+BODY_HEIGHT_M: Final = 1.8
+"""Of a person. No robot is taken to be higher."""
+
+_EDGE_M: Final = 1e-6
+"""A point that is so near to a first or last step is on both of its sides."""
+
+
+def can_meet(one: Point, other: Point, building: Building | None, near: tuple[Point, Point] | None = None) -> bool:
+    """Whether bodies at two positions of the plane, metres, would touch if they were wide enough.
+
+    Args:
+        one: may lie beyond the ends of its layer, as ground and a late pose do.
+        other: likewise.
+        building: None for a single floor.
+        near: for each of the two, the position of the robot whose ground it is.
+    """
+    if building is None:
+        return True
+    first, second = (_locate(*both, building) for both in zip((one, other), near or (one, other), strict=True))
+    if building.layer_of(first) == building.layer_of(second):
+        return True
+    low_m, high_m = sorted(building.elevations_m([first, second]).tolist())
+    return high_m - low_m < BODY_HEIGHT_M and _leads_to(first, second, building)
+
+
+def arms_between(ones: Floats, others: Floats, building: Building | None, within_m: float) -> Floats:
+    """The vectors (n, 2) from ``ones[i]`` to ``others[i]``, each (n, 2) metres in the plane, as seen from above.
+
+    Bodies in different layers stay hundreds of metres apart, unless they can meet and are within ``within_m``.
+    """
+    arms = others - ones
+    if building is not None:
+        level = all_beside(others, ones) - ones
+        is_near = (building.layers_of(ones) != building.layers_of(others)) & (np.hypot(*level.T) <= within_m)
+        for row in np.flatnonzero(is_near).tolist():
+            (x, y), (u, v) = ones[row].tolist(), others[row].tolist()
+            if can_meet((x, y), (u, v), building):
+                arms[row] = level[row]
+    return arms
+
+
+def touch(one: Point, other: Point, within_m: float, building: Building | None) -> bool:
+    """Whether bodies meet whose radii add up to ``within_m``, at two positions of the plane; metres."""
+    if building is None or building.layer_of(one) == building.layer_of(other):
+        return math.dist(one, other) < within_m
+    return math.dist(one, beside(other, one)) < within_m and can_meet(one, other, building)
+
+
+def in_space_m(one: Point, other: Point, building: Building | None) -> float:
+    """The distance between two positions as the crow flies, through any ceilings; metres."""
+    return math.dist(one, other) if building is None else building.distance_m(one, other)
+
+
+def _locate(position: Point, near: Point, building: Building) -> Point:
+    """The same point in the layer whose floor or steps are under it, for a body that has come from ``near``."""
+    layer, point = building.layer_of(position), building.in_frame(position)
+    if building.flight_of(layer) is not None:
+        if _is_on_steps(point, layer, building):
+            return position
+        height_m = float(building.elevations_m([near])[0])
+        layer = min(
+            (gate.storey for gate in building.gates_of[layer]),
+            key=lambda storey: abs(building.storeys[storey].elevation_m - height_m),
+        )
+    # The first steps of a flight take the place of a storey's floor. If two flights do, the nearer end decides.
+    floor_m = building.storeys[layer].elevation_m
+    gates = [
+        gate
+        for gate in building.gates_of[layer]
+        if _is_on_steps(point, gate.flight, building)
+        and abs(building.elevations_m([building.place(point, gate.flight)])[0] - floor_m) < BODY_HEIGHT_M
+    ]
+    entered = min(gates, key=lambda gate: math.dist(gate.middle, point), default=None)
+    return building.place(point, layer if entered is None else entered.flight)
+
+
+def _is_on_steps(point: Point, flight: int, building: Building) -> bool:
+    return bool(shapely.contains_xy(building.steps_of(flight), point[0] + flight * PITCH_M, point[1]))
+
+
+def _leads_to(start: Point, end: Point, building: Building) -> bool:
+    """Whether a walk along the straight line from one position, as seen from above, arrives in the layer of another."""
+    layer, goal = building.layer_of(start), building.layer_of(end)
+    first, last = building.in_frame(start), building.in_frame(end)
+    crossings = ((_crossing(gate, first, last), gate) for gate in building.gates)
+    for _, gate in sorted((share, gate) for share, gate in crossings if share is not None):
+        onto_flight = (last[0] - first[0]) * gate.inward[0] + (last[1] - first[1]) * gate.inward[1] > 0.0
+        before, after = (gate.storey, gate.flight) if onto_flight else (gate.flight, gate.storey)
+        if layer == before and (layer := after) == goal:
+            return True
+    return False
+
+
+def _crossing(gate: Gate, first: Point, last: Point) -> float | None:
+    """The share of a line, building's frame, after which it passes over or under a gate; None if it does not."""
+    start, end = ((complex(*point) - complex(*gate.middle)) / complex(*gate.inward) for point in (first, last))
+    if min(start.real, end.real) > _EDGE_M or max(start.real, end.real) < -_EDGE_M or start.real == end.real:
+        return None
+    share = start.real / (start.real - end.real)
+    return share if abs((start + share * (end - start)).imag) <= 0.5 * gate.width_m else None
