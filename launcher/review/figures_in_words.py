@@ -10,6 +10,7 @@ from launcher.review.contacts import Overlap
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import PersonFigures, tell_person
 from launcher.review.report_estimate import EstimateFigures
+from launcher.review.report_hold_ups import describe_person_hold_up
 from launcher.review.report_lateness import LatenessFigures
 from launcher.review.report_storeys import tell_storeys
 from launcher.review.report_trees import describe_trees
@@ -114,6 +115,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         ("overlapping robots", _describe_contacts(metrics.overlaps)),
         (f"robots that drove into {who}", _describe_contacts(metrics.robot_drove)),
         (f"robots that {who} walked into", _describe_contacts(metrics.agent_walked)),
+        *_describe_hold_ups(metrics),
         *_describe_wall_contacts(metrics.wall_contacts, "a wall"),
         *_describe_wall_contacts(metrics.thing_contacts, "a thing"),
         *_describe_bystander_contacts(metrics.bystander_contacts),
@@ -284,6 +286,14 @@ def _describe_contacts(contacts: tuple[Overlap, ...] | None) -> str:
     seconds = sum(contact.seconds for contact in contacts)
     times = counted(sum(contact.episodes for contact in contacts), "time")
     return f"{times}, {seconds:.1f} s in total, {counted(len(contacts), 'pair')}"
+
+
+def _describe_hold_ups(metrics: Metrics) -> list[tuple[str, str]]:
+    """Rows if robots kept a person from walking on."""
+    longest = {"longest hold-up": metrics.longest_hold_up}
+    if metrics.longest_hold_up_in_door != metrics.longest_hold_up:
+        longest["longest hold-up in a door"] = metrics.longest_hold_up_in_door
+    return [(title, describe_person_hold_up(one)) for title, one in longest.items() if one is not None]
 
 
 def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str) -> list[tuple[str, str]]:

@@ -31,6 +31,7 @@ from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.log_events import describe_first, find_events
 from launcher.review.report_crew import PersonFigures, measure_person
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
+from launcher.review.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
 from launcher.review.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.report_person import (
     ArrivedMessage,
@@ -151,6 +152,10 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Those that began while the robot moved towards the person. There should be none."""
     agent_walked: tuple[Overlap, ...] | None
     """The others."""
+    longest_hold_up: PersonHoldUp | None = None
+    """The longest time for which robots kept a person from walking on. None: they never did, or the person is real."""
+    longest_hold_up_in_door: PersonHoldUp | None = None
+    """The same among the hold-ups in doors."""
     wall_contacts: tuple[WallContact, ...] | None = None
     """Robots that walls stopped. None: the scenario names no true floor, and the robots have drivers, drive in stages,
     or were recorded under the first rules."""
@@ -266,6 +271,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     }
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
+    hold_ups = list_hold_ups(trace, environment)
     deadlocks = find_deadlocks(trace, environment.rooms)
     by_newer_rules = (*map(describe_deadlock, deadlocks or ()), *passer_by_failures(bystanders))
     failed, noted = (by_newer_rules, ()) if trace.rules > FIRST_RULES else ((), by_newer_rules)
@@ -313,6 +319,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         agent_contacts=tuple(contact for contact in contacts if contact not in overlaps) if known else None,
         robot_drove=told_apart.robot_drove if known else None,
         agent_walked=told_apart.agent_walked if known else None,
+        longest_hold_up=longest_of(hold_ups),
+        longest_hold_up_in_door=longest_of(one for one in hold_ups if one.in_door),
         wall_contacts=find_wall_contacts(trace, environment),
         thing_contacts=find_thing_contacts(trace),
         bystander_contacts=bystanders,
