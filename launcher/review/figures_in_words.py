@@ -10,11 +10,13 @@ from launcher.review.contacts import Overlap
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import PersonFigures, tell_person
 from launcher.review.report_estimate import EstimateFigures
+from launcher.review.report_hold_ups import describe_person_hold_up
 from launcher.review.report_lateness import LatenessFigures
 from launcher.review.report_storeys import tell_storeys
 from launcher.review.report_trees import describe_trees
 from launcher.review.wall_contacts import WallContact
 from launcher.trace.charges import describe_battery
+from launcher.trace.deadlocks import describe_deadlock
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import describe_mayday
@@ -113,6 +115,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         ("overlapping robots", _describe_contacts(metrics.overlaps)),
         (f"robots that drove into {who}", _describe_contacts(metrics.robot_drove)),
         (f"robots that {who} walked into", _describe_contacts(metrics.agent_walked)),
+        *_describe_hold_ups(metrics),
         *_describe_wall_contacts(metrics.wall_contacts, "a wall"),
         *_describe_wall_contacts(metrics.thing_contacts, "a thing"),
         *_describe_bystander_contacts(metrics.bystander_contacts),
@@ -210,6 +213,7 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
         ("robots waited", describe_shares([driving.waiting])),
         ("robots slowed down", describe_shares([driving.slowed])),
         ("longest wait for a teammate", "none" if wait is None else f"at {wait.at_s:.1f} s: {describe_wait(wait)}"),
+        *(("deadlock", describe_deadlock(one)) for one in metrics.deadlocks or ()),
     ]
 
 
@@ -284,6 +288,14 @@ def _describe_contacts(contacts: tuple[Overlap, ...] | None) -> str:
     return f"{times}, {seconds:.1f} s in total, {counted(len(contacts), 'pair')}"
 
 
+def _describe_hold_ups(metrics: Metrics) -> list[tuple[str, str]]:
+    """Rows if robots kept a person from walking on."""
+    longest = {"longest hold-up": metrics.longest_hold_up}
+    if metrics.longest_hold_up_in_door != metrics.longest_hold_up:
+        longest["longest hold-up in a door"] = metrics.longest_hold_up_in_door
+    return [(title, describe_person_hold_up(one)) for title, one in longest.items() if one is not None]
+
+
 def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str) -> list[tuple[str, str]]:
     """A row if the mission had anything of this kind to hit."""
     if contacts is None:
@@ -302,10 +314,12 @@ def _describe_bystander_contacts(contacts: tuple[BystanderContact, ...] | None) 
     """Rows if the world had bystanders."""
     if contacts is None:
         return []
+    blameless = [c for c in contacts if not (c.hit_standing or c.hit_passing)]
     kinds = {
-        "robots that drove into a standing bystander": [c for c in contacts if c.robot_drove and c.bystander_stood],
-        "robots that met a walking bystander": [c for c in contacts if c.robot_drove and not c.bystander_stood],
-        "robots that a bystander walked into": [c for c in contacts if not c.robot_drove],
+        "robots that drove into a standing bystander": [c for c in contacts if c.hit_standing],
+        "robots that drove into a passer-by in view": [c for c in contacts if c.hit_passing],
+        "robots that met a walking bystander": [c for c in blameless if c.kind != "walked_into"],
+        "robots that a bystander walked into": [c for c in blameless if c.kind == "walked_into"],
     }
     return [
         (kind, f"{counted(len(some), 'time')}; first {some[0].robot} at {some[0].at_s:.1f} s" if some else "never")

@@ -14,10 +14,16 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
+from agents.mission import FIRST_RULES
 from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
-from launcher.review.bystander_contacts import BystanderContact, bystander_failures, find_bystander_contacts
+from launcher.review.bystander_contacts import (
+    BystanderContact,
+    bystander_failures,
+    find_bystander_contacts,
+    passer_by_failures,
+)
 from launcher.review.chain_breaks import ChainBreak, find_breaks, find_held_up
 from launcher.review.connection import ContactSeries, members_with
 from launcher.review.connection import Shares as Shares
@@ -25,6 +31,7 @@ from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.log_events import describe_first, find_events
 from launcher.review.report_crew import PersonFigures, measure_person
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
+from launcher.review.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
 from launcher.review.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.report_person import (
     ArrivedMessage,
@@ -39,6 +46,7 @@ from launcher.review.stair_conduct import judge_stairs
 from launcher.review.true_links import TrueLinks
 from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts, reported_collisions
 from launcher.trace.charges import BatteryFigures, measure_batteries
+from launcher.trace.deadlocks import Deadlock, describe_deadlock, find_deadlocks
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import MaydayCall, list_maydays
@@ -144,12 +152,19 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Those that began while the robot moved towards the person. There should be none."""
     agent_walked: tuple[Overlap, ...] | None
     """The others."""
+    longest_hold_up: PersonHoldUp | None = None
+    """The longest time for which robots kept a person from walking on. None: they never did, or the person is real."""
+    longest_hold_up_in_door: PersonHoldUp | None = None
+    """The same among the hold-ups in doors."""
     wall_contacts: tuple[WallContact, ...] | None = None
-    """Robots that walls of the true floor stopped. None: the scenario names no true floor."""
+    """Robots that walls stopped. None: the scenario names no true floor, and the robots have drivers, drive in stages,
+    or were recorded under the first rules."""
     thing_contacts: tuple[WallContact, ...] | None = None
     """Robots that things stopped. None: the world has no things."""
     bystander_contacts: tuple[BystanderContact, ...] | None = None
     """None: the world has no bystanders."""
+    deadlocks: tuple[Deadlock, ...] | None = None
+    """Rings of robots that waited for each other. There should be none. None: the robots drove in stages."""
     falls: int | None = None
     """How often a robot that does not climb came over the first step of a flight. None on a single floor, like the next
     two."""
@@ -177,6 +192,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Violated rules of leading; None for a simulation, which is checked while it runs."""
     failures: tuple[str, ...]
     """What must not happen and did, a sentence each."""
+    noted_failures: tuple[str, ...] = ()
+    """The same for rules that did not hold yet when the run was recorded. They do not fail it."""
     warnings: int
     """Events that peers logged as warnings. An event that several peers logged counts once, also among the errors."""
     errors: int
@@ -254,6 +271,10 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     }
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
+    hold_ups = list_hold_ups(trace, environment)
+    deadlocks = find_deadlocks(trace, environment.rooms)
+    by_newer_rules = (*map(describe_deadlock, deadlocks or ()), *passer_by_failures(bystanders))
+    failed, noted = (by_newer_rules, ()) if trace.rules > FIRST_RULES else ((), by_newer_rules)
     stairs = building and judge_stairs(trace, building)
     return Metrics(
         duration_s=trace.duration_s,
@@ -298,9 +319,12 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         agent_contacts=tuple(contact for contact in contacts if contact not in overlaps) if known else None,
         robot_drove=told_apart.robot_drove if known else None,
         agent_walked=told_apart.agent_walked if known else None,
-        wall_contacts=find_wall_contacts(trace),
+        longest_hold_up=longest_of(hold_ups),
+        longest_hold_up_in_door=longest_of(one for one in hold_ups if one.in_door),
+        wall_contacts=find_wall_contacts(trace, environment),
         thing_contacts=find_thing_contacts(trace),
         bystander_contacts=bystanders,
+        deadlocks=deadlocks,
         falls=stairs.falls if stairs else None,
         shared_flights=stairs.shared_flights if stairs else None,
         lift_entries=stairs.lift_entries if stairs else None,
@@ -328,11 +352,13 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *wall_entries(trace, environment),
             *reported_collisions(trace.testimony),
             *bystander_failures(bystanders),
+            *failed,
             *(stairs.failures if stairs else ()),
             *trace.breaches,
             *(failure for name, figures in persons.items() for failure in failures_of(figures.estimate, name)),
             *_failed_jobs(trace),
         ),
+        noted_failures=noted,
         warnings=len(warnings),
         errors=len(errors),
         first_errors=describe_first(errors, MOST_ERRORS),
