@@ -81,7 +81,7 @@ def _has_constructor(kind: type) -> bool:
     """Python's own constructors are left out: their signatures change with its version."""
     if issubclass(kind, Enum) or getattr(kind, "_is_protocol", False):
         return False
-    return not issubclass(kind, BaseException) or inspect.isfunction(kind.__init__)
+    return not issubclass(kind, BaseException | str) or inspect.isfunction(kind.__init__)
 
 
 def _is_method(kind: type, name: str) -> bool:

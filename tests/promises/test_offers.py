@@ -1,4 +1,4 @@
-"""All that commit 8d885418 offered to programs is still offered: each line of its listing holds."""
+"""All that earlier commits offered to programs is still offered: each line of their listings holds."""
 
 from __future__ import annotations
 
@@ -11,15 +11,19 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from protocol.messages import decode, encode
+from tests.promises.commits import FOLDERS
 from tests.promises.data_offers import data_offers
 from tests.promises.listing import Listing, broken_promises, gather, read_listing
 from tests.promises.python_offers import describe
 from tests.promises.stored_json import without_news
 
-COMMIT = Path(__file__).with_name("8d885418")
-PINNED = read_listing((COMMIT / "offers.txt").read_text(encoding="utf-8"))
-MESSAGES = (COMMIT / "messages.jsonl").read_bytes().splitlines()
-SCENARIO = str(COMMIT / "run" / "scenario.toml")
+PINNED = {commit: read_listing((FOLDERS[commit] / "offers.txt").read_text(encoding="utf-8")) for commit in FOLDERS}
+KINDS = sorted({(commit, kind) for commit, listing in PINNED.items() for kind, _ in listing})
+MESSAGES = [
+    pytest.param(line, id=f"{commit}-{json.loads(line)['body']['kind']}")
+    for commit, folder in FOLDERS.items()
+    for line in (folder / "messages.jsonl").read_bytes().splitlines()
+]
 
 
 @cache
@@ -27,22 +31,26 @@ def _data_today() -> Listing:
     return gather(data_offers())
 
 
-def _complaints(kind: str, subject: str) -> list[str]:
+def _complaints(kind: str, subject: str, earlier: list[str]) -> list[str]:
     try:
         today = describe(kind, subject) if kind in ("attributes", "call", "exports") else _data_today()[kind, subject]
     except (ImportError, AttributeError, KeyError) as problem:
         return [f"it is gone ({problem!r})"]
-    return broken_promises(kind, PINNED[kind, subject], today)
+    return broken_promises(kind, earlier, today)
 
 
-@pytest.mark.parametrize("kind", sorted({kind for kind, _ in PINNED}))
-def test_what_was_offered_still_is(kind: str) -> None:
-    subjects = [subject for its_kind, subject in PINNED if its_kind == kind]
-    broken = [f"{kind} {subject}: {complaint}" for subject in subjects for complaint in _complaints(kind, subject)]
+@pytest.mark.parametrize(("commit", "kind"), KINDS)
+def test_what_was_offered_still_is(commit: str, kind: str) -> None:
+    broken = [
+        f"{kind} {subject}: {complaint}"
+        for (its_kind, subject), words in PINNED[commit].items()
+        if its_kind == kind
+        for complaint in _complaints(kind, subject, words)
+    ]
     assert not broken, "\n".join(broken)
 
 
-@pytest.mark.parametrize("line", MESSAGES, ids=lambda line: json.loads(line)["body"]["kind"])
+@pytest.mark.parametrize("line", MESSAGES)
 def test_a_message_of_each_kind_comes_back_whole(line: bytes) -> None:
     earlier = json.loads(line)
     assert without_news(json.loads(encode(decode(line))), earlier) == earlier
@@ -54,19 +62,27 @@ def _printed(*words: str) -> dict:
     return json.loads(done.stdout)
 
 
-def test_map_and_plan_print_the_keys_of_the_listing() -> None:
-    assert _printed("map", "room1").keys() >= {*PINNED["json", "map"]}
+def _promised_keys(command: str) -> set[str]:
+    return {key for listing in PINNED.values() for key in listing["json", command]}
+
+
+def test_map_and_plan_print_the_keys_of_the_listings() -> None:
+    floor, building = _printed("map", "room1"), _printed("map", str(FOLDERS["342f85a7"] / "building.json"))
+    assert floor.keys() >= {*PINNED["8d885418"]["json", "map"]}
+    assert floor.keys() | building.keys() >= _promised_keys("map")
     plan = ("plan", "room3", "--base", "10,36", "--agent", "70,10")
     robots = ("--robot", "12,34", "--robot", "14,34", "--robot", "20,34")
-    assert _printed(*plan).keys() | _printed(*plan, *robots).keys() >= {*PINNED["json", "plan"]}
+    assert _printed(*plan).keys() | _printed(*plan, *robots).keys() >= _promised_keys("plan")
 
 
-def test_simulate_and_size_print_the_keys_of_the_listing_and_their_own(tmp_path: Path) -> None:
-    simulated = _printed("simulate", SCENARIO, "--duration", "1")
+@pytest.mark.parametrize("commit", FOLDERS)
+def test_simulate_and_size_print_the_keys_of_the_listing_and_their_own(commit: str, tmp_path: Path) -> None:
+    scenario, pinned = str(FOLDERS[commit] / "run" / "scenario.toml"), PINNED[commit]
+    simulated = _printed("simulate", scenario, "--duration", "1")
     assert simulated.keys() >= {"scenario", "took_s", "missions"}
-    assert simulated["missions"][0].keys() >= {"seed", *PINNED["json", "review"]}
-    sized = _printed("size", SCENARIO, "--time", "0", "--report", str(tmp_path / "size.html"))
-    assert sized.keys() >= {"assumed", "command", "report", *PINNED["json", "size"]}
+    assert simulated["missions"][0].keys() >= {"seed", *pinned["json", "review"]}
+    sized = _printed("size", scenario, "--time", "0", "--report", str(tmp_path / "size.html"))
+    assert sized.keys() >= {"assumed", "command", "report", *pinned["json", "size"]}
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,8 @@
-"""A live run that commit 8d885418 stored opens whole: mission, journal, figures, report and replay.
+"""Live runs that earlier commits stored open whole: mission, journal, figures, report and replay.
 
-Two robots follow a ranged person into the next room, and their leader is killed on the way.
+In each run, two robots follow a ranged person, and their leader is killed on the way. Those of 8d885418 drive in stages
+into the next room. Those of 342f85a7 steer themselves and have scanners. Their person takes the stairs of a building
+with a bystander, and with a thing that its plan lacks.
 """
 
 from __future__ import annotations
@@ -17,18 +19,33 @@ from launcher.cli import app
 from launcher.console.recorded_film import RecordedFilm
 from launcher.review import read_records
 from launcher.scenario_file.run_folder import RunFolder
+from tests.promises.commits import FOLDERS
 from tests.promises.stored_json import without_news
 
-RUN = RunFolder(Path(__file__).with_name("8d885418") / "run")
+RECORDS = {
+    "8d885418": {"track", "decision", "ordered", "advance", "office", "estimate"},
+    "342f85a7": {"track", "decision", "office", "estimate", "hearing", "advised", "carried"},
+}
+"""Some kinds of records that the run of each commit has."""
 
 
-def test_the_mission_is_read_with_all_its_values() -> None:
-    stored = json.loads(RUN.mission_file.read_bytes())
-    assert without_news(json.loads(msgspec.json.encode(RUN.read_mission())), stored) == stored
+@pytest.fixture(params=FOLDERS)
+def commit(request: pytest.FixtureRequest) -> str:
+    return request.param
 
 
-def test_every_record_is_read_with_all_its_values() -> None:
-    reader, stored = RrdReader(RUN.recording), []
+@pytest.fixture
+def run(commit: str) -> RunFolder:
+    return RunFolder(FOLDERS[commit] / "run")
+
+
+def test_the_mission_is_read_with_all_its_values(run: RunFolder) -> None:
+    stored = json.loads(run.mission_file.read_bytes())
+    assert without_news(json.loads(msgspec.json.encode(run.read_mission())), stored) == stored
+
+
+def test_every_record_is_read_with_all_its_values(commit: str, run: RunFolder) -> None:
+    reader, stored = RrdReader(run.recording), []
     for store in reader.recordings():
         for chunk in reader.stream(store=store).filter(content="/journal/**", components="TextDocument:text"):
             batch, peer = chunk.to_record_batch(), chunk.entity_path.rpartition("/")[2]
@@ -36,8 +53,8 @@ def test_every_record_is_read_with_all_its_values() -> None:
             for time_ns, texts in zip(times_ns, batch.column("TextDocument:text").to_pylist(), strict=True):
                 stored += [[time_ns * 1e-9, peer, json.loads(text)] for text in texts]
     stored.sort(key=lambda entry: entry[:2])
-    assert {"track", "decision", "ordered", "advance", "office", "estimate"} <= {one["record"] for *_, one in stored}
-    assert without_news(json.loads(msgspec.json.encode(read_records(RUN.recording))), stored) == stored
+    assert RECORDS[commit] <= {one["record"] for *_, one in stored}
+    assert without_news(json.loads(msgspec.json.encode(read_records(run.recording))), stored) == stored
 
 
 def _rounded(text: str | bytes) -> dict:
@@ -45,15 +62,15 @@ def _rounded(text: str | bytes) -> dict:
     return json.loads(text, parse_float=lambda number: round(float(number), 6))
 
 
-def test_a_review_finds_the_stored_figures_and_writes_the_report(tmp_path: Path) -> None:
-    done = CliRunner().invoke(app, ["review", str(RUN.path), "--json", "--report", str(tmp_path / "report.html")])
+def test_a_review_finds_the_stored_figures_and_writes_the_report(run: RunFolder, tmp_path: Path) -> None:
+    done = CliRunner().invoke(app, ["review", str(run.path), "--json", "--report", str(tmp_path / "report.html")])
     assert done.exit_code == 0, done.output
-    stored = _rounded(RUN.metrics_file.read_bytes()) | {"run": str(RUN.path), "recording": str(RUN.recording)}
+    stored = _rounded(run.metrics_file.read_bytes()) | {"run": str(run.path), "recording": str(run.recording)}
     assert without_news(_rounded(done.stdout), stored) == stored
     assert stored["takeovers"][0]["what"] in (tmp_path / "report.html").read_text(encoding="utf-8")
 
 
-def test_the_console_replays_it_to_the_end() -> None:
-    film = RecordedFilm(RUN)
-    assert film.duration_s == pytest.approx(json.loads(RUN.metrics_file.read_bytes())["duration_s"], abs=0.5)
+def test_the_console_replays_it_to_the_end(run: RunFolder) -> None:
+    film = RecordedFilm(run)
+    assert film.duration_s == pytest.approx(json.loads(run.metrics_file.read_bytes())["duration_s"], abs=0.5)
     assert len(film.reel.moments) >= 5 * film.duration_s
