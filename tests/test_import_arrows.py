@@ -47,7 +47,7 @@ MAY_USE = {
     # Beside its folders, protocol has keys, the seam of its cores, and what publishes the messages.
     "protocol": "maps protocol protocol/messages protocol/election protocol/tree",
     "protocol/messages": "protocol",
-    "protocol/credentials": "protocol protocol/messages",
+    "protocol/credentials": "protocol protocol/messages protocol/election",  # the roster says who is a majority
     "protocol/carrying": "protocol protocol/messages",
     "protocol/buses": "protocol protocol/messages protocol/credentials protocol/carrying",
     "protocol/relaying": "protocol protocol/messages protocol/buses protocol/credentials",

@@ -29,4 +29,4 @@ def identity_of(mission: Mission, name: str, clock: Callable[[], float]) -> Iden
         Identity,  # the library takes a while to load, and only these teams need it
     )
 
-    return Identity(Path(mission.keys), name, mission.voters.voters, clock)
+    return Identity(Path(mission.keys), name, mission.voters, clock)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence, Set
 from dataclasses import replace
 from typing import Final
 
@@ -257,11 +257,11 @@ def floor_concerns(left_out: Mapping[str, Point], rooms: Sequence[Room] = ()) ->
     return concerns
 
 
-def voter_concerns(rates: Rates, roster: Roster, there: int, *, led: bool) -> list[Concern]:
-    """What is wrong with leading, given how many voters of the roster are there."""
-    voters, needed = len(roster.voters), roster.majority
-    count = f"{there} of {voters} voters are reachable, and a majority is {needed}"
-    if not led and there >= needed:
+def voter_concerns(rates: Rates, roster: Roster, there: Set[str], *, led: bool) -> list[Concern]:
+    """What is wrong with leading, given the voters of the roster that are there."""
+    voters, can_elect = len(roster.voters), roster.is_majority(there)
+    count = f"{len(there)} of {voters} voters are reachable, and a majority is {roster.describe_votes_needed()}"
+    if not led and can_elect:
         remedy = (
             "check for an overloaded machine or network, and for a full or slow disk: a vote must be written and "
             "delivered within a quarter of a second"
@@ -273,7 +273,7 @@ def voter_concerns(rates: Rates, roster: Roster, there: int, *, led: bool) -> li
             f"after {rates.retreat_after_s:g} s"
         )
         return [Concern("nobody_leads", f"the team has no leader: {count}", remedy)]
-    if there == needed < voters:
+    if can_elect and len(there) < voters and not all(roster.is_majority(there - {voter}) for voter in there):
         remedy = "bring a silent peer back before another one fails"
         return [Concern("few_voters", f"if one more robot fails, no leader can be elected: {count}", remedy)]
     return []

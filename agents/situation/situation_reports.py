@@ -274,7 +274,9 @@ class SituationReports:
             *blocked_concerns(self._states(), self._environment.rooms),
             *floor_concerns(self._leading.left_out, self._environment.rooms),
             *robot_concerns(stood, silent, lost, stuck, self._environment.rooms),
-            *voter_concerns(self._rates, self._team.voters, 1 + len(self._robots) - len(silent), led=led or not speaks),
+            *voter_concerns(
+                self._rates, self._team.voters, {self._base, *self._robots} - silent, led=led or not speaks
+            ),
         ]
         raised, ended = self._alarms.note(concerns, now_s)
         if not speaks:

@@ -183,10 +183,10 @@ def _leads(status: Status, mission: Mission) -> str:
     if leader := _leader(status):
         return f"{leader} leads"
     voters = mission.voters
-    there = sum(peer.up for peer in status.peers if peer.name in voters.voters)
-    if there >= voters.majority:
+    there = [peer.name for peer in status.peers if peer.up and peer.name in voters.voters]
+    if voters.is_majority(there):
         return "no leader"
-    return f"no leader ({there} of {len(voters.voters)} voters up, {voters.majority} needed)"
+    return f"no leader ({len(there)} of {len(voters.voters)} voters up; it takes {voters.describe_votes_needed()})"
 
 
 def _person(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> str:

@@ -72,8 +72,7 @@ class RecoveryRules:
         time.call_at(time.now_s + LOOK_S, self._look)
 
     def _look_whether_led(self, after_s: float) -> None:
-        voters = self._voters()
-        if 2 * len(voters) <= len(self._mission.voters.voters):
+        if not self._mission.voters.is_majority([peer.name for peer in self._voters()]):
             self.led_after_s = self.planned_after_s = math.inf  # no majority is left
             return
         lost = self._lost()

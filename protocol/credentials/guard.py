@@ -5,7 +5,7 @@ A pure core: it knows neither files nor clocks. Whatever it refuses is lost; eve
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from typing import Final
 
 import msgspec
@@ -17,6 +17,7 @@ from protocol.credentials.certificates import Certified, recognise
 from protocol.credentials.holders import FRESH_S, REPLAYED, TOO_OLD, Doubt, Speaker
 from protocol.credentials.seal import Seal, SealedVote, decode_seal, signed_content
 from protocol.credentials.shared_keys import SharedKeys
+from protocol.election.roster import Roster
 from protocol.messages import Authority, Name, Term
 
 MOST_KEYS: Final = 4096
@@ -60,17 +61,17 @@ class Guard:
 
     Args:
         authority: whose certificates count.
-        voters: of the team. An order counts if a majority of them has promised its sender to follow it.
+        roster: of the team. An order counts if a majority has promised its sender to follow it. None: no order counts.
         shared_keys: the listener's, so that it need not check signatures of those whom it knows; None: it has none.
     """
 
     def __init__(
-        self, authority: x509.Certificate, voters: Collection[str], shared_keys: SharedKeys | None = None
+        self, authority: x509.Certificate, roster: Roster | None = None, shared_keys: SharedKeys | None = None
     ) -> None:
         self.revoked: Mapping[str, int] = {}
         """Name → its certificates made until then, nanoseconds since 1970, are void."""
         self._authority = authority
-        self._voters = frozenset(voters)
+        self._roster = roster
         self._shared_keys = shared_keys
         self._known: dict[bytes, Certified | None] = {}
         """Certificate → what it says; None if it was issued by another authority."""
@@ -159,21 +160,21 @@ class Guard:
 
     def _is_elected(self, key: str, payload: bytes, seal: Seal, now_s: float) -> bool:
         """Whether enough voters have promised to follow the sender of an order in its epoch, its own vote included."""
-        address = keys.parse(key)
+        address, roster = keys.parse(key), self._roster
         try:
             order = _read_order(payload)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             return False
-        if address is None:
+        if address is None or roster is None:
             return False
         leader = Term(epoch=order.body.authority.epoch, leader=address.speaker, incarnation=order.incarnation)
-        votes = {address.speaker} & self._voters
-        for vote in seal.votes[: len(self._voters)]:
-            if 2 * len(votes) > len(self._voters):
+        votes = {address.speaker}.intersection(roster.voters)
+        for vote in seal.votes[: len(roster.voters)]:
+            if roster.is_majority(votes):
                 break  # and the others need not be checked
-            if vote.voter in self._voters and self._is_for(vote, address, leader, now_s):
+            if vote.voter in roster.voters and self._is_for(vote, address, leader, now_s):
                 votes.add(vote.voter)
-        return 2 * len(votes) > len(self._voters)
+        return roster.is_majority(votes)
 
     def _is_for(self, vote: SealedVote, order: keys.Address, leader: Term, now_s: float) -> bool:
         """Whether a vote is authentic, recent, and for this leader in this epoch or a later one."""

@@ -15,6 +15,7 @@ from protocol.credentials.holders import Doubt, KeyFault, Speaker
 from protocol.credentials.key_folder import REVOKED, KeyFolder
 from protocol.credentials.shared_keys import SharedKeys
 from protocol.credentials.signer import Signer
+from protocol.election.roster import Roster
 
 LOOK_S: Final = 1.0
 """Period at which it is checked whether somebody was revoked."""
@@ -26,7 +27,8 @@ class Identity:
     Args:
         folder: of the keys.
         name: whose private key is there.
-        voters: of the team (:class:`~protocol.credentials.guard.Guard`).
+        voters: the team's roster, which says whose votes make a leader. Names alone stand for a roster that breaks no
+            ties. Without any voter, every ``deployment`` is refused.
         clock: seconds since 1970.
 
     Raises:
@@ -34,7 +36,7 @@ class Identity:
     """
 
     def __init__(
-        self, folder: Path, name: str, voters: Collection[str], clock: Callable[[], float] = time.time
+        self, folder: Path, name: str, voters: Roster | Collection[str], clock: Callable[[], float] = time.time
     ) -> None:
         self.name = name
         self._folder = KeyFolder(folder.absolute())
@@ -43,7 +45,7 @@ class Identity:
         if self._folder.office(name) == "peer":  # others speak and listen little
             shared_keys = SharedKeys(name, credential, clock())
         self._signer = Signer(credential, shared_keys)
-        self._guard = Guard(self._folder.authority(), voters, shared_keys)
+        self._guard = Guard(self._folder.authority(), _roster_of(voters), shared_keys)
         self._guard.revoked = self._folder.revoked()
         self._version = self._revoked_at()
         self._looked_s = time.monotonic()
@@ -100,3 +102,9 @@ class Identity:
             return (self._folder.path / REVOKED).stat().st_mtime_ns
         except OSError:
             return 0
+
+
+def _roster_of(voters: Roster | Collection[str]) -> Roster | None:
+    if isinstance(voters, Roster):
+        return voters
+    return Roster(tuple(dict.fromkeys(voters))) if voters else None

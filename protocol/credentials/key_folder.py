@@ -106,7 +106,7 @@ class KeyFolder:
 
     def doubt(self, name: str, now_s: float) -> str:
         """Why a name's certificate counts for nothing at a time; empty: it counts."""
-        guard = Guard(self.authority(), ())
+        guard = Guard(self.authority())
         guard.revoked = self.revoked()
         return guard.doubt(recognise(self._certificate(name), self.authority()), now_s)
 

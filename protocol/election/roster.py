@@ -1,4 +1,4 @@
-"""The peers of a team, and how many votes make a majority."""
+"""The peers of a team, and the one rule that says which of them are a majority."""
 
 from __future__ import annotations
 
@@ -55,7 +55,10 @@ class Roster:
 
     @property
     def majority(self) -> int:
-        """Votes that make a leader: more than half of all listed voters, present or not."""
+        """So many votes always make a leader: more than half of all listed voters, present or not.
+
+        Where ties are broken, one vote less may do. So ask :meth:`is_majority` about given voters.
+        """
         return len(self.voters) // 2 + 1
 
     def is_majority(self, voters: Collection[str]) -> bool:
@@ -64,10 +67,15 @@ class Roster:
 
     def reached_by_majority(self, numbers: Mapping[str, float]) -> float:
         """The greatest number that all voters of some majority have reached; minus infinity if too few have one."""
-        ignored = self.voters[0] if self.breaks_ties and len(self.voters) % 2 == 0 else None
+        ignored = self._ignored
         counted = sorted((number for voter, number in numbers.items() if voter != ignored), reverse=True)
         needed = self.majority - (ignored is not None)
         return counted[needed - 1] if len(counted) >= needed else -math.inf
+
+    def describe_votes_needed(self) -> str:
+        """How many votes make a leader, such as ``2`` or ``3, or 2 without base``."""
+        without = "" if self._ignored is None else f", or {self.majority - 1} without {self._ignored}"
+        return f"{self.majority}{without}"
 
     def describe_majority(self) -> str:
         """One sentence on the size of the majority, and its consequence if the team splits into halves."""
@@ -81,3 +89,8 @@ class Roster:
             f"{text}: if the team splits into two halves of {voters // 2}, neither has a majority and all robots hold; "
             "with one robot more or fewer, one part could continue"
         )
+
+    @property
+    def _ignored(self) -> str | None:
+        """The voter whose vote is left out, so that an odd number of votes remains."""
+        return self.voters[0] if self.breaks_ties and len(self.voters) % 2 == 0 else None

@@ -64,7 +64,6 @@ class LeaderTerm(TermOfOffice):
             complete_by_s=complete_by_s,
         )  # fmt: skip
         team, robots, robot = self._team, [*self._team.robots], self._team.envelope
-        self._voters, self._majority = frozenset(team.voters.voters), team.voters.majority
         earlier = EarlierPlans(team, self._reports, self._standing, now_s)
         lost = LostRobots(robots, earlier, robot.clear_radius_m, robot.braking_s, now_s)
         self._dispatcher = Dispatcher(team.base, team.base_position, lost, self.term.epoch, robot.braking_s)
@@ -136,8 +135,9 @@ class LeaderTerm(TermOfOffice):
         One of its robots is in every majority, and all of them have accepted what is released. Or a majority has voted
         since it was ordered. So a leader that is cut off, and does not know it yet, begins nothing new.
         """
-        others = self._voters - ({self.term.leader, *self._roll.states} - self._dispatcher.newcomers)
-        return len(others) < self._majority or self._allegiance.confirmed_s >= self._dispatcher.ordered_s
+        roster = self._team.voters
+        others = {*roster.voters} - ({self.term.leader, *self._roll.states} - self._dispatcher.newcomers)
+        return not roster.is_majority(others) or self._allegiance.confirmed_s >= self._dispatcher.ordered_s
 
     def ask(self, now_s: float, *, busy: bool) -> PlanRequest | None:
         """The request to plan now; None if nothing is due, or person and team are not known well enough.

@@ -218,7 +218,7 @@ def test_the_display_says_it_in_a_line_and_in_a_table(view: TeamView, mission: M
         assert word in text
     view.handle(PeerVanished("base"), 0.1)
     assert view.leader(0.1) == "base", "its lease runs"
-    nobody = "no leader (0 of 3 voters up, 2 needed)"
+    nobody = "no leader (0 of 3 voters up; it takes 2)"
     assert nobody in describe(view.status(0.1), mission, 0.1)
     for robot in ("robot1", "robot2"):
         view.handle(said(robot, state((1.0, 2.0))), 0.1)

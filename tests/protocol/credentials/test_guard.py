@@ -13,6 +13,7 @@ from protocol.credentials.certificates import Credential, issue, make_authority
 from protocol.credentials.guard import FRESH_S, Guard
 from protocol.credentials.holders import holder_named
 from protocol.credentials.signer import RENEW_S, Signer
+from protocol.election.roster import Roster
 from protocol.keys import Address
 from protocol.messages import Envelope, Heartbeat, Term, Vote, encode, kind_of
 from protocol.messages.examples import EXAMPLES
@@ -34,7 +35,7 @@ KEY = "office/v1/robot1/heartbeat"
 
 @pytest.fixture
 def guard() -> Guard:
-    return Guard(AUTHORITY.certificate, VOTERS)
+    return Guard(AUTHORITY.certificate, Roster(VOTERS))
 
 
 def test_everybody_may_say_what_is_theirs(guard: Guard) -> None:
@@ -88,7 +89,7 @@ def test_certificates_that_do_not_count_are_named(guard: Guard) -> None:
 @given(data=st.data())
 @settings(max_examples=50, deadline=None)
 def test_whatever_is_altered_or_moved_is_refused(data: st.DataObject) -> None:
-    guard = Guard(AUTHORITY.certificate, VOTERS)
+    guard = Guard(AUTHORITY.certificate, Roster(VOTERS))
     sealed = SIGNERS["robot1"].seal(KEY, PAYLOAD, NOW_S)
     part = data.draw(st.sampled_from(["payload", "seal"]))
     whole = bytearray(PAYLOAD if part == "payload" else sealed)
@@ -105,7 +106,7 @@ def test_a_message_counts_once_and_only_for_a_while(guard: Guard) -> None:
     assert guard.judge(KEY, PAYLOAD, first, NOW_S) == guard.judge(KEY, PAYLOAD, second, NOW_S) == ""
     assert guard.judge(KEY, PAYLOAD, first, NOW_S) == guard.judge(KEY, PAYLOAD, second, NOW_S) == "it was replayed"
     assert guard.judge(KEY, PAYLOAD, second, NOW_S, asked=True) == ""
-    late = Guard(AUTHORITY.certificate, VOTERS)  # a peer that has been started again remembers nothing
+    late = Guard(AUTHORITY.certificate, Roster(VOTERS))  # a peer that has been started again remembers nothing
     assert "more than 10 s ago" in late.judge(KEY, PAYLOAD, second, NOW_S + FRESH_S + 1.0)
 
 
@@ -149,7 +150,7 @@ def test_an_order_needs_the_votes_of_a_majority() -> None:
         leader = Signer(credential("robot1"))
         for one in votes:
             leader.hear_vote(*one)
-        return Guard(AUTHORITY.certificate, VOTERS).judge(*order(leader, **of), NOW_S)
+        return Guard(AUTHORITY.certificate, Roster(VOTERS)).judge(*order(leader, **of), NOW_S)
 
     unelected = "its sender was not elected by a majority"
     assert refusal(vote("base", term), vote("robot2", term)) == ""  # with its own three of four
@@ -170,7 +171,7 @@ def test_votes_with_orders_are_checked_once_and_a_revocation_counts_at_once(monk
     checked: list[str] = []
     is_signed = guards._is_signed
     monkeypatch.setattr(guards, "_is_signed", lambda *of: checked.append(of[1]) or is_signed(*of))
-    leader, guard = Signer(credential("robot1")), Guard(AUTHORITY.certificate, VOTERS)
+    leader, guard = Signer(credential("robot1")), Guard(AUTHORITY.certificate, Roster(VOTERS))
     term = Term(epoch=7, leader="robot1", incarnation=2)
     key, payload, _ = order(leader)
 

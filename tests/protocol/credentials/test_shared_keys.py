@@ -32,7 +32,7 @@ class Process:
     def __init__(self, name: str, own: Credential, now_s: float = NOW_S) -> None:
         self.name, self.now_s = name, now_s
         shared_keys = SharedKeys(name, own, now_s)
-        self.signer, self.guard = Signer(own, shared_keys), Guard(AUTHORITY.certificate, (), shared_keys)
+        self.signer, self.guard = Signer(own, shared_keys), Guard(AUTHORITY.certificate, None, shared_keys)
 
     def say(self, key: str = "", payload: bytes = PAYLOAD) -> Seal:
         self.now_s += 2.0  # so that each message bears an introduction
@@ -91,7 +91,7 @@ def test_a_tag_takes_the_place_of_a_signature_for_its_listener_only(
     assert listener.judge(seal) == ""
     assert checked == []
     assert listener.judge(unsigned(speaker.say())) == ""
-    stranger = Guard(AUTHORITY.certificate, ())
+    stranger = Guard(AUTHORITY.certificate)
     assert stranger.judge(KEY, PAYLOAD, encode_seal(seal), 1e-6 * seal.signed_us) == "", "an operator, or a newcomer"
     assert stranger.judge(KEY, PAYLOAD, encode_seal(unsigned(speaker.say())), speaker.now_s) == "it was altered"
     assert listener.judge(msgspec.structs.replace(speaker.say(), tags=b"")) == "", "stripped: the signature counts"

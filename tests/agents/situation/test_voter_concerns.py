@@ -1,0 +1,35 @@
+"""The alarms about leading count a majority as the election does."""
+
+from __future__ import annotations
+
+import pytest
+
+from agents.mission import brief
+from agents.situation.concerns import voter_concerns
+from protocol.election.roster import Roster
+from tests.missions import make_mission
+
+RATES = brief(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])).rates
+VOTERS = ("base", "robot1", "robot2", "robot3")
+
+
+@pytest.mark.parametrize(
+    ("there", "breaks_ties", "warns"),
+    [
+        ("base robot1 robot2 robot3", True, False),
+        ("base robot1 robot2", True, True),
+        ("robot1 robot2 robot3", True, False),
+        ("robot1 robot2 robot3", False, True),
+        ("robot2 robot3", True, True),
+    ],
+)
+def test_a_leader_warns_if_it_cannot_spare_each_of_its_voters(there: str, breaks_ties: bool, warns: bool) -> None:
+    concerns = voter_concerns(RATES, Roster(VOTERS, breaks_ties=breaks_ties), {*there.split()}, led=True)
+    assert [one.cause for one in concerns] == ["few_voters"] * warns
+
+
+def test_a_half_without_a_leader_is_told_whether_it_could_elect_one() -> None:
+    roster = Roster(VOTERS, breaks_ties=True)
+    (able,), (unable,) = (voter_concerns(RATES, roster, {*half}, led=False) for half in (VOTERS[2:], VOTERS[:2]))
+    count = "2 of 4 voters are reachable, and a majority is 3, or 2 without base"
+    assert (able.text, unable.text) == (f"the team has no leader, although {count}", f"the team has no leader: {count}")
