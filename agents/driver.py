@@ -2,7 +2,7 @@
 
 Implement :class:`Driver` for a robot of your own, and name it in a scenario (docs/drivers.md). :class:`RobotDriver` is
 how a peer sees any body: the built-in :class:`DiscDriver`, or yours behind
-:class:`agents.hardware.guarded.GuardedDriver`, which believes nothing unchecked.
+:class:`agents.hardware.checked_driver.CheckedDriver`, which believes nothing unchecked.
 """
 
 from __future__ import annotations

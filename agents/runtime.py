@@ -146,7 +146,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         ending: tells when to end.
         casting: the team's, if one exists already; else the map is read from the folder.
     """
-    from agents.hardware.guarded import GuardedDriver
+    from agents.hardware.checked_driver import CheckedDriver
     from agents.hardware.simulated_battery import SimulatedBattery
     from agents.peer.composition import Casting
     from agents.peer.mission_clock import MissionClock
@@ -250,7 +250,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             loop.turn(poll, bus.poll_every_s, ending.wished.is_set)
         time.sleep(LINGER_S)
     finally:
-        if isinstance(driver, GuardedDriver):
+        if isinstance(driver, CheckedDriver):
             driver.close()
         bus.close()
         records.write()

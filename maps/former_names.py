@@ -68,7 +68,7 @@ FORMER_NAMES: Final = {
     "agents.drivers.checked_scans": "agents.hardware.checked_scans",
     "agents.drivers.differential": "agents.hardware.differential",
     "agents.drivers.frames": "agents.hardware.frames",
-    "agents.drivers.guarded": "agents.hardware.guarded",
+    "agents.drivers.guarded": "agents.hardware.checked_driver",
     "agents.drivers.limits": "agents.hardware.wheel_limits",
     "agents.drivers.loading": "agents.hardware.loading",
     "agents.drivers.localisation": "agents.hardware.localisation",
@@ -134,6 +134,7 @@ FORMER_NAMES: Final = {
     "agents.ground_truth.teammate_ranges": "agents.simulated.teammate_ranges",
     "agents.ground_truth.thing_bumper": "agents.simulated.thing_bumper",
     "agents.ground_truth.visit": "agents.simulated.visit",
+    "agents.hardware.guarded": "agents.hardware.checked_driver",
     "agents.lateness": "agents.peer.lateness",
     "agents.leader": "agents.thesis.deployments.deployment_planner",
     "agents.leadership": "agents.former_classes",
@@ -286,12 +287,13 @@ FORMER_NAMES: Final = {
 """Former name of a module → its name today."""
 
 FORMER_FOLDERS: Final = {former.rpartition(".")[0] for former in FORMER_NAMES} - {
-    "agents", "agents.leading", "agents.policies", "estimation", "launcher",
+    "agents", "agents.hardware", "agents.leading", "agents.policies", "estimation", "launcher",
     "planning", "planning.map_files", "protocol",
 }  # fmt: skip
 """Packages that are gone. They import as empty ones, so that the former names in them do."""
 
 FORMER_CLASSES: Final = {
+    "agents.hardware.checked_driver": {"GuardedDriver": "CheckedDriver"},
     "agents.thesis.stages.leader_term": {"ReignDuty": "LeaderTerm"},
     "agents.records": {"Office": "TermChange"},
     "launcher.rules.invariants": {"Violation": "BrokenRule"},

@@ -112,6 +112,8 @@ ESTIMATION = [
 # Examples and pages named these: modules with the names that were taken from them.
 OFFERED = {
     "agents.driver": ["RobotDriver"],
+    "agents.drivers.guarded": ["GuardedDriver"],
+    "agents.hardware.guarded": ["GuardedDriver"],
     "agents.leader": ["DeploymentPlanner"],
     "agents.records": ["Decision", "Office", "Track"],
     "agents.reign_duty": ["ReignDuty"],

@@ -182,7 +182,7 @@ PURE += [
     "agents/simulated/",
     "agents/peer/voter_factory.py",
 ]
-PURE += ["protocol/credentials/guard.py", "protocol/credentials/signer.py", "protocol/credentials/holders.py"]
+PURE += ["protocol/credentials/verifier.py", "protocol/credentials/signer.py", "protocol/credentials/holders.py"]
 IMPURE = {"time", "datetime", "socket", "threading", "asyncio", "subprocess", "random", "zenoh"}
 SEEDED = "random.Random"
 TOUCH_FILES = {"planning/map_cache.py", "agents/simulated/body_places.py"}

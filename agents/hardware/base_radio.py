@@ -12,8 +12,8 @@ from typing import Any, Final
 
 from agents.briefing import Briefing
 from agents.hardware.checked_answers import Wrong
+from agents.hardware.checked_driver import FIRST_S, CheckedDriver
 from agents.hardware.checked_pressure import checked_pressure
-from agents.hardware.guarded import FIRST_S, GuardedDriver
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -24,7 +24,7 @@ SILENT_S: Final = 8.0
 """A barometer without a reading for so long is worth a word."""
 
 
-class BaseRadio(GuardedDriver):
+class BaseRadio(CheckedDriver):
     """Takes the base station's ranges from a user's driver, and checks them.
 
     Args:

@@ -16,8 +16,8 @@ from typing import TYPE_CHECKING, TypeAlias
 from agents.briefing import Briefing, Person
 from agents.driver import DiscDriver
 from agents.hardware.base_radio import BaseRadio
+from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.differential import DifferentialDriver
-from agents.hardware.guarded import GuardedDriver
 from agents.hardware.loading import build
 from agents.hardware.tag_radio import TagRadio
 from agents.mind import Mind, Part
@@ -48,7 +48,7 @@ if TYPE_CHECKING:
     from agents.leading.planner.team_planner import TeamPlanner
     from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
-PeerBody: TypeAlias = DiscDriver | DifferentialDriver | GuardedDriver
+PeerBody: TypeAlias = DiscDriver | DifferentialDriver | CheckedDriver
 """A built-in body, or one behind a driver of somebody else's."""
 
 
@@ -164,7 +164,7 @@ class Casting:
             return TagRadio(briefing, name, driver, lambda: side.radios, building)
         if name not in briefing.team.robots:
             return BaseRadio(briefing, name, driver, building)
-        return GuardedDriver(briefing, name, driver, plan if building or has_plan(plan) else None)
+        return CheckedDriver(briefing, name, driver, plan if building or has_plan(plan) else None)
 
     def _has_real_barometer(self, name: str) -> bool:
         """Whether the driver of a real person, or that of the base station for such a person, tells the pressure."""

@@ -8,7 +8,7 @@ from random import Random
 from typing import TYPE_CHECKING, Final
 
 from agents.driver import Battery, VelocityDriver, WayDriver
-from agents.hardware.guarded import GuardedDriver
+from agents.hardware.checked_driver import CheckedDriver
 from agents.role import Persist, Written
 
 if TYPE_CHECKING:
@@ -158,51 +158,51 @@ class TrueWayBody(TrueBody):
         self._follows.follow(way, speed_m_s, for_s)
 
 
-class TrueGuardedBody(TrueWayBody):
+class TrueCheckedBody(TrueWayBody):
     """The same for a body behind a driver that may fail."""
 
-    def __init__(self, body: GuardedDriver, time: VirtualTime, clock: SimulatedClock) -> None:
+    def __init__(self, body: CheckedDriver, time: VirtualTime, clock: SimulatedClock) -> None:
         super().__init__(body, time, clock)
-        self._guarded = body
+        self._checked = body
         body.live_virtually()
 
     @property
     def lost(self) -> bool:
         """Whether nobody knows where the body is now."""
-        return self._guarded.lost
+        return self._checked.lost
 
     @property
     def heading_rad(self) -> float | None:
         """Of the last pose."""
-        return self._guarded.heading_rad
+        return self._checked.heading_rad
 
     @property
     def link_qualities(self) -> dict[str, float]:
         """What the driver has last said of its links."""
-        return self._guarded.link_qualities
+        return self._checked.link_qualities
 
     @property
     def signal_strengths(self) -> dict[str, float]:
         """What the driver has last said of its signals, dBm."""
-        return self._guarded.signal_strengths
+        return self._checked.signal_strengths
 
     @property
     def battery(self) -> Battery | None:
         """What the driver has last said of its battery."""
-        return self._guarded.battery
+        return self._checked.battery
 
     def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What has gone wrong, and what is over, since the last call."""
-        return self._guarded.mishaps()
+        return self._checked.mishaps()
 
     def may_turn(self, for_s: float) -> None:
         """Stand, or turn on the spot for some seconds of the mind's clock."""
         self.until_s = -math.inf
-        self._guarded.may_turn(min(for_s, for_s / self._clock.rate))
+        self._checked.may_turn(min(for_s, for_s / self._clock.rate))
 
 
 def true_body(body: PeerBody, time: VirtualTime, clock: SimulatedClock) -> TrueBody:
     """Let a body move by true time."""
-    if isinstance(body, GuardedDriver):
-        return TrueGuardedBody(body, time, clock)
+    if isinstance(body, CheckedDriver):
+        return TrueCheckedBody(body, time, clock)
     return (TrueWayBody if isinstance(body, WayDriver) else TrueBody)(body, time, clock)

@@ -10,11 +10,11 @@ from typing import Final
 
 from protocol import keys
 from protocol.credentials.certificates import AUTHORITY
-from protocol.credentials.guard import Guard
 from protocol.credentials.holders import Doubt, KeyFault, Speaker
 from protocol.credentials.key_folder import REVOKED, KeyFolder
 from protocol.credentials.shared_keys import SharedKeys
 from protocol.credentials.signer import Signer
+from protocol.credentials.verifier import MessageVerifier
 from protocol.election.roster import Roster
 
 LOOK_S: Final = 1.0
@@ -45,8 +45,8 @@ class Identity:
         if self._folder.office(name) == "peer":  # others speak and listen little
             shared_keys = SharedKeys(name, credential, clock())
         self._signer = Signer(credential, shared_keys)
-        self._guard = Guard(self._folder.authority(), _roster_of(voters), shared_keys)
-        self._guard.revoked = self._folder.revoked()
+        self._verifier = MessageVerifier(self._folder.authority(), _roster_of(voters), shared_keys)
+        self._verifier.revoked = self._folder.revoked()
         self._version = self._revoked_at()
         self._looked_s = time.monotonic()
 
@@ -74,9 +74,9 @@ class Identity:
         return self._signer.seal(key, payload, self._clock())
 
     def judge(self, key: str, payload: bytes, attachment: bytes | None, *, asked: bool = False) -> Doubt:
-        """Why a message is refused (:meth:`~protocol.credentials.guard.Guard.judge`); empty: it is authentic."""
+        """Why :meth:`~protocol.credentials.verifier.MessageVerifier.judge` refuses a message; empty: it does not."""
         self._look()
-        refusal = self._guard.judge(key, payload, attachment, self._clock(), asked=asked)
+        refusal = self._verifier.judge(key, payload, attachment, self._clock(), asked=asked)
         if not refusal and attachment is not None and keys.route(key) == ("vote", self.name):
             self._signer.hear_vote(key, payload, attachment)
         return refusal
@@ -84,7 +84,7 @@ class Identity:
     def speaker(self, key: str, content: bytes, attachment: bytes | None) -> Speaker:
         """Who has signed a question or an answer (:class:`~protocol.buses.questions.QuestionBus`)."""
         self._look()
-        return self._guard.speaker(key, content, attachment, self._clock())
+        return self._verifier.speaker(key, content, attachment, self._clock())
 
     def _look(self) -> None:
         """See now and then whether somebody was revoked."""
@@ -94,7 +94,7 @@ class Identity:
         version = self._revoked_at()
         if version != self._version:
             with suppress(KeyFault):  # somebody is just copying it
-                self._guard.revoked, self._version = self._folder.revoked(), version
+                self._verifier.revoked, self._version = self._folder.revoked(), version
 
     def _revoked_at(self) -> int:
         """When the list of revoked names was written; 0: there is none."""

@@ -31,8 +31,8 @@ from protocol.credentials.certificates import (
     read_credential,
     recognise,
 )
-from protocol.credentials.guard import Guard
 from protocol.credentials.holders import Holder, KeyFault, Office, holder_named
+from protocol.credentials.verifier import MessageVerifier
 
 VALID_DAYS: Final = 365.0
 AUTHORITY_DAYS: Final = 3650.0
@@ -106,9 +106,9 @@ class KeyFolder:
 
     def doubt(self, name: str, now_s: float) -> str:
         """Why a name's certificate counts for nothing at a time; empty: it counts."""
-        guard = Guard(self.authority())
-        guard.revoked = self.revoked()
-        return guard.doubt(recognise(self._certificate(name), self.authority()), now_s)
+        verifier = MessageVerifier(self.authority())
+        verifier.revoked = self.revoked()
+        return verifier.doubt(recognise(self._certificate(name), self.authority()), now_s)
 
     def ends_s(self, name: str) -> float:
         """Until when a certificate is valid, seconds since 1970."""

@@ -8,9 +8,9 @@ from cryptography.hazmat.primitives.serialization import Encoding
 
 from protocol import keys
 from protocol.credentials.certificates import Credential
-from protocol.credentials.guard import promise_in
 from protocol.credentials.seal import Seal, SealedVote, decode_seal, encode_seal, signed_content
 from protocol.credentials.shared_keys import SharedKeys
+from protocol.credentials.verifier import promise_in
 from protocol.messages import Term
 
 VOTE_COUNTS_S: Final = 5.0

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from agents.driver import Battery, Pose, WheelLimits
-from agents.hardware.guarded import GuardedDriver
+from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.zenoh_driver import ZenohDriver
 from agents.mission import brief
 from protocol.buses.zenoh_bus import free_endpoints
@@ -124,7 +124,7 @@ def test_the_example_needs_nothing_but_zenoh_and_the_standard_library() -> None:
 
 def test_scans_and_link_qualities_reach_the_peer_checked(driver: tuple[ZenohDriver, str]) -> None:
     robot, endpoint = driver
-    body = GuardedDriver(brief(make_mission((0.0, 0.0), (5.0, 0.0), [(9.0, 9.0), (1.0, 2.0)])), "robot2", lambda: robot)
+    body = CheckedDriver(brief(make_mission((0.0, 0.0), (5.0, 0.0), [(9.0, 9.0), (1.0, 2.0)])), "robot2", lambda: robot)
     scan = {"x_m": 1, "y_m": 2, "heading_rad": 0, "first_rad": 0, "step_rad": 1, "ranges_m": [3, None]}
     hits, troubles = [], []
     with open_session(None, [endpoint]) as session:
@@ -145,7 +145,7 @@ def test_scans_and_link_qualities_reach_the_peer_checked(driver: tuple[ZenohDriv
 
 def test_a_charge_reaches_the_peer_checked(driver: tuple[ZenohDriver, str]) -> None:
     robot, endpoint = driver
-    body = GuardedDriver(brief(make_mission((0.0, 0.0), (5.0, 0.0), [(9.0, 9.0), (1.0, 2.0)])), "robot2", lambda: robot)
+    body = CheckedDriver(brief(make_mission((0.0, 0.0), (5.0, 0.0), [(9.0, 9.0), (1.0, 2.0)])), "robot2", lambda: robot)
     with open_session(None, [endpoint]) as session:
 
         def say(charge: float) -> str:

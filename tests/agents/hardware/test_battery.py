@@ -7,14 +7,14 @@ import math
 import pytest
 
 from agents.driver import Battery
-from agents.hardware.guarded import GuardedDriver
+from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.simulated_battery import SimulatedBattery
 from agents.mission import brief
 from agents.ros2.battery_state import battery_of
 from agents.ros2.messages import message
 from agents.simulated.body_places import BodyPlaces
 from tests.agents.hardware.bad_drivers import BadDriver
-from tests.agents.hardware.test_guarded import watch
+from tests.agents.hardware.test_checked_driver import watch
 from tests.missions import make_mission
 
 
@@ -39,10 +39,10 @@ def test_a_charge_outlives_its_process(tmp_path):
 
 
 def says(*answers):
-    """A guarded driver that gives these answers, and then none."""
+    """A checked driver that gives these answers, and then none."""
     driver, left = BadDriver("robot1"), list(answers)
     driver.battery = lambda: left.pop(0) if left else None
-    body = GuardedDriver(brief(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])), "robot1", lambda: driver)
+    body = CheckedDriver(brief(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])), "robot1", lambda: driver)
     body.live_virtually()
     return body
 

@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 import pytest
 
 from agents.driver import Battery, Pose, Scan
-from agents.hardware.guarded import GuardedDriver
+from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.localising_turn import TURNS_S
 from agents.mission import brief
 from agents.plug_ins import DriverChoice
@@ -61,7 +61,7 @@ class Peer:
         mission = make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)], pose_error_m=0.25, scanner=scanner)
         self.driver, self.now_s, self.log = Unsure("robot1"), 0.0, ""
         vars(self.driver).update(state)
-        self.body = GuardedDriver(brief(mission), "robot1", lambda: self.driver)
+        self.body = CheckedDriver(brief(mission), "robot1", lambda: self.driver)
         self.body.live_virtually()
 
     def run(self, for_s: float) -> None:

@@ -8,7 +8,7 @@ import pytest
 import shapely
 
 from agents.driver import Pose
-from agents.hardware.guarded import GuardedDriver
+from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.pose_judge import PoseJudge
 from agents.hardware.scanned import Scanned
 from agents.mission import brief
@@ -48,7 +48,7 @@ class Peer:
             return self.driver
 
         mission = make_mission((0.5, 0.5), (1.0, 0.5), [start], pose_error_m=allowed_m, scanner=True)
-        self.body, self.now_s, self.said, self.scans = GuardedDriver(brief(mission), "robot1", build, plan), 0.0, "", []
+        self.body, self.now_s, self.said, self.scans = CheckedDriver(brief(mission), "robot1", build, plan), 0.0, "", []
         self.body.live_virtually()
         self.worst_m = 0.0
         """The greatest true error while the robot did not count as lost."""

@@ -11,7 +11,7 @@ from msgspec import structs
 
 from agents.driver import Pose, Ranged, Scan
 from agents.hardware.base_radio import BaseRadio
-from agents.hardware.guarded import GuardedDriver
+from agents.hardware.checked_driver import CheckedDriver
 from agents.mission import brief
 from agents.peer.composition import Casting
 from agents.plug_ins import DriverChoice
@@ -64,61 +64,61 @@ class Climber:
         self.told.append((name, stairs_to))
 
 
-def guard(start, climb_m_s=0.5, driver=None):
+def build(start, climb_m_s=0.5, driver=None):
     mission = make_mission((1.0, 1.0), (2.0, 1.0), [start], climb_m_s=climb_m_s)
     driver = driver or Climber()
-    guarded = GuardedDriver(brief(mission), "robot1", lambda: driver, house_floor())
-    guarded.live_virtually()
-    guarded.advance(0.0)
-    return guarded, driver
+    checked = CheckedDriver(brief(mission), "robot1", lambda: driver, house_floor())
+    checked.live_virtually()
+    checked.advance(0.0)
+    return checked, driver
 
 
-def live(guarded, from_s, until_s):
+def live(checked, from_s, until_s):
     places = []
     for now_s in np.arange(from_s + 0.25, until_s + 0.1, 0.25).tolist():
-        guarded.advance(now_s)
-        places.append(guarded.place)
+        checked.advance(now_s)
+        places.append(checked.place)
     return places
 
 
 def test_a_robot_climbs_a_flight_and_comes_back_in_its_own_frame() -> None:
-    guarded, climber = guard((8.0, 1.1))
-    guarded.follow(UP, 1.0, 10.0)
+    checked, climber = build((8.0, 1.1))
+    checked.follow(UP, 1.0, 10.0)
     assert climber.given == [(8.0, 2.0), (8.0, 6.0), (8.0, 7.0)]
-    for x, y in live(guarded, 0.0, 6.5):
+    for x, y in live(checked, 0.0, 6.5):
         assert x == pytest.approx(8.0 if y < 2.0 else 2026.0 if y < 6.0 else 1017.0)
-    assert guarded.place == pytest.approx((1017.0, 7.0))
-    assert guarded.ranges()[-1].anchor == pytest.approx((1017.0, 7.0))
-    assert shapely.box(1008.99, -0.01, 1019.01, 10.01).covers(shapely.MultiPoint(guarded.scan().hits))
-    guarded.follow([*UP[-2::-1], (8.0, 1.0)], 0.9, 10.0)
-    assert live(guarded, 6.5, 14.0)[-1] == pytest.approx((8.0, 1.0))
+    assert checked.place == pytest.approx((1017.0, 7.0))
+    assert checked.ranges()[-1].anchor == pytest.approx((1017.0, 7.0))
+    assert shapely.box(1008.99, -0.01, 1019.01, 10.01).covers(shapely.MultiPoint(checked.scan().hits))
+    checked.follow([*UP[-2::-1], (8.0, 1.0)], 0.9, 10.0)
+    assert live(checked, 6.5, 14.0)[-1] == pytest.approx((8.0, 1.0))
     on_stairs = "ground", "first"
     assert climber.told == [("ground", ""), on_stairs, ("first", ""), on_stairs, ("ground", "")]
-    assert not guarded.mishaps()
+    assert not checked.mishaps()
 
 
 def test_a_peer_that_restarts_on_the_stairs_goes_on_from_there() -> None:
-    guarded, climber = guard((2026.0, 5.1))
+    checked, climber = build((2026.0, 5.1))
     assert (tuple(climber.at), climber.told) == ((8.0, 5.1), [("ground", "first")])
-    guarded.follow(UP[2:], 1.0, 10.0)
-    assert live(guarded, 0.0, 2.5)[-1] == pytest.approx((1017.0, 7.0))
+    checked.follow(UP[2:], 1.0, 10.0)
+    assert live(checked, 0.0, 2.5)[-1] == pytest.approx((1017.0, 7.0))
 
 
 def test_a_robot_on_wheels_stays_on_its_storey_whatever_its_pose_says() -> None:
-    guarded, climber = guard((8.0, 1.9), climb_m_s=None)
+    checked, climber = build((8.0, 1.9), climb_m_s=None)
     climber.said_off_m = 0.2
-    assert live(guarded, 0.0, 0.5)[-1] == pytest.approx((8.0, 2.1))
+    assert live(checked, 0.0, 0.5)[-1] == pytest.approx((8.0, 2.1))
 
 
 def test_scans_refute_a_wrong_pose_by_the_map_of_the_storey() -> None:
     climber = Climber()
     climber.said_off_m = 0.9
-    guarded, _ = guard((1012.0, 8.5), driver=climber)
-    live(guarded, 0.0, 3.0)
-    said = " ".join(mishap.text for mishap in guarded.mishaps())
+    checked, _ = build((1012.0, 8.5), driver=climber)
+    live(checked, 0.0, 3.0)
+    said = " ".join(mishap.text for mishap in checked.mishaps())
     assert "from its start position (3.0, 8.5) m on storey first" in said
     assert "its scans fit the map 0.9 m from its pose" in said
-    assert guarded.lost
+    assert checked.lost
 
 
 def test_a_driver_that_fails_to_take_its_storey_is_told_again() -> None:
@@ -130,10 +130,10 @@ def test_a_driver_that_fails_to_take_its_storey_is_told_again() -> None:
                 raise OSError("no map server")
             super().set_storey(name, stairs_to)
 
-    guarded, climber = guard((1012.0, 8.5), driver=Slow())
-    live(guarded, 0.0, 1.0)
+    checked, climber = build((1012.0, 8.5), driver=Slow())
+    live(checked, 0.0, 1.0)
     assert climber.told == [("first", "")]
-    assert [one.text for one in guarded.mishaps()] == ["driver of robot1: set_storey() raised OSError: no map server"]
+    assert [one.text for one in checked.mishaps()] == ["driver of robot1: set_storey() raised OSError: no map server"]
 
 
 class Weather:

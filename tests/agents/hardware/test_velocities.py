@@ -5,9 +5,9 @@ import math
 import pytest
 
 from agents.driver import Driver, Pose, VelocityDriver, WheelLimits
-from agents.hardware.guarded import GuardedDriver
+from agents.hardware.checked_driver import CheckedDriver
 from agents.mission import brief
-from tests.agents.hardware.test_guarded import watch
+from tests.agents.hardware.test_checked_driver import watch
 from tests.missions import make_mission
 
 LIMITS = WheelLimits(1.0, 1.5, 4.0)
@@ -39,14 +39,14 @@ class Wheeled(WithoutWheels):
             raise OSError("overload")
 
 
-def guarded(driver):
-    body = GuardedDriver(brief(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])), "robot1", lambda: driver)
+def checked(driver):
+    body = CheckedDriver(brief(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])), "robot1", lambda: driver)
     body.live_virtually()
     return body
 
 
 def test_velocities_are_passed_on_and_a_failure_is_named():
-    body = guarded(driver := Wheeled(LIMITS))
+    body = checked(driver := Wheeled(LIMITS))
     assert isinstance(body, VelocityDriver) and not watch(body, 0.0) and body.wheel_limits == LIMITS
     body.turn_wheels(-0.2, 0.5, 0.15)
     assert driver.told == [(-0.2, 0.5, 0.15)] and not watch(body, 0.1, 0.1)
@@ -69,7 +69,7 @@ def test_velocities_are_passed_on_and_a_failure_is_named():
     ],
 )
 def test_any_other_driver_gets_paths(driver, said):
-    body = guarded(driver)
+    body = checked(driver)
     told = [str(mishap) for _, mishap in watch(body, 1.0)]
     assert body.wheel_limits is None and not body.lost and len(told) == bool(said)
     assert all(said in text and "gets paths instead" in text for text in told)
@@ -77,7 +77,7 @@ def test_any_other_driver_gets_paths(driver, said):
 
 @pytest.mark.parametrize("said", [None, Pose(1.0, 2.0)], ids=["no pose", "no heading"])
 def test_a_body_stands_before_it_counts_as_lost(said):
-    body = guarded(driver := Wheeled(LIMITS))
+    body = checked(driver := Wheeled(LIMITS))
     watch(body, 1.0)
     driver.said = said
     watch(body, 1.3, 1.1)

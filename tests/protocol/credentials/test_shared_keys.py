@@ -9,13 +9,13 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from protocol.credentials import guard as guards
+from protocol.credentials import verifier as verifiers
 from protocol.credentials.certificates import Certified, Credential, issue, make_authority
-from protocol.credentials.guard import Guard
 from protocol.credentials.holders import holder_named
 from protocol.credentials.seal import Seal, decode_seal, encode_seal
 from protocol.credentials.shared_keys import SharedKeys
 from protocol.credentials.signer import Signer
+from protocol.credentials.verifier import MessageVerifier
 
 NOW_S = 1_800_000_000.0
 AUTHORITY = make_authority(int(1e9 * NOW_S), 100.0)
@@ -32,7 +32,7 @@ class Process:
     def __init__(self, name: str, own: Credential, now_s: float = NOW_S) -> None:
         self.name, self.now_s = name, now_s
         shared_keys = SharedKeys(name, own, now_s)
-        self.signer, self.guard = Signer(own, shared_keys), Guard(AUTHORITY.certificate, None, shared_keys)
+        self.signer, self.verifier = Signer(own, shared_keys), MessageVerifier(AUTHORITY.certificate, None, shared_keys)
 
     def say(self, key: str = "", payload: bytes = PAYLOAD) -> Seal:
         self.now_s += 2.0  # so that each message bears an introduction
@@ -41,7 +41,7 @@ class Process:
         return seal
 
     def judge(self, seal: Seal, key: str = KEY, payload: bytes = PAYLOAD) -> str:
-        return self.guard.judge(key, payload, encode_seal(seal), 1e-6 * seal.signed_us)
+        return self.verifier.judge(key, payload, encode_seal(seal), 1e-6 * seal.signed_us)
 
 
 def met(*processes: Process) -> None:
@@ -69,13 +69,13 @@ def team(owners: dict[str, Credential]) -> tuple[Process, ...]:
 def checked(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """Keys of messages whose signature was checked."""
     checked: list[str] = []
-    is_signed = guards._is_signed
+    is_signed = verifiers._is_signed
 
     def check(known: Certified, key: str, *rest: object) -> bool:
         checked.append(key)
         return is_signed(known, key, *rest)
 
-    monkeypatch.setattr(guards, "_is_signed", check)
+    monkeypatch.setattr(verifiers, "_is_signed", check)
     return checked
 
 
@@ -91,7 +91,7 @@ def test_a_tag_takes_the_place_of_a_signature_for_its_listener_only(
     assert listener.judge(seal) == ""
     assert checked == []
     assert listener.judge(unsigned(speaker.say())) == ""
-    stranger = Guard(AUTHORITY.certificate)
+    stranger = MessageVerifier(AUTHORITY.certificate)
     assert stranger.judge(KEY, PAYLOAD, encode_seal(seal), 1e-6 * seal.signed_us) == "", "an operator, or a newcomer"
     assert stranger.judge(KEY, PAYLOAD, encode_seal(unsigned(speaker.say())), speaker.now_s) == "it was altered"
     assert listener.judge(msgspec.structs.replace(speaker.say(), tags=b"")) == "", "stripped: the signature counts"
@@ -105,9 +105,9 @@ def test_all_other_checks_stay(team: tuple[Process, ...]) -> None:
     assert listener.judge(seal) == "it was replayed"
     false = speaker.say("office/v1/robot3/state")
     assert listener.judge(false, "office/v1/robot3/state") == "robot1 signed it, but may not publish on this key"
-    late = listener.guard.judge(KEY, PAYLOAD, encode_seal(speaker.say()), speaker.now_s + 11.0)
+    late = listener.verifier.judge(KEY, PAYLOAD, encode_seal(speaker.say()), speaker.now_s + 11.0)
     assert "more than 10 s ago" in late
-    listener.guard.revoked = {"robot1": int(1e9 * NOW_S)}
+    listener.verifier.revoked = {"robot1": int(1e9 * NOW_S)}
     assert listener.judge(speaker.say()) == "the certificate of robot1 was revoked"
     assert other.judge(speaker.say()) == ""
 
@@ -131,7 +131,7 @@ def test_no_tag_convinces_anybody_of_what_its_speaker_has_not_said(data: st.Data
     match data.draw(st.sampled_from(["tags", "payload", "time", "key", "speaker", "listener"])):
         case "tags":
             tags = bytearray(seal.tags)
-            place = tags.index(listener.guard._shared_keys.introduction.exchange_key[:4])
+            place = tags.index(listener.verifier._shared_keys.introduction.exchange_key[:4])
             tags[place + data.draw(st.integers(0, 15))] ^= 1 << data.draw(st.integers(0, 7))
             seal = msgspec.structs.replace(seal, tags=bytes(tags))
         case "payload":
@@ -152,7 +152,7 @@ def test_no_tag_convinces_anybody_of_what_its_speaker_has_not_said(data: st.Data
 
 
 def _mark(process: Process) -> bytes:
-    return process.guard._shared_keys.introduction.exchange_key[:4]
+    return process.verifier._shared_keys.introduction.exchange_key[:4]
 
 
 def test_who_starts_again_is_known_again_at_the_first_word(
@@ -185,7 +185,7 @@ def test_nobody_replaces_the_exchange_key_of_another(
 def test_a_key_shared_before_a_revocation_does_not_speak_for_the_next_certificate(team: tuple[Process, ...]) -> None:
     thief, listener, _ = team
     replacement = credential("robot1", NOW_S + 100.0)
-    listener.guard.revoked = {"robot1": int(1e9 * (NOW_S + 50.0))}
+    listener.verifier.revoked = {"robot1": int(1e9 * (NOW_S + 50.0))}
     thief.now_s = NOW_S + 101.0
     false = msgspec.structs.replace(thief.say(), certificate=replacement.certificate.public_bytes(Encoding.DER))
     assert listener.judge(false) == "it was altered"

@@ -56,7 +56,7 @@ _read_order = msgspec.json.Decoder(_OrderEnvelope).decode
 _read_vote = msgspec.json.Decoder(_VoteEnvelope).decode
 
 
-class Guard:
+class MessageVerifier:
     """Judges messages for one listener.
 
     Args:

@@ -9,9 +9,9 @@ import pytest
 from msgspec import structs
 
 from agents.driver import Driver, FallibleDriver, Pose, Ranged
-from agents.hardware import guarded
+from agents.hardware import checked_driver
 from agents.hardware.checked_answers import RangeCheckpoint, checked_pose
-from agents.hardware.guarded import GuardedDriver
+from agents.hardware.checked_driver import CheckedDriver
 from agents.mission import Mission, brief
 from agents.records import Mishap
 from tests.agents.hardware import bad_drivers
@@ -24,7 +24,7 @@ def mission() -> Mission:
     return make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0), (2.0, 2.0)])
 
 
-def watch(body: GuardedDriver, until_s: float, from_s: float = 0.0) -> list[tuple[float, Mishap]]:
+def watch(body: CheckedDriver, until_s: float, from_s: float = 0.0) -> list[tuple[float, Mishap]]:
     """Look at a body ten times a second, and return what goes wrong."""
     looks = range(round(10.0 * from_s), round(10.0 * until_s) + 1)
     found = []
@@ -34,14 +34,14 @@ def watch(body: GuardedDriver, until_s: float, from_s: float = 0.0) -> list[tupl
     return found
 
 
-def virtual(mission: Mission, *arguments: object) -> tuple[GuardedDriver, list[BadDriver]]:
+def virtual(mission: Mission, *arguments: object) -> tuple[CheckedDriver, list[BadDriver]]:
     built: list[BadDriver] = []
 
     def build() -> BadDriver:
         built.append(BadDriver("robot1", *arguments))
         return built[0]
 
-    body = GuardedDriver(brief(mission), "robot1", build)
+    body = CheckedDriver(brief(mission), "robot1", build)
     body.live_virtually()
     return body, built
 
@@ -122,7 +122,7 @@ def test_a_driver_may_wait_for_its_first_messages(mission: Mission, problem: typ
                 raise problem("nothing has arrived")
             return Pose(1.0, 2.0)
 
-    body = GuardedDriver(brief(mission), "robot1", lambda: Listening("robot1", ""))
+    body = CheckedDriver(brief(mission), "robot1", lambda: Listening("robot1", ""))
     body.live_virtually()
     said = watch(body, 4.0)
     assert body.lost
@@ -139,7 +139,7 @@ def test_a_driver_that_cannot_be_built_is_tried_again(mission: Mission) -> None:
         builds.append(1)
         return BadDriver("robot1", "__init__" if len(builds) < 3 else "")
 
-    body = GuardedDriver(brief(mission), "robot1", build)
+    body = CheckedDriver(brief(mission), "robot1", build)
     body.live_virtually()
     (_, first), (_, second) = watch(body, 3.9)
     assert first.text == "driver of robot1: __init__() raised OSError: no such port"
@@ -168,7 +168,7 @@ def test_no_more_ranges_pass_than_the_mission_allows(mission: Mission) -> None:
                 Ranged(self.place, 3.0, 0.1, "base"),
             ]
 
-    body = GuardedDriver(brief(mission), "robot1", lambda: Chatterbox("robot1"))
+    body = CheckedDriver(brief(mission), "robot1", lambda: Chatterbox("robot1"))
     body.live_virtually()
     assert not watch(body, 10.0)
     ranges = body.ranges()
@@ -197,7 +197,7 @@ def test_a_driver_that_hangs_holds_up_nobody(mission: Mission, monkeypatch: pyte
     back = threading.Event()
     monkeypatch.setattr(bad_drivers, "FOREVER", back)
     driver = BadDriver("robot1", "hang", 1.0, 2.0)
-    body = GuardedDriver(brief(structs.replace(mission, control_hz=10.0)), "robot1", lambda: driver)
+    body = CheckedDriver(brief(structs.replace(mission, control_hz=10.0)), "robot1", lambda: driver)
     mishaps = watch(body, 0.9)
     assert not mishaps
     while body.lost:  # on a busy machine the first look may come late
@@ -219,7 +219,7 @@ def test_a_driver_that_hangs_holds_up_nobody(mission: Mission, monkeypatch: pyte
 
 
 def test_in_virtual_time_a_driver_that_hangs_is_given_up(mission: Mission, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(guarded, "VIRTUALLY_HANGS_S", 0.05)
+    monkeypatch.setattr(checked_driver, "VIRTUALLY_HANGS_S", 0.05)
     body, _ = virtual(mission, "hang", 1.0)
     mishaps = watch(body, 5.0)
     assert [at_s for at_s, _ in mishaps] == pytest.approx([1.0, 1.45], abs=0.06)
@@ -258,7 +258,7 @@ def test_in_a_mixed_fleet_a_pose_is_judged_by_that_robots_own_bound(mission: Mis
 
     exact = structs.replace(mission.build_of("robot1"), pose_error_m=0.1)
     fleet = mission.with_fleet({"robot1": exact, "robot2": structs.replace(exact, pose_error_m=0.5)})
-    body = GuardedDriver(brief(fleet), robot, Unsure)
+    body = CheckedDriver(brief(fleet), robot, Unsure)
     body.live_virtually()
     watch(body, 2.0)
     assert body.lost == is_lost

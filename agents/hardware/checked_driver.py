@@ -113,7 +113,7 @@ class _Look:
     caveat: Any
 
 
-class GuardedDriver:
+class CheckedDriver:
     """Checks all that a driver says. For its peer it is a ``WayDriver``, and may be a ``VelocityDriver``.
 
     Args:

@@ -8,11 +8,11 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from protocol.credentials import guard as guards
+from protocol.credentials import verifier as verifiers
 from protocol.credentials.certificates import Credential, issue, make_authority
-from protocol.credentials.guard import FRESH_S, Guard
 from protocol.credentials.holders import holder_named
 from protocol.credentials.signer import RENEW_S, Signer
+from protocol.credentials.verifier import FRESH_S, MessageVerifier
 from protocol.election.roster import Roster
 from protocol.keys import Address
 from protocol.messages import Envelope, Heartbeat, Term, Vote, encode, kind_of
@@ -34,17 +34,17 @@ KEY = "office/v1/robot1/heartbeat"
 
 
 @pytest.fixture
-def guard() -> Guard:
-    return Guard(AUTHORITY.certificate, Roster(VOTERS))
+def verifier() -> MessageVerifier:
+    return MessageVerifier(AUTHORITY.certificate, Roster(VOTERS))
 
 
-def test_everybody_may_say_what_is_theirs(guard: Guard) -> None:
+def test_everybody_may_say_what_is_theirs(verifier: MessageVerifier) -> None:
     for name, key in {
         "robot1": KEY, "agent": "office/v1/agent/intent", "ada": "office/v1/operator/ada/order",
         "robot1_driver": "body/v1/robot1/pose", "robot2": "body/v1/robot2/stop",
         "base_driver": "body/v1/base/range",
     }.items():  # fmt: skip
-        assert guard.judge(key, PAYLOAD, SIGNERS[name].seal(key, PAYLOAD, NOW_S), NOW_S) == ""
+        assert verifier.judge(key, PAYLOAD, SIGNERS[name].seal(key, PAYLOAD, NOW_S), NOW_S) == ""
 
 
 @pytest.mark.parametrize(
@@ -63,16 +63,18 @@ def test_everybody_may_say_what_is_theirs(guard: Guard) -> None:
         ("robot1", "nonsense"),
     ],
 )
-def test_nobody_speaks_for_another(guard: Guard, name: str, key: str) -> None:
-    refusal = guard.judge(key, PAYLOAD, SIGNERS[name].seal(key, PAYLOAD, NOW_S), NOW_S)
+def test_nobody_speaks_for_another(verifier: MessageVerifier, name: str, key: str) -> None:
+    refusal = verifier.judge(key, PAYLOAD, SIGNERS[name].seal(key, PAYLOAD, NOW_S), NOW_S)
     assert refusal == f"{name} signed it, but may not publish on this key"
 
 
-def test_certificates_that_do_not_count_are_named(guard: Guard) -> None:
+def test_certificates_that_do_not_count_are_named(verifier: MessageVerifier) -> None:
     def refusal(one: Credential, at_s: float = NOW_S) -> str:
-        return guard.judge(KEY, PAYLOAD, Signer(one).seal(KEY, PAYLOAD, at_s), at_s)
+        return verifier.judge(KEY, PAYLOAD, Signer(one).seal(KEY, PAYLOAD, at_s), at_s)
 
-    assert guard.judge(KEY, PAYLOAD, None, NOW_S) == guard.judge(KEY, PAYLOAD, b"\xc1", NOW_S) == "it is not signed"
+    assert (
+        verifier.judge(KEY, PAYLOAD, None, NOW_S) == verifier.judge(KEY, PAYLOAD, b"\xc1", NOW_S) == "it is not signed"
+    )
     foreign = make_authority(int(1e9 * NOW_S), 100.0)
     assert refusal(credential("robot1", foreign)) == "its certificate was issued by another authority"
     assert refusal(foreign) == "its certificate was issued by another authority"
@@ -81,7 +83,7 @@ def test_certificates_that_do_not_count_are_named(guard: Guard) -> None:
     assert refusal(credential("robot1", made_s=NOW_S + 2.0 * 86400.0)) == "the certificate of robot1 is not valid yet"
     stolen = credential("robot1", made_s=NOW_S - 60.0)
     assert refusal(stolen) == ""
-    guard.revoked = {"robot1": int(1e9 * (NOW_S - 30.0))}
+    verifier.revoked = {"robot1": int(1e9 * (NOW_S - 30.0))}
     assert refusal(stolen) == "the certificate of robot1 was revoked"
     assert refusal(credential("robot1", made_s=NOW_S + 1.0), NOW_S + 1.0) == ""
 
@@ -89,28 +91,32 @@ def test_certificates_that_do_not_count_are_named(guard: Guard) -> None:
 @given(data=st.data())
 @settings(max_examples=50, deadline=None)
 def test_whatever_is_altered_or_moved_is_refused(data: st.DataObject) -> None:
-    guard = Guard(AUTHORITY.certificate, Roster(VOTERS))
+    verifier = MessageVerifier(AUTHORITY.certificate, Roster(VOTERS))
     sealed = SIGNERS["robot1"].seal(KEY, PAYLOAD, NOW_S)
     part = data.draw(st.sampled_from(["payload", "seal"]))
     whole = bytearray(PAYLOAD if part == "payload" else sealed)
     whole[data.draw(st.integers(0, len(whole) - 1))] ^= 1 << data.draw(st.integers(0, 7))
     altered = (bytes(whole), sealed) if part == "payload" else (PAYLOAD, bytes(whole))
-    assert guard.judge(KEY, *altered, NOW_S) != ""
-    assert guard.judge("office/v1/robot1/state", PAYLOAD, sealed, NOW_S) == "it was altered"
-    assert guard.judge("factory/v1/robot1/heartbeat", PAYLOAD, sealed, NOW_S) == "it was altered"
-    assert guard.judge(KEY, PAYLOAD, sealed, NOW_S) == ""  # and what was refused has changed nothing
+    assert verifier.judge(KEY, *altered, NOW_S) != ""
+    assert verifier.judge("office/v1/robot1/state", PAYLOAD, sealed, NOW_S) == "it was altered"
+    assert verifier.judge("factory/v1/robot1/heartbeat", PAYLOAD, sealed, NOW_S) == "it was altered"
+    assert verifier.judge(KEY, PAYLOAD, sealed, NOW_S) == ""  # and what was refused has changed nothing
 
 
-def test_a_message_counts_once_and_only_for_a_while(guard: Guard) -> None:
+def test_a_message_counts_once_and_only_for_a_while(verifier: MessageVerifier) -> None:
     first, second = (SIGNERS["robot1"].seal(KEY, PAYLOAD, NOW_S) for _ in range(2))
-    assert guard.judge(KEY, PAYLOAD, first, NOW_S) == guard.judge(KEY, PAYLOAD, second, NOW_S) == ""
-    assert guard.judge(KEY, PAYLOAD, first, NOW_S) == guard.judge(KEY, PAYLOAD, second, NOW_S) == "it was replayed"
-    assert guard.judge(KEY, PAYLOAD, second, NOW_S, asked=True) == ""
-    late = Guard(AUTHORITY.certificate, Roster(VOTERS))  # a peer that has been started again remembers nothing
+    assert verifier.judge(KEY, PAYLOAD, first, NOW_S) == verifier.judge(KEY, PAYLOAD, second, NOW_S) == ""
+    assert (
+        verifier.judge(KEY, PAYLOAD, first, NOW_S) == verifier.judge(KEY, PAYLOAD, second, NOW_S) == "it was replayed"
+    )
+    assert verifier.judge(KEY, PAYLOAD, second, NOW_S, asked=True) == ""
+    late = MessageVerifier(
+        AUTHORITY.certificate, Roster(VOTERS)
+    )  # a peer that has been started again remembers nothing
     assert "more than 10 s ago" in late.judge(KEY, PAYLOAD, second, NOW_S + FRESH_S + 1.0)
 
 
-def test_a_message_is_authentic_though_another_thread_signs_at_the_same_time(guard: Guard) -> None:
+def test_a_message_is_authentic_though_another_thread_signs_at_the_same_time(verifier: MessageVerifier) -> None:
     own = credential("robot1")
 
     class Interrupted:
@@ -124,7 +130,7 @@ def test_a_message_is_authentic_though_another_thread_signs_at_the_same_time(gua
 
     signed: list[bytes] = []
     signer = Signer(Credential(own.certificate, Interrupted()))
-    assert guard.judge(KEY, PAYLOAD, signer.seal(KEY, PAYLOAD, NOW_S), NOW_S) == ""
+    assert verifier.judge(KEY, PAYLOAD, signer.seal(KEY, PAYLOAD, NOW_S), NOW_S) == ""
 
 
 def vote(voter: str, promise: Term, to: str = "robot1", now_s: float = NOW_S) -> tuple[str, bytes, bytes]:
@@ -150,7 +156,7 @@ def test_an_order_needs_the_votes_of_a_majority() -> None:
         leader = Signer(credential("robot1"))
         for one in votes:
             leader.hear_vote(*one)
-        return Guard(AUTHORITY.certificate, Roster(VOTERS)).judge(*order(leader, **of), NOW_S)
+        return MessageVerifier(AUTHORITY.certificate, Roster(VOTERS)).judge(*order(leader, **of), NOW_S)
 
     unelected = "its sender was not elected by a majority"
     assert refusal(vote("base", term), vote("robot2", term)) == ""  # with its own three of four
@@ -169,9 +175,9 @@ def test_an_order_needs_the_votes_of_a_majority() -> None:
 
 def test_votes_with_orders_are_checked_once_and_a_revocation_counts_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
     checked: list[str] = []
-    is_signed = guards._is_signed
-    monkeypatch.setattr(guards, "_is_signed", lambda *of: checked.append(of[1]) or is_signed(*of))
-    leader, guard = Signer(credential("robot1")), Guard(AUTHORITY.certificate, Roster(VOTERS))
+    is_signed = verifiers._is_signed
+    monkeypatch.setattr(verifiers, "_is_signed", lambda *of: checked.append(of[1]) or is_signed(*of))
+    leader, verifier = Signer(credential("robot1")), MessageVerifier(AUTHORITY.certificate, Roster(VOTERS))
     term = Term(epoch=7, leader="robot1", incarnation=2)
     key, payload, _ = order(leader)
 
@@ -180,24 +186,24 @@ def test_votes_with_orders_are_checked_once_and_a_revocation_counts_at_once(monk
         checked.clear()
         for voter in voters:
             leader.hear_vote(*vote(voter, term, now_s=at_s))
-        assert guard.judge(key, payload, leader.seal(key, payload, at_s), at_s) == ""
+        assert verifier.judge(key, payload, leader.seal(key, payload, at_s), at_s) == ""
         return len(checked) - 1
 
     assert votes_checked(NOW_S, "base", "robot2", "robot3") == 2, "with its own a majority of four"
     assert [votes_checked(NOW_S + after_s, "base", "robot2", "robot3") for after_s in (0.5, 1.0, 2.0)] == [0, 0, 0]
     assert votes_checked(NOW_S + 2.0 + RENEW_S, "base", "robot2", "robot3") == 2, "before they are too old"
-    guard.revoked = {"base": int(1e9 * NOW_S)}
+    verifier.revoked = {"base": int(1e9 * NOW_S)}
     assert votes_checked(NOW_S + 5.0) == 1, "another one takes its place"
-    guard.revoked = {"base": int(1e9 * NOW_S), "robot2": int(1e9 * NOW_S)}
+    verifier.revoked = {"base": int(1e9 * NOW_S), "robot2": int(1e9 * NOW_S)}
     sealed = leader.seal(key, payload, NOW_S + 5.1)
-    assert guard.judge(key, payload, sealed, NOW_S + 5.1) == "its sender was not elected by a majority"
+    assert verifier.judge(key, payload, sealed, NOW_S + 5.1) == "its sender was not elected by a majority"
 
 
-def test_the_seal_is_what_the_documentation_says(guard: Guard) -> None:
+def test_the_seal_is_what_the_documentation_says(verifier: MessageVerifier) -> None:
     """A program in another language: only the words of docs/keys.md, and none of our code."""
     own = credential("ada")
     key, payload, time_us = "office/v1/operator/ada/goal", b"{}", int(1e6 * NOW_S)
     head = b"sightline/1\0" + time_us.to_bytes(8, "big") + len(key).to_bytes(2, "big")
     signature = own.key.sign(head + key.encode() + payload)
     attachment = msgspec.msgpack.encode([time_us, own.certificate.public_bytes(Encoding.DER), signature])
-    assert guard.judge(key, payload, attachment, NOW_S) == ""
+    assert verifier.judge(key, payload, attachment, NOW_S) == ""
