@@ -283,6 +283,14 @@ class SensingDriver(Protocol):
         """The newest scan; None if there is none since the last call."""
 
 
+@runtime_checkable
+class RidingBody(Protocol):
+    """A simulated body that a lift can carry."""
+
+    def ride(self, to: Point) -> None:
+        """Be at the same place of a lift on another storey; metres."""
+
+
 class DiscDriver:
     """A disc without inertia that turns on the spot and never leaves its environment.
 

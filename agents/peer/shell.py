@@ -20,9 +20,9 @@ from typing import Final, Literal, TypeAlias, TypeVar
 from msgspec import structs
 
 from agents.driver import (
-    DiscDriver,
     FallibleDriver,
     MeasuringDriver,
+    RidingBody,
     RobotDriver,
     SensingDriver,
     VelocityDriver,
@@ -384,7 +384,7 @@ class PeerShell:
     def _drive(self, command: Drive) -> None:
         if self._battery is not None and self._battery.charge <= 0.0:
             command = Drive((0.0, 0.0))
-        if command.rides_to is not None and isinstance(self._driver, DiscDriver):
+        if command.rides_to is not None and isinstance(self._driver, RidingBody):
             self._driver.ride(command.rides_to)
         if command.may_turn and self._turning is not None:
             self._turning.may_turn(command.for_s)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from random import Random
 from typing import TYPE_CHECKING, Final
 
-from agents.driver import Battery, VelocityDriver, WayDriver
+from agents.driver import Battery, RidingBody, VelocityDriver, WayDriver
 from agents.hardware.checked_driver import CheckedDriver
 from agents.role import Persist, Written
 
@@ -123,6 +123,11 @@ class TrueBody:
         for_s = min(for_s, for_s / self._clock.rate)
         self.until_s = self._time.now_s + for_s if velocity != (0.0, 0.0) else -math.inf
         self._body.drive(velocity, for_s)
+
+    def ride(self, to: Point) -> None:
+        """Be at the same place of a lift on another storey; metres. Only persons ride, and they are discs."""
+        assert isinstance(self._body, RidingBody)
+        self._body.ride(to)
 
 
 class TrueWayBody(TrueBody):

@@ -50,7 +50,7 @@ def test_a_robot_on_wheels_takes_the_person_over_upstairs(tmp_path):
 def test_a_person_rides_the_lift_and_the_robots_stay_out_of_it(tmp_path):
     lift = STAIRS, "[[lifts]]\noutline = [[2, -1.5], [3.5, -1.5], [3.5, 0.3], [2, 0.3]]\n"
     starts = "count = 4", 'starts = [[2.0, 3.0], [5.0, 4.0, "first"]]'
-    _, figures, layers = run(tmp_path, 24.0, *RANGED, *BY_RADIO, *lift, *starts)
+    _, figures, layers = run(tmp_path, 24.0, *RANGED, *BY_RADIO, *lift, *starts, quick=False)
     assert (layers["agent"], layers["robot1"], figures.lift_entries) == ([0, 1], [0], 0)
     assert (figures.estimate.contained, figures.estimate.sure_and_wrong) == (1.0, 0)
 
