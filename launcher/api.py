@@ -17,7 +17,6 @@ from launcher.scenario_file.fault_timetable import Timetable
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.simulation.listening import Listener, run_listening
-from launcher.simulation.quick_team import check_quick
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from launcher.terminal import LONGEST_S
 from planning.building import Building
@@ -34,7 +33,7 @@ def simulate_scenario(
     duration_s: float | None = None,
     on_message: Listener | None = None,
     record: str | PathLike[str] | None = None,
-    quick: bool = False,
+    quick: bool = False,  # noqa: ARG001 - programs pass it
 ) -> Metrics:
     """Run a scenario in virtual time, as ``sightline simulate`` does. Equal arguments give equal figures.
 
@@ -48,22 +47,19 @@ def simulate_scenario(
             ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. In a building its
             positions are (x, y, layer), as on the wire. What the function raises ends the mission, and is raised here.
         record: a rerun file (``.rrd``) to write.
-        quick: whether to make a quick tour, without messages and elections. The result's ``quick`` says so.
+        quick: has no effect.
 
     Returns:
         The figures that ``sightline simulate --json`` prints.
 
     Raises:
-        ScenarioFault: the scenario cannot be run, an argument is out of range, or a quick tour cannot show what is
-            asked for. The text is one sentence.
+        ScenarioFault: the scenario cannot be run, or an argument is out of range. The text is one sentence.
         ValueError: a map cannot be read.
     """
     if seed is not None and not (0 <= seed <= 2**53 and seed == int(seed)):
         raise ScenarioFault(f"seed is {seed}; give a whole number from 0 to 2**53")
     if duration_s is not None and not 0.0 < duration_s <= LONGEST_S:
         raise ScenarioFault(f"duration_s is {duration_s}; give more than 0 and at most {LONGEST_S:g} seconds")
-    if quick and on_message is not None:
-        raise ScenarioFault("a quick tour has no messages for on_message; leave out on_message or quick")
     file = find_scenario(fspath(scenario))
     preparation = prepare(file, lambda _: None)
     check_virtual(file, preparation.mission)
@@ -77,7 +73,6 @@ def simulate_scenario(
         duration_s=duration_s,
         record=None if record is None else Path(record),
         conduct=None if on_message is None else partial(run_listening, on_message),
-        quick=quick,
     )
 
 
@@ -95,15 +90,12 @@ def simulate_prepared(
     more_faults: Timetable | None = None,
     loss: float = 0.0,
     conduct: Callable[[SimulatedTeam, float], float] | None = None,
-    quick: bool = False,
 ) -> Metrics:
     """Run and measure one mission of a checked scenario, and write its report as an HTML page if a file is given.
 
     The other arguments are those of :func:`launcher.simulation.simulate`.
     """
     faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)
-    if quick:  # before a recording is begun
-        check_quick(preparation.mission, preparation.casting, has_faults=bool(faults or loss))
     trace = record_simulation(
         record,
         preparation,
@@ -118,9 +110,7 @@ def simulate_prepared(
             faults=Timetable(faults=faults),
             loss=loss,
             conduct=conduct,
-            quick=quick,
         ),
-        quick=quick,
     )
     metrics = measure(trace, preparation.environment)
     if report is not None:

@@ -18,9 +18,6 @@ _KINDS = {
 }  # fmt: skip
 _BOUNDS = {">=": "at least", ">": "more than", "<=": "at most", "<": "less than"}
 
-LEFT_OUT = "without messages or elections, and with one estimate for the whole team"
-"""What tells a quick tour from a full one."""
-
 
 def counted(number: int, noun: str) -> str:
     """A count with its noun, such as ``1 robot`` or ``2 robots``."""

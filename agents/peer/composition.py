@@ -7,7 +7,7 @@ whole mission and the true floor.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from copy import copy
 from functools import partial
 from pathlib import Path
@@ -23,7 +23,6 @@ from agents.hardware.tag_radio import TagRadio
 from agents.mind import Mind, Part
 from agents.mission import Mission, brief
 from agents.peer.floor_files import load_floors, load_scenery
-from agents.peer.quick.quick_minds import compose_quick
 from agents.peer.voter_factory import VoterFactory, VoterParts
 from agents.policies.roadmap import Roadmap
 from agents.role import Role
@@ -172,24 +171,6 @@ class Casting:
         real = [person for person, one in mission.person_traits.items() if one.barometer and not one.simulated]
         is_needed = name in real or (name == mission.base_station.name and bool(real))
         return is_needed and name in mission.drivers and self.environment.building is not None
-
-    def cast_quick(
-        self, starts_s: Mapping[str, float], has_majority: Callable[[], bool]
-    ) -> dict[str, tuple[Mind, PeerBody]]:
-        """Mind and body of each peer of a quick tour (:mod:`agents.peer.quick`), by name, in the order of the roster.
-
-        Args:
-            starts_s: when each peer starts.
-            has_majority: says whether the leader is joined to a majority of the voters at present.
-        """
-        briefing = brief(self._mission)
-        heeding = [name for name, person in self._mission.person_traits.items() if person.heeds]
-        voters = compose_quick(self.voters, briefing, heeding, starts_s, has_majority)
-        parts = {name: self._with_radios(briefing, name, voter) for name, voter in voters.items()}
-        parts |= {
-            name: self._person_parts(briefing, one, 0, starts_s[name]) for name, one in briefing.team.persons.items()
-        }
-        return {name: (Mind(parts[name]), self.truth.body(self._mission, name, 0)) for name in briefing.team.starts}
 
     def _person_parts(self, briefing: Briefing, person: Person, incarnation: int, now_s: float) -> list[Part]:
         """The person's device, and the person too if they are simulated."""

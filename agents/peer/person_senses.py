@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from copy import copy
 
 from agents.briefing import Briefing, Person
 from agents.mapping.known_bodies import LocatedPerson
@@ -101,15 +100,6 @@ class PersonSenses:
     def sight(self) -> AgentSight:
         """Where the person's disc can be on the present map, and from where one sees it."""
         return self._tables().sight_of(self.person.name)
-
-    def lent_to(self, robot: str, estimate: SharedEstimate | None) -> PersonSenses:
-        """The same track for another voter of this process. It ranges by itself, into an estimate of its own."""
-        other = copy(self)
-        other._name = robot
-        if estimate is not None:
-            other.source = other.estimate = estimate
-            other.ranger = other._build_ranger(estimate)
-        return other
 
     def heard_s(self) -> float:
         """When the person was last ranged or heard; -inf: never."""

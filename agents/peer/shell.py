@@ -411,15 +411,13 @@ class PeerShell:
         return what if self._truth is None else structs.replace(what, position=self._truth())
 
     def _publish(self, body: AnyBody, *, repeats: bool) -> None:
-        key = _key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body))
-        (self._repeat if repeats else self._bus.publish)(key, encode(self._enclose(body), self._middle_x_m))
-
-    def _enclose(self, body: AnyBody) -> Envelope:
-        self._sequence += 1
-        return Envelope(
-            sender=self._name, incarnation=self._incarnation, sequence=self._sequence - 1,
+        envelope = Envelope(
+            sender=self._name, incarnation=self._incarnation, sequence=self._sequence,
             sent_at_s=self._wall_clock(), body=body,
         )  # fmt: skip
+        self._sequence += 1
+        key = _key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body))
+        (self._repeat if repeats else self._bus.publish)(key, encode(envelope, self._middle_x_m))
 
     def _complain(self, level: Literal["warning", "error"], what: tuple[str, str], text: str) -> None:
         if what not in self._complained:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, NamedTuple
@@ -94,7 +94,8 @@ class VoterFactory:
         """
         voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s)
         moving, tree = voter.moving(), voter.tree()
-        return voter.assemble([*voter.knowing, *moving, tree, *voter.leading(tree, briefing.team.persons)])
+        rangers = {person: one.ranger for person, one in voter.senses.items() if one.ranger is not None}
+        return VoterParts([*voter.knowing, *moving, tree, *voter.leading(tree)], rangers, voter.meter, voter.reports)
 
 
 class VoterBuilder:
@@ -142,11 +143,6 @@ class VoterBuilder:
         if self.steers:
             self.held = HeldGround(name, incarnation, lambda: allegiance.followed, is_restarted=allegiance.is_restarted)
             self.knowing.append(self.held)
-
-    def assemble(self, parts: list[Part]) -> VoterParts:
-        """The voter that consists of these components, in this order."""
-        rangers = {person: one.ranger for person, one in self.senses.items() if one.ranger is not None}
-        return VoterParts(parts, rangers, self.meter, self.reports)
 
     def tables(self) -> MapTables:
         """The tables of the present map. Every component reads the map through this method."""
@@ -239,8 +235,8 @@ class VoterBuilder:
         )  # fmt: skip
         return TeamTree(team, allegiance, orders, reports, surroundings)
 
-    def leading(self, tree: TeamTree, advised: Collection[str]) -> list[Part]:
-        """The components that work while this voter leads. It advises these persons."""
+    def leading(self, tree: TeamTree) -> list[Part]:
+        """The components that work while this voter leads."""
         briefing, allegiance, orders, reports = self.briefing, self.allegiance, self.orders, self.reports
         team, radio, name, tables = briefing.team, briefing.radio, allegiance.name, self.tables
         parts: list[Part] = []
@@ -267,7 +263,7 @@ class VoterBuilder:
             parts.append(survey)
         if name == team.base:
             parts.append(MaydayRelay(team.named_persons, self.instructions, leadership.note_mayday))
-        parts += [leadership, *self._telling(leadership, advised), *self._choosing_radios()]
+        parts += [leadership, *self._telling(leadership), *self._choosing_radios()]
         if self.held is not None:
             building = tables().world.free.building
             parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground, building))
@@ -292,7 +288,7 @@ class VoterBuilder:
             if isinstance(one.tracker, RangedTracker)
         ]
 
-    def _telling(self, leadership: Leadership, advised: Collection[str]) -> list[Part]:
+    def _telling(self, leadership: Leadership) -> list[Part]:
         """The components that tell the operator and the persons how the mission stands."""
         team, radio, attendance = self.briefing.team, self.briefing.radio, self.attendance
         situation = SituationReports(
@@ -307,6 +303,5 @@ class VoterBuilder:
                 self.known_radio.inform,
             )
             for person, one in self.senses.items()
-            if person in advised
         )  # fmt: skip
         return [situation, *advisors]

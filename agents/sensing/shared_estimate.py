@@ -145,7 +145,8 @@ class SharedEstimate:
         """Returns the names of the storeys that the rings of a set allow at a time, given that position."""
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
         self._ages_s: deque[float] = deque(maxlen=2)
-        self._newest_s = -math.inf
+        self.newest_s = -math.inf
+        """Time of the newest range that this peer knows."""
         self._said_s = -math.inf
         self._is_simulated = person.simulated
         self._radioless = frozenset(robot for robot, traits in team.robots.items() if not traits.ranges)
@@ -236,14 +237,9 @@ class SharedEstimate:
         checks, self._checks = ((), self._checks) if spare else (self._checks, ())
         self._own.append(self._ranges.record(self._said_s, anchor, range_m, bound_m, checks, spare=spare))
         self._ages_s.append(age_s)
-        self._newest_s = max(self._newest_s, self._said_s)
+        self.newest_s = max(self.newest_s, self._said_s)
         self._batches.note(self._name, self._said_s, now_s)
         return (Publish(Ranges(ranges=tuple(map(range_to_wire, self._own)), agent=self.agent)),)
-
-    @property
-    def newest_s(self) -> float:
-        """Time of the newest range that this peer knows."""
-        return self._newest_s
 
     @property
     def radios(self) -> LearnedBounds:
@@ -384,7 +380,7 @@ class SharedEstimate:
                     self._refused += 1
                     continue
                 if self._ranges.receive((record,), now_s):
-                    self._newest_s = max(self._newest_s, record.time_s)
+                    self.newest_s = max(self.newest_s, record.time_s)
                     self._batches.note(one.owner, record.time_s, now_s)
             self._debts.settle(((source, one.number),))
 
@@ -413,7 +409,7 @@ class SharedEstimate:
             return
         self._debts.settle([BASE])
         if self._ranges.adopt(base):
-            self._newest_s = max(self._newest_s, base.key[0])
+            self.newest_s = max(self.newest_s, base.key[0])
             self._batches.close(now_s)
 
     def _answer(self, now_s: float) -> Iterator[Effect]:

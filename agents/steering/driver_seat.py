@@ -1,6 +1,6 @@
 """One robot's whole control period without any message: it looks, steers, holds its ground, and sums that up.
 
-A peer (:mod:`agents.steering.steered_robot`) and the quick tours both drive by this class.
+A peer (:mod:`agents.steering.steered_robot`) drives by this class.
 """
 
 from __future__ import annotations

@@ -13,7 +13,7 @@ import typer
 from launcher.commands.options import Quick, check_recording
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, check_option, err, out, plainly, tell
-from launcher.wording import LEFT_OUT, counted
+from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.evaluation.floors import Floor
@@ -54,7 +54,7 @@ def evaluate(
         Path, typer.Option(help="Output folder. Missions that it already holds are not run again.")
     ] = Path("runs/evaluation"),
     record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
-    quick: Quick = False,
+    quick: Quick = False,  # noqa: ARG001 - scripts pass it
 ) -> None:
     """Simulate many missions on all cores, and write a report on how long each policy keeps contact."""
     with plainly():
@@ -71,13 +71,13 @@ def evaluate(
         if str(Path.cwd()) not in sys.path:
             sys.path.append(str(Path.cwd()))  # policies may lie in the present folder
         numbers = range(first_seed, first_seed + seeds)
-        outcomes, groups = _run(maps, policies, robots, behaviours, numbers, duration_s, output, record, quick=quick)
+        outcomes, groups = _run(maps, policies, robots, behaviours, numbers, duration_s, output, record)
         _report(outcomes, groups, output, record)
 
 
 def _run(
     maps: list[str], policies: str | None, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path,
-    record: Path | None, *, quick: bool,
+    record: Path | None,
 ) -> tuple[list[Outcome], dict[str, list[Floor]]]:  # fmt: skip
     """All missions, those that had been run before included, and their maps by groups."""
     from launcher.evaluation.axes import read_size, read_walk
@@ -87,7 +87,7 @@ def _run(
 
     from launcher.evaluation.evaluate import Batch
     from launcher.evaluation.floors import read_floors
-    from launcher.evaluation.missions import check_policies, prepare_cell
+    from launcher.evaluation.missions import check_policies
     from launcher.evaluation.outcomes import OutcomeFile
     from launcher.kernels import parts_for, warm_up
 
@@ -110,13 +110,12 @@ def _run(
     total = len(floors) * len(walks) * len(sizes) * len(names) * len(seeds)
     if not total:
         raise ScenarioFault("nothing to run: name at least one policy, team size and behaviour")
-    for floor, name in product(floors[1:] if quick else (), names):
-        with busy(f"Checking {floor.name} ..."):  # refused now, as above
-            prepare_cell(floor, walks[0], name, sizes[0], duration_s, quick=True)
     for floor in floors:
         with busy(f"Preparing {floor.name} ..."):
             recorded = record if floor is floors[0] else None
-            batch = Batch(floor, walks, names, sizes, seeds, duration_s, known, recorded, quick=quick)
+            batch = Batch(floor, walks, names, sizes, seeds, duration_s, known, recorded)
+        if batch.outdated:
+            tell(_explain_outdated(batch.outdated, output), err)
         done = list(batch.known)
         missions = batch.run(file)  # forks, so no progress bar may run by now
         columns = (*Progress.get_default_columns()[:-1], MofNCompleteColumn(), TimeRemainingColumn())
@@ -127,6 +126,15 @@ def _run(
                 progress.update(task, advance=1)
         outcomes += batch.in_order(done)
     return outcomes, groups
+
+
+def _explain_outdated(outdated: list[Outcome], output: Path) -> str:
+    """Why some stored missions on one map are not resumed."""
+    why = "Sightline, the scenario or the policy has changed since"
+    if all(one.quick for one in outdated):
+        why = "Sightline no longer makes quick tours, whose figures differ"
+    missions = counted(len(outdated), "mission")
+    return f"The evaluation repeats {missions} on {outdated[0].map} that {output} holds, because {why}."
 
 
 def _parts(text: str) -> list[str]:
@@ -161,8 +169,6 @@ def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Pat
     page.write_text(ReportPage(outcomes, environments, command, teams, names, named, starts).write(), encoding="utf-8")
     for text in teams:
         tell(text)
-    if any(outcome.quick for outcome in outcomes):
-        tell(f"These missions were quick tours: {LEFT_OUT}.")
     out.print(_summarise(outcomes, names))
     for text in (*describe_crews(outcomes), *describe_searches(outcomes)):
         tell(text)

@@ -46,10 +46,7 @@ WithConsole = Annotated[
     bool,
     typer.Option("--console", help="Show the mission in a browser, where you can give orders; see docs/console.md."),
 ]
-Quick = Annotated[
-    bool,
-    typer.Option("--quick", help="Make quick tours, without messages and elections; see docs/simulation.md."),
-]
+Quick = Annotated[bool, typer.Option("--quick", hidden=True, help="Has no effect.")]
 Verbose = Annotated[bool, typer.Option("--verbose", help="Print all figures and tables before the verdict.")]
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text.")]
 

@@ -49,7 +49,7 @@ def simulate(
         Path | None, typer.Option(metavar="FILE.html", help="Write a page with pictures about the first mission.")
     ] = None,
     verbose: Verbose = False,
-    quick: Quick = False,
+    quick: Quick = False,  # noqa: ARG001 - scripts pass it
 ) -> None:
     """Simulate a scenario in virtual time, with the same code as a live run, and print a verdict."""
     with plainly():
@@ -60,16 +60,10 @@ def simulate(
         check_page(report)
         if console and (seeds != 1 or as_json):
             raise ScenarioFault("--console shows a single mission; leave out --seeds and --json")
-        for option, is_given in {"--faults": faults is not None, "--loss": bool(loss), "--console": console}.items():
-            if quick and is_given:
-                raise ScenarioFault(
-                    f"{option} needs messages, and a quick tour has none; leave out {option} or --quick"
-                )
         opened = open_and_tell(scenario, choose_teller(as_json))
         _simulate(
-            opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, console=console, verbose=verbose,
-            quick=quick,
-        )  # fmt: skip
+            opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, console=console, verbose=verbose
+        )
 
 
 def _simulate(
@@ -84,7 +78,6 @@ def _simulate(
     *,
     console: bool,
     verbose: bool,
-    quick: bool,
 ) -> None:
     from msgspec import to_builtins
     from rich.progress import MofNCompleteColumn, Progress
@@ -94,15 +87,12 @@ def _simulate(
     from launcher.scenario_file.fault_timetable import read_timetable
     from launcher.scenario_file.preparation import prepare
     from launcher.simulation.mission_pool import run_seeds
-    from launcher.simulation.quick_team import check_quick
     from launcher.simulation.simulation import UNTIL_TOLD_S
 
     file = opened.file
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, err), opened.read)
     check_virtual(file, preparation.mission)
-    if quick:
-        check_quick(preparation.mission, preparation.casting, has_faults=bool(preparation.scenario.faults))
     for warning in preparation.warnings:
         tell(f"Warning: {warning}", err, "yellow")
     mission, environment = preparation.mission, preparation.environment
@@ -124,7 +114,6 @@ def _simulate(
             more_faults=faults,
             loss=loss,
             conduct=conduct,
-            quick=quick,
         )
 
     begun_s = time.perf_counter()
@@ -136,7 +125,7 @@ def _simulate(
     took_s = time.perf_counter() - begun_s
     if as_json:
         figures = [{"seed": seed, **to_builtins(metrics)} for seed, metrics in results.items()]
-        print_json({"scenario": str(file), "took_s": round(took_s, 3), "quick": quick, "missions": figures})
+        print_json({"scenario": str(file), "took_s": round(took_s, 3), "quick": False, "missions": figures})
     else:
         if verbose:
             _print_details(results, None if console else took_s)

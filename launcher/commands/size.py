@@ -71,14 +71,8 @@ def size(
             "are tried. In a building it stays on its storey, and no others are tried.",
         ),
     ] = None,
-    full: Annotated[bool, typer.Option("--full", help="Make full tours only, and no quick ones.")] = False,
-    checks: Annotated[
-        int | None,
-        typer.Option(
-            help="Full tours that check the answer after the time is spent, at most one for each of its quick tours.",
-            show_default="as many as fit into the time; with --teams, 2",
-        ),
-    ] = None,
+    full: Annotated[bool, typer.Option("--full", hidden=True, help="Has no effect.")] = False,  # noqa: ARG001
+    checks: Annotated[int | None, typer.Option(hidden=True, help="Has no effect.")] = None,  # noqa: ARG001
     seed: Annotated[int | None, typer.Option(help="Seed of the tours, instead of the scenario's.")] = None,
     radio: RadioOption = None,
     climbs: Annotated[
@@ -89,10 +83,7 @@ def size(
     with plainly():
         check_option("--time", seconds, 0, LONGEST_S, "seconds")
         check_option("--aim", aim, 50, 100, "percent")
-        check_option("--checks", checks, 0, MOST_TOURS)
         check_option("--seed", seed, 0, 2**53 - MOST_TOURS)
-        if full and checks:
-            raise ScenarioFault("--checks is for quick tours, and --full makes none; leave out one of the two")
         position = None if base is None else read_point(base, "--base")
         fixed = None if teams is None else _read_teams(teams)
         if report == USUAL_REPORT:
@@ -103,7 +94,7 @@ def size(
             opened = _open(named, profile, radio, position, seed, climbs=climbs)
             from launcher.sizing.search import SizeSearch
 
-            search = SizeSearch(opened, aim / 100.0, fixed, full=full, checks=checks)
+            search = SizeSearch(opened, aim / 100.0, fixed)
         from launcher.sizing.assumptions import list_assumptions
         from launcher.sizing.bases import may_try_others
         from launcher.sizing.in_frame import in_frame
@@ -217,7 +208,7 @@ def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
 
 def _print_line(answer: SizeAnswer, besides: dict[str, object] | None = None) -> None:
     """The single tours are long, and only the last line has them."""
-    told = msgspec.to_builtins(answer if answer.finished else msgspec.structs.replace(answer, tours=(), check=None))
+    told = msgspec.to_builtins(answer if answer.finished else msgspec.structs.replace(answer, tours=()))
     typer.echo(msgspec.json.encode(told | (besides or {})))
 
 
@@ -236,10 +227,6 @@ def _repeat_command(
         words += ["--seed", str(seed)]
     if is_moved and answer.base is not None:
         words.append(f"--base={answer.base[0]},{answer.base[1]}")
-    if answer.teams and answer.quick:
-        words += ["--checks", str(answer.check.tours[-1].tour + 1 if answer.check else 0)]
-    elif answer.teams:
-        words.append("--full")
     teams = ",".join(f"{team.robots}x{team.tours}" for team in answer.teams)
     return shlex.join([*words, *(["--teams", teams] if teams else ["--time", "0"])])
 

@@ -161,8 +161,6 @@ class SaveDraft(PageRequest, frozen=True, tag="save"):
     then: Literal["watch", "size"] | None = None
     time_s: Annotated[int, Meta(ge=0, le=86400)] = 120
     """To spend on the search for the team's size."""
-    full: bool = False
-    """Whether that search makes full tours only."""
     replaces: tuple[_Text, ...] = ()
     """The foreign files that the user has agreed to replace."""
 
@@ -337,7 +335,6 @@ class SizingLine(Struct, frozen=True):
     headline: str = ""
     remarks: tuple[str, ...] = ()
     weak_places: tuple[WeakSpot, ...] = ()
-    quick: bool = False
     places: tuple[BasePlace, ...] = ()
     remedies: tuple[Remedy, ...] = ()
 

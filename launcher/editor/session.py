@@ -190,7 +190,7 @@ class EditorSession:
     async def _size(self, scenario: Path, request: SaveDraft, *, may_replace: bool) -> None:
         report, name = self._scratch / REPORT, f"{scenario.stem}.html"
         try:
-            async for line in self._trials.size(scenario, report, request.time_s, full=request.full):
+            async for line in self._trials.size(scenario, report, request.time_s):
                 self._tell(sizing=line, report=REPORT if line.finished else "")
             if may_replace or not self._files.is_foreign(name):
                 self._files.write({name: report.read_bytes()})

@@ -49,13 +49,13 @@ class ScenarioTrials:
                 return address[1].decode()
         raise EditRefused(await child.last_words())
 
-    async def size(self, scenario: Path, report: Path, time_s: int, *, full: bool = False) -> AsyncIterator[SizingLine]:
+    async def size(self, scenario: Path, report: Path, time_s: int) -> AsyncIterator[SizingLine]:
         """Search for the number of robots, and yield each better answer. The report exists before the last one.
 
         Raises:
             EditRefused: the command has refused the scenario.
         """
-        options = "--json-lines", "--time", str(time_s), "--report", str(report), *["--full"] * full
+        options = "--json-lines", "--time", str(time_s), "--report", str(report)
         self._search = child = await self._start("size", scenario, *options)
         try:
             async for text in child.output:

@@ -28,10 +28,12 @@ class Batch:
         duration_s: of each mission.
         known: outcomes by their state, which are not run again.
         record: takes the recording of the first mission, which is run even if it is known.
-        quick: whether the missions are quick tours. No known outcome of the other kind is taken for one.
+
+    Attributes:
+        outdated: a known outcome for each mission that is run again, because something that decides on it has changed.
 
     Raises:
-        ScenarioFault: a cell does not fit the map, there is no such policy, or quick tours cannot show a cell.
+        ScenarioFault: a cell does not fit the map, or there is no such policy.
     """
 
     def __init__(
@@ -44,11 +46,9 @@ class Batch:
         duration_s: float,
         known: dict[str, Outcome],
         record: Path | None = None,
-        *,
-        quick: bool = False,
     ) -> None:
         cells = [
-            prepare_cell(floor, walk, policy, size, duration_s, quick=quick)
+            prepare_cell(floor, walk, policy, size, duration_s)
             for walk, size, policy in product(walks, sizes, policies)
         ]
         missions = [(cell, seed, cell.state(seed)) for cell in cells for seed in seeds]
@@ -56,6 +56,13 @@ class Batch:
         self._places = {
             (floor.name, cell.walk.text, cell.policy, cell.size.text): place for place, cell in enumerate(cells)
         }
+        alike = {(*one.cell, one.seed, one.duration_s): one for one in known.values()}
+        asked = (
+            (floor.name, cell.walk.text, cell.policy, cell.size.text, seed, duration_s)
+            for cell, seed, state in missions
+            if state not in known
+        )
+        self.outdated = [alike[mission] for mission in asked if mission in alike]
         if record is not None:
             known = {state: one for state, one in known.items() if state != missions[0][2]}
         self.known = [cell.adopt(known[state]) for cell, _, state in missions if state in known]

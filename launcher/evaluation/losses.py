@@ -134,5 +134,4 @@ def repeat_command(one: Outcome, named: str) -> str:
         "sightline", "evaluate", named, "--policies", one.policy, "--robots", str(one.robots),
         "--behaviours", one.behaviour, "--first-seed", str(one.seed), "--seeds", "1",
         "--duration", str(one.duration_s).removesuffix(".0"), "--output", "runs/again", "--record", "again.rrd",
-        *["--quick"] * one.quick,
     ])  # fmt: skip

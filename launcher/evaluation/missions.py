@@ -29,7 +29,6 @@ from launcher.scenario_file.drivers import check_virtual
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation import simulate
-from launcher.simulation.quick_team import check_quick
 from launcher.starter.storey_starts import with_starts
 from launcher.starter.storey_ways import on_wheels
 from launcher.wording import named_persons
@@ -62,7 +61,6 @@ class Cell:
     preparation: Preparation
     hindsight: Hindsight | None
     """None in a building: the search and the bound are for one floor."""
-    quick: bool = False
 
     def state(self, seed: int) -> str:
         """Stands for everything that decides on a mission."""
@@ -71,7 +69,7 @@ class Cell:
             policy = _read_module(mission.policy.policy.partition(":")[0])
             mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
         walls = [ring.tobytes() for ring in (*self.preparation.environment.rings, *self.preparation.true_floor.rings)]
-        asked = seed, self.duration_s, self.walk.hidden, self.quick, policy
+        asked = seed, self.duration_s, self.walk.hidden, policy
         return digest(
             msgspec.json.encode((mission, self.preparation.casting.scenery)), *asked, *walls, _digest_source()
         )
@@ -88,9 +86,8 @@ class Cell:
             record, ready, seed,
             lambda recorder: simulate(
                 mission, ready.environment, recorder=recorder, duration_s=self.duration_s, seed=seed,
-                casting=ready.casting, quick=self.quick,
+                casting=ready.casting,
             ),
-            quick=self.quick,
         )  # fmt: skip
         metrics = measure(trace, ready.environment)
         shares = metrics.since_first_deployment or metrics.whole_run
@@ -115,7 +112,7 @@ class Cell:
                 if (own := one.since_first_deployment or one.whole_run).seconds
             },
             counted_s=shares.seconds if metrics.persons else None,
-            ran_empty=sum(one.empty_s is not None for one in metrics.batteries.values()), quick=self.quick,
+            ran_empty=sum(one.empty_s is not None for one in metrics.batteries.values()),
         )  # fmt: skip
 
     def _optimum(self, trace: MissionTrace, from_s: float, kept: float) -> tuple[float, float]:
@@ -141,13 +138,11 @@ class Cell:
         return least, max(least, most)  # the two judge other moments
 
 
-def prepare_cell(
-    floor: Floor, walk: Walk, policy: str, size: TeamSize, duration_s: float, *, quick: bool = False
-) -> Cell:
+def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration_s: float) -> Cell:
     """Check a cell and build what its missions share.
 
     Raises:
-        ScenarioFault: the scenario does not fit the map, there is no such policy, or quick tours cannot show it.
+        ScenarioFault: the scenario does not fit the map, or there is no such policy.
     """
     robots = floor.scenario.robots
     check_policies(floor, [policy])
@@ -174,14 +169,9 @@ def prepare_cell(
         scenario = with_starts(scenario, floor.ground, floor.chains.wanted)
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
-    if quick:
-        try:
-            check_quick(ready.mission, ready.casting, has_faults=False)
-        except ScenarioFault as problem:
-            raise ScenarioFault(f"{floor.file}: {problem}") from problem
     ready.casting.team_planner()  # built here, to be shared
     if floor.chains is not None:
-        return Cell(floor, walk, policy, size, duration_s, ready, None, quick)
+        return Cell(floor, walk, policy, size, duration_s, ready, None)
     roadmap = ready.casting.roadmap
     if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
         roadmap = Roadmap(roadmap.briefing, World(ready.true_floor, roadmap.world.anchor))
@@ -189,7 +179,7 @@ def prepare_cell(
     true_radio = ready.casting.truth.scenery.true_radio(ready.mission.radio)
     by_radio = RadioLinks(true_radio, true_radio.known, KEPT) if true_radio.links == "radio" else None
     hindsight = Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m, by_radio)
-    return Cell(floor, walk, policy, size, duration_s, ready, hindsight, quick)
+    return Cell(floor, walk, policy, size, duration_s, ready, hindsight)
 
 
 def check_policies(floor: Floor, policies: Sequence[str]) -> None:

@@ -71,7 +71,7 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     ran_empty: int = 0
     """Number of robots whose batteries ran empty."""
     quick: bool = False
-    """Whether it was a quick tour. Its state then differs from that of the full mission."""
+    """True only in files of versions that made quick tours. No mission has the state of such a line."""
 
     @property
     def lost_s(self) -> float:

@@ -26,7 +26,7 @@ from launcher.evaluation.summary import (
 )
 from launcher.evaluation.thesis_section import compare_with_thesis
 from launcher.pages.page_style import HUES, STYLE
-from launcher.wording import LEFT_OUT, counted
+from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.evaluation.outcomes import Outcome
@@ -81,8 +81,6 @@ class ReportPage:
         missions, places = counted(len(self._all), "mission"), counted(len(self._maps), "map")
         drawn = f"seeds {seeds[0]} to {seeds[-1]}" if len(seeds) > 1 else f"seed {seeds[0]}"
         what = f"{missions} of {self._all[0].duration_s:g} s on {places}, {drawn}"
-        if any(outcome.quick for outcome in self._all):
-            what += f". <b>They were quick tours: {LEFT_OUT}</b>"
         parts = [
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',

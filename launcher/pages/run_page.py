@@ -31,7 +31,7 @@ from launcher.review.figures_in_words import (
 )
 from launcher.review.verdict import counted_shares
 from launcher.trace.maydays import describe_mayday
-from launcher.wording import LEFT_OUT, counted
+from launcher.wording import counted
 from planning.environment.plan_doubts import describe_doubts
 
 if TYPE_CHECKING:
@@ -87,8 +87,6 @@ class RunPage:
             yield f"The run began on {begun:%Y-%m-%d at %H:%M} UTC and lasted {metrics.duration_s:.1f} s."
         else:
             yield f"The mission was simulated for {metrics.duration_s:.1f} s with seed {self._seed}."
-        if metrics.quick:
-            yield f"<b>It was a quick tour: {LEFT_OUT}.</b>"
         if not self._complete:
             yield " <b>The run was still running, or had been killed: these are the figures so far.</b>"
         yield "</p>"
@@ -172,7 +170,7 @@ class RunPage:
             yield f"No peer ever measured a range to {whom}, so the team had no estimate."
         if self._metrics.batteries:
             yield "Charge: each robot in its colour of the map below; a dotted line marks when it was sent home."
-        if not (self._metrics.reigns or self._metrics.quick):
+        if not self._metrics.reigns:
             yield "No leader was ever elected."
 
     def _map(self) -> Iterator[str]:

@@ -20,7 +20,7 @@ from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import describe_mayday
 from launcher.trace.robot_waits import describe_shares, describe_wait
 from launcher.trace.shown_positions import on_storey
-from launcher.wording import LEFT_OUT, counted, printable
+from launcher.wording import counted, printable
 
 MOST_BREAKS: Final = 5
 """Breaks of the chain that are told one by one; ``--json`` has all."""
@@ -69,7 +69,6 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
     who = "a person" if metrics.persons else "the person"
     return [
         *(("mayday", f"{describe_mayday(call)}: “{printable(call.text)}”") for call in metrics.maydays),
-        *([("quick tour", f"simulated {LEFT_OUT}")] if metrics.quick else []),
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
             "first deployment",
@@ -101,11 +100,11 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             f"{metrics.decisions}, {len(metrics.topology_changes)} of them changed the links; "
             f"{counted(metrics.relay_exchanges, 'relay')} replaced by another robot",
         ),
-        *([] if metrics.quick else [("tree", describe_trees(metrics.trees))]),
+        ("tree", describe_trees(metrics.trees)),
         *_describe_driving(metrics),
         *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
         *((title.lower(), text) for title, text in tell_storeys([metrics])),
-        *([] if metrics.quick else [("leaders", _describe_leaders(metrics.reigns))]),
+        ("leaders", _describe_leaders(metrics.reigns)),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
         *(("driver", text) for text in metrics.driver_troubles),
         *(("clock", text) for text in metrics.clock_steps),
@@ -231,13 +230,11 @@ def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[
     equal = (
         "" if figures.equal is None else f"; all peers had the same ranges {100.0 * figures.equal:.1f} % of the time"
     )
-    off, inside, whose, shared = "", UNKNOWN, "", ""
-    if figures.unshared is not None:
-        whose = " of all peers"
-        shared = f"; at the end a peer lacked {100.0 * figures.unshared:.1f} % on average; {figures.late} came too late"
+    off, inside = "", UNKNOWN
+    shared = f"; at the end a peer lacked {100.0 * figures.unshared:.1f} % on average; {figures.late} came too late"
     if figures.contained is not None:
         off = f"median error {figures.error_median_m:.2f} m, 95 % within {figures.error_p95_m:.2f} m; "
-        inside = f"{100.0 * figures.contained:.1f} % of {figures.records} estimates{whose}"
+        inside = f"{100.0 * figures.contained:.1f} % of {figures.records} estimates of all peers"
     if figures.right_room is not None:
         off += f"the right room {100.0 * figures.right_room:.0f} % of the time; "
     if figures.longest_miss_s:

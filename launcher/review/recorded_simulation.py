@@ -21,8 +21,6 @@ def record_simulation(
     preparation: Preparation,
     seed: int,
     live: Callable[[Recorder | None], MissionTrace],
-    *,
-    quick: bool = False,
 ) -> MissionTrace:
     """Live through a mission, and record it if there is a file.
 
@@ -31,14 +29,13 @@ def record_simulation(
         preparation: of the mission.
         seed: tells the recording from those of other missions.
         live: simulates the mission with the recorder that it is given.
-        quick: whether that is a quick tour. The name of the recording then says so.
     """
     if file is None:
         return live(None)
     from agents.peer.recording.recorder import RerunRecorder
 
     mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.roadmap.graph
-    name = f"{mission.team}-{seed}{'-quick' * quick}"
+    name = f"{mission.team}-{seed}"
     recorder = RerunRecorder(file, team=mission.team, recording_id=name, peer="simulation")
     try:
         recorder.log_map(environment, graph.outlines, graph.positions)

@@ -191,8 +191,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     driving: DrivingFigures | None = None
     """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
     quick: bool = False
-    """Whether this was a quick tour. It says nothing about ``reigns``, ``takeovers``, ``trees`` and ``messages``, which
-    are empty then."""
+    """Always false. Programs read this key."""
 
 
 def measure(trace: MissionTrace, environment: Environment) -> Metrics:
@@ -289,7 +288,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             for time_s, decision in trace.decisions
             if decision.topology_changed
         ),
-        trees=() if trace.is_quick else settled_proposals(trace),
+        trees=settled_proposals(trace),
         plans=len({(ordered.epoch, ordered.motion.plan) for _, ordered in trace.motions}),
         motions=len(trace.motions),
         certified=_certified(trace),
@@ -309,7 +308,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         messages=list_messages(trace),
         maydays=list_maydays(trace, environment.rooms),
         estimate=measure_estimates(trace, environment),
-        reigns=() if trace.is_quick else trace.leader_terms.led,
+        reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
         driver_troubles=_mishaps(trace, "driver"),
         clock_steps=_mishaps(trace, "clock"),
@@ -340,7 +339,6 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         persons={name: persons[name] for name in named_persons(persons)},
         batteries=measure_batteries(trace),
         driving=measure_driving(trace, environment.rooms),
-        quick=trace.is_quick,
     )
 
 

@@ -49,10 +49,9 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     """Share of moments for which all peers had the same ranges two seconds later; None without comparable records."""
     ranges: int
     """Ranges measured by all peers."""
-    unshared: float | None
-    """Mean share of ranges that a peer lacked at the end, including those under way. None, like ``equal`` and the next
-    one, in a quick tour, whose peers share no ranges."""
-    late: int | None
+    unshared: float
+    """Mean share of ranges that a peer lacked at the end, including those under way."""
+    late: int
     """Ranges that arrived after their place had been given up, over all peers."""
     refused: int
     """Impossible measurements that peers reported, over all peers that heard them."""
@@ -117,10 +116,10 @@ def measure_estimates(
         age_p95_s=float(np.percentile([estimate.age_s for *_, estimate, _ in judged], 95)),
         contained=(len(errors_m) - len(outside_s)) / len(errors_m) if errors_m else None,
         outside_until_s=max(outside_s, default=None),
-        equal=None if trace.is_quick else _equal(trace.estimates),
+        equal=_equal(trace.estimates),
         ranges=made.total(),
-        unshared=None if trace.is_quick else float(np.mean(lacking)),
-        late=None if trace.is_quick else sum(estimate.late for _, estimate in last.values()),
+        unshared=float(np.mean(lacking)),
+        late=sum(estimate.late for _, estimate in last.values()),
         refused=sum(estimate.refused for _, estimate in last.values()),
         longest_miss_s=_longest_miss_s(held) if is_tagged else None,
         right_room=_right_room(floor, placed) if is_tagged and floor is not None else None,

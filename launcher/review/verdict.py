@@ -15,7 +15,7 @@ from launcher.review.report_storeys import tell_storeys
 from launcher.trace.charges import describe_batteries
 from launcher.trace.maydays import MaydayCall, describe_mayday
 from launcher.trace.robot_waits import describe_shares, describe_wait
-from launcher.wording import LEFT_OUT, counted
+from launcher.wording import counted
 
 MeasuredMissions: TypeAlias = Mapping[int, Metrics]
 """Seed → the figures of that mission. It is not empty."""
@@ -28,7 +28,7 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
     """At most fifteen lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
-    lines = _maydays, _detail, _contact, _storeys, _waiting, _person, _batteries, _leader, _troubles
+    lines = _maydays, _contact, _storeys, _waiting, _person, _batteries, _leader, _troubles
     return [line for tell in lines for line in tell(missions)]
 
 
@@ -53,11 +53,6 @@ def _maydays(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         text = describe_mayday(later[-1] if later else first)
         text += f" (the last of {1 + len(later)} calls since {first.at_s:.1f} s)" if later else ""
         yield "MAYDAY", f"with seed {seed}, {text}" if len(missions) > 1 else text
-
-
-def _detail(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    if any(metrics.quick for metrics in missions.values()):
-        yield "Quick", f"{'quick tours' if len(missions) > 1 else 'a quick tour'}, {LEFT_OUT}"
 
 
 def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:

@@ -84,10 +84,6 @@ class ForkedMissions(Generic[KeyT, ResultT]):
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.end_all()
-
-    def end_all(self) -> None:
-        """End the missions that still run, without their results."""
         for pipe in list(self._running):
             self._end(pipe)
 

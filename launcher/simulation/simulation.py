@@ -6,7 +6,7 @@ import gc
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
@@ -16,7 +16,6 @@ from agents.records import AnyRecord, Carried
 from launcher.scenario_file.fault_timetable import Timetable
 from launcher.simulation.fault_injection import FaultInjection
 from launcher.simulation.ground_audit import GroundAudit
-from launcher.simulation.quick_team import QuickTeam, check_quick
 from launcher.simulation.simulated_peer import SimulatedPeer, draw_phases_s, holds_lease
 from launcher.simulation.simulated_radio import SimulatedRadio
 from launcher.simulation.simulator_clock import keep_step
@@ -129,8 +128,8 @@ def simulate(
     loss: float = 0.0,
     faults: Timetable | None = None,
     casting: Casting | None = None,
-    conduct: Callable[[SimulatedTeam, float], float] | Callable[[QuickTeam, float], float] | None = None,
-    quick: bool = False,
+    conduct: Callable[[SimulatedTeam, float], float] | None = None,
+    quick: bool = False,  # noqa: ARG001 - programs pass it
 ) -> MissionTrace:
     """Run a mission in virtual time.
 
@@ -146,7 +145,7 @@ def simulate(
             has the true floor and its scenery if these differ from the map.
         conduct: lets time go on until the given end, or until somebody has seen enough, and returns when that was;
             None: all at once.
-        quick: whether to leave out messages and elections (:mod:`launcher.simulation.quick_team`).
+        quick: has no effect.
 
     Returns:
         What the peers recorded.
@@ -154,7 +153,6 @@ def simulate(
     Raises:
         ValueError: the map has no room for a peer where it starts, or cannot be planned on; or the loss is no
             probability.
-        ScenarioFault: a quick tour cannot show something that the mission has.
     """
     mission = structs.replace(mission.as_run(), seed=mission.seed if seed is None else seed)
     ends_s = duration_s or mission.duration_s or UNTIL_TOLD_S
@@ -166,20 +164,13 @@ def simulate(
             recorder.record(time_s, peer, what)
 
     casting = Casting(mission, environment) if casting is None else casting.recast(mission)
-    team: Any
-    if quick:
-        check_quick(mission, casting, has_faults=bool(loss or (faults is not None and faults.faults)))
-        team = QuickTeam(mission, casting, record)
-    else:
-        team = SimulatedTeam(mission, casting, record, faults=faults, loss=loss)
+    team = SimulatedTeam(mission, casting, record, faults=faults, loss=loss)
     with _seldom_collected():
         if conduct is None:
             team.time.run_until(ends_s)
         else:
             ends_s = conduct(team, ends_s)
         trace = MissionTrace.of(records, mission, ends_s, casting.true_floor, casting.scenery)
-        if quick:
-            return replace(trace, is_quick=True)
         testimony = None if team.physics is None else team.physics.testimony
         return replace(trace, testimony=testimony, breaches=tuple(team.breaches.values()))
 

@@ -145,22 +145,12 @@ class BasePlace(Struct, frozen=True, kw_only=True):
     """Of the chosen position over this one."""
 
 
-class FullCheck(Struct, frozen=True, kw_only=True):
-    """Full tours of the recommended team, on the routes of its first quick tours."""
-
-    full: TeamContact
-    quick_contact: float
-    """Of the quick tours on these routes."""
-    verdict: Literal["agree", "disagree", "too_few"]
-    tours: tuple[TourResult, ...] = ()
-
-
 class Remedy(Struct, frozen=True, kw_only=True):
     """Something that the remarks advise."""
 
-    kind: Literal["heeds", "faster", "base", "doors", "smaller", "full", "time"]
+    kind: Literal["heeds", "faster", "base", "doors", "smaller", "time"]
     """A person who heeds the advice, faster robots, another position of the base station, a look at the map's doors,
-    smaller robots, a search by full tours, or more time."""
+    smaller robots, or more time."""
     time_s: int | None = None
     """For ``time``: how much."""
 
@@ -191,10 +181,9 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     """About how long one tour takes to simulate on this machine."""
     tours: tuple[TourResult, ...] = ()
     quick: bool = False
-    """Whether ``teams``, ``tours`` and ``places`` are of quick tours."""
     beyond_quick: str = ""
-    """What the scenario has that quick tours cannot show."""
-    check: FullCheck | None = None
+    check: None = None
+    """These three never change. Programs read their keys."""
     base: Point | None = None
     """The position of the base station that the answer is about."""
     places: tuple[BasePlace, ...] = ()

@@ -16,19 +16,13 @@ from typing import Final
 from scipy.special import gammaincinv
 
 from launcher.evaluation.summary import mean_of
-from launcher.sizing.answer import FullCheck, TeamContact, TeamGain, TourResult
+from launcher.sizing.answer import TeamContact, TeamGain, TourResult
 
 APART_S: Final = 5.0
 """Breaks with less time between them are one outage: a team that has just caught up is likely to fall behind again."""
 
 UNSEEN_S: Final = 5.0
 """An outage that the tours have missed is taken to last so long, or as long as the longest that they had."""
-
-ALIKE: Final = 0.015
-"""Quick and full tours do not disagree by so small a difference in contact, however clear it is."""
-
-TELLING: Final = 0.06
-"""Full tours with a wider interval are too few to confirm a figure."""
 
 
 def sum_up(results: Iterable[TourResult]) -> tuple[TeamContact, ...]:
@@ -52,24 +46,6 @@ def compare_teams(larger: Sequence[TourResult], smaller: Sequence[TourResult]) -
 def compare_sizes(results: Sequence[TourResult], larger: int, smaller: int) -> TeamGain | None:
     """As :func:`compare_teams`, for the teams with these numbers of robots."""
     return compare_teams(*([one for one in results if one.robots == robots] for robots in (larger, smaller)))
-
-
-def check_by_full(full: Sequence[TourResult], quick: Sequence[TourResult]) -> FullCheck | None:
-    """Judge the quick tours of a team by full tours on some of the same routes; None if there is no full tour.
-
-    The two disagree if they differ on the same routes, and that difference is clear or their intervals lie apart. They
-    also do if only one kind has stalled.
-    """
-    if (gain := compare_teams(full, quick)) is None:
-        return None
-    routes = {one.tour for one in full}
-    (team,), (same,), (whole,) = sum_up(full), sum_up(one for one in quick if one.tour in routes), sum_up(quick)
-    is_clear = team.high < whole.low or team.low > whole.high or not gain.low <= 0.0 <= gain.high
-    differs = (is_clear and abs(team.contact - same.contact) > ALIKE) or bool(team.stalled) != bool(same.stalled)
-    return FullCheck(
-        full=team, quick_contact=same.contact, tours=tuple(sorted(full, key=lambda one: one.tour)),
-        verdict="disagree" if differs else "agree" if team.high - team.low <= TELLING else "too_few",
-    )  # fmt: skip
 
 
 def bound_loss(outages_s: Sequence[float]) -> tuple[float, float]:

@@ -26,8 +26,7 @@ def in_frame(answer: SizeAnswer, building: Building | None) -> SizeAnswer:
     if building is None or answer.base is None:
         return answer
     base, storey = locate(answer.base, building)
-    check = answer.check and replace(answer.check, tours=_move_tours(answer.check.tours, building))
-    return replace(answer, base=base, base_storey=storey, tours=_move_tours(answer.tours, building), check=check)
+    return replace(answer, base=base, base_storey=storey, tours=_move_tours(answer.tours, building))
 
 
 def _move_tours(tours: tuple[TourResult, ...], building: Building) -> tuple[TourResult, ...]:

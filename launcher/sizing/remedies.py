@@ -32,8 +32,6 @@ def find_remedies(answer: SizeAnswer, scenario: Scenario) -> Iterator[Remedy]:
             yield Remedy(kind="base")
     if answer.rough.reached[-1] < WORTH_SAYING:
         yield from (Remedy(kind="doors"), Remedy(kind="smaller"))
-    if answer.check is not None and answer.check.verdict == "disagree":
-        yield Remedy(kind="full")
     if answer.ended_by == "time" and answer.spent_s:
         wanted_s = max(4.0 * answer.spent_s, TOURS_TO_ANSWER * (answer.tour_cost_s or 0.0))
         yield Remedy(kind="time", time_s=60 * min(max(2, round(wanted_s / 60.0)), 24 * 60))

@@ -146,14 +146,11 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     yield "Blue: the share of the time in contact, with its 95&nbsp;% interval, and a small dot for each tour."
     yield "</figcaption></figure><div class='wide'><table><thead><tr><th>robots</th><th>in contact</th>"
     yield "<th>95 % interval</th>"
-    yield f"<th>{'quick' if answer.quick else 'full'} tours</th><th>simulated</th><th>breaks</th><th>longest break</th>"
+    yield "<th>tours</th><th>simulated</th><th>breaks</th><th>longest break</th>"
     yield "<th>gain on the same tours, points (95&nbsp;% interval)</th></tr></thead><tbody>"
     for team in answer.teams:
         yield f"<tr{' class=chosen' * (team.robots == answer.robots)}><th>{team.robots}</th>"
         yield f"{''.join(f'<td>{text}</td>' for text in _cells(team))}</tr>"
-    if (check := answer.check) is not None:
-        yield f"<tr><th>{check.full.robots}, checked by full tours</th>"
-        yield f"{''.join(f'<td>{text}</td>' for text in _cells(check.full))}</tr>"
     yield "</tbody></table></div><p class='note'>All teams make the same tours, in the same order. Time counts from "
     yield "the first deployment on. The interval takes outages to come independently, and allows for one more than "
     yield f"was seen, of at least {UNSEEN_S:g} s. It covers the luck of the tours, and not the difference between a "

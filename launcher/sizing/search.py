@@ -1,13 +1,12 @@
 """Finds the team for a floor: a rough answer at once, and then simulated tours until the time is spent.
 
-Quick tours search for the team at the most promising position of the base station. On the way, the team of that moment
-makes a few of the same tours at the other positions. At the end, full tours check the answer.
+The tours search for the team at the most promising position of the base station. On the way, the team of that moment
+makes a few of the same tours at the other positions.
 """
 
 from __future__ import annotations
 
 import gc
-import math
 import os
 import time
 from collections.abc import Callable, Mapping
@@ -24,12 +23,12 @@ from launcher.simulation.mission_pool import ForkedMissions
 from launcher.sizing.allocation import TourAllocation, recommend
 from launcher.sizing.answer import BasePlace, SizeAnswer, TourResult
 from launcher.sizing.bases import BaseSite, choose_site, find_sites, may_try_others
-from launcher.sizing.budget import OVERTIME, SITES_AFTER, TimeBudget
-from launcher.sizing.contact import check_by_full, compare_teams, sum_up
+from launcher.sizing.budget import SITES_AFTER, TimeBudget
+from launcher.sizing.contact import compare_teams, sum_up
 from launcher.sizing.reach import shortest_chain
 from launcher.sizing.remedies import find_remedies
 from launcher.sizing.sentences import explain_answer, state_answer
-from launcher.sizing.tours import find_beyond_quick, prepare_team, rehearse_tour, run_tour
+from launcher.sizing.tours import prepare_team, rehearse_tour, run_tour
 from launcher.sizing.weak_places import find_weak_places
 
 if TYPE_CHECKING:
@@ -47,12 +46,9 @@ MOST_SPARE: Final = 6
 MOST_PREPARED: Final = 3
 """Teams whose preparations are kept. On a large floor each takes more than 100 MB."""
 
-USUAL_CHECKS: Final = 2
-"""Full tours that check the answer if the teams are given."""
-
 
 class _Tour(NamedTuple):
-    purpose: Literal["team", "site", "check"]
+    purpose: Literal["team", "site"]
     site: BaseSite
     robots: int
     number: int
@@ -68,8 +64,6 @@ class SizeSearch:
         opened: the scenario. The number and the starts of its robots, its faults and the persons' routes do not count.
         aim: the share of the time in contact that is asked for, 0 to 1.
         teams: robots → tours, to simulate exactly these at the scenario's base station; None: the search chooses.
-        full: whether all tours are full ones. They also are if quick tours cannot show the scenario.
-        checks: the full tours that check the answer of quick ones, after the time is spent; None: as many as fit in.
 
     Attributes:
         answer: the answer so far.
@@ -81,26 +75,16 @@ class SizeSearch:
         ValueError: the map cannot be planned on.
     """
 
-    def __init__(
-        self,
-        opened: OpenedScenario,
-        aim: float,
-        teams: Mapping[int, int] | None = None,
-        *,
-        full: bool = False,
-        checks: int | None = None,
-    ) -> None:
+    def __init__(self, opened: OpenedScenario, aim: float, teams: Mapping[int, int] | None = None) -> None:
         for table, person in opened.scenario.person_tables.items():
             if not person.simulated:
                 raise ScenarioFault(
                     f"{opened.file}: {table}.simulated is false, but tours need a simulated person; remove it"
                 )
-        self._teams, self._checks = teams, USUAL_CHECKS if teams is not None and checks is None else checks
+        self._teams = teams
         self._given = site = BaseSite(opened)
         self.opened, self.reach = opened, site.reach
-        self.answer = SizeAnswer(
-            kind="rough", robots=site.rough.robots, aim=aim, rough=site.rough, quick=not full, base=site.position
-        )
+        self.answer = SizeAnswer(kind="rough", robots=site.rough.robots, aim=aim, rough=site.rough, base=site.position)
         self.answer = self._worded(self.answer)
         self._sites = [site]
         self._search_at(site)
@@ -111,7 +95,6 @@ class SizeSearch:
         """Those that are yet to begin; None until they are planned."""
         self._at_sites: dict[BaseSite, list[TourResult]] = {}
         """The tours by which sites are compared. All have the same team, and the routes of the first site."""
-        self._is_checking, self._checks_begun, self._full_tours = False, 0, list[TourResult]()
         self._budget, self._begun_s = TimeBudget(0.0, 1), 0.0
 
     def run(
@@ -123,8 +106,7 @@ class SizeSearch:
         """Simulate tours on all cores, and return the last answer. Tours are forked, so the caller must run no thread.
 
         Args:
-            seconds: the time to spend. Tours that are not finished by then do not count. Only the full tours of the
-                check may take longer (:data:`launcher.sizing.budget.OVERTIME`).
+            seconds: the time to spend. Tours that are not finished by then do not count.
             tell: gets the answer so far, with its progress, about twice a second.
             is_cancelled: is asked as often. If it says so, the search ends with the answer so far.
 
@@ -136,12 +118,7 @@ class SizeSearch:
             self._sites = find_sites(self._given)
             self._search_at(self._sites[0])
         with _Pool() as pool:
-            while seconds and not is_cancelled():
-                if self._spent_s >= seconds and not self._is_checking:
-                    pool.end_all()
-                    self._running.clear()
-                if self._checks is None and self._spent_s >= (1.0 + 2.0 * OVERTIME) * seconds:
-                    break
+            while self._spent_s < seconds and not is_cancelled():
                 self._fill(pool)
                 if not self._running:
                     break
@@ -189,32 +166,23 @@ class SizeSearch:
         while pool.has_room and (tour := self._propose()) is not None:
             if (ready := self._prepare(tour)) is None:
                 continue
-            quick = self.answer.quick and tour.purpose != "check"
-            pool.begin(tour, partial(run_tour, ready, tour.number, self._routes(tour), quick=quick))
+            pool.begin(tour, partial(run_tour, ready, tour.number, self._routes(tour)))
             self._running.add(tour)
             if tour.purpose == "team":
                 self._allocation.begin(tour.robots)
-            self._checks_begun += tour.purpose == "check"
 
     def _propose(self) -> _Tour | None:
         """The tour that is needed most, if it can be expected to end in time."""
-        if not self._is_checking:
-            tour = self._propose_team()
-            is_due = self._spent_s >= SITES_AFTER * self._budget.seconds or (tour is None and not self._running)
-            if self._site_tours is None and self.answer.teams and is_due:
-                self._site_tours = self._plan_sites()
-            if self._site_tours and self._spent_s < self._budget.seconds:
-                return self._site_tours.pop(0)
-            if tour is not None or self._running:
-                return tour
-            self._is_checking = True
-        return self._propose_check()
+        tour = self._propose_team()
+        is_due = self._spent_s >= SITES_AFTER * self._budget.seconds or (tour is None and not self._running)
+        if self._site_tours is None and self.answer.teams and is_due:
+            self._site_tours = self._plan_sites()
+        if self._site_tours and self._spent_s < self._budget.seconds:
+            return self._site_tours.pop(0)
+        return tour
 
     def _propose_team(self) -> _Tour | None:
         budget, ends_s = self._budget, self._budget.seconds
-        if self.answer.quick and self.answer.teams and self._checks is None:
-            works = [self._work(_Tour("check", self._site, self.answer.robots, n)) for n in range(USUAL_CHECKS)]
-            ends_s -= budget.keep_for_check_s(fmean(works)) if math.isfinite(ends_s) else 0.0
         if (proposed := self._allocation.propose(budget.tours_between(self._spent_s, ends_s))) is None:
             return None
         tour = _Tour("team", self._site, *proposed)
@@ -231,18 +199,6 @@ class SizeSearch:
             for number in range(min(tours, len(own)))
         ]
 
-    def _propose_check(self) -> _Tour | None:
-        answer, budget = self.answer, self._budget
-        tour = _Tour("check", self._site, answer.robots, self._checks_begun)
-        routes = sum(one.robots == answer.robots for one in answer.tours)
-        if not answer.quick or answer.base != self._site.position or tour.number >= routes:
-            return None
-        if self._checks is not None:
-            return tour if tour.number < self._checks else None
-        ends_s = budget.seconds * (1.0 + OVERTIME * (tour.number < budget.cores))
-        fits = self._spent_s + budget.expect_s(self._work(tour), is_check=True) < ends_s
-        return tour if fits and (answer.check is None or answer.check.verdict != "agree") else None
-
     def _prepare(self, tour: _Tour) -> Preparation | None:
         """What the tours of a team at a site share; None if the search has to do without this tour."""
         key = tour.site, tour.robots
@@ -256,10 +212,7 @@ class SizeSearch:
                 if tour.purpose == "team" and not self._rule_out(tour.robots):
                     raise
                 return None
-            if self.answer.quick and (beyond := find_beyond_quick(ready)):
-                self.answer = structs.replace(self.answer, quick=False, beyond_quick=beyond)
-            if self.answer.quick:
-                rehearse_tour(ready)
+            rehearse_tour(ready)
         self._prepared[key] = self._prepared.pop(key)  # the first one is that which was not used for longest
         return self._prepared[key]
 
@@ -284,10 +237,8 @@ class SizeSearch:
 
     def _take(self, tour: _Tour, result: TourResult, took_s: float) -> None:
         self._running.remove(tour)
-        self._budget.note(took_s, self._work(tour), is_check=tour.purpose == "check")
-        if tour.purpose == "check":
-            self._full_tours.append(result)
-        elif tour.purpose == "site":
+        self._budget.note(took_s, self._work(tour))
+        if tour.purpose == "site":
             self._at_sites[tour.site].append(result)
             is_last = not self._site_tours and all(one.purpose != "site" for one in self._running)
             if is_last and (chosen := choose_site([*self._at_sites.values()])):
@@ -312,7 +263,6 @@ class SizeSearch:
             self.answer, kind="simulated", robots=robots, rough=site.rough, teams=sum_up(results),
             covered=float(passed.mean()), tours=tuple(results), base=site.position,
             places=tuple(map(self._describe_site, self._sites)) if len(self._sites) > 1 else (),
-            check=check_by_full(self._full_tours, own),
         )  # fmt: skip
         return self._worded(answer)
 
@@ -334,9 +284,7 @@ class SizeSearch:
     def _progress(self, pool: _Pool) -> float:
         done = 0.0
         if self._teams is not None:
-            ended = len(self.answer.tours) + len(self._full_tours)
-            asked = sum(self._teams.values()) + (self._checks or 0) * self.answer.quick
-            done = (ended + sum(share for share, _ in pool.progress)) / asked
+            done = (len(self.answer.tours) + sum(share for share, _ in pool.progress)) / sum(self._teams.values())
         return round(min(1.0, max(done, self._spent_s / self._budget.seconds)), 3)
 
     def _tour_cost_s(self, pool: _Pool) -> float | None:

@@ -13,7 +13,7 @@ from launcher.sizing.contact import compare_sizes
 from launcher.sizing.remedies import WORTH_SAYING
 from launcher.starter.kinds import WALKING_M_S
 from launcher.starter.storey_starts import describe_shares
-from launcher.wording import LEFT_OUT, counted
+from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.scenario_file.scenario import Scenario
@@ -116,7 +116,7 @@ def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts]) -> Iterator[str]
 
 
 def state_answer(answer: SizeAnswer) -> str:
-    """The answer: the team that is recommended and a larger one, and a warning if full tours disagree."""
+    """The answer: the team that is recommended and a larger one."""
     if not answer.teams:
         return state_rough(answer.rough)
     team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
@@ -141,8 +141,6 @@ def state_answer(answer: SizeAnswer) -> str:
         text += f"; {other.robots} keep {percent(other.contact)} ({span_of(other)})"
     if best != team:
         text += ", but these tours cannot tell the two teams apart"
-    if answer.check is not None and answer.check.verdict == "disagree":
-        text += f". Full tours disagree: they kept {percent(answer.check.full.contact)} ({span_of(answer.check.full)})"
     return f"{text}."
 
 
@@ -158,7 +156,6 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         return
     team = next(one for one in answer.teams if one.robots == answer.robots)
     yield from _judge(answer, team)
-    yield from _judge_check(answer)
     yield from _judge_places(answer)
     if team.pace is not None:
         speed = "" if scenario.agents else f", or {team.pace * scenario.agent.speed_m_s:.2f} m/s"
@@ -168,16 +165,14 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     first = next(one for one in answer.tours if one.robots == team.robots)
     far_end = ", and went to its far end" if first.goals_reached else ", and never got to its far end"
     yield (
-        f"The figure rests on {counted(team.tours, 'quick tour' if answer.quick else 'full tour')} of "
+        f"The figure rests on {counted(team.tours, 'simulated tour')} of "
         f"{team.counted_s:.0f} s in all, which passed {percent(answer.covered)} of the "
         f"{name_whole(answer.rough)}{far_end}."
-        + f" Quick tours are simulated {LEFT_OUT}." * answer.quick
-        + f" Quick tours cannot show {answer.beyond_quick}." * bool(answer.beyond_quick)
     )
     yield from _limits(answer.rough, answer.storeys or ())
     if easier := _find_easier(scenario):
         yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
-    if failed := [one for one in (*answer.tours, *(answer.check.tours if answer.check else ())) if one.failures]:
+    if failed := [one for one in answer.tours if one.failures]:
         yield (
             f"{counted(len(failed), 'tour')} had a failure, first with {counted(failed[0].robots, 'robot')}: "
             f"{'; '.join(failed[0].failures)}."
@@ -250,25 +245,6 @@ def _judge_shortfall(answer: SizeAnswer, aim: str) -> Iterator[str]:
             yield f"More robots {verdict}: {largest.robots} were no better than {smaller.robots}."
     if remedies := [_INSTEAD[one.kind] for one in answer.remedies if one.kind in _INSTEAD]:
         yield f"Try {', or '.join(remedies)}."
-
-
-def _judge_check(answer: SizeAnswer) -> Iterator[str]:
-    """What full tours say about the figure of quick ones."""
-    if (check := answer.check) is None:
-        if answer.quick and answer.finished:
-            yield f"No full tour has checked this figure{', for lack of time' * (answer.ended_by == 'time')}."
-        return
-    verdict = {
-        "agree": "The two agree.",
-        "too_few": "So few full tours can neither confirm nor refute the figure.",
-        "disagree": "The two disagree, so do not rely on the quick figure. Search with full tours alone (--full).",
-    }[check.verdict]
-    stalled = f" In {counted(check.full.stalled, 'full tour')}, the person was held back and did not get to the end."
-    yield (
-        f"As a check, {counted(check.full.tours, 'full tour')} of this team kept {percent(check.full.contact)} "
-        f"({span_of(check.full)}), where quick tours on the same routes kept {percent(check.quick_contact)}."
-        f"{stalled * bool(check.full.stalled)} {verdict}"
-    )
 
 
 def _chosen(answer: SizeAnswer) -> BasePlace:

@@ -15,7 +15,6 @@ from launcher.kernels import warm_up
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.drivers import check_virtual, checked_policy
 from launcher.scenario_file.preparation import Preparation, kernel_parts, make_mission, prepare
-from launcher.simulation.quick_team import QuickTeam, beyond_quick
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from launcher.sizing.answer import LostContact, TourResult
 from launcher.sizing.reach import find_chains
@@ -79,14 +78,13 @@ def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
     return ready
 
 
-def find_beyond_quick(ready: Preparation) -> str:
-    """What the tours of a team have that quick tours cannot show; empty if there is nothing."""
-    return beyond_quick(ready.mission, ready.casting, has_faults=False)
-
-
 def rehearse_tour(ready: Preparation) -> None:
-    """Build and load what a quick tour needs on its first steps, so that the tours that are forked later share it."""
-    simulate(ready.mission, ready.environment, duration_s=REHEARSED_S, casting=ready.casting, quick=True)
+    """Build and load what a tour needs on its first steps, so that the tours that are forked later share it.
+
+    Drivers and other simulators may start threads, which a fork would not survive. So their teams do not rehearse.
+    """
+    if not ready.mission.drivers and ready.casting.scenery.simulator is None:
+        simulate(ready.mission, ready.environment, duration_s=REHEARSED_S, casting=ready.casting)
 
 
 def run_tour(
@@ -94,8 +92,6 @@ def run_tour(
     tour: int,
     routes: Mapping[str, TourRoute],
     tell: Callable[[float], None],
-    *,
-    quick: bool = False,
 ) -> TourResult:
     """Simulate until each person has reached their last goal.
 
@@ -104,12 +100,11 @@ def run_tour(
         tour: its number, which is added to the scenario's seed.
         routes: by the names of the persons who choose their own way.
         tell: is told again and again which share of the tour is done.
-        quick: whether it is a quick tour.
     """
     mission = _with_routes(ready.mission, routes)
     walks = {name: _Walk(route) for name, route in routes.items()}
 
-    def conduct(team: SimulatedTeam | QuickTeam, ends_s: float) -> float:
+    def conduct(team: SimulatedTeam, ends_s: float) -> float:
         while team.time.now_s < ends_s and not all(walk.has_ended for walk in walks.values()):
             team.time.run_until(min(team.time.now_s + STEP_S, ends_s))
             for name, walk in walks.items():
@@ -119,7 +114,7 @@ def run_tour(
 
     trace = simulate(
         mission, ready.environment, duration_s=_longest_s(mission, routes), seed=mission.seed + tour,
-        casting=ready.casting, conduct=conduct, quick=quick,
+        casting=ready.casting, conduct=conduct,
     )  # fmt: skip
     metrics = measure(trace, ready.environment)
     shares = metrics.since_first_deployment or metrics.whole_run

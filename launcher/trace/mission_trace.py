@@ -132,8 +132,6 @@ class MissionTrace:
     radio: RadioModel = field(default_factory=RadioModel)
     seed: int = 0
     """Of the mission; it decides where the radio's shadows fall."""
-    is_quick: bool = False
-    """Whether it is of a quick tour, which has no messages and no elections."""
     is_live: bool = False
     """Whether real processes ran, whose modelled links are either up or down."""
     carried: tuple[tuple[float, str, Carried], ...] = ()

@@ -1,4 +1,4 @@
-"""Campaign: short quick tours that each ask one thing of the robots, over a grid of widths and offsets.
+"""Campaign: short tours that each ask one thing of the robots, over a grid of widths and offsets.
 
     python -m tests.campaigns.manoeuvres
     python -m tests.campaigns.manoeuvres side_door corner --picture breaks.png
@@ -22,7 +22,7 @@ from typing import NamedTuple
 import shapely
 
 from launcher.scenario_file.preparation import prepare
-from tests.campaigns.quick_tour import run_quick_tour
+from tests.campaigns.tour_tracks import run_tour
 from tests.campaigns.tours import Toured, draw_breaks
 
 Point = tuple[float, float]
@@ -134,7 +134,7 @@ def run_manoeuvre(what: tuple[str, float, float]) -> Toured:
     """The manoeuvre of a name, in a corridor of a width, with an offset of the person."""
     with tempfile.TemporaryDirectory() as folder:
         ready = prepare(write_manoeuvre(*what, Path(folder)), lambda _: None)
-    return "{} {} m {:+}".format(*what), ready.environment, run_quick_tour(ready.mission, ready.casting)
+    return "{} {} m {:+}".format(*what), ready.environment, run_tour(ready.mission, ready.casting)
 
 
 def main() -> int:

@@ -1,4 +1,4 @@
-"""Campaign: quick tours of some scenarios, to compare two versions of the steering on paired seeds.
+"""Campaign: tours of some scenarios, to compare two versions of the steering on paired seeds.
 
     python -m tests.campaigns.tours my_tours/*.toml
     python -m tests.campaigns.tours office --seeds 8 --picture breaks.png
@@ -22,7 +22,7 @@ from launcher.scenario_file.ground import read_with_map
 from launcher.scenario_file.preparation import prepare
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from planning.environment import Environment
-from tests.campaigns.quick_tour import Tour, run_quick_tour
+from tests.campaigns.tour_tracks import Tour, run_tour
 
 Toured = tuple[str, Environment, Tour]
 
@@ -36,7 +36,7 @@ def run_one(what: tuple[Path, int, float | None]) -> Toured:
     scenario, ground = read_with_map(file)
     scenario = structs.replace(scenario, planning=structs.replace(scenario.planning, motion="steering"))
     ready = prepare(file, lambda _: None, (scenario, ground))
-    tour = run_quick_tour(structs.replace(ready.mission, seed=ready.mission.seed + more), ready.casting, duration_s)
+    tour = run_tour(structs.replace(ready.mission, seed=ready.mission.seed + more), ready.casting, duration_s)
     name, lengths_s = f"{file.stem}+{more}" if more else file.stem, [lasted_s for _, lasted_s in tour.breaks]
     print(f"{name:26} {tour.share:6.1%} {time.process_time() - begun_s:4.0f} s", lengths_s, *tour.touches, flush=True)
     return name, ready.environment, tour

@@ -1,4 +1,4 @@
-"""How time and memory of a quick tour grow with the area of the floor, the duration, and the number of robots."""
+"""How time and memory of a simulated tour grow with the area of the floor, the duration, and the number of robots."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def measure(size: Size, folder: Path) -> Table:
         file = folder / ("_".join(map(str, row)) + ".toml")
         text = field_conditions(row.floor, *STARTS["office"]).replace("count = 6", f"count = {row.robots}")
         file.write_text(text, encoding="utf-8")
-        with simulator(ROOT, file, quick=True) as simulate:
+        with simulator(ROOT, file) as simulate:
             return simulate(SEED, row.longer * duration_s)
 
     with ThreadPoolExecutor(2) as pool:

@@ -30,8 +30,8 @@ TABLES = (
 )
 """The tables of the manual. They are printed with their aims, and written without them."""
 
-RATIOS = ("quick", "simulation-cost", "live-cost", "growth", "start")
-"""The tables that compare costs: with the full simulation, an earlier commit, or a smaller mission."""
+RATIOS = ("simulation-cost", "live-cost", "growth", "start")
+"""The tables that compare costs: with an earlier commit, or with a smaller mission."""
 
 ONLY_PRINTED = (
     "references", "thesis", "evidence", "building-pairs", "fleet", "doors", "batteries", "faults", "speed", *RATIOS,

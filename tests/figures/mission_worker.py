@@ -1,9 +1,9 @@
 """Simulates missions with the tree that ``PYTHONPATH`` names, and says what each one cost.
 
-    python mission_worker.py SCENARIO [quick]
+    python mission_worker.py SCENARIO
 
 It reads a seed and a duration in seconds from each line, and answers with a line of JSON. It is started by its path,
-and for full missions uses only names that the baseline commit has, too.
+and uses only names that the baseline commit has, too.
 """
 
 import json
@@ -37,12 +37,12 @@ def main() -> None:
     load(parts)
     loaded_mb, loaded_s = peak_memory_mb(), time.process_time()
     ready = prepare(Path(sys.argv[1]), lambda _: None)
-    options = {"quick": True} if "quick" in sys.argv[2:] else {"faults": Timetable(faults=ready.scenario.faults)}
+    faults = Timetable(faults=ready.scenario.faults)
 
     def run(seed: int, duration_s: float) -> dict[str, object]:
         began_s = time.process_time()
         trace = simulate(
-            ready.mission, ready.environment, duration_s=duration_s, seed=seed, casting=ready.casting, **options
+            ready.mission, ready.environment, duration_s=duration_s, seed=seed, casting=ready.casting, faults=faults
         )
         metrics = msgspec.to_builtins(measure(trace, ready.environment))
         return {"processor_s": time.process_time() - began_s, "peak_mb": peak_memory_mb(), "metrics": metrics}

@@ -21,7 +21,7 @@ from planning.environment import Environment
 from tests.benchmarks.simulation_benchmarks import HOSPITAL
 from tests.figures.building_scenarios import IN_HOSPITAL
 from tests.figures.evaluated import FIRST_SEED
-from tests.figures.quick import TOURS
+from tests.figures.scenarios import TOURS
 from tests.figures.table import MissingInput, Size, Table, judged, percent, with_interval
 
 ROBOTS = 4
@@ -37,7 +37,6 @@ TITLES = (
 class Row(NamedTuple):
     name: str
     texts: list[str]
-    is_quick: bool
     least: float
     longest_s: float = np.inf
 
@@ -72,10 +71,10 @@ def keep_staying(trace: MissionTrace, floor: Environment) -> float:
     return float(np.any([links.direct(start, person.positions) for start in starts], axis=0).mean())
 
 
-def run_tour(file: Path, duration_s: float, *, quick: bool) -> Toured:
+def run_tour(file: Path, duration_s: float) -> Toured:
     ready = prepare(file, lambda _: None)
     seed, floor = FIRST_SEED + ready.mission.seed, ready.environment
-    trace = simulate(ready.mission, floor, seed=seed, duration_s=duration_s, casting=ready.casting, quick=quick)
+    trace = simulate(ready.mission, floor, seed=seed, duration_s=duration_s, casting=ready.casting)
     metrics = measure_mission(trace, floor)
     shares, longest_s = counted_shares(metrics)[0], max((one.lasted_s for one in metrics.chain_breaks), default=0.0)
     return Toured(
@@ -91,16 +90,16 @@ def measure(size: Size, folder: Path) -> Table:
     hospital = [in_hospital(tours[0], seed) for seed in range(size.count(4))]
     blind = [f"{text}{thick}gives_signal = false" for text in texts[::2]]
     rows = [
-        Row("as believed, with walls of 7 dB", texts, False, 0.995, 2.0),
-        Row("walls of 12 dB", [text + thick for text in texts], True, 0.98),
-        Row("walls of 12 dB, no signal strengths", blind, True, 0.98),
-        Row("as believed, in the hospital", hospital, True, 0.995, 2.0),
+        Row("as believed, with walls of 7 dB", texts, 0.995, 2.0),
+        Row("walls of 12 dB", [text + thick for text in texts], 0.98),
+        Row("walls of 12 dB, no signal strengths", blind, 0.98),
+        Row("as believed, in the hospital", hospital, 0.995, 2.0),
     ]
     work, duration_s = [(row, text) for row in rows for text in row.texts], size.seconds(90.0)
 
     def run(number: int) -> Toured:
         (file := folder / f"tour{number}.toml").write_text(work[number][1], encoding="utf-8")
-        return run_tour(file, duration_s, quick=work[number][0].is_quick)
+        return run_tour(file, duration_s)
 
     found = list(zip((row.name for row, _ in work), run_seeds(run, range(len(work))), strict=True))
     results = [[one for name, one in found if name == row.name] for row in rows]
@@ -108,7 +107,7 @@ def measure(size: Size, folder: Path) -> Table:
     floors = sorted({one.floor for one in results[0]})
     staying = (f"{name} {percent(mean(one.staying for one in results[0] if one.floor == name))}" for name in floors)
     notes = [
-        f"Missions last {duration_s:g} s. Those of the first row are full tours, and the others quick ones.",
+        f"Missions last {duration_s:g} s.",
         f"In the first row, robots that stay keep these percentages: {', '.join(staying)}.",
     ]
     return Table(TITLES, list(map(_sum_up, rows, results)), notes, _headline(results[0]), failures)

@@ -15,6 +15,9 @@ STARTS: dict[str, tuple[Point, Point]] = {"office": ((1.5, 11.0), (4.5, 10.5))}
 FLOOR12 = SHARED / "maps" / "floors" / "floor12.json"
 """An office floor with a corridor around a core; no part of the project."""
 
+TOURS = SHARED / "inputs" / "tours"
+"""Scenarios of twelve tours on six floors; no part of the project."""
+
 
 def field_conditions(floor: str | Path, base: Point, person: Point, *, ideal: bool = False) -> str:
     """Six robots and a person who tours far rooms at walking pace, and announces nothing.

@@ -32,7 +32,7 @@ TITLES = (
 def run_tour(file: Path, duration_s: float) -> tuple[Metrics, float]:
     ready = prepare(file, lambda _: None)
     mission, floor = ready.mission, ready.environment
-    trace = simulate(mission, floor, seed=mission.seed, duration_s=duration_s, casting=ready.casting, quick=True)
+    trace = simulate(mission, floor, seed=mission.seed, duration_s=duration_s, casting=ready.casting)
     return measure_mission(trace, floor), keep_staying(trace, floor)
 
 

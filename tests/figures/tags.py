@@ -32,7 +32,7 @@ TITLES = (
 
 
 def run_tour(tour: Path, ranging: str, duration_s: float, folder: Path) -> Metrics:
-    """A quick tour with four robots, links by radio, and the building's ranges."""
+    """A tour with four robots, links by radio, and the building's ranges."""
     text = re.sub(r"count = \d+", "count = 4", tour.read_text().replace('map = "', f'map = "{tour.parent}/'))
     text = text.replace('model = "sight"', 'model = "path-loss"\nlinks = "radio"')
     (file := folder / f"{tour.stem}_{len(ranging)}.toml").write_text(
@@ -40,7 +40,7 @@ def run_tour(tour: Path, ranging: str, duration_s: float, folder: Path) -> Metri
     )
     ready = prepare(file, lambda _: None)
     seed, floor = FIRST_SEED + ready.mission.seed, ready.environment
-    trace = simulate(ready.mission, floor, seed=seed, duration_s=duration_s, casting=ready.casting, quick=True)
+    trace = simulate(ready.mission, floor, seed=seed, duration_s=duration_s, casting=ready.casting)
     return measure_mission(trace, floor)
 
 

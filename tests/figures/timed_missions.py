@@ -30,9 +30,9 @@ class TimedMission:
 
 
 @contextmanager
-def simulator(tree: Path, scenario: Path, *, quick: bool = False) -> Iterator[Callable[[int, float], TimedMission]]:
+def simulator(tree: Path, scenario: Path) -> Iterator[Callable[[int, float], TimedMission]]:
     """Yield a function that simulates the scenario with a seed and a duration in seconds."""
-    command = [sys.executable, "-P", WORKER, scenario, *["quick"] * quick]
+    command = [sys.executable, "-P", WORKER, scenario]
     with (
         TemporaryDirectory() as map_cache,
         subprocess.Popen(

@@ -143,26 +143,12 @@ def test_an_evaluation_counts_robots_and_hindsight_at_the_reach(write):
     assert moment_at(trace, 0.5, ready.environment).links == (("base", "robot1"),)
 
 
-def test_a_quick_tour_says_so_everywhere_and_shows_nothing_of_leaders_or_shared_ranges(write, tmp_path):
-    file, page = write(), tmp_path / "quick.html"
-    file.write_text(file.read_text().replace("[robots]", "announces = false\n[robots]"))
-    figures = simulate_scenario(file, quick=True)
-    assert figures.quick and not (figures.reigns or figures.trees or figures.takeovers or figures.messages)
-    assert (figures.estimate.equal, figures.estimate.unshared, figures.estimate.late) == (None, None, None)
-    printed = json.loads(CliRunner().invoke(app, ["simulate", str(file), "--quick", "--json"]).stdout)
-    assert printed["quick"] and printed["missions"][0]["total_distance_m"] == figures.total_distance_m
-    told = CliRunner().invoke(app, ["simulate", str(file), "--quick", "--verbose", "--report", str(page)]).stdout
-    for text in (told, page.read_text()):
-        assert "a quick tour" in text
-        assert not any(words in text for words in ("leaders", "No leader", "a peer lacked", "negotiated"))
-
-
-def test_what_a_quick_tour_cannot_show_is_refused_in_one_sentence(write, tmp_path):
-    with pytest.raises(ScenarioFault, match="leave out on_message or quick"):
-        simulate_scenario(write(), quick=True, on_message=print)
-    for words in (["--loss", "0.1"], ["--console"], ["--faults", "faults.toml"]):
-        done = CliRunner().invoke(app, ["simulate", str(write()), "--quick", *words])
-        assert (done.exit_code, done.stderr.count("\n")) == (2, 1) and f"leave out {words[0]} or" in done.stderr
-    with pytest.raises(ScenarioFault, match="cannot show an auction"):
-        simulate_scenario(write('[planning]\ntopology = "auction"\n'), quick=True, record=tmp_path / "none.rrd")
-    assert not (tmp_path / "none.rrd").exists()
+def test_quick_is_accepted_and_changes_nothing_also_with_faults_and_messages(write):
+    file, heard = write('[[faults]]\nkind = "kill"\nwho = "robot1"\nat_s = 1.0\n'), []
+    figures = simulate_scenario(file, duration_s=2.0, quick=True, on_message=lambda _, one: heard.append(one.sender))
+    assert figures == simulate_scenario(file, duration_s=2.0)
+    assert figures.reigns and not figures.quick and "robot1" in heard
+    done = CliRunner().invoke(app, ["simulate", str(file), "--duration", "2", "--quick", "--json"])
+    printed = json.loads(done.stdout)
+    assert (printed["quick"], printed["missions"][0]["quick"]) == (False, False)
+    assert printed["missions"][0]["total_distance_m"] == figures.total_distance_m

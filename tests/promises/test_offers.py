@@ -18,6 +18,9 @@ from tests.promises.python_offers import describe
 from tests.promises.stored_json import without_news
 
 PINNED = {commit: read_listing((FOLDERS[commit] / "offers.txt").read_text(encoding="utf-8")) for commit in FOLDERS}
+WITHDRAWN = read_listing((FOLDERS["342f85a7"] / "withdrawn.txt").read_text(encoding="utf-8"))
+"""What only the quick tours had: some words of a line, or the whole line if it has none here. No manual has named these
+calls. The key ``check`` of ``size`` could always be null, and now always is."""
 KINDS = sorted({(commit, kind) for commit, listing in PINNED.items() for kind, _ in listing})
 MESSAGES = [
     pytest.param(line, id=f"{commit}-{json.loads(line)['body']['kind']}")
@@ -39,15 +42,28 @@ def _complaints(kind: str, subject: str, earlier: list[str]) -> list[str]:
     return broken_promises(kind, earlier, today)
 
 
+def _still_promised(kind: str, subject: str, words: list[str]) -> list[str]:
+    return [word for word in words if word not in WITHDRAWN.get((kind, subject), ())]
+
+
 @pytest.mark.parametrize(("commit", "kind"), KINDS)
 def test_what_was_offered_still_is(commit: str, kind: str) -> None:
     broken = [
         f"{kind} {subject}: {complaint}"
         for (its_kind, subject), words in PINNED[commit].items()
-        if its_kind == kind
-        for complaint in _complaints(kind, subject, words)
+        if its_kind == kind and WITHDRAWN.get((kind, subject)) != []
+        for complaint in _complaints(kind, subject, _still_promised(kind, subject, words))
     ]
     assert not broken, "\n".join(broken)
+
+
+def test_only_what_is_gone_is_listed_as_withdrawn() -> None:
+    for (kind, subject), words in WITHDRAWN.items():
+        complaints = _complaints(kind, subject, PINNED["342f85a7"][kind, subject])
+        if words:
+            assert {f"{word} is gone" for word in words} <= {*complaints}
+        else:
+            assert complaints[0].startswith("it is gone")
 
 
 @pytest.mark.parametrize("line", MESSAGES)

@@ -15,7 +15,6 @@ const REMEDIES = {
   base: "Move the base station",
   doors: "Check the doors",
   smaller: "Choose smaller robots",
-  full: "Search with full tours",
 };
 
 /** @param {string} id of an input, a select or a button */

@@ -97,7 +97,7 @@ export interface Draft {
 }
 
 export interface Remedy {
-  kind: "heeds" | "faster" | "base" | "doors" | "smaller" | "full" | "time";
+  kind: "heeds" | "faster" | "base" | "doors" | "smaller" | "time";
   time_s: number | null;
 }
 
@@ -108,7 +108,6 @@ export interface Sizing {
   headline: string;
   remarks: string[];
   weak_places: { number: number; position: Point; storey: string }[];
-  quick: boolean;
   places: { position: Point; start: Point; suggested: boolean; chosen: boolean }[];
   remedies: Remedy[];
 }

@@ -50,8 +50,6 @@ export class Editor {
   #naming = null;
   /** @type {"watch" | "size" | null} what was to follow the last saving */
   #then = null;
-  /** Whether the last search was to make full tours only. */
-  #full = false;
   #asksTeam = false;
 
   begin() {
@@ -105,14 +103,14 @@ export class Editor {
       if (!known) part("time").append(new Option(`${time_s / 60} min`, String(time_s)));
       field("time").value = String(time_s);
     }
-    this.#save("size", [], this.#full || kind === "full");
+    this.#save("size");
   }
 
   /** Take the recommended number of robots, and the position of the base station that it holds for. */
   async #adopt() {
     const [count, place] = [this.work?.sizing?.robots ?? null, betterPlace(this.work?.sizing, this.draft?.team)];
     const request = place ? { kind: "answer", base: place.position, start: place.start } : { kind: "robots" };
-    if (await this.send({ ...request, count })) this.#save(null, [], this.#full);
+    if (await this.send({ ...request, count })) this.#save(null);
   }
 
   /** @param {Pick<Answer, "accepted" | "text">} answer */
@@ -259,14 +257,14 @@ export class Editor {
     if (isOpened && this.draft) this.goTo(firstStep(this.draft));
   }
 
-  /** @param {"watch" | "size" | null} then @param {string[]} replaces @param {boolean} full */
-  async #save(then, replaces = [], full = false) {
+  /** @param {"watch" | "size" | null} then @param {string[]} replaces */
+  async #save(then, replaces = []) {
     if (!field("name").reportValidity()) return;
-    [this.#then, this.#full] = [then, full];
+    this.#then = then;
     // Browsers open a tab only at once after a click, so the tab waits for the console.
     const tab = then === "watch" ? window.open("starting.html") : null;
     const [name, time_s] = [field("name").value, Number(field("time").value)];
-    const isDone = await this.send({ kind: "save", name, then, time_s, full, replaces });
+    const isDone = await this.send({ kind: "save", name, then, time_s, replaces });
     if (isDone && this.work?.mission) tab?.location.replace(this.work.mission);
     else tab?.close();
   }
@@ -306,7 +304,7 @@ export class Editor {
     part("back").onclick = () => this.goTo(beside(this.step, -1, this.draft));
     part("watch").onclick = () => this.#save("watch");
     part("size-team").onclick = () => this.#save("size");
-    part("replace").onclick = () => this.#save(this.#then, this.work?.in_the_way, this.#full);
+    part("replace").onclick = () => this.#save(this.#then, this.work?.in_the_way);
     part("finish").onclick = () => this.send({ kind: "do", what: "finish" });
     part("adopt").onclick = () => this.#adopt();
     window.onkeydown = ({ key, ctrlKey, metaKey, target }) => {

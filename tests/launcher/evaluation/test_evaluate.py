@@ -218,15 +218,22 @@ def test_a_policy_that_fails_later_is_marked_and_the_order_stays_as_asked(tmp_pa
 
 
 @pytest.mark.long
-def test_quick_and_full_missions_in_one_folder_are_never_taken_for_each_other(tmp_path: Path) -> None:
-    for words, stored in ((["--quick"], [True]), ([], [True, False]), (["--quick"], [True, False])):
+def test_stored_missions_are_resumed_or_one_sentence_says_why_not(tmp_path: Path) -> None:
+    def resume(*words: str) -> tuple[list[str], list[bool]]:
         done = evaluate(tmp_path, "room1", "--seeds", "1", *words)
         assert done.exit_code == 0, done.output
-        assert [one.quick for one in OutcomeFile(tmp_path / "missions.jsonl").read().values()] == stored
-        for text in (done.output, (tmp_path / "report.html").read_text()):
-            assert ("were quick tours" in text) == bool(words)
         for table in ("missions.csv", "cells.csv"):
             head, row = (tmp_path / table).read_text().splitlines()
-            assert head.endswith(",quick") and row.endswith(f",{len(words)}")
-    (tmp_path / "missions.jsonl").write_text(re.sub(',"quick":[a-z]+', "", (tmp_path / "missions.jsonl").read_text()))
-    assert [one.quick for one in OutcomeFile(tmp_path / "missions.jsonl").read().values()] == [False, False]
+            assert head.endswith(",quick") and row.endswith(",0")
+        reasons = re.findall(r"repeats 1 mission on room1 that .* holds, because (.*)\.", done.stderr)
+        return reasons, [one.quick for one in OutcomeFile(file).read().values()]
+
+    file = tmp_path / "missions.jsonl"
+    assert resume("--quick") == resume() == ([], [False])
+    earlier = json.loads(file.read_text()) | {"state": "of another version"}
+    file.write_text(json.dumps(earlier | {"quick": True}) + "\n")
+    assert resume("--quick") == (["Sightline no longer makes quick tours, whose figures differ"], [True, False])
+    assert resume("--quick") == ([], [True, False])
+    del earlier["quick"]
+    file.write_text(json.dumps(earlier) + "\n")
+    assert resume() == (["Sightline, the scenario or the policy has changed since"], [False, False])

@@ -1,4 +1,4 @@
-"""Teams with links by radio, in the full simulation: their orders arrive, they learn, and they move in time."""
+"""Teams with links by radio, in a simulation: their orders arrive, they learn, and they move in time."""
 
 from __future__ import annotations
 

@@ -18,11 +18,11 @@ BY_RADIO = (
 )
 
 
-def run(folder, duration_s, *changes, quick=True):
+def run(folder, duration_s, *changes):
     """The trace, the figures, and the layers that each body has been in, in their order."""
     ready = prepare(write(folder, *changes), lambda _: None)
     floor = ready.environment
-    trace = simulate(ready.mission, floor, duration_s=duration_s, casting=ready.casting, quick=quick)
+    trace = simulate(ready.mission, floor, duration_s=duration_s, casting=ready.casting)
     figures = measure(trace, floor)
     assert (figures.failures, figures.errors) == ((), 0)
     layers = {one.peer: floor.building.layers_of(one.positions) for one in trace.trails}
@@ -30,7 +30,7 @@ def run(folder, duration_s, *changes, quick=True):
 
 
 def test_by_sight_the_person_waits_at_the_top_until_a_robot_has_climbed(tmp_path):
-    trace, figures, layers = run(tmp_path, 36.0, *RANGED, "barometer = true", "heeds = true", quick=False)
+    trace, figures, layers = run(tmp_path, 36.0, *RANGED, "barometer = true", "heeds = true")
     assert layers["agent"] == [0, 2, 1]
     assert [0, 2, 1] in [layers[f"robot{number}"] for number in range(1, 5)]
     assert figures.shared_flights == 0 and figures.estimate.contained == 1.0
@@ -50,7 +50,7 @@ def test_a_robot_on_wheels_takes_the_person_over_upstairs(tmp_path):
 def test_a_person_rides_the_lift_and_the_robots_stay_out_of_it(tmp_path):
     lift = STAIRS, "[[lifts]]\noutline = [[2, -1.5], [3.5, -1.5], [3.5, 0.3], [2, 0.3]]\n"
     starts = "count = 4", 'starts = [[2.0, 3.0], [5.0, 4.0, "first"]]'
-    _, figures, layers = run(tmp_path, 24.0, *RANGED, *BY_RADIO, *lift, *starts, quick=False)
+    _, figures, layers = run(tmp_path, 24.0, *RANGED, *BY_RADIO, *lift, *starts)
     assert (layers["agent"], layers["robot1"], figures.lift_entries) == ([0, 1], [0], 0)
     assert (figures.estimate.contained, figures.estimate.sure_and_wrong) == (1.0, 0)
 
@@ -58,7 +58,7 @@ def test_a_person_rides_the_lift_and_the_robots_stay_out_of_it(tmp_path):
 def test_scanners_correct_the_map_of_an_upper_storey_for_a_person_who_announces_the_way(tmp_path):
     cart = "[radio]", '[[world.things]]\nbox = [4.0, 5.0, 5.0, 6.0, "first"]\n[radio]'
     team = "count = 4", "count = 3\nscanner = true\nspeed_m_s = 1.5"
-    trace, _, layers = run(tmp_path, 45.0, *cart, *team, quick=False)
+    trace, _, layers = run(tmp_path, 45.0, *cart, *team)
     assert layers["agent"] == [0, 2, 1]
     found = [area.outline[0] for area in trace.corrections[-1][1].areas if area.kind == "obstacle"]
     assert any(abs(x - 1013.5) < 1.0 and abs(y - 5.5) < 1.0 for x, y in found)

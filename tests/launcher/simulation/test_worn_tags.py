@@ -60,15 +60,15 @@ def in_hall(folder, more):
 def test_no_robot_drives_into_the_person_and_the_position_is_near(tmp_path, name, tag):
     file = write_manoeuvre(name, 1.2, 0.0, tmp_path)
     file.write_text(f'{file.read_text()}{BUILDING}tag = "{tag}"\n')
-    _, estimate = run(file, quick=True)
+    _, estimate = run(file)
     assert estimate.error_median_m < 1.0 and estimate.longest_miss_s <= 1.0
 
 
 def test_an_escort_on_the_flank_keeps_the_set_smaller(tmp_path, monkeypatch):
     file = in_hall(tmp_path, 'tag = "helmet"')
-    _, spread = run(file, quick=True, duration_s=18.0)
+    _, spread = run(file, duration_s=18.0)
     monkeypatch.setattr(pilot, "find_flank", lambda *_: None)
-    _, in_file = run(file, quick=True, duration_s=18.0)
+    _, in_file = run(file, duration_s=18.0)
     assert spread.area_median_m2 < 0.8 * in_file.area_median_m2
 
 
@@ -79,14 +79,14 @@ def test_the_planner_prefers_goals_that_range_the_person_from_another_side(tmp_p
     )
     file = in_hall(tmp_path, 'tag = "helmet"')
     file.write_text(file.read_text().replace("count = 4", "starts = [[3.5, 6.0]]"))
-    run(file, quick=True, duration_s=2.5)
+    run(file, duration_s=2.5)
     goals, costs = seen[-1]
     aside_m = np.abs(goals[:, 1] - 6.0)  # the base station and the person stand on this line
     assert costs[aside_m > 1.5].mean() < costs[aside_m < 0.5].mean()
 
 
 def test_robots_come_to_rest_around_a_person_who_stands(tmp_path):
-    trace, _ = run(in_hall(tmp_path, 'tag = "body"'), quick=True, duration_s=54.0)
+    trace, _ = run(in_hall(tmp_path, 'tag = "body"'), duration_s=54.0)
     assert np.median([one.area_m2 for time_s, _, one in trace.estimates if time_s > 42.0]) < 5.0
     for trail in trace.trails:
         assert np.hypot(*np.diff(trail.positions[trail.times_s > 42.0], axis=0).T).sum() < 1.0, trail.peer

@@ -8,6 +8,7 @@ import math
 import multiprocessing
 import re
 import shlex
+import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -50,7 +51,7 @@ def sightline(*words: str) -> Result:
 
 @pytest.mark.long
 def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeats_that() -> None:
-    done = sightline("size", "<i>.toml", "--teams", "1x1,3x1", "--checks", "1", "--json-lines")
+    done = sightline("size", "<i>.toml", "--teams", "1x1,3x1", "--json-lines")
     assert done.exit_code == 0, done.output
     first, *_, last = lines = [json.loads(line) for line in done.stdout.splitlines()]
     assert (first["kind"], first["rough"]["chain"], first["teams"]) == ("rough", 2, [])
@@ -71,32 +72,29 @@ def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeat
     assert html.escape(last["headline"]) in page and 'class="floor"' in page
     assert not re.search("<script|<i>.toml|<b>floor|https?:", page)
     command = shlex.split(html.unescape(re.findall("<pre>(.*?)</pre>", page)[-1]))
-    assert command == ["sightline", "size", "<i>.toml", "--checks", "1", "--teams", "1x1,3x1"]
-    assert last["quick"] and last["check"]["full"]["tours"] == 1 and "checked by full tours" in page
-    again = json.loads(sightline(*command[1:3], "--checks", "0", "--teams", "1x1", "--json").stdout)
+    assert command == ["sightline", "size", "<i>.toml", "--teams", "1x1,3x1"]
+    again = json.loads(sightline(*command[1:3], "--teams", "1x1", "--json").stdout)
     assert again["tours"] == [alone]
     assert again["weak_places"][0]["room"] == ROOM
     page = Path("runs/size.html").read_text()
     assert f"<li>in {html.escape(ROOM)} at (" in page and "<script" not in page
 
 
-def make_up_tours(
-    monkeypatch: pytest.MonkeyPatch, share: Callable[[int, Point, bool], float], most: int = 40, beyond: str = ""
-) -> None:
-    """Replace the simulation. ``share`` gives the contact by the robots, the base station, and whether it is quick."""
+def make_up_tours(monkeypatch: pytest.MonkeyPatch, share: Callable[[int, Point], float], most: int = 40) -> None:
+    """Replace the simulation. ``share`` gives the contact by the robots and the base station."""
 
     def prepare(opened: OpenedScenario, robots: int) -> tuple[int, Point]:
         if robots > most:
             raise ScenarioFault("no room")
         return robots, opened.scenario.base.position
 
-    def run(ready: tuple[int, Point], tour: int, *_: object, quick: bool) -> TourResult:
-        contact = share(*ready, quick)
+    def run(ready: tuple[int, Point], tour: int, *_: object) -> TourResult:
+        contact = share(*ready)
         lost = range(round(200 * (1.0 - contact)))
         breaks = tuple(LostContact(at_s=20.0 * n, lasted_s=5.0, position=(7.0, 5.0)) for n in lost)
         return TourResult(robots=ready[0], tour=tour, counted_s=1000.0, contact=contact, breaks=breaks)
 
-    made_up = {"prepare_team": prepare, "run_tour": run, "find_beyond_quick": lambda _: beyond, "rehearse_tour": id}
+    made_up = {"prepare_team": prepare, "run_tour": run, "rehearse_tour": id}
     for name, function in made_up.items():
         monkeypatch.setattr(f"launcher.sizing.search.{name}", function)
     monkeypatch.setattr("os.sched_getaffinity", lambda _: {0})
@@ -107,24 +105,23 @@ def test_the_search_goes_up_to_the_largest_team_that_has_room(monkeypatch: pytes
     answer = SizeSearch(open_scenario("<i>.toml"), 0.95).run(math.inf)
     assert (answer.robots, answer.ended_by, answer.weak_places, answer.places) == (6, "answer", (), ())
     assert [team.robots for team in answer.teams][-3:] == [4, 5, 6]
-    assert answer.check is not None and (answer.check.full.robots, answer.check.verdict) == (6, "agree")
 
 
-def test_full_tours_that_disagree_reach_the_headline_and_have_a_remedy(monkeypatch: pytest.MonkeyPatch) -> None:
-    make_up_tours(monkeypatch, lambda _robots, _base, quick: 1.0 if quick else 0.8)
-    answer = SizeSearch(open_scenario("<i>.toml"), 0.95).run(math.inf)
-    assert "Full tours disagree: they kept 80 %" in answer.headline
-    assert [one.kind for one in answer.remedies] == ["full"]
-    again = json.loads(sightline("size", "<i>.toml", "--full", "--teams", "3x2", "--json").stdout)
-    assert (again["quick"], again["check"], again["teams"][0]["contact"]) == (False, None, 0.8)
-    assert "--full" in again["command"]
+def test_the_options_and_keys_of_quick_tours_stay_and_mean_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+    make_up_tours(monkeypatch, lambda *_: 0.8)
+    answer = json.loads(sightline("size", "<i>.toml", "--full", "--checks", "2", "--teams", "3x2", "--json").stdout)
+    assert (answer["quick"], answer["beyond_quick"], answer["check"]) == (False, "", None)
+    assert [(team["tours"], team["contact"]) for team in answer["teams"]] == [(2, 0.8)]
+    assert answer["command"].endswith(".toml' --teams 3x2")
+    assert "rests on 2 simulated tours" in " ".join(answer["remarks"])
 
 
-def test_what_quick_tours_cannot_show_gets_full_ones_and_a_word(monkeypatch: pytest.MonkeyPatch) -> None:
-    make_up_tours(monkeypatch, lambda _robots, _base, quick: 0.5 if quick else 1.0, beyond="an auction")
-    answer = SizeSearch(open_scenario("<i>.toml"), 0.95).run(math.inf)
-    assert (answer.quick, answer.check, answer.teams[0].contact) == (False, None, 1.0)
-    assert "Quick tours cannot show an auction." in " ".join(answer.remarks)
+def test_a_tour_that_outlasts_the_time_is_ended_and_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
+    make_up_tours(monkeypatch, lambda *_: time.sleep(60.0))
+    answer = SizeSearch(open_scenario("<i>.toml"), 0.95).run(0.3)
+    assert (answer.ended_by, answer.tours) == ("time", ())
+    assert "no tour was finished" in " ".join(answer.remarks)
+    assert not multiprocessing.active_children()
 
 
 @pytest.mark.parametrize("is_best", [False, True])
@@ -134,7 +131,7 @@ def test_a_suggested_position_is_compared_with_others_and_the_command_repeats_th
     first = (1.0, 1.0)
     text = Path("<i>.toml").read_text().replace("[agent]", "suggested = [1.0, 1.0]\n[agent]")
     Path("<i>.toml").write_text(text)
-    make_up_tours(monkeypatch, lambda _robots, base, _quick: 1.0 if (base == first) == is_best else 0.9)
+    make_up_tours(monkeypatch, lambda _robots, base: 1.0 if (base == first) == is_best else 0.9)
     answer = json.loads(sightline("size", "<i>.toml", "--json").stdout)
     (chosen,) = (place for place in answer["places"] if place["chosen"])
     assert chosen["suggested"] == is_best and answer["base"] == chosen["position"] and not chosen["in_swing"]
@@ -196,7 +193,6 @@ def test_map_gives_the_rough_answer_of_size_and_keeps_the_counts_for_those_who_a
         (["--teams", "6"], "write 6x3,8x2"),
         (["--teams", "41x1"], "up to 40"),
         (["--base", "12,1"], "the base station"),
-        (["--full", "--checks", "2"], "leave out one"),
         (["--aim", "0.95"], "50 to 100 percent"),
         (["--report", "absent/size.html"], "no folder absent"),
         (["--profile", "jackal"], "under [robots]"),

@@ -16,7 +16,7 @@ from launcher.sizing.allocation import NARROW, TourAllocation, recommend
 from launcher.sizing.answer import LostContact, RoughAnswer, SizeAnswer, TourResult
 from launcher.sizing.bases import choose_site
 from launcher.sizing.budget import TimeBudget
-from launcher.sizing.contact import bound_loss, check_by_full, sum_up
+from launcher.sizing.contact import bound_loss, sum_up
 from launcher.sizing.remedies import find_remedies
 from launcher.sizing.sentences import explain_answer, state_answer
 
@@ -187,38 +187,14 @@ def test_a_team_that_surely_reaches_the_aim_gets_tours_until_its_interval_is_nar
     assert team.robots == 5 and team.high - team.low <= NARROW and team.tours < 15
 
 
-def test_full_tours_confirm_only_if_they_are_enough_and_refute_in_the_headline() -> None:
-    quick = tours_of(5, *[1.0] * 20)
-    for shares, verdict, words in (
-        ([1.0] * 2, "too_few", "neither confirm nor refute"),
-        ([0.9], "too_few", "1 full tour of this team kept 90 %"),
-        ([1.0] * 8, "agree", "The two agree"),
-        ([0.7, 0.9, 0.8, 0.85], "disagree", "Full tours disagree: they kept 81 %"),
-    ):
-        check = check_by_full(tours_of(5, *shares), quick)
-        assert check is not None and check.verdict == verdict
-        text = said(quick, quick=True, check=check)
-        assert words in text and "20 quick tours" in text and ("--full" in text) == (verdict == "disagree")
-    assert "No full tour has checked" in said(quick, quick=True, finished=True)
-
-
 def test_tours_overrule_the_ranking_of_positions_only_if_they_are_clear() -> None:
     first = tours_of(5, 0.8, 0.9, 0.7)
     assert choose_site([first, tours_of(5, 1.0, 0.85), []]) == 0
     assert choose_site([first, tours_of(5, 1.0, 0.85), tours_of(5, 0.9, 1.0, 0.81)]) == 2
 
 
-@pytest.mark.parametrize(
-    ("tour_s", "sites", "kept_s"), [(1.0, [8, 8], 10.8), (9.0, [2, 2], 24.0), (30.0, [], 40.0), (45.0, [], 0.0)]
-)
-def test_dear_tours_leave_no_time_for_other_positions_or_a_check(tour_s: float, sites: list, kept_s: float) -> None:
+@pytest.mark.parametrize(("tour_s", "sites"), [(1.0, [8, 8]), (9.0, [2, 2]), (30.0, [])])
+def test_dear_tours_leave_no_time_for_other_positions(tour_s: float, sites: list) -> None:
     budget = TimeBudget(120.0, 2)
-    budget.note(tour_s, 1.0, is_check=False)
-    assert (budget.share_among_sites(2), budget.keep_for_check_s(1.0)) == (sites, pytest.approx(kept_s))
-
-
-@pytest.mark.parametrize("tours", [1, 2, 6])
-def test_full_tours_of_the_same_true_contact_seldom_disagree(tours: int) -> None:
-    chance = np.random.default_rng(tours)
-    trials = ([[random_tour(5, n, 0.97, chance) for n in range(many)] for many in (tours, 20)] for _ in range(200))
-    assert np.mean([check_by_full(*trial).verdict == "disagree" for trial in trials]) <= 0.05
+    budget.note(tour_s, 1.0)
+    assert budget.share_among_sites(2) == sites

@@ -81,7 +81,7 @@ def test_a_route_counts_stairs_and_a_lift_and_weak_places_name_their_storey(tmp_
 @pytest.mark.processes
 def test_a_tour_goes_upstairs_and_all_its_positions_are_in_the_halls(tmp_path: Path) -> None:
     report = tmp_path / "size.html"
-    words = "size", write_halls(tmp_path, STRAIGHT), "--teams", "2x1", "--checks", 0, "--json", "--report", report
+    words = "size", write_halls(tmp_path, STRAIGHT), "--teams", "2x1", "--json", "--report", report
     answer = json.loads(run(*words))
     (tour,) = answer["tours"]
     assert tour["storeys"][:3] == ["low", "stairs from low to high", "high"] and tour["goals_reached"]
@@ -113,7 +113,7 @@ def test_evaluate_compares_the_policies_that_can_plan_in_a_building(tmp_path: Pa
     words = "evaluate", write_halls(tmp_path, STRAIGHT), "--output", tmp_path, "--robots", "k", "--seeds", 1
     assert "'thesis' plans on one floor" in run(*words, "--policies", "foresight,thesis", status=2)
     assert "leave out +hidden" in run(*words, "--behaviours", "tour+hidden", status=2)
-    run(*words, "--duration", 15, "--quick", "--behaviours", "tour+announces")
+    run(*words, "--duration", 15, "--behaviours", "tour+announces")
     outcomes = [json.loads(line) for line in (tmp_path / "missions.jsonl").read_text().splitlines()]
     assert {one["policy"] for one in outcomes} == {"foresight", "convoy"}
     assert all((one["hindsight"], one["at_most"]) == (one["chain"], 1.0) for one in outcomes)

@@ -1,4 +1,4 @@
-"""Runs a quick tour, and puts its tracks on one grid of times, for campaigns that draw and count."""
+"""Simulates a tour, and puts its tracks on one grid of times, for campaigns that draw and count."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from planning.environment.connectivity import component_labels
 
 @dataclass
 class Tour:
-    """What came of a quick tour. Arrays have a row for each control period."""
+    """What came of a tour. Arrays have a row for each control period."""
 
     mission: Mission
     places: dict[str, np.ndarray]
@@ -61,9 +61,9 @@ class Tour:
         return Counter(state.driving.limit for states in self.reports.values() for state in states)
 
 
-def run_quick_tour(mission: Mission, casting: Casting, duration_s: float | None = None) -> Tour:
+def run_tour(mission: Mission, casting: Casting, duration_s: float | None = None) -> Tour:
     """Run a mission whose robots steer themselves. Equal arguments give equal tours."""
-    trace = simulate(mission, casting.environment, casting=casting, duration_s=duration_s, quick=True)
+    trace = simulate(mission, casting.environment, casting=casting, duration_s=duration_s)
     times_s = np.arange(round(trace.duration_s * mission.control_hz)) / mission.control_hz
     places = {
         trail.peer: np.column_stack([np.interp(times_s, trail.times_s, axis) for axis in trail.positions.T])
