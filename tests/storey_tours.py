@@ -69,7 +69,8 @@ def _describe(data: Path, name: str, seed: int, person: str, robots: str) -> str
         text += f"[[stairs]]\nends = {[[*foot, STOREYS[number]], [*head, STOREYS[number + 1]]]}\n"
     text += f"[base]\nposition = {[*building.base]}\n[agent]\nstart = {[*building.start]}\n{person}\n"
     text += "announces = false\nspeed_m_s = 1.3\nradius_m = 0.17\n"
-    return text + f'[robots]\n{robots}\nspeed_m_s = 1.5\nradius_m = 0.17\nbody = "differential"\npose_noise_m = 0.02\n'
+    text += f"[robots]\n{robots}\nspeed_m_s = 1.5\nradius_m = 0.17\n"
+    return text + 'body = "differential"\nscanner = true\npose_noise_m = 0.02\n'
 
 
 @cache

@@ -62,7 +62,7 @@ def _robots(scenario: Scenario) -> Iterator[str]:
     pose = f"{100.0 * robots.pose_noise_m:g} cm of noise in their poses" if robots.pose_noise_m else "exact poses"
     yield (
         f"They drive at up to {robots.speed_m_s:g} m/s, with a radius of {robots.radius_m:g} m, {body}"
-        f"{', laser scanners' * robots.scanner} and {pose}. They need doors wider than "
+        f", {'laser scanners' if robots.scanner else 'no scanners'} and {pose}. They need doors wider than "
         f"{scenario.door_width_m:.2f} m."
     )
     for name, table in scenario.own.items():

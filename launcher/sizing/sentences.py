@@ -172,6 +172,8 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     yield from _limits(answer.rough, answer.storeys or ())
     if easier := _find_easier(scenario):
         yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
+    if not scenario.robots.scanner:
+        yield "The scenario's robots have no scanners, unlike those of field conditions (scanner = true)."
     if failed := [one for one in answer.tours if one.failures]:
         yield (
             f"{counted(len(failed), 'tour')} had a failure, first with {counted(failed[0].robots, 'robot')}: "

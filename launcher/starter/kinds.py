@@ -92,7 +92,7 @@ class OfferedKind:
 GENERIC: Final = OfferedKind(
     "generic",
     "Small wheeled robot",
-    {"speed_m_s": 1.5, "radius_m": 0.17, "body": "differential", "pose_noise_m": POSE_NOISE_M},
+    {"speed_m_s": 1.5, "radius_m": 0.17, "body": "differential", "scanner": True, "pose_noise_m": POSE_NOISE_M},
 )
 """The robot of field conditions."""
 

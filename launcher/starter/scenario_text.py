@@ -24,7 +24,7 @@ _COMMENT_AT: Final = 26
 
 _COMMENTS: Final = {
     "profile": "sets size, speed, braking and margins; a key of your own overrides it",
-    "scanner": "a laser scanner, which lets a robot pass narrower doors",
+    "scanner": "a laser scanner, which sees what the plan lacks",
     "body": "two driven wheels",
     "climbs": "they take stairs, and never a lift",
     "pose_noise_m": "standard deviation of the simulated localisation",

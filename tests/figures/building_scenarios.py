@@ -101,7 +101,7 @@ def _paired(plan: Path, truth: Path, starts: Starts, folder: Path, *, robots: in
 
 
 def _team(floor: Path, starts: Starts, *, robots: int, heeds: bool) -> str:
-    text = field_conditions(floor, *starts).replace("count = 6", f"count = {robots}")
+    text = field_conditions(floor, *starts, scanners=False).replace("count = 6", f"count = {robots}")
     return text.replace("[robots]", f"heeds = {str(heeds).lower()}\n[robots]")
 
 

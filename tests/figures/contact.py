@@ -38,7 +38,7 @@ class Row(NamedTuple):
 ROWS = {
     FIELD: Row(16),
     IDEAL: Row(4, ideal=True),
-    "field conditions, in stages": Row(2, motion="stages"),
+    "field conditions without scanners, in stages": Row(2, motion="stages"),
     "field conditions, policy `convoy`": Row(1, policy="convoy"),
     "field conditions, policy `thesis`": Row(1, policy="thesis"),
 }
@@ -46,7 +46,8 @@ ROWS = {
 
 def tour_from_far_room(name: str, row: Row) -> str:
     """The scenario of a row on a packaged map. The person hardly rests."""
-    text = field_conditions(name, *FAR_ROOMS[name], ideal=row.ideal).replace("[robots]", "pause_s = 1\n[robots]")
+    text = field_conditions(name, *FAR_ROOMS[name], ideal=row.ideal, scanners=row.motion != "stages")
+    text = text.replace("[robots]", "pause_s = 1\n[robots]")
     return f'{text}[planning]\nmotion = "{row.motion}"\n'
 
 

@@ -19,7 +19,7 @@ TEAMS = {"with their whole margin, outside the rooms": "door_margin_m = 0.2\n", 
 def measure(size: Size, folder: Path) -> Table:
     duration_s, file, cells = size.seconds(60.0), folder / "doors.toml", {}
     for team, keys in TEAMS.items():
-        jackals = f'profile = "jackal"\nscanner = true\n{keys}'
+        jackals = f'profile = "jackal"\n{keys}'
         file.write_text(on_floor12().replace("speed_m_s = 1.5\nradius_m = 0.17\n", jackals), encoding="utf-8")
         floor = read_floor(str(file))
         walk = Walk("tour", "tour", announces=False, ratio=floor.scenario.agent.speed_m_s / 2.0)
@@ -32,7 +32,7 @@ def measure(size: Size, folder: Path) -> Table:
         for team, shares, gain in zip(TEAMS, (outside, inside), ("", gains), strict=True)
     ]
     note = (
-        "Field conditions on `floor12`, whose doors are 1 m wide, with six Jackals that have scanners. "
+        "Field conditions on `floor12`, whose doors are 1 m wide, with six Jackals. "
         f"Missions last {duration_s:g} s, and their seeds begin at {FIRST_SEED}."
     )
     return Table(TITLES, rows, [note], failures=failures_of([one for team in TEAMS for one in found[team]]))

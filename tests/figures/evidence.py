@@ -28,7 +28,8 @@ TITLES = (
 def measure(size: Size, folder: Path) -> Table:
     if not AS_IT_IS.exists():
         raise MissingInput("SIGHTLINE_DATA has no inputs/missions/floor12_as_it_is.json")
-    heard = f"{on_floor12()}[world]\nmap = '{AS_IT_IS}'\n"
+    # Without scanners the plan stays wrong, so only what the peers measure can tell of a break.
+    heard = f"{on_floor12(scanners=False)}[world]\nmap = '{AS_IT_IS}'\n"
     ranged = heard.replace('[radio]\nmodel = "sight"', "[ranging]\nneeds_sight = true")
     rows, duration_s = [], size.seconds(60.0)
     for name, text in (("heard: the radio ends at walls", heard), ("ranged: the radio is ideal", ranged)):

@@ -21,7 +21,7 @@ from planning.environment import Environment
 from tests.benchmarks.simulation_benchmarks import HOSPITAL
 from tests.figures.building_scenarios import IN_HOSPITAL
 from tests.figures.evaluated import FIRST_SEED
-from tests.figures.scenarios import TOURS
+from tests.figures.scenarios import TOURS, read_tour
 from tests.figures.table import MissingInput, Size, Table, judged, percent, with_interval
 
 ROBOTS = 4
@@ -52,7 +52,7 @@ class Toured(NamedTuple):
 
 
 def by_radio(tour: Path) -> str:
-    text = tour.read_text(encoding="utf-8").replace('map = "', f'map = "{tour.parent}/')
+    text = read_tour(tour)
     return re.sub(r"count = \d+", f"count = {ROBOTS}", text).replace('model = "sight"', BY_RADIO) + "\n"
 
 

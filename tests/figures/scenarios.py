@@ -19,16 +19,20 @@ TOURS = SHARED / "inputs" / "tours"
 """Scenarios of twelve tours on six floors; no part of the project."""
 
 
-def field_conditions(floor: str | Path, base: Point, person: Point, *, ideal: bool = False) -> str:
+def field_conditions(
+    floor: str | Path, base: Point, person: Point, *, ideal: bool = False, scanners: bool = True
+) -> str:
     """Six robots and a person who tours far rooms at walking pace, and announces nothing.
 
     Args:
         floor: name or file of the map.
         base: where the base station stands.
         person: where the person starts.
-        ideal: exact discs and a radio that passes walls, instead of wheels, noisy poses and a radio that ends at walls.
+        ideal: exact discs without scanners, and a radio that passes walls, instead of wheels, noisy poses and a radio
+            that ends at walls.
+        scanners: whether the robots on wheels have them. Only a comparison or the motion in stages does without.
     """
-    field = 'body = "differential"\npose_noise_m = 0.02\n[radio]\nmodel = "sight"\n'
+    field = "scanner = true\n" * scanners + 'body = "differential"\npose_noise_m = 0.02\n[radio]\nmodel = "sight"\n'
     return f"""\
 map = '{floor}'
 [base]
@@ -45,8 +49,14 @@ radius_m = 0.17
 {"" if ideal else field}"""
 
 
-def on_floor12() -> str:
+def read_tour(file: Path) -> str:
+    """The scenario of one of the `TOURS` under field conditions, for any folder. Its file lacks the scanners."""
+    text = file.read_text(encoding="utf-8").replace('map = "', f'map = "{file.parent}/')
+    return text.replace("[robots]", "[robots]\nscanner = true")
+
+
+def on_floor12(*, scanners: bool = True) -> str:
     """Field conditions on `FLOOR12`."""
     if not FLOOR12.exists():
         raise MissingInput("SIGHTLINE_DATA has no maps/floors/floor12.json")
-    return field_conditions(FLOOR12, (2.0, 6.0), (5.0, 6.0))
+    return field_conditions(FLOOR12, (2.0, 6.0), (5.0, 6.0), scanners=scanners)

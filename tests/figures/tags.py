@@ -13,10 +13,9 @@ from launcher.scenario_file.preparation import prepare
 from launcher.simulation import simulate
 from launcher.simulation.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED
+from tests.figures.scenarios import TOURS, read_tour
 from tests.figures.table import MissingInput, Size, Table, judged, percent
 from tests.places import SHARED
-
-TOURS = SHARED / "inputs" / "tours"
 
 ROWS = {
     "helmet": ('tag = "helmet"', 1, 5.0),
@@ -33,7 +32,7 @@ TITLES = (
 
 def run_tour(tour: Path, ranging: str, duration_s: float, folder: Path) -> Metrics:
     """A tour with four robots, links by radio, and the building's ranges."""
-    text = re.sub(r"count = \d+", "count = 4", tour.read_text().replace('map = "', f'map = "{tour.parent}/'))
+    text = re.sub(r"count = \d+", "count = 4", read_tour(tour))
     text = text.replace('model = "sight"', 'model = "path-loss"\nlinks = "radio"')
     (file := folder / f"{tour.stem}_{len(ranging)}.toml").write_text(
         f'{text}\n[ranging]\n{ranging}\nsimulated = {{ model = "building" }}\n'

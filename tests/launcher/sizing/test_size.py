@@ -212,6 +212,15 @@ def test_what_a_forked_mission_raises_reaches_the_caller() -> None:
             pool.wait(60.0)
 
 
+def test_robots_on_a_bare_map_have_scanners_and_those_of_a_scenario_are_as_it_says(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    make_up_tours(monkeypatch, lambda *_: 1.0)
+    bare, own = (json.loads(sightline("size", one, "--teams", "3x1", "--json").stdout) for one in (FLOOR, "<i>.toml"))
+    assert "laser scanners" in bare["assumed"]["robots"][0] and "scanners" not in " ".join(bare["remarks"])
+    assert "no scanners" in own["assumed"]["robots"][0] and "have no scanners" in " ".join(own["remarks"])
+
+
 def test_the_answer_is_for_the_radio_that_the_user_has() -> None:
     office = str(maps.path("office"))
     answers = [
