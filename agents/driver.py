@@ -2,7 +2,7 @@
 
 Implement :class:`Driver` for a robot of your own, and name it in a scenario (docs/drivers.md). :class:`RobotDriver` is
 how a peer sees any body: the built-in :class:`DiscDriver`, or yours behind
-:class:`agents.hardware.guarded.GuardedDriver`, which believes nothing unchecked.
+:class:`agents.hardware.checked_driver.CheckedDriver`, which believes nothing unchecked.
 """
 
 from __future__ import annotations
@@ -281,6 +281,14 @@ class SensingDriver(Protocol):
 
     def scan(self) -> Scanned | None:
         """The newest scan; None if there is none since the last call."""
+
+
+@runtime_checkable
+class RidingBody(Protocol):
+    """A simulated body that a lift can carry."""
+
+    def ride(self, to: Point) -> None:
+        """Be at the same place of a lift on another storey; metres."""
 
 
 class DiscDriver:

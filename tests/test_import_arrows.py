@@ -48,7 +48,7 @@ MAY_USE = {
     # Beside its folders, protocol has keys, the seam of its cores, and what publishes the messages.
     "protocol": "maps protocol protocol/messages protocol/election protocol/tree",
     "protocol/messages": "protocol",
-    "protocol/credentials": "protocol protocol/messages",
+    "protocol/credentials": "protocol protocol/messages protocol/election",  # the roster says who is a majority
     "protocol/carrying": "protocol protocol/messages",
     "protocol/buses": "protocol protocol/messages protocol/credentials protocol/carrying",
     "protocol/relaying": "protocol protocol/messages protocol/buses protocol/credentials",
@@ -188,7 +188,7 @@ PURE += [
     "agents/simulated/",
     "agents/peer/voter_factory.py",
 ]
-PURE += ["protocol/credentials/guard.py", "protocol/credentials/signer.py", "protocol/credentials/holders.py"]
+PURE += ["protocol/credentials/verifier.py", "protocol/credentials/signer.py", "protocol/credentials/holders.py"]
 IMPURE = {"time", "datetime", "socket", "threading", "asyncio", "subprocess", "random", "zenoh"}
 SEEDED = "random.Random"
 TOUCH_FILES = {"planning/map_cache.py", "agents/simulated/body_places.py"}
