@@ -26,12 +26,13 @@ class MapDesk:
 
     Args:
         team: has the voters, and the robots' size.
+        leader: of the term.
     """
 
-    def __init__(self, team: Team) -> None:
+    def __init__(self, team: Team, leader: str) -> None:
         self.news: MapNews | None = None
         """What the order at hand changes, until a job takes it."""
-        self._team = team
+        self._team, self._leader = team, leader
         self._order: str | None = None
         """Correlation of the order at hand."""
         self._awaited: MapRevision | None = None
@@ -65,8 +66,9 @@ class MapDesk:
 
     def look(self, others: Mapping[str, MapRevision]) -> Iterator[Effect]:
         """Answer if enough of the other voters have the revision."""
-        awaited = self._awaited
-        if awaited is not None and 1 + sum(one >= awaited for one in others.values()) >= self._team.voters.majority:
+        if (awaited := self._awaited) is None:
+            return
+        if self._team.voters.is_majority({self._leader, *(name for name, one in others.items() if one >= awaited)}):
             yield self._answer("")
 
     def _object(

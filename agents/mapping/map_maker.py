@@ -146,7 +146,7 @@ class MapMaker:
         elif self._term is None or self._term.term != leads:
             team = self._team
             check = partial(WallCheck, team.person_speed_m_s, team.envelope.pose_error_m, needs_sight=self._needs_sight)
-            self._term = _Term(leads, now_s, MapDesk(team), [check() for _ in self._estimates])
+            self._term = _Term(leads, now_s, MapDesk(team, leads.leader), [check() for _ in self._estimates])
         term = self._term
         if isinstance(event, JobDone) and event.job == REVISING:
             return self._finish(event, now_s)
