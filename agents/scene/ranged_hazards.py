@@ -133,7 +133,7 @@ class RangedHazards(HazardFinder):
         scans = scans if is_level else None  # on stairs a scanner looks at the steps, or over heads
         mover = None if scans is None else self._scanned.identify(scans, region, age_s, now_s)
         if scans is not None and mover is not None:
-            return PersonHazards((self._scanned.hazard_of(mover, scans, position, now_s),), mover)
+            return PersonHazards(self._scanned.hazards_of(mover, scans, position, now_s), mover)
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
         if not (len(beyond) or region.is_near(reach_m, position)) or self._is_on_other_storey(position, now_s):
             return PersonHazards()

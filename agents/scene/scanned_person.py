@@ -31,6 +31,9 @@ RANGED_S: Final = 1.0
 SLACK_M: Final = 0.25
 """The centre of a body in a scan is so exact."""
 
+AHEAD_S: Final = np.array([-0.1, 0.1, 0.3])
+"""The robot also keeps from where the person is at these times from now, if they go on straight."""
+
 UNSURE_M_S: Final = 0.2
 """So much of the speed at which the scans show the person leaving may be noise."""
 
@@ -71,12 +74,18 @@ class ScannedPerson:
             self._is_visible |= self._mover is not None
         return self._mover
 
-    def hazard_of(self, mover: Mover, scans: ScanView, position: Point, now_s: float) -> Hazard:
-        """The hazard of the person as the scans show them, for a robot at a position."""
+    def hazards_of(self, mover: Mover, scans: ScanView, position: Point, now_s: float) -> tuple[Hazard, ...]:
+        """The hazards of the person as the scans show them, for a robot at a position."""
         arms, top_m_s = mover.hits - position, max(float(self._person.speed_m_s), WALKS_M_S)
         away_m_s = arms @ mover.velocity / np.maximum(np.hypot(*arms.T), 1e-6) - UNSURE_M_S * (not mover.stands)
-        touch_m = np.full(len(arms), scans.touch_m())
-        return Hazard(self._person.name, mover.hits, touch_m, away_m_s, scans.age_s(mover.seen_s, now_s), top_m_s)
+        touch_m, age_s = np.full(len(arms), scans.touch_m()), scans.age_s(mover.seen_s, now_s)
+        seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, top_m_s)
+        if mover.stands:
+            return (seen,)
+        # Somebody who walks round the robot is no longer behind it, where the scan has them.
+        heading = mover.centre + np.outer(age_s + AHEAD_S, mover.velocity)
+        touch_m = np.full(len(heading), scans.touch_m() + 2.0 * DEPTH_M)
+        return seen, Hazard(self._person.name, heading, touch_m, np.zeros(len(heading)), 0.0, 0.0)
 
     def narrow(self, scans: ScanView, region: WalkedRegion, seen: Floats, age_s: float, now_s: float) -> Floats | None:
         """Where the person may be in sight, given the last scan: (k, 2). None if that scan proves nothing.

@@ -72,9 +72,7 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
     for _, permit in permits:
         may_move &= permit.speeds is not None
         permitted &= False if permit.speeds is None else permit.speeds
-    levels, speeds_m_s = find_fastest(
-        permitted, tracks.told_m_s, tracks.speeds_m_s, may_move and body.takes == "velocities"
-    )
+    levels, speeds_m_s = find_fastest(permitted, tracks.told_m_s, tracks.speeds_m_s, may_move)
     for_s = min(body.lasts_s, max(scene.lease_s, 0.0))
     return Verdict(speeds_m_s, turnings_rad_s * (levels < SPEEDS), for_s, levels, tracks, permits)
 
