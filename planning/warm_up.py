@@ -185,6 +185,7 @@ def roll_out_motions() -> None:
     costs.measure_wall_nearness(tracks, clearances, 0.3)
     costs.measure_nearness(tracks, others, ones, np.ones((1, rollouts.MOMENTS)))
     costs.measure_breaks(tracks, ones, others, others, ones, ones, links, links, links, 1, 1)
+    costs.measure_depths(tracks, walls, 1)
     costs.measure_facing(tracks, ways, 1)
     costs.measure_driving(tracks, 1.0, 1.0)
     costs.find_entries(tracks, 1, np.ones((1, 3)))

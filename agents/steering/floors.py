@@ -12,6 +12,7 @@ from agents.radio import Radio
 from agents.steering.snapshot import SteeredFloor
 from planning.paths.corner_paths import list_corners
 from planning.paths.geodesic import GeodesicMap
+from planning.world.doorways import find_doors
 from planning.world.world import World
 
 LINK_SPARE_M: Final = 0.1
@@ -26,4 +27,5 @@ def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap, *
     person_links = replace(links if team.all_announce else links.in_sight.without_routers, sight=world.likely)
     _ = links.tables, mate_links.tables, person_links.tables, routes.paths, world.possible.triangles
     capsules = np.column_stack([walls, np.zeros(len(walls))])
-    return SteeredFloor(capsules, routes, links, mate_links, person_links, world.possible, list_corners(world.possible))
+    corners, doors = list_corners(world.possible), find_doors(world.likely)
+    return SteeredFloor(capsules, routes, links, mate_links, person_links, world.possible, corners, doors)

@@ -18,6 +18,7 @@ from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.segments import NO_CAPSULES
 from planning.steering.rollouts import MOMENTS
+from planning.world.doorways import Doors
 from protocol.messages import Point, RobotTask
 
 
@@ -45,6 +46,7 @@ class SteeredFloor:
     """All that is not known to be wall. Furniture and doors never shrink where a person may be."""
     corners: Floats
     """(r, 3, 2): its reflex vertices, each between its neighbours."""
+    doors: Doors
 
     def as_measured(self, team_links: LinkModel) -> SteeredFloor:
         """The same floor with these ``team_links``, and with all that they know in the other two models."""

@@ -18,6 +18,7 @@ from planning.arrays import Floats, Ints
 from planning.steering.costs import (
     find_entries,
     measure_breaks,
+    measure_depths,
     measure_driving,
     measure_facing,
     measure_nearness,
@@ -58,8 +59,15 @@ DETOUR, STAYS_STEPS = 1.2, 15
 PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
 """Room wanted between the discs of robot and person, metres, and the cost of each metre that it lacks at a moment."""
 
+DOORWAY, STAYS_MOMENT, LANE_ROOM_M = 4.0, 3, 0.15
+"""The cost of each metre inside the lane through a door, from this moment on; and the room wanted beside the lane."""
+
+AT_DOOR_M: Final = 2.5
+LEAVES_M, LEAVES_STEPS = 0.4, 10
+"""A person who is so near to a door may want to pass, unless they get so much farther from the robot so soon."""
+
 PASSER_BY: Final = ((0.35, 4.0),)
-"""The same for a passer-by."""
+"""As :data:`PERSON`, for a passer-by."""
 
 BLIND_M, BLIND = 0.6, 1.0
 """Room and cost for a blind corner that a lost person may come round. It is low, because each door has two such
@@ -152,6 +160,25 @@ def near_person(rollouts: Rollouts) -> Floats | None:
     return _price_nearness(rollouts, rollouts.snapshot.forecasts.values(), PERSON)
 
 
+def in_doorway(rollouts: Rollouts) -> Floats | None:
+    """Staying in the lane through a door at which a person stands, or comes nearer.
+
+    A person who is held up stands, and so no forecast shows that they want to pass.
+    """
+    snapshot, doors = rollouts.snapshot, rollouts.snapshot.floor.doors
+    if not snapshot.forecasts:
+        return None
+    is_wanted = np.zeros(len(doors.middles), np.bool_)
+    for person in snapshot.forecasts.values():
+        now, soon = person.likely[[0, LEAVES_STEPS], :2].tolist()
+        if math.dist(soon, snapshot.position) < math.dist(now, snapshot.position) + LEAVES_M:
+            is_wanted |= np.hypot(*(doors.middles - now).T) < AT_DOOR_M
+    if not is_wanted.any():
+        return None
+    lanes = doors.lanes(rollouts.body.radius_m + LANE_ROOM_M)[is_wanted]
+    return DOORWAY * measure_depths(rollouts.tracks, lanes, STAYS_MOMENT)
+
+
 def near_passer_by(rollouts: Rollouts) -> Floats | None:
     """Coming near to where a passer-by is heading. So a robot passes at a distance, and the guard need not stop it."""
     return _price_nearness(rollouts, rollouts.snapshot.passers_by, PASSER_BY)
@@ -196,6 +223,7 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     near_teammate,
     detour,
     near_person,
+    in_doorway,
     near_passer_by,
     near_blind_corner,
 )

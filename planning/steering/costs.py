@@ -14,6 +14,7 @@ import numpy as np
 from planning.arrays import Bools, Floats, Ints
 from planning.kernel import callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
+from planning.segments import distance_to_capsules
 from planning.steering.rollouts import MOMENTS, STEP_S, STEPS, STEPS_PER_MOMENT
 from planning.steering.window import Grid, interpolate, look_up_way
 
@@ -68,6 +69,17 @@ def find_entries(tracks: Floats, steps: int, discs: Floats) -> Bools:
                 off = (tracks[c, step, 0] - discs[d, 0]) ** 2 + (tracks[c, step, 1] - discs[d, 1]) ** 2
                 enters[c] |= discs[d, 2] > 0.0 and off < discs[d, 2] ** 2
     return enters
+
+
+@kernel
+def measure_depths(tracks: Floats, capsules: Floats, first: int) -> Floats:
+    """How deep each rollout (c,) is in the deepest of some capsules (n, 5), metres, summed from a moment on."""
+    depths = np.zeros(len(tracks))
+    for c in range(len(tracks)):
+        for k in range(first, MOMENTS):
+            step = STEPS_PER_MOMENT * (k + 1)
+            depths[c] += max(-distance_to_capsules(tracks[c, step, 0], tracks[c, step, 1], capsules), 0.0)
+    return depths
 
 
 @kernel

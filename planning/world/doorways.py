@@ -1,4 +1,4 @@
-"""Tells from a floor's walls alone whether a position is in a door. It serves words for people, and no plan.
+"""Finds the doors of a floor from its walls alone. Robots keep out of them, and reports name them.
 
 A door has a *jamb*: the short end of a wall, with a gap of a door's width before it. A gap at the end of a shelf looks
 the same. The door of a map whose walls have ragged ends is not found.
@@ -6,10 +6,12 @@ the same. The door of a map whose walls have ragged ends is not found.
 
 from __future__ import annotations
 
-from typing import Final
+from functools import lru_cache
+from typing import Final, NamedTuple
 
 import numpy as np
 
+from planning.arrays import Floats
 from planning.environment.environment import Environment
 
 THICKEST_M: Final = 0.6
@@ -23,22 +25,52 @@ NARROWEST_M, WIDEST_M = 0.5, 1.8
 BESIDE_M: Final = 0.4
 """A body whose centre is so near to the gap is in it."""
 
+LANE_M: Final = 0.7
+"""The lane through a door reaches so far from either side of its wall."""
 
-def is_in_door(floor: Environment, position: tuple[float, float]) -> bool:
-    """Whether a position (metres, map frame) is in a door of a floor. O(walls)."""
+_WIDTHS_M: Final = np.arange(NARROWEST_M, WIDEST_M + 0.01, 0.05)
+
+
+class Doors(NamedTuple):
+    """The d doors of a floor; metres, map frame. A door between two jambs is listed twice."""
+
+    middles: Floats
+    """(d, 2): of each gap."""
+    across: Floats
+    """(d, 2): the unit vector from its jamb to its other side."""
+    widths_m: Floats
+    depths_m: Floats
+    """(d,): the thickness of its wall."""
+
+    def lanes(self, wider_m: float) -> Floats:
+        """The capsules (d, 5) on which one walks through each, with so much more room on either side."""
+        along = (0.5 * self.depths_m + LANE_M)[:, None] * self.across[:, ::-1] * (-1.0, 1.0)
+        return np.column_stack([self.middles - along, self.middles + along, 0.5 * self.widths_m + wider_m])
+
+
+@lru_cache(maxsize=8)
+def find_doors(floor: Environment) -> Doors:
+    """The doors of a floor. O(walls), and some lines of sight for each jamb."""
     walls, after = floor.walls, floor.successors
     along = walls[:, 1] - walls[:, 0]
     lengths_m = np.hypot(*along.T)
     sides_m = lengths_m[after]
     sides_m[after] = np.maximum(sides_m[after], lengths_m)
     ends = floor.is_reflex & floor.is_reflex[after] & (lengths_m <= np.minimum(THICKEST_M, sides_m / LEAST_WALL))
-    for wall in np.flatnonzero(ends & (np.hypot(*(walls[:, 0] - position).T) < WIDEST_M + THICKEST_M)).tolist():
-        middle, (dx, dy) = walls[wall].mean(axis=0), along[wall] / lengths_m[wall]
-        outward, arm = np.array([-dy, dx]), position - middle
-        if abs(arm @ (dx, dy)) > 0.5 * lengths_m[wall] + BESIDE_M or not 0.0 < arm @ outward < WIDEST_M:
-            continue
-        targets = middle + np.outer((max(NARROWEST_M, arm @ outward), WIDEST_M), outward)
-        is_open, is_too_wide = np.asarray(floor.line_of_sight(middle + 0.01 * outward, targets))
-        if is_open and not is_too_wide:
-            return True
-    return False
+    rows = []
+    for wall in np.flatnonzero(ends).tolist():
+        jamb, outward = walls[wall].mean(axis=0), along[wall, ::-1] * (-1.0, 1.0) / lengths_m[wall]
+        is_open = np.asarray(floor.line_of_sight(jamb + 0.01 * outward, jamb + np.outer(_WIDTHS_M, outward)))
+        if is_open[0] and not is_open[-1]:
+            width_m = _WIDTHS_M[is_open.argmin()] - 0.025
+            rows.append((*(jamb + 0.5 * width_m * outward), *outward, width_m, lengths_m[wall]))
+    table = np.array(rows, dtype=np.float64).reshape(-1, 6)
+    return Doors(table[:, :2], table[:, 2:4], table[:, 4], table[:, 5])
+
+
+def is_in_door(floor: Environment, position: tuple[float, float]) -> bool:
+    """Whether a position (metres, map frame) is in a door of a floor. O(doors)."""
+    doors = find_doors(floor)
+    (dx, dy), (u, v) = (position - doors.middles).T, doors.across.T
+    is_between = np.abs(dx * u + dy * v) < 0.5 * doors.widths_m
+    return bool((is_between & (np.abs(dy * u - dx * v) <= 0.5 * doors.depths_m + BESIDE_M)).any())
