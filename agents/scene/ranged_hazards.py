@@ -112,7 +112,7 @@ class RangedHazards(HazardFinder):
         self._has_tag, self._needs_sight = ranging.tag is not None, ranging.needs_sight
         self._is_asked = ranging.radios_at_once is None
         """Whether the tag ranges this robot whenever it ranges others."""
-        self._scanned = ScannedPerson(person, estimate)
+        self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
         self._outlined: tuple[WalkedRegion, Floats] | None = None
         self._ranged_s = self._left_s = -math.inf
         """The time of this robot's last range, and the same if the person was walking away then."""

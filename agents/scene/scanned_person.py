@@ -44,10 +44,12 @@ class ScannedPerson:
     Args:
         person: whom it looks for.
         estimate: has the robot's own ranges to them.
+        has_tag: whether they wear a tag. That answers through walls, so the body in sight may be a passer-by's.
     """
 
-    def __init__(self, person: Person, estimate: SharedEstimate) -> None:
+    def __init__(self, person: Person, estimate: SharedEstimate, *, has_tag: bool) -> None:
         self._person, self._estimate = person, estimate
+        self._top_m_s = max(float(person.speed_m_s), WALKS_M_S * has_tag)
         self._mover: Mover | None = None
         self._checked_s = -math.inf
         """The time of the scan that the guess is from."""
@@ -76,10 +78,10 @@ class ScannedPerson:
 
     def hazards_of(self, mover: Mover, scans: ScanView, position: Point, now_s: float) -> tuple[Hazard, ...]:
         """The hazards of the person as the scans show them, for a robot at a position."""
-        arms, top_m_s = mover.hits - position, max(float(self._person.speed_m_s), WALKS_M_S)
+        arms = mover.hits - position
         away_m_s = arms @ mover.velocity / np.maximum(np.hypot(*arms.T), 1e-6) - UNSURE_M_S * (not mover.stands)
         touch_m, age_s = np.full(len(arms), scans.touch_m()), scans.age_s(mover.seen_s, now_s)
-        seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, top_m_s)
+        seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, self._top_m_s)
         if mover.stands:
             return (seen,)
         # Somebody who walks round the robot is no longer behind it, where the scan has them.
