@@ -228,8 +228,9 @@ class RangedHazards(HazardFinder):
         walking = self._walking(corners, self._period_s, behind_m, creep_m_s)
         if now_s < self._left_s + GONE_S or not body.late_s:
             return (walking,)
-        slowest_m_s = CREEP_M / (self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s))
-        return walking, self._standing(corners, behind_m, slowest_m_s)
+        # By now they may have turned round. A robot that merely creeps would not stand before they are at it.
+        stops_s = self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s)
+        return walking, self._standing(corners, behind_m - self._speed_m_s * stops_s, CREEP_M / stops_s)
 
     def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
         """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""
