@@ -248,6 +248,7 @@ class PlanningChoices:
     topology: TreeMethod
     redundancy: int
     leave_chain_to_find: bool
+    needs_majority: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -262,3 +263,9 @@ class Briefing:
     channels: Mapping[str, ChannelKind]
     """The channels for users' data besides the built-in ones."""
     seed: int
+
+    @cached_property
+    def drives_in_parts(self) -> bool:
+        """Whether a part of the team drives on without a majority, because scanners keep its robots from the others."""
+        has_scanners = all(one.scanner for one in self.team.robots.values()) and bool(self.team.robots)
+        return has_scanners and self.planning.motion == "steering" and not self.planning.needs_majority

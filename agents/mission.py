@@ -271,6 +271,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     leave_chain_to_find: bool = True
     """Whether robots leave the chain to look for a person who has been lost for long
     (:mod:`agents.policies.search_party`)."""
+    needs_majority: bool = False
+    """Whether robots drive only under an elected leader, even if all have scanners (:mod:`agents.team.direction`)."""
     topology: TreeMethod = "optimum"
     """How the leader finds the trees that it proposes (:mod:`agents.team.topology`)."""
     announces: bool = True

@@ -66,6 +66,8 @@ SPEAKERS: Final = {
     "goal_reply": ("a person", "for each goal"),
     "deployment": ("the leader", "with every decision; repeated while it is in force"),
     "grants": ("the leader", "at `control_hz` while a robot claims ground, else twice a second"),
+    "acting_tasks": ("an acting leader", "with every plan, and at least every 0.4 s"),
+    "acting_grants": ("an acting leader", "as `grants`"),
     "vote_request": (
         "candidates, and the leader",
         "eight times per lease; the leader sends four if all voters reply, and sixteen if too few do",

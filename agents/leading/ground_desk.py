@@ -10,7 +10,8 @@ from agents.briefing import Rates, Team
 from agents.records import LogLine
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
-from agents.steering.ground_book import GroundBook, ground_needs
+from agents.steering.ground_accounts import ground_needs
+from agents.steering.ground_book import GroundBook
 from agents.steering.held_ground import HeldGround
 from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.team.standing_orders import StandingOrders

@@ -14,10 +14,10 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
-from typing import TYPE_CHECKING, Final, Protocol
+from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
 
 from agents.briefing import Briefing
+from agents.leading.acting_term import ActingTerm
 from agents.leading.batteries.relief_desk import ReliefDesk
 from agents.leading.operator_desk import OperatorDesk
 from agents.leading.planner.result import PlanResult
@@ -28,11 +28,13 @@ from agents.role import Compute, Effect, Event, JobDone
 from agents.situation.alarm_book import Concern
 from agents.steering.held_ground import HeldGround
 from agents.team.allegiance import AT_ONCE_S, Allegiance
+from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
+from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
 from agents.team.topology import TeamTree
-from protocol.messages import Mayday, Point
+from protocol.messages import Mayday, Point, Term
 
 if TYPE_CHECKING:
     from agents.thesis.auction import Auctioneer
@@ -59,6 +61,14 @@ class Planner(Protocol):
         """Where everybody should stand, and how everybody gets there."""
 
 
+class Steering(NamedTuple):
+    """The arguments that only a :class:`~agents.leading.steered_term.SteeredTerm` takes."""
+
+    held: HeldGround
+    direction: Direction
+    silences: Silences
+
+
 class Leadership:
     """Begins and ends this peer's terms as the leader, and runs their planning jobs.
 
@@ -74,7 +84,7 @@ class Leadership:
         body: this peer's own body, if it is a robot.
         now_s: the present time.
         relief: says which robots are to charge; None: none ever is.
-        held: has the ground of robots that steer themselves; None: they drive in stages.
+        steering: what the terms need if robots steer themselves; None: they drive in stages.
     """
 
     hears = frozenset({"state", "intent", "order", "mayday"})
@@ -92,13 +102,13 @@ class Leadership:
         body: OwnBody | None,
         now_s: float,
         relief: ReliefDesk | None = None,
-        held: HeldGround | None = None,
+        steering: Steering | None = None,
     ) -> None:
         self._briefing, self._allegiance, self._tree, self._orders = briefing, allegiance, tree, orders
         self._reports, self._requests, self._planner, self._body = reports, requests, planner, body
         self._complete_by_s = now_s + GRACE_S
         self._auctioneer, self._relief = auctioneer, relief
-        self._begin_term = _staged_term() if held is None else partial(SteeredTerm, held=held)
+        self._steering = steering
         self._desk = OperatorDesk(
             briefing.team, briefing.planning, allegiance, reports, lambda *asked: planner().object_to(*asked)
         )
@@ -108,9 +118,13 @@ class Leadership:
         """The term whose request the planning job answers."""
 
     @property
+    def _term(self) -> Term | None:
+        return self._allegiance.term if self._steering is None else self._steering.direction.term
+
+    @property
     def next_s(self) -> float:
         """When leading needs attention next."""
-        term, leading = self._allegiance.term, self._leading
+        term, leading = self._term, self._leading
         if leading is None:
             return math.inf if term is None else AT_ONCE_S
         return min(leading.next_s, self._desk.next_s) if term == leading.term else AT_ONCE_S
@@ -137,20 +151,17 @@ class Leadership:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Begin or end a term, and lead in it."""
         idle = self._leading is None and self._asked is None and self._desk.looking is None
-        if self._prepared and idle and self._allegiance.term is None:
+        if self._prepared and idle and self._term is None:
             return ()
         effects: list[Effect] = []
         if not self._prepared:
             self._prepared = True
             effects.append(Compute(PREPARING, self._planner().prepare))
-        term = self._allegiance.term
+        term = self._term
         if term is None:
             self._leading = None
         elif self._leading is None or self._leading.term != term:
-            self._leading = self._begin_term(
-                self._briefing, term, self._allegiance, self._tree, self._orders, self._reports, self._requests,
-                self._body, self._desk, now_s=now_s, complete_by_s=self._complete_by_s,
-            )  # fmt: skip
+            self._leading = self._begin(term, now_s)
         leading = self._leading
         if isinstance(event, JobDone) and event.job == PLANNING:
             asked, self._asked = self._asked, None
@@ -167,6 +178,19 @@ class Leadership:
             effects += leading.collect()
         return effects
 
+    def _begin(self, term: Term, now_s: float) -> LeaderTerm | SteeredTerm:
+        arguments = (
+            self._briefing, term, self._allegiance, self._tree, self._orders, self._reports, self._requests,
+            self._body, self._desk,
+        )  # fmt: skip
+        if self._steering is None:
+            return _staged_term()(*arguments, now_s=now_s, complete_by_s=self._complete_by_s)
+        kind = ActingTerm if self._steering.direction.acts else SteeredTerm
+        begun = kind(*arguments, **self._steering._asdict(), now_s=now_s, complete_by_s=self._complete_by_s)
+        if isinstance(self._leading, SteeredTerm):
+            begun.inherit(self._leading)
+        return begun
+
     def _direct(self, request: PlanRequest | None) -> PlanRequest | None:
         """The request with the robots that are to charge."""
         return request if request is None or self._relief is None else self._relief.direct(request)
@@ -174,7 +198,7 @@ class Leadership:
     def _ask(self, leading: LeaderTerm | SteeredTerm, now_s: float, effects: list[Effect]) -> PlanRequest | None:
         """The request to plan now. With auctions, one has to close first."""
         busy = self._asked is not None
-        if self._auctioneer is None:
+        if self._auctioneer is None or isinstance(leading, ActingTerm):
             return self._direct(leading.ask(now_s, busy=busy))
         bids = None if busy else self._auctioneer.take()
         if bids is not None:

@@ -16,7 +16,7 @@ import numpy as np
 from agents.briefing import Ranging, Team
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Publish, Woken
-from agents.team.allegiance import Allegiance
+from agents.team.direction import Direction
 from agents.tracking.tracker import RangedTracker
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -86,13 +86,13 @@ class RadioChoice:
         team: Team,
         ranging: Ranging,
         person: str,
-        allegiance: Allegiance,
+        direction: Direction,
         tracker: RangedTracker,
         position_of: Callable[[str], Point | None],
         floor: Callable[[], Environment],
     ) -> None:
         self._team, self._person, self._number = team, person, ranging.radios_at_once or len(team.radios)
-        self._allegiance, self._tracker, self._position_of, self._floor = allegiance, tracker, position_of, floor
+        self._direction, self._tracker, self._position_of, self._floor = direction, tracker, position_of, floor
         self._choosing = Rhythm(CHOOSES_S, 0.0)
         self._chosen_s: dict[str, float] = {}
         """Each chosen radio → when it was chosen, or last had a range."""
@@ -101,15 +101,15 @@ class RadioChoice:
     @property
     def next_s(self) -> float:
         """When the next choice is due."""
-        return math.inf if self._allegiance.term is None else self._choosing.next_s
+        return math.inf if self._direction.term is None else self._choosing.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Choose when it is time. While nobody ranges the person, the tag tries all radios by itself."""
-        term = self._allegiance.term
+        term = self._direction.term
         if term is None or not isinstance(event, Woken) or not self._choosing.due(now_s):
             return ()
         region, ranged_by = self._tracker.recorded(now_s)
-        if region is None or not ranged_by or not self._allegiance.leads(now_s):
+        if region is None or not ranged_by or not self._direction.directs(now_s):
             self._chosen_s = {}
             return ()
         radios = self._choose(region.center, np.array(region.samples), self._resting(ranged_by, now_s))

@@ -12,8 +12,10 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-import numpy as np
+from msgspec import structs
 
+from agents.gap_words import name_gap
+from agents.leading.bodies_in_the_way import find_by_ground, find_by_sight
 from agents.leading.operator_desk import HOLD
 from agents.leading.term_of_office import PACE_S, TermOfOffice
 from agents.policies.onset import Onset
@@ -21,7 +23,8 @@ from agents.policies.request import PlanRequest
 from agents.rhythm import EARLY_S
 from agents.role import JobDone, Publish
 from agents.steering.held_ground import HeldGround
-from planning.arrays import Floats
+from agents.team.direction import Direction
+from agents.team.silences import Silences
 from protocol.messages import MemberWay, OrderedMotion, Plan, Point, RobotTask, State
 
 RETRY_S: Final = 5.0
@@ -29,12 +32,22 @@ RETRY_S: Final = 5.0
 
 
 class SteeredTerm(TermOfOffice):
-    """Takes the arguments of its base, and ``held``, which has the ground of silent robots from the last ``grants``."""
+    """Takes the arguments of its base, and these.
 
-    def __init__(self, *arguments: Any, held: HeldGround, now_s: float, complete_by_s: float) -> None:
+    Args:
+        held: has the ground of silent robots from the last ``grants``.
+        direction: has the tasks that this voter has followed so far.
+        silences: knows who is unheard.
+    """
+
+    def __init__(
+        self, *arguments: Any, held: HeldGround, direction: Direction, silences: Silences, now_s: float,
+        complete_by_s: float,
+    ) -> None:  # fmt: skip
         super().__init__(*arguments, now_s=now_s, complete_by_s=complete_by_s)
-        self._held, self._planned_on = held, self._requests.world
-        self._tasks, self._paths = self._order.tasks, dict[str, tuple[Point, ...]]()
+        self._held, self._direction, self._silences, self._planned_on = held, direction, silences, self._requests.world
+        before = direction.last or self._order
+        self._tasks, self._gap, self._paths = before.tasks, before.gap, dict[str, tuple[Point, ...]]()
         """The robots go on with the tasks of the leader before."""
         self._latest: Plan | None = self._plan
         """The plan that the tasks come from."""
@@ -62,13 +75,22 @@ class SteeredTerm(TermOfOffice):
         self._desk.note_return(self._states)
         if self._desk.standing != self._instructions:
             self._instructions, self._urgent, self._order_at_s = self._desk.standing, True, now_s
-        if self._nodes.look(self._plan, self._states, now_s):
-            self._urgent, self._order_at_s = True, now_s
-        facts = [*self._available(now_s)], self._requests.tracker.goal(), self._requests.world.revision
+        tracker, revision = self._requests.tracker, self._requests.world.revision
+        facts = self._available(now_s), self._silences.news(now_s), tracker.goal(), revision
         self._facts, self._urgent = facts, self._urgent or facts != self._facts
-        self._settle(now_s)
+        self._mind_tree(now_s)
         if now_s >= self._order_at_s - EARLY_S:
             self._give_order(now_s)
+
+    def inherit(self, before: SteeredTerm) -> None:
+        """Go on with what this voter knew in a term that has just ended, as when its lease has lapsed."""
+        self._latest, self._memory, self._planned_on = before._latest, before._memory, before._planned_on
+        self._stuck_s = before._stuck_s
+
+    def _mind_tree(self, now_s: float) -> None:
+        if self._nodes.look(self._plan, self._states, now_s):
+            self._urgent, self._order_at_s = True, now_s
+        self._settle(now_s)
 
     def _call_roll(self, now_s: float) -> None:
         for name in self._team.robots:
@@ -90,6 +112,7 @@ class SteeredTerm(TermOfOffice):
             return []
         grants = self._held.latest
         out = {*self._desk.excused, *(one.robot for one in (grants.holdings if grants else ()) if one.silent)}
+        out.update(self._silences.names(now_s))
         robots = (name for name in self._team.robots if name in self._states)
         return [name for name in robots if name not in out and now_s > self._stuck_s.get(name, -math.inf)]
 
@@ -107,7 +130,7 @@ class SteeredTerm(TermOfOffice):
 
     def _has_changed(self, now_s: float) -> bool:
         driving = any(state.mode != "arrived" for state in self._states.values())
-        is_open = self._latest is not self._plan
+        is_open = self._latest is not self._plan or self._gap is not None
         return is_open or self._timer.has_changed(self._requests.tracker.glance(now_s), now_s, driving=driving)
 
     def ask_now(self, now_s: float) -> PlanRequest | None:
@@ -122,34 +145,42 @@ class SteeredTerm(TermOfOffice):
             self._planned_on, self._memory = world, self._memory.on_another_map
         team, available = self._team, self._available(now_s)
         places = {team.base: team.base_position, **{name: _soon(self._states[name]) for name in available}}
+        unheard, grants = self._silences.unheard(now_s), self._held.latest
+        standing = {name: one.position for name, one in self._states.items() if name not in (*available, *unheard)}
+        if self._direction.drives_in_parts:
+            lost, blocked = find_by_sight(team, standing, unheard, self._desk.excused)
+        else:
+            lost, blocked = find_by_ground(team, standing, grants.holdings if grants else (), available)
         return replace(
             self._requests.make(targets, Onset(0, 0, 0, places), self._nodes.routers, now_s),
             previous=self._latest,
             tasks=self._tasks,
-            lost=self._find_lost(available),
+            lost=lost,
+            blocked=blocked,
+            unheard=unheard,
             sent=self._desk.sent,
             memory=self._memory,
         )
-
-    def _find_lost(self, available: list[str]) -> dict[str, Floats]:
-        """Where each robot may be that takes no part."""
-        grants = self._held.latest
-        within = {one.robot: np.reshape(one.within[:4], (2, 2)) for one in (grants.holdings if grants else ())}
-        lost = {name: path for name, path in within.items() if name not in available}
-        return lost | {name: np.array([one.position]) for name, one in self._states.items() if name not in available}
 
     def take(self, done: JobDone, now_s: float) -> None:
         """Act on the result of a planning job: give its tasks, and decide on its tree or propose that."""
         if (result := self._read(done, now_s)) is None:
             return
-        plan = self._latest = result.plan
-        self._tasks, self._paths = result.tasks, dict(result.paths)
+        self._tasks, self._paths, self._gap = result.tasks, dict(result.paths), result.gap
+        self._complain("info", "", "" if result.gap is None else name_gap(result.gap))
+        if result.gap is None:
+            self._latest = result.plan
+            self._adopt(result.plan, done.duration_s, now_s)
+        else:
+            self._give_order(now_s)
+
+    def _adopt(self, plan: Plan, planning_s: float, now_s: float) -> None:
         if self._tree.is_in_force(plan.edges):
-            self._decide(plan, done.duration_s)
+            self._decide(plan, planning_s)
         # The ends of the new links judge them by these tasks, so the order comes first.
         self._give_order(now_s)
         if self._plan is not plan and self._pending is None and self._tree.may_propose(now_s, urgent=True):
-            self._propose(plan, None, done.duration_s, now_s)
+            self._propose(plan, None, planning_s, now_s)
 
     def _settle(self, now_s: float) -> None:
         """Decide on the pending plan if its tree is in force; withdraw the tree if it has no future."""
@@ -165,10 +196,13 @@ class SteeredTerm(TermOfOffice):
             return
         self._pending = None
 
-    def _give_order(self, now_s: float) -> None:
-        # A robot that has fallen silent keeps its task until the next plan, and needs it if it is heard again.
+    def _tasks_to_give(self, now_s: float) -> tuple[RobotTask, ...]:
+        """A robot that has fallen silent keeps its task until the next plan, and needs it if it is heard again."""
         held = {*self._desk.excused, *(name for name, until_s in self._stuck_s.items() if now_s <= until_s)}
-        tasks = () if HOLD in self._instructions else tuple(one for one in self._tasks if one.robot not in held)
+        return () if HOLD in self._instructions else tuple(one for one in self._tasks if one.robot not in held)
+
+    def _give_order(self, now_s: float) -> None:
+        tasks, self._order = self._tasks_to_give(now_s), structs.replace(self._order, gap=self._gap)
         if self._take_next_order(self._expected_motion(tasks), tasks, now_s):
             self._effects += [Publish(self._order), *self._tree.look(now_s)]
 

@@ -11,8 +11,9 @@ from agents.briefing import Briefing
 from agents.leading.batteries.battery_watch import BatteryWatch
 from agents.leading.batteries.relief_desk import ReliefDesk
 from agents.leading.ground_desk import GroundDesk
-from agents.leading.leadership import Leadership
+from agents.leading.leadership import Leadership, Steering
 from agents.leading.mayday_relay import MaydayRelay
+from agents.leading.part_desk import PartDesk
 from agents.leading.radio_choice import RadioChoice
 from agents.leading.radio_survey import RadioSurvey
 from agents.leading.request_maker import RequestMaker
@@ -34,10 +35,12 @@ from agents.steering.steered_robot import SteeredRobot
 from agents.team.allegiance import Allegiance
 from agents.team.base_station import BaseStation
 from agents.team.data_routes import DataRoutes
+from agents.team.direction import Direction
 from agents.team.known_radio import KnownRadio
 from agents.team.latest_reports import LatestReports
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
+from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import Surroundings
 from agents.team.team_links import TeamLinks
@@ -136,12 +139,20 @@ class VoterBuilder:
         )  # fmt: skip
         self.robot: Robot | SteeredRobot | None = None
         self.held: HeldGround | None = None
-        self.knowing: list[Part] = [allegiance, orders, reports, *([self.team_map] if self.steers else [])]
+        self.silences = Silences(team, briefing.rates, name, self.planned_links, now_s)
+        self.direction = direction = Direction(
+            team, allegiance, orders, self.silences, now_s, drives_in_parts=briefing.drives_in_parts
+        )
+        self.knowing: list[Part] = [allegiance, orders, reports]
+        self.knowing += [self.team_map, self.silences, direction] if self.steers else []
         self.knowing += [part for one in senses.values() for part in one.parts]
         self.knowing += [self.attendance, self.meter, self.team_links, routes]
         self.knowing += [self.known_radio] if radio.links_by_radio else []
         if self.steers:
-            self.held = HeldGround(name, incarnation, lambda: allegiance.followed, is_restarted=allegiance.is_restarted)
+            self.held = HeldGround(
+                name, incarnation, direction.granter, is_restarted=allegiance.is_restarted,
+                drives_in_parts=briefing.drives_in_parts,
+            )  # fmt: skip
             self.knowing.append(self.held)
 
     def tables(self) -> MapTables:
@@ -220,9 +231,7 @@ class VoterBuilder:
             needs_scans=own.steers_by_walls or (own.scanner and not has_plan(self.tables().world.free)),
             measure=lambda links, at_s: self.link_watch.measure(links, radio.known_routers(orders.latest), at_s),
         )  # fmt: skip
-        robot = SteeredRobot(
-            own, rates, name, seat, self.allegiance, orders, lambda: self.team_map.revision, self.now_s
-        )
+        robot = SteeredRobot(own, rates, name, seat, self.direction, orders, lambda: self.team_map.revision, self.now_s)
         bodies = KnownBodies(team, rates, radio, name, self.reports, [one.located for one in self.senses.values()])
         return robot, Surveyor(own, self.tables, bodies, seat.scans, robot, partial(self.map_maker.observe, name))
 
@@ -249,10 +258,12 @@ class VoterBuilder:
         crew = CrewTracker(team.persons, {person: one.tracker for person, one in self.senses.items()}, self.attendance)
         requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch)
         batteries, rooms = BatteryWatch(team.robots, name), tables().nominal_links.sight.rooms
-        relief = ReliefDesk(team, allegiance, orders, batteries, self.position_of, lambda: tables().roadmap, rooms)
+        relief = ReliefDesk(
+            team, allegiance, orders, batteries, self.position_of, lambda: tables().roadmap, rooms, self.direction
+        )
         leadership = Leadership(
             briefing, allegiance, tree, orders, reports, requests, lambda: tables().planner, auctioneer, self.robot,
-            self.now_s, relief, self.held,
+            self.now_s, relief, None if self.held is None else Steering(self.held, self.direction, self.silences),
         )  # fmt: skip
         parts += [self.map_maker, batteries, relief] if self.steers else []
         if radio.links_by_radio:
@@ -264,8 +275,10 @@ class VoterBuilder:
         if name == team.base:
             parts.append(MaydayRelay(team.named_persons, self.instructions, leadership.note_mayday))
         parts += [leadership, *self._telling(leadership), *self._choosing_radios()]
-        if self.held is not None:
-            building = tables().world.free.building
+        building = tables().world.free.building
+        if self.held is not None and briefing.drives_in_parts:
+            parts.append(PartDesk(team, briefing.rates, self.direction, self.held, self.own_ground, building))
+        elif self.held is not None:
             parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground, building))
         return parts
 
@@ -279,7 +292,7 @@ class VoterBuilder:
                 team,
                 ranging,
                 person,
-                self.allegiance,
+                self.direction,
                 one.tracker,
                 self.position_of,
                 lambda: self.tables().world.likely,
@@ -300,7 +313,7 @@ class VoterBuilder:
             Advisor(
                 team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,
                 self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
-                self.known_radio.inform,
+                self.known_radio.inform, self.direction,
             )
             for person, one in self.senses.items()
         )  # fmt: skip

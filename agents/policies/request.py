@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from agents.briefing import RobotTraits
 from agents.policies.onset import Onset
@@ -13,10 +13,25 @@ from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
-from protocol.messages import Plan, Point, RobotTask
+from protocol.messages import Capsule, Plan, Point, RobotTask, Sighting
 
 if TYPE_CHECKING:
     from agents.thesis.deployments.auction_lot import Bids
+
+
+class Unheard(NamedTuple):
+    """A voter that the leader does not hear. Positions are metres in the map frame."""
+
+    position: Point
+    heard_s: float
+    """Where and when it was last heard."""
+    post: Point | None
+    """Where it is likely to stay; None for an escort."""
+    escorts: str | None = None
+    missed_from: tuple[Point, ...] = ()
+    """Positions from which it should have been heard."""
+    sighting: Sighting | None = None
+    """What a scanner has last shown on its ground."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -77,6 +92,10 @@ class PlanRequest:
     memory: PlanMemory = field(default_factory=PlanMemory)
     tasks: tuple[RobotTask, ...] = ()
     """The tasks that the robots follow at present; empty if they drive in stages."""
+    unheard: Mapping[str, Unheard] = field(default_factory=dict)
+    """The voters that the leader does not hear; empty if the robots drive in stages."""
+    blocked: tuple[Capsule, ...] = ()
+    """The ground of the robots that are silent, lost or stuck. Nobody drives through it."""
 
     @property
     def target(self) -> Target:

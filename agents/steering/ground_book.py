@@ -19,86 +19,19 @@ ground than the robot does already.
 
 from __future__ import annotations
 
-import math
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
-from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.briefing import Rates, Team
-from agents.scene.body import SteeredBody
-from planning.arrays import Floats
+from agents.steering.ground_accounts import MOST_OPEN, Account, Accounts, GroundNeed
 from planning.building import Building
-from planning.paths.polyline import length
 from planning.segments import NO_CAPSULES
-from planning.steering.grounds import LEEWAY_M, enclose, grant_claim
-from planning.unfolding import Unfolding, into_layer_of
 from protocol.election.roster import Roster
-from protocol.messages import Authority, Capsule, Grants, GroundReport, Holding, Point
+from protocol.messages import Authority, Capsule, Grants, GroundReport
 
 GROWTH_M, GROWTH_PERIODS = 0.8, 4.0
 """The room to grow is at least so much, and what a robot drives in so many control periods: until a majority has heard
 of a grant, with one message lost."""
-
-CLAIM_PERIODS: Final = 3.5
-"""An older claim is not granted."""
-
-SILENT_S, SILENT_PERIODS = 2.0, 6.0
-"""A robot that has not answered for so long, and for so many control periods, counts as silent."""
-
-MOST_OPEN: Final = 12
-"""The leader grants nothing more to a robot that has not answered so many grants, nor to anybody if a majority has not
-heard so many messages."""
-
-
-class GroundNeed(NamedTuple):
-    """What the leader knows of a robot beforehand. Metres, map frame."""
-
-    start: Point
-    radius_m: float
-    """The radius of the ground that the robot needs around each position, at most."""
-    speed_m_s: float
-    period_s: float
-    """The time between two of its reports."""
-
-    @property
-    def silent_s(self) -> float:
-        """After so long without an answer the robot counts as silent."""
-        return max(SILENT_S, SILENT_PERIODS * self.period_s)
-
-
-def ground_needs(team: Team, rates: Rates) -> dict[str, GroundNeed]:
-    """What the leader knows of each robot of a team."""
-    bodies = {name: SteeredBody.of(robot, team.door_radii, rates) for name, robot in team.robots.items()}
-    return {
-        name: GroundNeed(team.starts[name], one.ground_m, one.top_m_s, one.period_s) for name, one in bodies.items()
-    }
-
-
-@dataclass(eq=False)
-class _Account:
-    """The ground of one robot."""
-
-    holds: Floats
-    """As last reported; before that, as assumed."""
-    unasked: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """As reported while the robot had not heard this leader."""
-    open_grants: dict[int, Floats] = field(default_factory=dict)
-    """By the sequence of their messages."""
-    incarnation: int = -1
-    heard: int = -1
-    """The sequence of the last message that it has answered."""
-    answered_s: float = -math.inf
-    reported_s: float = -math.inf
-    """When it has last answered a new message, and when it has last said what it holds."""
-    claim: Floats | None = None
-    radius_m: float = 0.0
-    """The radius of the ground that the robot reports standing on."""
-
-    @property
-    def ground(self) -> Floats:
-        return np.concatenate([self.holds, self.unasked, *self.open_grants.values()])
 
 
 class GroundBook:
@@ -119,14 +52,12 @@ class GroundBook:
         now_s: float,
         building: Building | None = None,
     ) -> None:
-        self._building = building
         self.unbounded: tuple[str, ...] = ()
         """The robots that may be anywhere, as voters have restarted. Nothing is granted while there are any."""
         self._epoch, self._leader, self._sequence = authority.epoch, authority.leader, 0
-        self._needs, self._roster, self._began_s = robots, roster, now_s
-        self._accounts = {
-            name: _Account(np.array([(*one.start, *one.start, one.radius_m)])) for name, one in robots.items()
-        }
+        self._needs, self._roster, self._accounts = robots, roster, Accounts(robots, now_s, building)
+        for name, one in robots.items():
+            self._accounts[name] = Account(np.array([(*one.start, *one.start, one.radius_m)]))
         self._heard: dict[str, int] = {}
         """Voter → the sequence of the last message of this term that it has heard."""
         self._remembering: set[str] = set()
@@ -135,17 +66,15 @@ class GroundBook:
         """The latest of those messages."""
         self._bounds: dict[int, Mapping[str, Capsule]] = {}
         """Sequence → the capsule of each robot, for the messages since the last that a majority has heard."""
-        self._has_news = False
 
     @property
     def is_wanted(self) -> bool:
         """Whether anybody waits for the next message."""
-        claims = (one.claim is not None for one in self._accounts.values())
-        return self._has_news or not self._known_bounds() or any(claims)
+        return self._accounts.is_wanted or not self._known_bounds()
 
     def hear(self, voter: str, incarnation: int, report: GroundReport, now_s: float) -> None:
         """Take a voter's report. Reports have to come in their order, and none of an earlier process."""
-        heard, account = report.heard, self._accounts.get(voter)
+        heard = report.heard
         answers = heard is not None and (heard.epoch, heard.leader) == (self._epoch, self._leader)
         if heard is not None and answers and heard.sequence <= self._sequence:
             self._heard[voter] = heard.sequence
@@ -154,27 +83,12 @@ class GroundBook:
                 self._earlier = max(filter(None, (report.earlier, self._earlier)), key=_number, default=None)
         else:
             heard = None
-        if account is None:
-            return
-        account.claim = None
-        if not report.holds:
-            return
-        holds, account.reported_s = np.array(report.holds, dtype=np.float64), now_s
-        if heard is None:
-            account.unasked = holds  # it may still take the grants of another leader
-            return
-        if heard.sequence > account.heard or incarnation != account.incarnation:
-            self._has_news |= self.is_silent(voter, now_s)
-            account.answered_s = now_s
-        account.holds, account.incarnation, account.heard = holds, incarnation, heard.sequence
-        account.unasked = NO_CAPSULES
-        account.open_grants = {number: one for number, one in account.open_grants.items() if number > heard.sequence}
-        account.claim = np.array(report.claim, dtype=np.float64) if len(report.claim) > 1 else None
-        account.radius_m = min(float(holds[0, 4]), self._needs[voter].radius_m + 0.01)
+        if voter in self._accounts:
+            self._accounts.enter(voter, incarnation, report, None if heard is None else heard.sequence, now_s)
 
     def is_silent(self, robot: str, now_s: float) -> bool:
         """Whether a robot has not answered for long."""
-        return now_s > max(self._accounts[robot].answered_s, self._began_s) + self._needs[robot].silent_s
+        return self._accounts.is_silent(robot, now_s)
 
     def grant(self, order: Sequence[str], now_s: float, freed: Collection[str] = ()) -> Grants:
         """The next message.
@@ -184,35 +98,20 @@ class GroundBook:
             now_s: the present time.
             freed: the robots that an operator has taken off the floor. Those that are silent lose their ground.
         """
-        self._sequence, self._has_news = self._sequence + 1, False
+        self._sequence += 1
         authority = Authority(epoch=self._epoch, leader=self._leader, sequence=self._sequence)
         accounts = self._accounts.items()
         gone = [name for name, one in accounts if name in freed and now_s > one.reported_s + self._needs[name].silent_s]
         if not self._bounds and not self._inherit(gone):
             return Grants(authority=authority, holdings=())
         for name in gone:
-            self._accounts[name] = _Account(NO_CAPSULES)
-        bounds, granted = self._known_bounds(), {}
-        grounds = {name: ground for name, account in self._accounts.items() if len(ground := account.ground)}
-        for name in order if bounds else ():
-            account = self._accounts[name]
-            if now_s > account.reported_s + CLAIM_PERIODS * self._needs[name].period_s:
-                account.claim = None
-            if account.claim is None or len(account.open_grants) >= MOST_OPEN or self.is_silent(name, now_s):
-                continue
-            if any(name not in one for one in bounds):
-                continue  # it was freed, and a majority has yet to hear that it is back
-            others = [ground for other, ground in grounds.items() if other != name]
-            within = np.array([one[name] for one in bounds])
-            if self._building is not None:
-                x, y = account.claim[0].tolist()
-                around, reach_m = Unfolding(self._building, (x, y)), length(account.claim) + account.radius_m + LEEWAY_M
-                others, within = [around.met(ground, reach_m) for ground in others], into_layer_of(within, x)
-            taken = np.concatenate([NO_CAPSULES, *others])
-            if len(capsules := grant_claim(account.claim, account.radius_m, taken, within)):
-                granted[name] = account.open_grants[self._sequence] = capsules
-                grounds[name] = np.concatenate([grounds[name], capsules])
-        holdings = tuple(self._sum_up(name, ground, granted.get(name), now_s) for name, ground in grounds.items())
+            self._accounts[name] = Account(NO_CAPSULES)
+        known = self._known_bounds()
+        # A robot is missing from the bounds if it was freed, and a majority has yet to hear that it is back.
+        bounded = (name for name in order if known and all(name in one for one in known))
+        bounds = {name: np.array([one[name] for one in known]) for name in bounded}
+        growths_m = {name: self._growth_m(name, now_s) for name in self._accounts}
+        holdings = self._accounts.grant(bounds, growths_m, self._sequence, now_s)
         self._bounds[self._sequence] = {one.robot: one.within for one in holdings}
         self._bounds.pop(self._sequence - MOST_OPEN, None)
         return Grants(authority=authority, holdings=holdings)
@@ -242,20 +141,12 @@ class GroundBook:
         self._bounds = {number: one for number, one in self._bounds.items() if number >= known}
         return [*self._bounds.values()]
 
-    def _sum_up(self, name: str, ground: Floats, granted: Floats | None, now_s: float) -> Holding:
-        account, silent = self._accounts[name], self.is_silent(name, now_s)
+    def _growth_m(self, name: str, now_s: float) -> float:
+        account, need = self._accounts[name], self._needs[name]
         # If the leader dies, its successor has only this capsule. So the leader's own has no room while it rests.
-        grows = account.heard >= 0 and not silent and (name != self._leader or account.claim is not None)
-        growth_m = max(GROWTH_M, GROWTH_PERIODS * self._needs[name].period_s * self._needs[name].speed_m_s)
-        ax, ay, bx, by, radius_m = enclose(
-            ground if self._building is None else into_layer_of(ground, ground[0, 0])
-        ).tolist()
-        return Holding(
-            robot=name,
-            within=(ax, ay, bx, by, round(radius_m + grows * growth_m, 2)),
-            granted=() if granted is None else tuple(map(tuple, granted.tolist())),
-            incarnation=0 if granted is None else account.incarnation,
-            silent=silent,
+        grows = account.heard >= 0 and (name != self._leader or account.claim is not None)
+        return (grows and not self.is_silent(name, now_s)) * max(
+            GROWTH_M, GROWTH_PERIODS * need.period_s * need.speed_m_s
         )
 
 

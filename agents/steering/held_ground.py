@@ -22,7 +22,7 @@ from planning.plane import all_beside
 from planning.segments import NO_CAPSULES, distance_to_capsules
 from planning.steering.grounds import from_here_on, needed_capsules
 from planning.unfolding import into_layer_of
-from protocol.messages import Authority, Capsule, Grants, GroundReport, Point, Term
+from protocol.messages import ActingGrants, Authority, Capsule, Grants, GroundReport, Point, Term
 
 MOST_BEHIND: Final = 24
 """A robot keeps at most so many capsules for its trail, so that its report fits a message."""
@@ -41,14 +41,18 @@ class HeldGround:
         incarnation: of its process.
         followed: returns the term whose leader this peer follows; None if there has been none.
         is_restarted: whether an earlier process of this peer may have heard ``grants``.
+        drives_in_parts: whether the team does. Then ``followed`` may also name an acting leader, and a voter keeps
+            one book in all its terms.
     """
 
-    hears = frozenset({"grants"})
+    hears = frozenset({"grants", "acting_grants"})
     next_s = math.inf
 
     def __init__(
-        self, name: str, incarnation: int, followed: Callable[[], Term | None], *, is_restarted: bool = False
-    ) -> None:
+        self, name: str, incarnation: int, followed: Callable[[], Term | None], *, is_restarted: bool = False,
+        drives_in_parts: bool = False,
+    ) -> None:  # fmt: skip
+        self._drives_in_parts = drives_in_parts
         self.latest: Grants | None = None
         """The last message with holdings that it has taken, of whichever leader."""
         self.latest_s = -math.inf
@@ -73,16 +77,23 @@ class HeldGround:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take the grants of the leader."""
-        if isinstance(event, Heard) and isinstance(grants := event.envelope.body, Grants):
-            sender = event.envelope
+        if not isinstance(event, Heard):
+            return ()
+        said, grants = event.envelope, event.envelope.body
+        if isinstance(grants, ActingGrants) and self._drives_in_parts:
+            grants = Grants(authority=grants.authority, holdings=grants.holdings)
+        if isinstance(grants, Grants):
             self.take(
-                grants, Term(epoch=grants.authority.epoch, leader=sender.sender, incarnation=sender.incarnation), now_s
+                grants, Term(epoch=grants.authority.epoch, leader=said.sender, incarnation=said.incarnation), now_s
             )
         return ()
 
     def take(self, grants: Grants, term: Term, now_s: float) -> None:
         """Take a message of the leader of a term, which may be this peer itself."""
-        if term != self._followed():
+        followed = self._followed()
+        if self._drives_in_parts and followed is not None:
+            term, followed = structs.replace(term, epoch=0), structs.replace(followed, epoch=0)
+        if term != followed:
             return
         if term == self._term and self.heard is not None and grants.authority.sequence <= self.heard.sequence:
             return
@@ -91,6 +102,8 @@ class HeldGround:
         self._term, self.heard, self._granted = term, grants.authority, _capsules(granted)
         if grants.holdings:
             self.latest, self.latest_s = grants, now_s
+            if self._drives_in_parts:
+                return
             if own is None:  # an operator has freed its ground
                 self._kept = self._ahead = NO_CAPSULES
             silent = _capsules([one.within for one in grants.holdings if one.silent and one.robot != self._name])
@@ -175,7 +188,8 @@ class HeldGround:
     @property
     def _earlier(self) -> Grants | None:
         """What a new leader has to know, until it has published holdings of its own."""
-        return self.latest if self.latest is not None and self.latest.authority != self.heard else None
+        is_news = self.latest is not None and self.latest.authority != self.heard and not self._drives_in_parts
+        return self.latest if is_news else None
 
 
 def _capsules(capsules: Sequence[Capsule]) -> Floats:

@@ -13,7 +13,7 @@ from agents.records import LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Effect, Event, Heard, Record, Woken
 from agents.steering.driver_seat import DriverSeat
-from agents.team.allegiance import Allegiance
+from agents.team.direction import Direction
 from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders
 from agents.wording import describe_braking, describe_hold_up
@@ -30,7 +30,7 @@ class SteeredRobot:
         rates: of its commands and reports.
         name: of this robot.
         seat: steers it.
-        allegiance: knows until when orders are in force.
+        direction: has the tasks, and says for how long they count.
         orders: the leader's orders; the leader may be this robot.
         revision: returns that of the map in force.
         now_s: the present time.
@@ -44,7 +44,7 @@ class SteeredRobot:
         rates: Rates,
         name: str,
         seat: DriverSeat,
-        allegiance: Allegiance,
+        direction: Direction,
         orders: StandingOrders,
         revision: Callable[[], MapRevision],
         now_s: float,
@@ -55,7 +55,7 @@ class SteeredRobot:
         """The robot's last report, also without a pose."""
         self.person_at: Point | None = None
         """Where its last scan shows the person."""
-        self._name, self._seat, self._allegiance, self._orders = name, seat, allegiance, orders
+        self._name, self._seat, self._direction, self._orders = name, seat, direction, orders
         self._revision, self._report = revision, SelfReport(rates, "robot", robot.radius_m, now_s)
         self._period_s, self._steered_s = 1.0 / rates.control_hz, -math.inf
         self._complaint = ""
@@ -77,15 +77,16 @@ class SteeredRobot:
         return ()
 
     def _live(self, woken: Woken, now_s: float) -> list[Effect]:
-        orders, latest = self._orders.in_force(now_s), self._orders.latest
-        lease_s = 0.0 if orders is None else self._allegiance.obeyed_until_s - now_s
-        tasks = () if orders is None else orders.tasks
+        current, latest = self._direction.current(now_s), self._orders.latest
+        tasks, lease_s = ((), 0.0) if current is None else (current[0].tasks, current[1])
         command, state = self._seat.drive(woken, tasks, lease_s, now_s, is_held=self._is_held())
         turns_back = state.mode == "retreating" and (self.said is None or self.said.mode != "retreating")
         self._steered_s, has_braked_well = now_s, self.said is None or self.said.brakes_m_s2 is None
         self.said = state = structs.replace(
             state,
-            mode=state.mode if state.mode == "retreating" or (latest is not None and latest.decision) else "waiting",
+            mode=state.mode
+            if state.mode == "retreating" or tasks or (latest is not None and latest.decision)
+            else "waiting",
             obeying=None if latest is None else latest.authority,
             map_revision=self._revision(),
             person_at=self.person_at,

@@ -36,6 +36,8 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """Robots without a leader for this long drive back the way that they came, all together or none."""
     leave_chain_to_find: bool = True
     """Robots leave the chain to look for an agent that nobody has ranged for 8 s."""
+    needs_majority: bool = False
+    """Robots drive only under an elected leader, even if all of them have scanners."""
     period_s: Annotated[float, Meta(ge=0.05, le=86400)] = 0.5
 
 

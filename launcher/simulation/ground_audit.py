@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from launcher.simulation.simulated_peer import SimulatedPeer, read_shared
 from launcher.trace.ground_ledger import GroundLedger
 from planning.building import Building
@@ -13,7 +13,7 @@ from planning.plane import step_m
 from protocol.buses.bus import Received
 from protocol.buses.simulated_bus import VirtualTime
 from protocol.keys import route
-from protocol.messages import Grants, State
+from protocol.messages import ActingGrants, Grants, State
 
 LOOK_S: Final = 0.1
 
@@ -43,7 +43,7 @@ class GroundAudit:
     ) -> None:
         builds = {robot.name: mission.build_of(robot.name) for robot in mission.robots}
         sizes = {name: (own.robot_radius_m, own.pose_error_m) for name, own in builds.items()}
-        self.ledger = GroundLedger(sizes, building)
+        self.ledger = GroundLedger(sizes, building, in_parts=brief(mission).drives_in_parts)
         self._time, self._robots = time, {name: peers[name] for name in builds}
         self._pushed_after_s = {name: own.braking_s for name, own in builds.items() if has_pushes}
         """A robot that moves so long after its last command has run out is being pushed."""
@@ -56,10 +56,12 @@ class GroundAudit:
         time.call_at(LOOK_S, self._look)
 
     def _hear(self, peer: SimulatedPeer, key: str, payload: bytes) -> None:
-        if route(key)[0] not in ("state", "grants") or isinstance(message := read_shared(Received(key, payload)), str):
+        if route(key)[0] not in ("state", "grants", "acting_grants") or isinstance(
+            message := read_shared(Received(key, payload)), str
+        ):
             return
         body, now_s = message.envelope.body, self._time.now_s
-        if isinstance(body, Grants):
+        if isinstance(body, Grants | ActingGrants):
             self.ledger.hear_grants(body, {name: robot.place for name, robot in self._robots.items()}, now_s)
         elif isinstance(body, State) and body.ground is not None and peer.name in self._robots:
             self._see(peer)

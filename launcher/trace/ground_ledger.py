@@ -6,6 +6,8 @@ It shares no code with the robots or the leader. It keeps its own ledger of grou
 - A robot says that it holds ground that it was not granted, or has let go of before.
 - A grant overlaps the ground of another robot, and deeper than the robot that gets it, or its way out, does already.
 
+In a team that drives in parts, the third rule holds between robots that have followed the same book for a moment.
+
 Positions are metres in the map frame. A capsule is x and y of two ends, and a radius.
 
 In a building, all ground of a robot is kept in the layer in which the robot truly is, and moves with it across a gate.
@@ -23,10 +25,13 @@ from launcher.trace.shown_positions import tell_position
 from launcher.trace.true_space import can_meet
 from planning.building import Building, Gate
 from planning.plane import APART_M, beside, shift_m
-from protocol.messages import Capsule, Grants, GroundReport, Point
+from protocol.messages import ActingGrants, Authority, Capsule, Grants, GroundReport, Point
 
 ROUNDING_M: Final = 0.01
 """Claims are rounded to centimetres."""
+
+SETTLED_S: Final = 0.5
+"""A robot may hold the ground of its former book for so long after it has answered another."""
 
 NEAR_M: Final = 4.0
 """A grant for the layer that a robot has left may still be made when the robot is so far beyond the gate."""
@@ -43,8 +48,10 @@ class _Entry:
     stands_on_m: float = 0.0
     """The radius of the ground that it holds around its position, by its last report."""
     kept: tuple[Capsule, ...] = ()
-    unanswered: dict[tuple[int, int], tuple[Capsule, ...]] = field(default_factory=dict)
-    """Epoch and sequence → a grant that no report names yet."""
+    unanswered: dict[Authority, tuple[Capsule, ...]] = field(default_factory=dict)
+    """The grants that no report names yet."""
+    book: tuple[str, float] = ("", -math.inf)
+    """The leader whom its reports answer, and since when."""
     position: Point | None = None
     """Where it truly was last."""
 
@@ -59,10 +66,13 @@ class GroundLedger:
     Args:
         robots: name → the radius of its body, and the greatest error of its pose, metres.
         building: in which they drive, if the floor has storeys.
+        in_parts: whether the team may drive in parts.
     """
 
-    def __init__(self, robots: Mapping[str, tuple[float, float]], building: Building | None = None) -> None:
-        self._building = building
+    def __init__(
+        self, robots: Mapping[str, tuple[float, float]], building: Building | None = None, *, in_parts: bool = False
+    ) -> None:
+        self._building, self._in_parts = building, in_parts
         self.breaches: dict[tuple[str, str], str] = {}
         """Robot and rule → a sentence on the first breach."""
         self._entries = {name: _Entry(*sizes) for name, sizes in robots.items()}
@@ -92,22 +102,44 @@ class GroundLedger:
         for capsule in {*kept} - {*entry.kept}:
             if not any(_contains(one, capsule) for one in entry.ground):
                 self._note(robot, "robots hold only what was granted", "holds ground that it was not granted", now_s)
-        heard = (-1, -1) if report.heard is None else (report.heard.epoch, report.heard.sequence)
-        entry.unanswered = {number: grant for number, grant in entry.unanswered.items() if number > heard}
+        if (heard := report.heard) is not None:
+            entry.unanswered = {one: grant for one, grant in entry.unanswered.items() if self._may_come(one, heard)}
+            entry.book = entry.book if entry.book[0] == heard.leader else (heard.leader, now_s)
         entry.kept, entry.stands_on_m = tuple(kept), disc[4]
 
-    def hear_grants(self, grants: Grants, positions: Mapping[str, Point], now_s: float) -> None:
+    def _may_come(self, grant: Authority, heard: Authority) -> bool:
+        """Whether a robot that has heard one message may still take another."""
+        if self._in_parts:
+            return grant.leader != heard.leader or grant.sequence > heard.sequence
+        return (grant.epoch, grant.sequence) > (heard.epoch, heard.sequence)
+
+    def _ground_by(self, entry: _Entry, keeper: str, now_s: float) -> list[Capsule]:
+        """The ground of a robot that a leader's book has to keep clear."""
+        if not self._in_parts:
+            return entry.ground
+        if entry.book[0] != keeper or now_s < entry.book[1] + SETTLED_S:
+            return []
+        own = (grant for one, grant in entry.unanswered.items() if one.leader == keeper)
+        return [*entry.kept, *(capsule for grant in own for capsule in grant)]
+
+    def hear_grants(self, grants: Grants | ActingGrants, positions: Mapping[str, Point], now_s: float) -> None:
         """Take a leader's message at the moment at which it is made, with the true positions of the robots."""
         on_floor = {one.robot for one in grants.holdings}
         for robot, entry in self._entries.items() if on_floor else ():
             if robot in on_floor:
                 self._follow(entry, positions[robot])
-            entry.anchor = (entry.anchor or positions[robot]) if robot in on_floor else None
+                entry.anchor = entry.anchor or positions[robot]
+            elif not self._in_parts:
+                entry.anchor = None
+            else:  # the book has forgotten it
+                entry.book = ("", now_s) if entry.book[0] == grants.authority.leader else entry.book
         for holding in (one for one in grants.holdings if one.granted):
             entry = self._entries[holding.robot]
             granted = self._as_held(holding.granted, entry.position)
             for other in sorted(on_floor - {holding.robot}):
-                ground = self._entries[other].ground
+                ground = self._ground_by(self._entries[other], grants.authority.leader, now_s)
+                if self._in_parts and not ground:
+                    continue
                 ground.append((*positions[other], *positions[other], self._entries[other].radius_m))
                 holders = positions[holding.robot], positions[other]
                 if (depth_m := self._overlap(granted, ground, holders)) <= ROUNDING_M:
@@ -118,7 +150,7 @@ class GroundLedger:
                 if depth_m > self._overlap([(x, y, x, y, reach_m), *entry.ground], ground, holders) + ROUNDING_M:
                     text = f"was granted ground that reaches {depth_m:.2f} m into that of {other}"
                     self._note(holding.robot, "no two robots are granted the same ground", text, now_s)
-            entry.unanswered[grants.authority.epoch, grants.authority.sequence] = granted
+            entry.unanswered[grants.authority] = granted
 
     def _follow(self, entry: _Entry, position: Point) -> None:
         """Move a robot's ground with it, if it has crossed a gate."""

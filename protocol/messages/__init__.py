@@ -4,6 +4,7 @@ Start with :mod:`protocol.messages.envelope`, which defines what all messages sh
 bodies of one subject. This package exports everything.
 """
 
+from protocol.messages.acting import ActingGrants, ActingTasks
 from protocol.messages.batteries import BatteryReport, Duty, ReliefReport, RobotDuty
 from protocol.messages.bodies import (
     BODY_MESSAGES,
@@ -42,6 +43,7 @@ from protocol.messages.envelope import (
     kind_of,
     subject_of,
 )
+from protocol.messages.gaps import Gap, Sighting, SilentRobot
 from protocol.messages.ground import Capsule, Grants, GroundReport, Holding
 from protocol.messages.leading import (
     Authority,
@@ -170,6 +172,8 @@ __all__ = [
     "SCHEMA_VERSION",
     "STANDING_KINDS",
     "STANDS_FOR_S",
+    "ActingGrants",
+    "ActingTasks",
     "Advice",
     "AirPressure",
     "Alarm",
@@ -211,6 +215,7 @@ __all__ = [
     "EstimateReport",
     "Evidence",
     "Extent",
+    "Gap",
     "Goal",
     "GoalReply",
     "Grants",
@@ -280,6 +285,8 @@ __all__ = [
     "Share",
     "SharedError",
     "SharedRange",
+    "Sighting",
+    "SilentRobot",
     "State",
     "TagRadios",
     "TagRange",

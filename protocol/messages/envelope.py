@@ -17,6 +17,7 @@ from typing import Any, Final, Literal, TypeAlias
 import msgspec
 
 from protocol.keys import AGENT
+from protocol.messages.acting import ActingGrants, ActingTasks
 from protocol.messages.batteries import BatteryReport, ReliefReport
 from protocol.messages.contact import Advice, LinkReport, Mayday
 from protocol.messages.coverage import CoverageReport
@@ -54,6 +55,8 @@ AnyBody: TypeAlias = (
     | GoalReply
     | DeploymentOrder
     | Grants
+    | ActingTasks
+    | ActingGrants
     | VoteRequest
     | Vote
     | Topology
@@ -95,6 +98,8 @@ BODIES: dict[str, type[MessageBody]] = {
         GoalReply,
         DeploymentOrder,
         Grants,
+        ActingTasks,
+        ActingGrants,
         VoteRequest,
         Vote,
         Topology,
@@ -135,7 +140,7 @@ PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
         "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
-        "grants", "coverage", "tag_radios", "pressure",
+        "grants", "coverage", "tag_radios", "pressure", "acting_tasks", "acting_grants",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""

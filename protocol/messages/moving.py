@@ -7,6 +7,7 @@ from typing import Annotated, Literal, Self
 import msgspec
 from msgspec import structs
 
+from protocol.messages.gaps import Gap, Sighting
 from protocol.messages.ground import GroundReport
 from protocol.messages.leading import Authority, Instruction, Warrant
 from protocol.messages.wire_types import (
@@ -101,6 +102,8 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """Null in a team that drives in stages."""
     brakes_m_s2: Extent | None = None
     """The braking that the robot counts on, because it has braked worse than its scenario says; else null."""
+    sightings: Annotated[tuple[Sighting, ...], msgspec.Meta(max_length=64)] = ()
+    """Empty unless the team may drive in parts, and the robot has scanned the last ground of an unheard teammate."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
@@ -399,3 +402,5 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     tasks: Annotated[tuple[RobotTask, ...], msgspec.Meta(max_length=64)] = ()
     """For robots that steer themselves, by falling right of way. They count at once, while ``placements`` and ``edges``
     change only when the new links are confirmed. A robot without a task holds. Empty if the team drives in stages."""
+    gap: Gap | None = None
+    """The gap that the tasks are to close; null if there is none. Meanwhile ``placements`` and ``edges`` stay."""

@@ -78,9 +78,7 @@ def hold_up(visit: Visit) -> tuple[float, tuple[str, ...]]:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("robots", nargs="*", help=f"some of {', '.join(ROBOTS)}")
-    parser.add_argument(
-        "--seed", type=int, default=0, help="with an odd one, the person leaves westwards"
-    )
+    parser.add_argument("--seed", type=int, default=0, help="with an odd one, the person leaves westwards")
     parser.add_argument("--processes", type=int, default=2)
     options = parser.parse_args()
     if unknown := set(options.robots) - set(ROBOTS):

@@ -24,6 +24,7 @@ from agents.rhythm import Rhythm
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
 from agents.situation.alarm_book import Concern
 from agents.team.allegiance import Allegiance
+from agents.team.direction import Direction
 from agents.team.standing_orders import StandingOrders
 from planning.environment.named_rooms import Room
 from protocol.messages import Duty, Point, ReliefReport, RobotDuty, Term
@@ -51,7 +52,7 @@ PLUGGED_S: Final = 60.0
 
 
 class ReliefDesk:
-    """A part of every voter, idle unless the voter leads and a robot has said its charge.
+    """A part of every voter, idle unless the voter leads or acts, and a robot has said its charge.
 
     Args:
         team: has the robots.
@@ -61,6 +62,7 @@ class ReliefDesk:
         position_of: where a robot is; None if it is absent or lost.
         roadmap: gives that of the map in force.
         rooms: the named rooms of the map.
+        direction: says whether this peer acts; None: only a leader sends robots home.
     """
 
     hears = frozenset({"relief"})
@@ -75,10 +77,11 @@ class ReliefDesk:
         position_of: Callable[[str], Point | None],
         roadmap: Callable[[], Roadmap],
         rooms: Sequence[Room] = (),
+        direction: Direction | None = None,
     ) -> None:
         self.concerns: list[Concern] = []
         """What is wrong with batteries; empty unless this peer leads."""
-        self._team, self._allegiance, self._orders, self._heard = team, allegiance, orders, batteries.heard
+        self._team, self._orders, self._heard, self._office = team, orders, batteries.heard, direction or allegiance
         self._position_of, self._roadmap, self._rooms = position_of, roadmap, rooms
         self._rhythm, self._is_surveying = Rhythm(ROLL_S, 0.0), False
         self._term: Term | None = None
@@ -97,7 +100,7 @@ class ReliefDesk:
         """Remember another leader's duties, or begin or end a roll."""
         if not self._heard:
             return ()
-        term = self._allegiance.term
+        term = self._office.term
         if term != self._term:
             self._term, self.concerns = term, []
             self._rota = Rota({name: one.duty for name, one in self._duties.items()})

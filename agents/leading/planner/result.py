@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from msgspec import structs
 
 from agents.policies.request import PlanMemory
-from protocol.messages import Placement, Plan, Point, RobotTask
+from protocol.messages import Gap, Placement, Plan, Point, RobotTask
 
 if TYPE_CHECKING:
     from agents.thesis.stages.motion_planner import PlannedMotion
@@ -41,6 +41,8 @@ class PlanResult:
     """For robots that steer themselves, in place of a motion."""
     paths: Mapping[str, tuple[Point, ...]] = field(default_factory=dict)
     """The shortest path of each such robot to its goal."""
+    gap: Gap | None = None
+    """The gap that the tasks are to close. Then no policy was asked, and ``plan`` is the one before."""
 
 
 def with_sent_robots(plan: Plan, sent: Mapping[str, Point]) -> Plan:

@@ -14,8 +14,10 @@ from typing import Final
 
 import numpy as np
 
+from agents.policies.detours import Blocked, find_detours
 from agents.policies.fleet import Fleet, RobotKind
 from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
 from agents.tracking.target import Target
 from protocol.messages import Plan, Point, RobotTask
 
@@ -64,15 +66,12 @@ def make_tasks(
         needed |= {one.robot for one in own.relays}
         if target.is_meeting_place or (own.why is not None and own.why.searches) or target.position is None:
             continue
-        is_heard = bool(target.announced_path) and request.links.radio is not None
-        if is_heard or len(target.announced_path) == 1 or target.name in attended:
+        if not _needs_escort(target, request) or target.name in attended:
             continue
         able = [
             one.robot
             for one in own.placements
-            if one.robot not in busy
-            and fleet[one.robot].speed_m_s >= KEEPS_UP * speeds_m_s[target.name]
-            and _can_follow(fleet[one.robot], request.onset.places[one.robot], target)
+            if one.robot not in busy and _can_follow(one.robot, target, speeds_m_s[target.name], request, fleet)
         ]
         relays = {one.robot for one in plan.relays}
         escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet)}
@@ -90,14 +89,38 @@ def make_tasks(
     return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
 
 
-def _can_follow(kind: RobotKind, position: Point, target: Target) -> bool:
-    """Whether a robot at a position can get to a person. One on wheels cannot if they are off its storey."""
-    if (building := kind.graph.free.building) is None:
+def choose_escort(target: Target, robots: Collection[str], request: PlanRequest, roadmap: Roadmap) -> RobotTask | None:
+    """The task of that one of some robots which is to stay with a person; None if none can, or none is needed."""
+    speed_m_s, fleet, places = roadmap.team.persons[target.name].speed_m_s, roadmap.fleet, request.onset.places
+    able = [
+        one for one in robots if _needs_escort(target, request) and _can_follow(one, target, speed_m_s, request, fleet)
+    ]
+    return next(iter(_line_up(target, able, able, places, request, fleet)), None)
+
+
+def _needs_escort(target: Target, request: PlanRequest) -> bool:
+    return not target.announced_path or (len(target.announced_path) > 1 and request.links.radio is None)
+
+
+def _can_follow(robot: str, target: Target, speed_m_s: float, request: PlanRequest, fleet: Fleet) -> bool:
+    """Whether a robot is fast enough, and can get to a person. One on wheels cannot if they are off its storey."""
+    kind, position = fleet[robot], request.onset.places[robot]
+    if kind.speed_m_s < KEEPS_UP * speed_m_s:
+        return False
+    if (building := kind.graph.free.building) is not None and kind.climb_m_s is None:
+        if building.layer_of(position) != building.layer_of(_locate(target)):
+            return False
+    elif building is None and not request.blocked:
         return True
-    person = _locate(target)
-    if kind.climb_m_s is None:
-        return building.layer_of(position) == building.layer_of(person)
-    return kind.graph.geodesics.joins(position, person)
+    return drive_m(kind, position, _locate(target), request.blocked) < math.inf
+
+
+def drive_m(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> float:
+    """How far a robot has to drive between the free points nearest to two positions, metres; inf if it cannot."""
+    if (detours := find_detours(kind, blocked)) is not None:
+        return detours.length_m(start, goal)
+    geodesics = kind.graph.geodesics
+    return geodesics.length(geodesics.nearest(start), geodesics.nearest(goal))
 
 
 def _line_up(
@@ -113,8 +136,7 @@ def _line_up(
     before = {one.robot: one.behind for one in request.tasks if one.escorts == target.name}
 
     def away_m(name: str, position: Point) -> float:
-        geodesics = fleet[name].graph.geodesics
-        return geodesics.length(geodesics.nearest(person), geodesics.nearest(position))
+        return drive_m(fleet[name], person, position, request.blocked)
 
     file: list[RobotTask] = []
     for name in sorted(

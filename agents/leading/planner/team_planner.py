@@ -1,13 +1,14 @@
 """The leader's planning job: where every robot should stand, and how it gets there.
 
 The job runs beside the control loop. It asks the mission's policy for goals, whichever policy that is. The policy
-is not asked if the team's only person has been lost for long: then all robots search. The goals become the robots'
+is not asked if the team's only person has been lost for long: then all robots search. Nor is it asked while
+the chain has a gap (:mod:`agents.leading.planner.mender`). The goals become the robots'
 tasks (:mod:`agents.leading.planner.tasks`).
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import Final
@@ -16,9 +17,11 @@ import numpy as np
 import shapely
 from msgspec import structs
 
+from agents.leading.planner.mender import mend
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
 from agents.leading.planner.tasks import make_tasks
+from agents.leading.planner.unblocking import hand_over_posts
 from agents.policies.checked_posts import ask_policy
 from agents.policies.expectation import expect_whereabouts
 from agents.policies.loading import build_policy, policy_of
@@ -32,10 +35,12 @@ from agents.tracking.target import Target
 from agents.wording import describe_place
 from planning.arrays import Floats
 from planning.paths.reach_in_sight import time_in_sight
-from protocol.messages import Plan, Point
+from protocol.messages import Plan, Point, RobotTask
 
 LONGEST_SIGHT_S: Final = 60.0
 """Longest time in sight that the leader reports."""
+
+NO_PLAN: Final = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
 
 
 def planner_for(roadmap: Roadmap) -> TeamPlanner:
@@ -82,6 +87,15 @@ class TeamPlanner:
         """
         request, left_out, hemmed_in = self._make_plausible(request)
         situation, sent = self._situate(self._look(request))
+        if (mending := mend(self.roadmap, request, situation.robots)) is not None:
+            ordered = (
+                RobotTask(robot=name, goal=goal, insists=name not in request.homeward) for name, goal in sent.items()
+            )
+            tasks = (*mending.tasks, *ordered)
+            return PlanResult(
+                request.previous or NO_PLAN, None, left_out=left_out, memory=situation.plan_request.memory, tasks=tasks,
+                paths=self._find_paths(tasks, request), gap=mending.gap,
+            )  # fmt: skip
         posts = self._ask(situation)
         return replace(
             self._move(situation, _without_last_link(posts.plan, situation.plan_request), sent, posts),
@@ -154,16 +168,21 @@ class TeamPlanner:
 
     def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
         """The plan with the robots' tasks, and the paths that they will probably take."""
-        request, plan, fleet = situation.plan_request, with_sent_robots(plan, sent), self.roadmap.fleet
+        request, fleet = situation.plan_request, self.roadmap.fleet
+        plan = with_sent_robots(hand_over_posts(plan, request, fleet), sent)
         speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
-        tasks, paths = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended), {}
+        tasks = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended)
+        return PlanResult(plan, None, tasks=tasks, paths=self._find_paths(tasks, request))
+
+    def _find_paths(self, tasks: Sequence[RobotTask], request: PlanRequest) -> dict[str, tuple[Point, ...]]:
+        paths = {}
         for task in tasks:
-            geodesics = fleet[task.robot].graph.geodesics
+            geodesics = self.roadmap.fleet[task.robot].graph.geodesics
             if not geodesics.joins(request.onset.places[task.robot], task.goal):
                 continue
             path = geodesics.path(geodesics.nearest(request.onset.places[task.robot]), geodesics.nearest(task.goal))
             paths[task.robot] = tuple((x, y) for x, y in path.round(2).tolist())
-        return PlanResult(plan, None, tasks=tasks, paths=paths)
+        return paths
 
     def _time_in_sight(self, plan: Plan, request: PlanRequest, target: Target) -> float:
         """How long after the onset the end of the chain keeps seeing the person, who may go anywhere from now on."""

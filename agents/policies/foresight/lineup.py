@@ -32,6 +32,7 @@ def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup
         late_s=np.maximum(backlog_s - FORESIGHT_COSTS.reported_s, 0.0) - lead_s,
         relays=[names.index(name) for name in situation.relays],
         obstacles=np.concatenate([np.reshape(situation.obstacles, (-1, 2)), *between, standing]),
+        blocked=request.blocked,
     )
 
 

@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.policies.detours import Blocked, find_detours
 from agents.policies.fleet import Fleet, RobotKind
 from agents.policies.foresight.constants import FORESIGHT_COSTS
 from agents.tracking.forecast import PathForecast
@@ -29,6 +30,9 @@ BEYOND: Final = 0.7
 
 SAME_M: Final = 1e-6
 
+ROUND_M: Final = 1.0
+"""A goal is no move if robots that stand make the path there so much longer."""
+
 TURNS: Final = 0.5 + 0.25 * np.pi
 """A robot on wheels loses this multiple of its braking time when it turns to set off."""
 
@@ -48,6 +52,8 @@ class Lineup:
     """Rows of the robots of the standing chain, from the base station outward."""
     obstacles: Floats
     """(m, 2) float: positions where no robot can stand."""
+    blocked: Blocked = ()
+    """The ground that no robot can drive through."""
 
 
 @dataclass(eq=False)
@@ -210,9 +216,14 @@ class MoveModel:
         own: Ints = np.where(self._are_own_stops(around), on_lattice, first_placement + around.placements)
         free = np.append(True, ~taken[own[1:]])
         own[0] = 1 + row
+        if (detours := find_detours(kind, team.blocked)) is not None:
+            free[1:] &= detours.lengths_m((x, y), around.positions[1:]) < around.between_m[0, 1:] + ROUND_M
         arrives_s, tracks = (one[free] for one in self._drives(kind, (x, y), team.late_s[row]))
         goals = around.positions[free]
-        onward_m = self._add_climbing(kind, goals, around.onward_m[free])
+        onward_m = around.onward_m[free]
+        if detours is not None:
+            onward_m = np.array([detours.to_placements_m((x, y)) for x, y in goals.tolist()], dtype=np.float32)
+        onward_m = self._add_climbing(kind, goals, onward_m)
         waits_s = self._expect_waits(goals[0], tracks, paths, chances, waits_m)
         left_m = (np.maximum(arrives_s - self.move_s, 0.0) + waits_s) * kind.speed_m_s
         # Far from a robot the placements are fine enough, so it takes no lattice point of another robot.

@@ -6,6 +6,7 @@ import math
 
 import numpy as np
 
+from agents.policies.detours import Blocked, find_detours
 from agents.policies.foresight.constants import FORESIGHT_COSTS
 from agents.policies.foresight.moves import SAME_M, RobotMoves
 from agents.policies.foresight.scene import MoveScene
@@ -29,15 +30,18 @@ def uncross(scene: MoveScene) -> Ints:
     for pair in (*pairs, *pairs):  # one exchange can make another worthwhile
         if going[pair].all() and scene.homeward.keys() & pair.tolist():
             continue  # a robot on its way to charge would be turned back
-        times_s = [[_time_s(moves[row], goal) for goal in goals[owners[pair]]] for row in pair]
+        times_s = [[_time_s(moves[row], goal, scene.team.blocked) for goal in goals[owners[pair]]] for row in pair]
         if math.hypot(times_s[0][1], times_s[1][0]) < math.hypot(times_s[0][0], times_s[1][1]) - SAME_M:
             owners[pair] = owners[pair[::-1]]
     return owners
 
 
-def _time_s(robot: RobotMoves, goal: Floats) -> float:
+def _time_s(robot: RobotMoves, goal: Floats, blocked: Blocked) -> float:
     """How long a robot drives to a goal (2,), metres; inf if it cannot get there."""
     graph = robot.kind.graph
     if not graph.free.contains([goal])[0]:
         return math.inf
+    if (detours := find_detours(robot.kind, blocked)) is not None:
+        x, y = robot.goals[0].tolist()
+        return float(detours.lengths_m((x, y), goal[None])[0]) / robot.kind.speed_m_s
     return graph.geodesics.length(robot.goals[0], goal) / robot.kind.speed_m_s

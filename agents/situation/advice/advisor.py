@@ -1,4 +1,4 @@
-"""Tells the person in time to slow down or wait: a part of every voter, idle while another one leads.
+"""Tells the person in time to slow down or wait: a part of every voter, idle unless it leads or acts.
 
 A stricter advice is given at once, and a milder one only when the last has stood for a moment. Nobody is kept waiting
 for robots that do not come, unless the team can follow no farther.
@@ -13,8 +13,10 @@ from dataclasses import replace
 from typing import Final, Protocol
 
 import numpy as np
+from msgspec import structs
 
 from agents.briefing import Person, Team
+from agents.gap_words import advise_at_gap
 from agents.radio import Radio
 from agents.rhythm import Rhythm
 from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
@@ -36,6 +38,7 @@ from agents.situation.advice.lost_place import LostPlace
 from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_return
 from agents.situation.advice.stairs_advice import StairsAdvice, advise_at_stairs
 from agents.team.allegiance import Allegiance
+from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
@@ -44,7 +47,7 @@ from planning.links.link_model import LinkModel
 from planning.paths.polyline import length
 from planning.plane import beside, find_jumps
 from planning.steering.rollouts import MOMENT_S
-from protocol.messages import Advice, DeploymentOrder, DrivingReport, Point, State
+from protocol.messages import Advice, DeploymentOrder, DrivingReport, Gap, Point, State
 
 ADVISING: Final = "advising"
 """Name of the job beside the control loop."""
@@ -116,6 +119,7 @@ class Advisor:
         holds: says whether the chain holds; None: unknown.
         is_inside: says whether the person is in the building at a time.
         inform: gives a link model what the team has learned of its radio.
+        direction: has the gap, if there is one, and says whether this peer acts; None: only a leader advises.
     """
 
     hears = frozenset[str]()
@@ -135,8 +139,9 @@ class Advisor:
         holds: Callable[[], bool | None],
         is_inside: Callable[[float], bool] = lambda _: True,
         inform: Callable[[LinkModel], LinkModel] = lambda links: links,
+        direction: Direction | None = None,
     ) -> None:
-        self._inform = inform
+        self._inform, self._direction = inform, direction
         self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
         self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
         self._reports, self._tracker, self._body, self._holds, self._is_inside = (
@@ -167,12 +172,19 @@ class Advisor:
             request, self._asked = self._asked, None
             if request is not None and not event.failure:
                 return self._advise(event.result, request, now_s)
-        elif self._allegiance.term is not None and isinstance(event, Woken) and self._looking.due(now_s):
+        elif (
+            (self._direction or self._allegiance).term is not None
+            and isinstance(event, Woken)
+            and self._looking.due(now_s)
+        ):
             return self._look(now_s) if self._asked is None and self._is_inside(now_s) else ()
         return ()
 
     def _look(self, now_s: float) -> Iterable[Effect]:
         base, person = self._team.base, self._tracker.latest(now_s)
+        last = None if self._direction is None else self._direction.last
+        if last is not None and last.gap is not None and self._person.name in last.gap.agents:
+            return self._advise_at_gap(last.gap, person, now_s)
         if person is None or (self._allegiance.name != base and self._reports.state(base) is None):
             return ()  # the person's device then says to wait, and why
         members, pace = [MemberCourse((self._team.base_position,)), *self._courses(now_s)], self._measure_pace(person)
@@ -242,10 +254,7 @@ class Advisor:
         )  # fmt: skip
 
     def _advise(self, chosen: ChosenPace, request: AdviceRequest, now_s: float) -> Iterable[Effect]:
-        term, counsel, given = self._allegiance.term, chosen.counsel, self._given
-        if term is None or not self._allegiance.leads(now_s):
-            return ()
-        can_follow = self._can_follow()
+        counsel, given, can_follow = chosen.counsel, self._given, self._can_follow()
         is_risky = chosen.is_risky
         if counsel == "wait" and self._holds() is not False and now_s > self._moved_s + IDLE_S:
             order = self._order()  # nobody comes; if the person moved on, a spare might, or the floor might grow
@@ -276,16 +285,32 @@ class Advisor:
             text = describe_wait(for_s)
         self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
-        advice = Advice(
-            epoch=term.epoch,
-            what=counsel,
-            for_s=for_s,
-            way=way[:64],
-            valid_for_s=valid_for_s,
-            text=text,
-            agent=self._person.name,
+        return self._say(
+            Advice(epoch=0, what=counsel, for_s=for_s, way=way[:64], valid_for_s=valid_for_s, text=text), now_s
         )
-        return (Publish(advice),)
+
+    def _advise_at_gap(self, gap: Gap, person: Target | None, now_s: float) -> Iterable[Effect]:
+        """To wait while the gap is closed; else to walk towards it, so that fewer robots suffice."""
+        if gap.closes_in_s is None and not gap.silent:
+            return ()  # the person's device says to wait
+        counsel: Counsel = "back" if gap.closes_in_s is None else "wait"
+        position = None if person is None or counsel == "wait" else person.position
+        way = () if position is None else self._breaks.way_back(position, gap.position)
+        self._given.give(counsel, now_s)
+        text = advise_at_gap(gap)
+        advice = Advice(epoch=0, what=counsel, for_s=gap.closes_in_s, way=way[:64], valid_for_s=4.4 * LOOK_S, text=text)
+        return self._say(advice, now_s)
+
+    def _say(self, advice: Advice, now_s: float) -> Iterable[Effect]:
+        """Give an advice in this peer's name, unless its term has ended."""
+        term, followed = self._allegiance.term, self._allegiance.followed
+        if self._direction is not None and self._direction.acts:
+            advice = structs.replace(advice, epoch=1 if followed is None else followed.epoch, is_acting=True)
+        elif term is not None and self._allegiance.leads(now_s):
+            advice = structs.replace(advice, epoch=term.epoch)
+        else:
+            return ()
+        return (Publish(structs.replace(advice, agent=self._person.name)),)
 
     def _advise_at_stairs(self, counsel: Counsel, request: AdviceRequest) -> StairsAdvice | None:
         """With links by radio, only if the links ask the person to hold back anyway."""

@@ -12,6 +12,7 @@ from typing import Final
 from msgspec import structs
 
 from agents.briefing import Person, Rates, Team
+from agents.gap_words import CLOSING
 from agents.records import Advised
 from agents.role import Effect, Event, Heard, Publish, Record
 from agents.situation.advice.advice_words import GIVEN_UP, INTERRUPTED, NEEDED_ELSEWHERE, NO_BASE, OUT_OF_CONTACT, UNLED
@@ -55,6 +56,7 @@ class Device:
         self._base, self._base_s = team.base, now_s
         """The base station, and when it was last heard."""
         self._given: Advice | None = None
+        self._advisor = ""
         self._void_s, self._heard_s, self._tells_s = -math.inf, now_s, now_s
         self.next_s = now_s
         """When the advice is repeated, or runs out."""
@@ -62,6 +64,14 @@ class Device:
     def waits_at(self) -> Point | None:
         """Where the advice says to wait, metres; None if it names no place."""
         return self.advice.way[-1] if self.advice.what == "wait" and self.advice.way else None
+
+    def _counts(self, sender: str, advice: Advice, now_s: float) -> bool:
+        """The device keeps to one advisor until its advice is void, or a later leader speaks."""
+        if (given := self._given) is None or now_s >= self._void_s:
+            return True
+        if advice.is_acting:
+            return sender == self._advisor
+        return given.is_acting or advice.epoch >= given.epoch
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note who is heard; say the advice when it changes, and repeat it."""
@@ -72,9 +82,9 @@ class Device:
             if (
                 isinstance(body, Advice)
                 and body.agent == self._name
-                and (self._given is None or body.epoch >= self._given.epoch or now_s >= self._void_s)
+                and self._counts(event.envelope.sender, body, now_s)
             ):
-                self._given, self._void_s = body, now_s + body.valid_for_s
+                self._given, self._void_s, self._advisor = body, now_s + body.valid_for_s, event.envelope.sender
         before, silent_s = self.advice, self._heard_s + self._silent_s
         if now_s >= silent_s + FOUND_S:
             self.advice, ends_s = _ALONE, math.inf
@@ -85,9 +95,10 @@ class Device:
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
         effects: list[Effect] = []
-        is_scarce = self.advice.text != before.text and self.advice.text in (NEEDED_ELSEWHERE, GIVEN_UP)
+        is_news = self.advice.text != before.text and self.advice.text in (NEEDED_ELSEWHERE, GIVEN_UP)
+        is_news |= self.advice.text.startswith(CLOSING) and not before.text.startswith(CLOSING)
         if (
-            is_scarce
+            is_news
             or self.advice.what != before.what
             or (self.advice is not before and 0 in (self.advice.epoch, before.epoch))
         ):

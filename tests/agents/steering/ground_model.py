@@ -13,7 +13,8 @@ import numpy as np
 import shapely
 
 from agents.scene.body import SteeredBody
-from agents.steering.ground_book import GroundBook, GroundNeed
+from agents.steering.ground_accounts import GroundNeed
+from agents.steering.ground_book import GroundBook
 from agents.steering.held_ground import HeldGround
 from planning.guard.body import Dynamics
 from protocol.election.roster import Roster

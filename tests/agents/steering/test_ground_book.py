@@ -7,7 +7,8 @@ import pytest
 from msgspec import structs
 
 from agents.steering import ground_book
-from agents.steering.ground_book import GroundBook, GroundNeed
+from agents.steering.ground_accounts import GroundNeed
+from agents.steering.ground_book import GroundBook
 from agents.steering.held_ground import HeldGround
 from planning.guard.tracks import ONTO_M
 from planning.steering.grounds import grant_claim

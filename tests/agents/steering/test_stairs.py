@@ -9,7 +9,8 @@ import shapely
 
 from agents.scene.flight_watch import may_be_ranged_on, may_have_walked_onto
 from agents.situation.advice.stairs_advice import advise_at_stairs
-from agents.steering.ground_book import GroundBook, GroundNeed
+from agents.steering.ground_accounts import GroundNeed
+from agents.steering.ground_book import GroundBook
 from agents.steering.stairs import Stairs, localise, nearest_goal
 from planning.building import Building, Flight, Storey
 from planning.map_files.storeys.drawn_building import DrawnBuilding

@@ -1,0 +1,50 @@
+"""What the planner has to avoid of the robots that take no part: those that are silent, lost, stuck or held."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.briefing import Team
+from agents.policies.detours import Blocked
+from agents.policies.request import Unheard
+from planning.arrays import Floats
+from protocol.messages import Capsule, Holding, Point
+
+PITCH_M: Final = 0.1
+"""Positions are rounded to this, so that the noise of a pose makes no new obstacle."""
+
+
+class InTheWay(NamedTuple):
+    """The fields of these names of a plan request. Positions are metres in the map frame."""
+
+    lost: dict[str, Floats]
+    blocked: Blocked
+
+
+def find_by_ground(
+    team: Team, standing: Mapping[str, Point], holdings: Iterable[Holding], available: Collection[str]
+) -> InTheWay:
+    """For a team that needs a majority. A silent robot keeps all its ground, wherever on it that robot stands."""
+    held = [one for one in holdings if one.robot not in available and one.robot not in standing]
+    lost = {one.robot: np.reshape(one.within[:4], (2, 2)) for one in held}
+    blocked = (*(one.within for one in held if one.silent), *_discs(team, standing))
+    return InTheWay(lost | {name: np.array([at]) for name, at in standing.items()}, blocked)
+
+
+def find_by_sight(
+    team: Team, standing: Mapping[str, Point], unheard: Mapping[str, Unheard], excused: Collection[str]
+) -> InTheWay:
+    """For a team that may drive in parts. An unheard robot may have driven on, so it blocks only where it is seen."""
+    robots = {name: one for name, one in unheard.items() if name in team.robots}
+    seen = {name: one.sighting.position for name, one in robots.items() if one.sighting and one.sighting.position}
+    unseen = {name: one.position for name, one in robots.items() if one.sighting is None and name not in excused}
+    lost = {name: np.array([at]) for name, at in {**unseen, **seen, **standing}.items()}
+    return InTheWay(lost, _discs(team, {**seen, **standing}))
+
+
+def _discs(team: Team, positions: Mapping[str, Point]) -> tuple[Capsule, ...]:
+    rounded = {name: (PITCH_M * round(x / PITCH_M), PITCH_M * round(y / PITCH_M)) for name, (x, y) in positions.items()}
+    return tuple((*at, *at, team.robots[name].clear_radius_m) for name, at in rounded.items())

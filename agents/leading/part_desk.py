@@ -1,0 +1,85 @@
+"""The granting of ground in a team that may drive in parts: a part of every voter, idle unless it leads or acts."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable
+
+from agents.briefing import Rates, Team
+from agents.leading.ground_desk import IDLE_S
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Heard, Publish, Woken
+from agents.steering.ground_accounts import ground_needs
+from agents.steering.held_ground import HeldGround
+from agents.steering.part_book import PartBook
+from agents.team.allegiance import AT_ONCE_S
+from agents.team.direction import Direction
+from planning.building import Building
+from protocol.messages import ActingGrants, Authority, Grants, GroundReport, State
+
+
+class PartDesk:
+    """Keeps a :class:`~agents.steering.part_book.PartBook`, and publishes it each control period.
+
+    The holder of the lease publishes it as ``grants``, and an acting leader as ``acting_grants``.
+
+    Args:
+        team: has the robots' traits.
+        rates: of the control loop.
+        direction: says whether this peer leads or acts, and has the tasks.
+        held: takes this peer's own messages, which it does not hear.
+        own_report: returns this peer's own last report; None before the first.
+        building: if the floor has storeys.
+    """
+
+    hears = frozenset({"state"})
+
+    def __init__(
+        self, team: Team, rates: Rates, direction: Direction, held: HeldGround,
+        own_report: Callable[[], GroundReport | None], building: Building | None,
+    ) -> None:  # fmt: skip
+        self._needs, self._direction, self._held, self._building = ground_needs(team, rates), direction, held, building
+        self._own_report, self._rhythm, self._granted_s = own_report, Rhythm(1.0 / rates.control_hz, 0.0), -math.inf
+        self._book: PartBook | None = None
+        self._own: GroundReport | None = None
+        self._reports: dict[str, tuple[int, GroundReport, float]] = {}
+        """The last of each robot, with which a new book begins."""
+
+    @property
+    def next_s(self) -> float:
+        """When the next message may be due."""
+        if self._book is None:
+            return math.inf if self._direction.term is None else AT_ONCE_S
+        return self._rhythm.next_s
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Enter reports in the book, and answer the claims."""
+        if isinstance(event, Heard):
+            said = event.envelope
+            if isinstance(said.body, State) and said.body.ground is not None and said.sender in self._needs:
+                self._reports[said.sender] = report = said.incarnation, said.body.ground, now_s
+                if self._book is not None:
+                    self._book.hear(said.sender, *report)
+        if not isinstance(event, Woken):
+            return ()
+        if (term := self._direction.term) is None:
+            self._book = None
+            return ()
+        if (book := self._book) is None:
+            book, self._granted_s = PartBook(term.leader, self._needs, now_s, self._building), -math.inf
+            self._book, self._own = book, None
+            for robot, report in self._reports.items():
+                book.hear(robot, *report)
+        if not (self._rhythm.due(now_s) and self._direction.directs(now_s)):
+            return ()
+        if (own := self._own_report()) is not None and own is not self._own:
+            self._own = own
+            book.hear(term.leader, term.incarnation, own, now_s)
+        if not (book.is_wanted or now_s >= self._granted_s + IDLE_S):
+            return ()
+        current, self._granted_s = self._direction.current(now_s), now_s
+        holdings = book.grant([] if current is None else [task.robot for task in current[0].tasks], now_s)
+        authority = Authority(epoch=term.epoch, leader=term.leader, sequence=book.sequence)
+        grants = Grants(authority=authority, holdings=holdings)
+        self._held.take(grants, term, now_s)
+        return (Publish(ActingGrants(authority=authority, holdings=holdings) if self._direction.acts else grants),)

@@ -1,0 +1,179 @@
+"""The stops among which a gap is closed, their links, and how long each robot needs to each."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Mapping, Sequence
+from functools import cache
+from typing import Final, NamedTuple
+
+import numpy as np
+from scipy.spatial.distance import cdist
+
+from agents.policies.detours import find_detours
+from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
+from planning.arrays import Bools, Floats
+from planning.environment.certain_sight import pulled_inside
+from planning.mapping.moved_hits import find_clear
+from planning.placements.wider_placements import WiderPlacements
+from planning.trees.quickest_chain import quickest_chain
+from planning.trees.relays import count_links
+from planning.world.doorways import find_doors
+from protocol.messages import Point
+
+SETS_OFF_S: Final = 0.8
+"""What a robot loses by setting off."""
+
+RELAY_S2, DOOR_S2 = 1.0, 9.0
+"""One more robot in a chain costs so many square seconds, and a post in a door so many more."""
+
+KEPT: Final = 0.85
+"""The post that a robot already has counts as this share of its distance, so that it does not waver."""
+
+LACKING_S2, SHORT_S2_M = 1e6, 1e3
+"""A chain that does not reach its end pays so much for each link that it lacks, and for each metre."""
+
+
+class GapChain(NamedTuple):
+    """Some robots at their posts. Positions are metres in the map frame."""
+
+    posts: dict[str, Point]
+    """From the beginning of the chain to its end."""
+    drives_s: dict[str, float]
+    """How long each of those needs that have to move."""
+    end: Point
+    """The position that it is to reach."""
+    is_whole: bool
+
+    @property
+    def takes_s(self) -> float:
+        """How long it is until all robots are at their posts."""
+        return max(self.drives_s.values(), default=0.0)
+
+
+class GapStops:
+    """The n stops of one plan: the positions of some members, then the placements.
+
+    Args:
+        roadmap: the tables of the map.
+        request: has the links, and the ground that is blocked.
+        heard: the positions of this part's members, metres. A weak link between them counts, since it carries.
+        others: all further positions that may become a stop or an end.
+    """
+
+    def __init__(self, roadmap: Roadmap, request: PlanRequest, heard: Sequence[Point], others: Sequence[Point]) -> None:
+        self._roadmap, self._request, graph, links = roadmap, request, roadmap.graph, request.links
+        self._rows = {place: row for row, place in enumerate(dict.fromkeys([*heard, *others]))}
+        self._own = own = pulled_inside(links.sight, [*self._rows])
+        self._places = [*self._rows, *((x, y) for x, y in graph.positions.tolist())]
+        stops, count = np.vstack([own, graph.positions]), len(own)
+        direct = np.empty((len(stops), len(stops)), np.bool_)
+        direct[count:, count:] = links.restrict(graph.visible, graph.positions, graph.positions)
+        direct[:count] = links.between(own, stops)
+        direct[:, :count] = direct[:count].T
+        self._weak = roadmap.briefing.radio.nominal_links(request.world.likely)
+        if links.radio is not None:
+            self._weak = links.strained
+        members = len(set(heard))
+        direct[:members, :members] |= self._weak.matrix(own[:members])
+        self._linked = links.add_routers(direct, stops, stops)
+        self._stops, lanes = stops, find_doors(request.world.likely).lanes(0.0)
+        self._door_s2 = DOOR_S2 * _within(stops, lanes, 0.0)
+        self._drives_s = cache(self._find_drives_s)
+
+    def joined(self, first: Point, others: Mapping[str, Point]) -> list[str]:
+        """Those of some members that are joined to a position over each other, if weak links count too."""
+        rows = [self._rows[one] for one in (first, *others.values())]
+        linked = self._linked[np.ix_(rows, rows)] | self._weak.matrix(self._own[rows])
+        hops = count_links(linked, np.arange(len(rows)) == 0)
+        return [name for name, count in zip(others, hops[1:].tolist(), strict=True) if count >= 0]
+
+    def chain(
+        self, begins: Sequence[Point], ends: Sequence[Point], robots: Mapping[str, Point], kept: Mapping[str, Point],
+        within_m: float = math.inf,
+    ) -> GapChain | None:  # fmt: skip
+        """The quickest chain from any of some positions to any of some others; None if no links join these.
+
+        If the robots are too few, the chain reaches as far as they can. ``kept`` has the posts that they had so far,
+        and ``within_m`` is the greatest length of the last link.
+        """
+        first, last = self._linked_with(begins), self._linked_with(ends, within_m)
+        if any(last[self._rows[one]] for one in begins):
+            return GapChain({}, {}, self.nearest(begins[0], ends), True)
+        lacking = count_links(self._linked, last)
+        if not (first & (lacking >= 0)).any():
+            return None
+        names, end_m, begin_m = [*robots], self._distances_m(ends), self._distances_m(begins)
+        drives_s = np.reshape([self._drives_s(*one) for one in robots.items()], (len(names), len(first)))
+        costs = np.square(drives_s) + RELAY_S2 + self._door_s2 * (drives_s > 0.0)
+        for row, name in enumerate(names):
+            if name in kept:
+                costs[row, self._rows[kept[name]]] *= KEPT**2
+        rows = [self._rows[one] for one in robots.values()]
+        orders = (np.argsort(ranks[rows]).tolist() for ranks in (begin_m, -end_m, begin_m - end_m))
+        short = np.where(lacking > 0, LACKING_S2 * lacking + SHORT_S2_M * end_m, np.where(lacking < 0, math.inf, 0.0))
+        if (found := quickest_chain(self._linked, first, short, costs, orders)) is None:
+            return GapChain({}, {}, self.nearest(begins[0], ends), False)
+        stop = found.posts[-1][1]
+        reached = [one for one in ends if last[stop] and self._linked[stop, self._rows[one]]]
+        return GapChain(
+            {names[row]: self._places[stop] for row, stop in found.posts},
+            {names[row]: float(drives_s[row, stop]) for row, stop in found.posts if drives_s[row, stop]},
+            self.nearest(self._places[stop], reached or ends),
+            bool(reached),
+        )
+
+    def nearest_link(
+        self, robot: str, position: Point, ends: Sequence[Point], taken: Collection[Point], within_m: float
+    ) -> Point | None:
+        """The stop that a robot reaches first among those with a link to any of some positions; None if none."""
+        discs = np.array([(*one, *one, self._roadmap.apart_m) for one in taken]).reshape(-1, 5)
+        is_fit = self._linked_with(ends, within_m) & ~_within(self._stops, discs, 0.0)
+        costs = np.where(is_fit, np.square(self._drives_s(robot, position)) + self._door_s2, math.inf)
+        return self._places[int(costs.argmin())] if costs.min() < math.inf else None
+
+    def _linked_with(self, places: Sequence[Point], within_m: float = math.inf) -> Bools:
+        rows = [self._rows[one] for one in places]
+        return np.asarray((self._linked[rows] & (cdist(self._own[rows], self._stops) < within_m)).any(axis=0))
+
+    def nearest(self, place: Point, others: Sequence[Point]) -> Point:
+        """That of some positions to which the shortest path leads from another."""
+        geodesics = self._roadmap.graph.geodesics
+        return min(others, key=lambda one: geodesics.length(geodesics.nearest(place), geodesics.nearest(one)))
+
+    def _distances_m(self, places: Sequence[Point]) -> Floats:
+        """How far each stop (n,) is from the nearest of some positions, for the smallest robot."""
+        graph = self._roadmap.graph
+        own = np.array([graph.geodesics.nearest(one) for one in self._own])
+        starts = (graph.geodesics.nearest(one) for one in places)
+        lengths_m = [np.append(graph.geodesics.lengths(one, own), graph.distances_from(one)) for one in starts]
+        return np.asarray(np.minimum(np.min(lengths_m, axis=0), 1e3))
+
+    def _find_drives_s(self, robot: str, position: Point) -> Floats:
+        """How long a robot needs to each stop (n,); inf where it cannot stand, or cannot go."""
+        kind, blocked = self._roadmap.fleet[robot], self._request.blocked
+        geodesics, lengths_m = kind.graph.geodesics, np.full(len(self._stops), math.inf)
+        x, y = geodesics.nearest(position).tolist()
+        own = np.array([geodesics.nearest(one) for one in self._own])
+        fits = np.flatnonzero(np.hypot(*(own - self._own).T) < kind.clear_radius_m)
+        if (detours := find_detours(kind, blocked)) is None:
+            lengths_m[fits] = geodesics.lengths((x, y), own[fits])
+            lengths_m[len(own) :] = kind.graph.distances_from((x, y))
+        else:
+            lengths_m[fits] = detours.lengths_m((x, y), own[fits])
+            lengths_m[len(own) :] = detours.to_placements_m((x, y))
+        if isinstance(kind.graph, WiderPlacements):
+            lengths_m[len(own) :][~kind.graph.alike] = math.inf
+        if (building := kind.graph.free.building) is not None and building.flights:
+            rises_m = np.abs(building.elevations_m(self._stops) - building.elevations_m([position])[0])
+            lengths_m += kind.stretch * building.run_per_rise * rises_m
+        lengths_m[_within(self._stops, np.reshape(blocked, (-1, 5)), kind.clear_radius_m)] = math.inf
+        drives_s = lengths_m / kind.speed_m_s + SETS_OFF_S
+        drives_s[self._rows[position]] = 0.0
+        return drives_s
+
+
+def _within(points: Floats, capsules: Floats, margin_m: float) -> Bools:
+    """Which points (n, 2) are nearer to some capsules (c, 5) than a margin."""
+    return np.asarray(~find_clear(points, np.ascontiguousarray(capsules, dtype=np.float64), margin_m))

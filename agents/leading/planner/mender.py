@@ -1,0 +1,239 @@
+"""Plans for a part of the team that a gap has cut off from the base station or from a person. No policy is asked then.
+
+The robots beyond the gap are taken to stand at their posts, except those that are missed (:mod:`agents.team.silences`).
+The part makes the quickest chain to any of them. If that brings no answer, that robot is missed too, and so the next
+plan reaches farther. Both sides do this at once, and a robot that is too many becomes a spare.
+
+==============================  ===========================================================================
+the part has                    its chain leads
+==============================  ===========================================================================
+a person                        from their escort to a robot that was joined to the base station
+the base station                from there to a robot that was joined to the person's escort
+neither                         nowhere: each robot drives to a link with the base station's side, or home
+too few robots                  as far as it can, once the other side has had its time
+==============================  ===========================================================================
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from typing import Final, NamedTuple
+
+from msgspec import structs
+
+from agents.leading.planner.gap_stops import GapChain, GapStops
+from agents.leading.planner.tasks import choose_escort
+from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
+from agents.tracking.target import Target
+from protocol.messages import Gap, Point, RobotTask, SilentRobot
+
+TOGETHER_S: Final = 1.5
+"""A robot that fell silent so near in time to a person's last range was on that person's side."""
+
+PURSUED_S: Final = 8.0
+"""A part keeps a person whom it escorts for so long after their last range."""
+
+GRACE_S: Final = 6.0
+"""The other side gets so much more time than it seems to need."""
+
+AT_BASE_M: Final = 3.0
+"""A base station that is missed from so near has failed. Until then a door may have shut on the link."""
+
+
+class Mending(NamedTuple):
+    """What a part does about a gap."""
+
+    tasks: tuple[RobotTask, ...]
+    gap: Gap
+
+
+class _Side(NamedTuple):
+    """One side of a gap. Positions are metres in the map frame."""
+
+    begins: Sequence[Point]
+    """Where its chain may begin."""
+    robots: Mapping[str, Point]
+    """Those that may move."""
+    ends: Sequence[Point]
+    """Where the other side may end its chain."""
+    within_m: float = math.inf
+    """How near to these it has to come."""
+
+
+def mend(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> Mending | None:
+    """The tasks of some robots, which are at these positions; None if there is no gap that could be closed."""
+    return _Mender(roadmap, request, robots).mend() if request.unheard else None
+
+
+class _Mender:
+    def __init__(self, roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> None:
+        self._roadmap, self._request, self._team, self._robots = roadmap, request, roadmap.team, robots
+        self._base = request.unheard.get(self._team.base)
+        self._unheard = {name: one for name, one in request.unheard.items() if name in self._team.robots}
+        self._before = {one.robot: one for one in request.tasks if one.robot in robots}
+        self._far = {name: one.post or one.position for name, one in self._unheard.items() if not one.missed_from}
+        self._free = {name: at for name, at in robots.items() if name not in request.homeward}
+        self._posts: dict[str, Point] = {}
+        self._escorts: dict[str, RobotTask] = {}
+
+    def mend(self) -> Mending | None:
+        persons = [one for one in self._request.targets if one.position is not None and not one.is_meeting_place]
+        own = [one for one in persons if self._is_own(one)]
+        seeds = {one.name: seed for one in persons if one not in own and (seed := self._find_seed(one))}
+        if self._base is None and not any(self._is_standing(name) for name in self._far if seeds):
+            return None
+        if self._base is not None and any(
+            math.dist(at, self._base.position) < AT_BASE_M for at in self._base.missed_from
+        ):
+            is_whole = own or self._team.voters.is_majority(self._robots)
+            return None if is_whole else self._go_home()
+        anchors = {one.name: self._escort(one) for one in own}
+        stops = self._list_stops([*anchors.values()])
+        if self._base is not None and not own:
+            return self._rejoin(stops)
+        gaps = []
+        for person in persons:
+            if person in own:
+                gaps.append(self._lead_to_base(stops, person, anchors[person.name]))
+            elif self._base is None and person.name in seeds:
+                gaps.append(self._lead_to_person(stops, person, seeds[person.name]))
+        if not (found := [one for one in gaps if one is not None]):
+            return None
+        return self._finish(found[0], [name for one in found for name in one.agents])
+
+    def _is_own(self, person: Target) -> bool:
+        """Whether a person is on this side of any gap."""
+        if person.region is None:
+            return person.is_heard
+        is_pursued = self._base is not None and any(one.escorts == person.name for one in self._before.values())
+        is_pursued &= self._request.time_s < person.region.newest_s + PURSUED_S
+        return is_pursued or bool(person.ranged_by - self._request.unheard.keys())
+
+    def _find_seed(self, person: Target) -> str | None:
+        """The unheard robot that was last with a person; None if the person was not lost with any."""
+        lost_s, position = None if person.region is None else person.region.newest_s, person.position
+        assert position is not None
+        ranks = {
+            name: (one.escorts != person.name, math.dist(one.position, position))
+            for name, one in self._unheard.items()
+            if lost_s is None
+            or (one.heard_s > lost_s - TOGETHER_S and (one.escorts == person.name or one.heard_s < lost_s + TOGETHER_S))
+        }
+        return min(ranks, key=ranks.__getitem__, default=None)
+
+    def _is_standing(self, robot: str) -> bool:
+        return self._unheard[robot].post is not None
+
+    def _escort(self, person: Target) -> Point:
+        """Give a person of this side an escort. Returns where their chain begins."""
+        assert person.position is not None
+        task = choose_escort(person, self._free, self._request, self._roadmap)
+        if task is None:
+            return person.position
+        self._escorts[task.robot] = task
+        return self._free.pop(task.robot)
+
+    def _list_stops(self, anchors: Sequence[Point]) -> GapStops:
+        heard = [*self._robots.values(), *anchors, *([self._team.base_position] * (self._base is None))]
+        kept = (one.goal for one in self._before.values() if not one.escorts)
+        far = (one.position for one in self._unheard.values())
+        others = [self._team.base_position, *kept, *self._far.values(), *far]
+        return GapStops(self._roadmap, self._request, heard, others)
+
+    def _base_side(self, stops: GapStops) -> _Side:
+        """The base station and the unheard robots that were joined to it."""
+        base = self._team.base_position
+        robots = {name: self._far[name] for name in stops.joined(base, self._far)}
+        ends = [at for name, at in robots.items() if self._is_standing(name)]
+        if self._base is not None and self._base.missed_from:
+            return _Side([base], robots, ends or [base], AT_BASE_M if not ends else math.inf)
+        return _Side([base], robots, [base, *ends])
+
+    def _lead_to_base(self, stops: GapStops, person: Target, anchor: Point) -> Gap | None:
+        """Post robots between a person of this side and the base station. Returns the gap, if there is one."""
+        posted, base = [*self._posts.values()], self._team.base_position
+        if self._base is None:
+            self._take(self._chain(stops, [anchor], [base, *posted]))
+            return None
+        other = self._base_side(stops)
+        return self._close(stops, person, [anchor], other._replace(ends=[*other.ends, *posted]))
+
+    def _lead_to_person(self, stops: GapStops, person: Target, seed: str) -> Gap | None:
+        """Post robots between the base station and the side of a person. Returns the gap, if there is one."""
+        last = self._unheard[seed].position
+        robots = {name: self._far[name] for name in stops.joined(last, self._far)}
+        if not (ends := [at for name, at in robots.items() if self._is_standing(name)]):
+            return None
+        other = _Side([last], {name: at for name, at in robots.items() if name != seed}, ends)
+        return self._close(stops, person, [self._team.base_position, *self._posts.values()], other)
+
+    def _close(self, stops: GapStops, person: Target, begins: Sequence[Point], other: _Side) -> Gap | None:
+        if (own := self._chain(stops, begins, other.ends, other.within_m)) is None:
+            return None
+        gap = Gap(position=own.end, agents=(person.name,))
+        theirs = stops.chain(other.begins, [*begins, *self._free.values()], other.robots, {})
+        passed_s = self._request.time_s - max(one.heard_s for one in self._request.unheard.values())
+        left_s = theirs.takes_s - passed_s if theirs is not None and theirs.is_whole and theirs.drives_s else -math.inf
+        if own.is_whole and not 0.0 < left_s < own.takes_s:
+            gap = _closed_by(gap, own, own.takes_s, is_assumed=False)
+        elif theirs is not None and left_s > -GRACE_S:
+            gap = _closed_by(gap, theirs, max(left_s, 0.0), is_assumed=True)
+            if not own.is_whole:  # the other side counts on the robot that is nearest to it
+                held = {name: at for name, at in self._free.items() if at == theirs.end}
+                self._take(GapChain(held, {}, theirs.end, True))
+                own = self._chain(stops, begins, [theirs.end])
+        self._take(own)
+        return gap
+
+    def _chain(
+        self, stops: GapStops, begins: Sequence[Point], ends: Sequence[Point], within_m: float = math.inf
+    ) -> GapChain | None:
+        kept = {name: one.goal for name, one in self._before.items() if not one.escorts}
+        return stops.chain(begins, ends, self._free, kept, within_m)
+
+    def _take(self, chain: GapChain | None) -> None:
+        for name, post in () if chain is None else chain.posts.items():
+            self._posts[name] = post
+            del self._free[name]
+
+    def _rejoin(self, stops: GapStops) -> Mending:
+        _, _, ends, within_m = self._base_side(stops)
+        for name, position in [*self._free.items()]:
+            if (post := stops.nearest_link(name, position, ends, self._posts.values(), within_m)) is not None:
+                self._take(GapChain({name: post}, {}, ends[0], True))
+        return self._finish(Gap(position=stops.nearest(next(iter(self._robots.values()), ends[0]), ends)), ())
+
+    def _go_home(self) -> Mending:
+        self._posts, self._free = {name: self._team.starts[name] for name in self._free}, {}
+        return self._finish(Gap(position=self._team.base_position), ())
+
+    def _finish(self, gap: Gap, agents: Sequence[str]) -> Mending:
+        """Spares go on as they were. Only a robot that may drive without its leader is told to break links."""
+        insists = self._roadmap.briefing.drives_in_parts
+        posts = [RobotTask(robot=name, goal=post, insists=insists) for name, post in self._posts.items()]
+        files, spares = {one.escorts: [one] for one in self._escorts.values()}, []
+        for name in sorted(self._free, key=lambda one: self._before[one].behind if one in self._before else 0):
+            before = self._before.get(name)
+            if before is not None and (file := files.get(before.escorts)):
+                file.append(RobotTask(robot=name, goal=file[0].goal, escorts=before.escorts, behind=len(file)))
+            else:
+                spares.append(RobotTask(robot=name, goal=self._robots[name]))
+        homeward = [
+            RobotTask(robot=name, goal=at) for name, at in self._request.homeward.items() if name in self._robots
+        ]
+        followers = [one for file in files.values() for one in file[1:]]
+        silent = [
+            SilentRobot(robot=name, position=one.position)
+            for name, one in sorted(self._unheard.items(), key=lambda one: -one[1].heard_s)
+            if one.missed_from
+        ]
+        gap = structs.replace(gap, silent=tuple(silent), agents=tuple(agents))
+        return Mending((*self._escorts.values(), *posts, *followers, *homeward, *spares), gap)
+
+
+def _closed_by(gap: Gap, chain: GapChain, takes_s: float, *, is_assumed: bool) -> Gap:
+    return structs.replace(
+        gap, closers=tuple(reversed(chain.drives_s)), closes_in_s=round(takes_s, 1), is_assumed=is_assumed
+    )

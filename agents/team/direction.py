@@ -1,0 +1,201 @@
+"""Whose tasks this voter follows, and whether it acts as the leader of a part that has none.
+
+The voters that reach each other are a *part*. While a voter obeys an elected leader, only that leader's tasks count.
+Otherwise, in a team that may drive in parts, one voter *acts*, without any vote:
+
+- A leader that loses its lease goes on acting. Else the first voter of the roster does that hears no other.
+- A voter follows only one whose tasks name it, so a link that carries one way leaves nobody waiting.
+- It keeps to that one until it falls silent.
+- One that acts yields to a leader at once, and to an earlier voter after they have heard each other for a while.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from typing import Final, NamedTuple
+
+from agents.briefing import Team
+from agents.records import LogLine
+from agents.role import Effect, Event, Heard, Publish, Record
+from agents.team.allegiance import Allegiance
+from agents.team.silences import Silences
+from agents.team.standing_orders import StandingOrders
+from protocol.messages import ActingTasks, DeploymentOrder, Gap, RobotTask, Term
+
+EXPIRES_S: Final = 2.0
+"""Where a team may drive in parts, tasks count for so long after they have arrived."""
+
+KEPT_S: Final = 1.0
+"""A voter keeps to an acting leader until that has been silent for so long."""
+
+YIELDS_S: Final = 3.0
+"""An acting leader yields to an earlier voter after so long. A link that comes and goes changes nothing."""
+
+DEFERS_S: Final = 0.6
+"""A voter gives its last leader, or an earlier voter, so long to act."""
+
+BEGINS_S: Final = 2.5
+"""Nobody acts so soon after its start: an election takes less."""
+
+
+class Directive(NamedTuple):
+    """The tasks that a leader or an acting leader has given."""
+
+    term: Term
+    """Of the leader; for an acting leader, with the epoch 0."""
+    tasks: tuple[RobotTask, ...]
+    gap: Gap | None
+    given_s: float
+    """When they arrived."""
+
+
+class _Offer(NamedTuple):
+    """What another voter gives this one to do while it acts."""
+
+    directive: Directive
+    sequence: int
+    since_s: float
+
+
+class Direction:
+    """Chooses between the leader's order and the tasks of acting leaders. Times are this peer's, in seconds.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        team: has the roster.
+        allegiance: says who leads.
+        orders: has the leader's order.
+        silences: says who is heard.
+        now_s: the present time.
+        drives_in_parts: whether anybody may act.
+    """
+
+    hears = frozenset({"acting_tasks", "deployment"})
+    next_s = math.inf
+
+    def __init__(
+        self, team: Team, allegiance: Allegiance, orders: StandingOrders, silences: Silences, now_s: float, *,
+        drives_in_parts: bool,
+    ) -> None:  # fmt: skip
+        self.drives_in_parts, self.acts = drives_in_parts, False
+        self._allegiance, self._orders, self._silences = allegiance, orders, silences
+        self._voters, self._base = team.voters.voters, team.base
+        self._own = Term(epoch=0, leader=allegiance.name, incarnation=allegiance.incarnation)
+        self._last: Directive | None = None
+        self._order: DeploymentOrder | None = None
+        self._offers: dict[str, _Offer] = {}
+        self._begins_s, self._directed_s, self._sequence = now_s + BEGINS_S, now_s, 0
+
+    @property
+    def term(self) -> Term | None:
+        """The term in which this voter leads or acts; None while it does neither."""
+        return self._allegiance.term or (self._own if self.acts else None)
+
+    @property
+    def last(self) -> Directive | None:
+        """What this voter has followed last, however long ago."""
+        return self._last
+
+    def granter(self) -> Term | None:
+        """The term of the voter whose grants this one takes."""
+        if not self.drives_in_parts:
+            return self._allegiance.followed
+        return self.term or (self._allegiance.followed if self._last is None else self._last.term)
+
+    def directs(self, now_s: float) -> bool:
+        """Whether this voter holds a lease, or acts."""
+        return self.acts or self._allegiance.leads(now_s)
+
+    def is_led(self, now_s: float) -> bool:
+        """Whether the order of an elected leader is in force."""
+        return self._orders.in_force(now_s) is not None
+
+    def current(self, now_s: float) -> tuple[Directive, float] | None:
+        """What this voter is to follow, and for how much longer; None: it holds."""
+        left_s = 0.0
+        if (order := self._orders.in_force(now_s)) is not None:
+            left_s, term = self._allegiance.obeyed_until_s - now_s, self._allegiance.followed
+            if order is not self._order and term is not None:
+                self._order, self._last = order, Directive(term, order.tasks, order.gap, now_s)
+        if self.drives_in_parts and self._last is not None:
+            left_s = max(left_s, self._last.given_s + EXPIRES_S - now_s)
+        return (self._last, left_s) if self._last is not None and left_s > 0.0 else None
+
+    def give(self, tasks: tuple[RobotTask, ...], gap: Gap | None, now_s: float) -> ActingTasks:
+        """The message with which this voter, acting, gives some tasks to all that it hears and to itself."""
+        self._last, self._order, unheard = Directive(self._own, tasks, gap, now_s), None, self._silences.names(now_s)
+        return self._say(tuple(one for one in self._voters if one not in unheard), tasks, gap)
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Take the tasks of an acting leader, and begin or cease to act."""
+        self.current(now_s)
+        if not self.drives_in_parts:
+            return ()
+        if isinstance(event, Heard) and isinstance(body := event.envelope.body, ActingTasks):
+            self._hear(Term(epoch=0, leader=event.envelope.sender, incarnation=event.envelope.incarnation), body, now_s)
+        if self._allegiance.term is not None or self.is_led(now_s):
+            self._directed_s = now_s
+            return self._yield("a leader is elected") if self.acts else ()
+        offers = [self._offers[one] for one in self._voters if self._is_offered(one, now_s)]
+        if self.acts:
+            earlier = [one for one in offers if self._is_earlier(one.directive.term.leader)]
+            if not earlier or now_s < earlier[0].since_s + YIELDS_S:
+                return ()
+            self._follow(earlier[0], now_s)
+            return self._yield(f"{earlier[0].directive.term.leader} acts")
+        has_led = self._last is not None and self._last.term.leader == self._own.leader
+        if offers and not has_led:
+            kept = (one for one in offers if self._last is not None and _is_same(one.directive.term, self._last.term))
+            self._follow(next(kept, offers[0]), now_s)
+        elif has_led or self._should_act(now_s):
+            self.acts = True
+            return (Record(LogLine(level="info", text="acting as the leader of those who can be reached")),)
+        return ()
+
+    def _hear(self, term: Term, said: ActingTasks, now_s: float) -> None:
+        before = self._offers.get(term.leader)
+        if term.leader not in self._voters:
+            return
+        if before is not None and (term.incarnation, said.sequence) <= (
+            before.directive.term.incarnation,
+            before.sequence,
+        ):
+            return
+        since_s = before.since_s if before is not None and self._is_offered(term.leader, now_s) else now_s
+        given_s = now_s if self._own.leader in said.members else -math.inf
+        self._offers[term.leader] = _Offer(Directive(term, said.tasks, said.gap, given_s), said.sequence, since_s)
+
+    def _is_offered(self, voter: str, now_s: float) -> bool:
+        return voter in self._offers and now_s < self._offers[voter].directive.given_s + KEPT_S
+
+    def _is_earlier(self, voter: str) -> bool:
+        return self._voters.index(voter) < self._voters.index(self._own.leader)
+
+    def _follow(self, offer: _Offer, now_s: float) -> None:
+        self._last, self._order, self._directed_s = offer.directive, None, now_s
+
+    def _should_act(self, now_s: float) -> bool:
+        heard = {*self._voters} - {*self._silences.names(now_s)}
+        # A robot that is switched on before the others has nothing to do on its own.
+        if now_s < self._begins_s or not (
+            self._last is not None or self._allegiance.is_restarted or self._base in heard
+        ):
+            return False
+        defers = any(map(self._is_earlier, heard)) or (self._last is not None and self._last.term.leader in heard)
+        return not defers or now_s >= self._directed_s + DEFERS_S
+
+    def _yield(self, reason: str) -> Iterable[Effect]:
+        """A last message names nobody, so that the members turn to another at once."""
+        self.acts = False
+        return Publish(self._say((), (), None)), Record(LogLine(level="info", text=f"no longer acting: {reason}"))
+
+    def _say(self, members: tuple[str, ...], tasks: tuple[RobotTask, ...], gap: Gap | None) -> ActingTasks:
+        self._sequence += 1
+        return ActingTasks(sequence=self._sequence, members=members, tasks=tasks, gap=gap)
+
+
+def _is_same(one: Term, other: Term) -> bool:
+    """Whether two terms are of one process."""
+    return (one.leader, one.incarnation) == (other.leader, other.incarnation)

@@ -1,0 +1,143 @@
+"""Which voters this one no longer hears, and which of them it should hear.
+
+An unheard robot is most likely alive at its post, beyond a gap. It is *missed* only when a member of this part has had
+a link to that post for a while, by the map, and has still heard nothing. Every voter keeps this account, because any
+may have to close the gap.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+from typing import Final
+
+import numpy as np
+
+from agents.briefing import Rates, Team
+from agents.policies.request import Unheard
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Heard, Woken
+from planning.environment.certain_sight import pulled_inside
+from planning.links.link_model import LinkModel
+from protocol.messages import Point, Sighting, State
+
+SILENT_S, SILENT_REPORTS = 0.7, 1.4
+"""A voter is unheard after so long without a word, and after so many of its reports. Each speaks twice a second."""
+
+LOOK_S: Final = 0.2
+
+MOVED_M: Final = 0.3
+
+APART_M, MOST_PLACES = 1.0, 8
+"""The places from which a voter is missed are so far apart, and the latest so many are kept."""
+
+
+@dataclass(eq=False)
+class _Voter:
+    """What is known of one other voter."""
+
+    position: Point
+    heard_s: float
+    state: State | None = None
+    linked_s: float | None = None
+    """Since when a member has had a link to its post; None while none has."""
+    missed_from: list[Point] = field(default_factory=list)
+    sighting: Sighting | None = None
+
+    @property
+    def post(self) -> Point | None:
+        """Where it is likely to stay; None for an escort."""
+        if (state := self.state) is None or state.driving is None:
+            return self.position
+        return None if state.driving.escorts else state.target or self.position
+
+
+class Silences:
+    """Keeps the account of the unheard for one voter. Positions are metres in the map frame.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        team: has the voters and their starts.
+        rates: say how often they speak.
+        name: of this voter.
+        links: returns the links that plans rely on.
+        now_s: the present time. A voter that has never been heard counts as heard then, at its start.
+    """
+
+    hears = frozenset({"state", "heartbeat", "vote", "vote_request"})
+    next_s = math.inf
+
+    def __init__(self, team: Team, rates: Rates, name: str, links: Callable[[], LinkModel], now_s: float) -> None:
+        self.silent_s = max(SILENT_S, SILENT_REPORTS / max(rates.control_hz, rates.heartbeat_hz))
+        self._voters = {one: _Voter(team.starts[one], now_s) for one in team.voters.voters if one != name}
+        self._links, self._position, self._looking = links, team.starts[name], Rhythm(LOOK_S, now_s)
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note who is heard, and look who should be."""
+        if isinstance(event, Heard) and (voter := self._voters.get(event.envelope.sender)) is not None:
+            voter.heard_s = now_s
+            if isinstance(state := event.envelope.body, State):
+                voter.state, voter.position = state, state.position
+                self.note_sightings(state.sightings, now_s)
+            if voter.linked_s is not None or voter.missed_from or voter.sighting is not None:
+                voter.linked_s, voter.missed_from, voter.sighting = None, [], None
+        elif isinstance(event, Woken):
+            self._position = event.position
+            if self._looking.due(now_s) and (names := self.names(now_s)):
+                self._look(names, now_s)
+        return ()
+
+    def note_sightings(self, sightings: Iterable[Sighting], now_s: float) -> None:
+        """Take what the scanner of a member shows, which may be this voter."""
+        for sighting in sightings:
+            if (voter := self._voters.get(sighting.robot)) is not None and now_s > voter.heard_s + self.silent_s:
+                before, position = voter.sighting, sighting.position
+                # Noise must not move an obstacle, or all paths round it are worked out again.
+                if (
+                    before is None
+                    or before.position is None
+                    or position is None
+                    or math.dist(before.position, position) > MOVED_M
+                ):
+                    voter.sighting = sighting
+
+    def names(self, now_s: float) -> list[str]:
+        """The voters that are unheard."""
+        return [name for name, one in self._voters.items() if now_s > one.heard_s + self.silent_s]
+
+    def unheard(self, now_s: float) -> dict[str, Unheard]:
+        """What is known of each voter that is unheard."""
+        found = {}
+        for name in self.names(now_s):
+            one, links = self._voters[name], self._links()
+            # A revision of the map may explain the silence, as by a door that has shut.
+            missed = tuple(at for at in one.missed_from if _joins(links, [at], one.post or one.position) is not None)
+            escorts = None if one.state is None or one.state.driving is None else one.state.driving.escorts
+            found[name] = Unheard(one.position, one.heard_s, one.post, escorts, missed, one.sighting)
+        return found
+
+    def news(self, now_s: float) -> object:
+        """A value that changes when a voter falls silent, is heard again, is first missed, or is sighted."""
+        return [(name, bool(self._voters[name].missed_from), self._voters[name].sighting) for name in self.names(now_s)]
+
+    def _look(self, names: list[str], now_s: float) -> None:
+        members = [self._position, *(one.position for name, one in self._voters.items() if name not in names)]
+        for one in (self._voters[name] for name in names):
+            if (place := _joins(self._links(), members, one.post or one.position)) is None:
+                one.linked_s = None
+                continue
+            if one.linked_s is None:
+                is_first_look = now_s < one.heard_s + self.silent_s + 1.5 * LOOK_S
+                one.linked_s = one.heard_s if is_first_look else now_s
+            is_new = all(math.dist(place, before) > APART_M for before in one.missed_from)
+            if is_new and now_s >= one.linked_s + self.silent_s:
+                one.missed_from = [*one.missed_from[1 - MOST_PLACES :], place]
+
+
+def _joins(links: LinkModel, members: list[Point], post: Point) -> Point | None:
+    """The position of the nearest member that has a link to a post; None if none has."""
+    inside = pulled_inside(links.sight, [post, *members])
+    rows = np.flatnonzero(links.linked(inside[:1], inside[1:])[0]).tolist()
+    return min((members[row] for row in rows), key=lambda one: math.dist(one, post), default=None)
