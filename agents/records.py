@@ -334,6 +334,8 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """Whether the fault ends with this record; otherwise it begins."""
     cut: tuple[tuple[str, str], ...] = ()
     """Pairs of peers between which nothing passes, one way or both, while the fault lasts."""
+    role: str = ""
+    """``relay`` or ``escort`` if a fault begins that has found its robot by this role."""
 
 
 AnyRecord: TypeAlias = (

@@ -327,7 +327,8 @@ def test_the_reference_of_faults_has_every_kind_and_key_with_its_default() -> No
     for kind in get_args(Fault):
         (cell,) = re.findall(rf"^\| `{kind.__struct_config__.tag}` \| ([^|]+) \|", page, re.MULTILINE)
         keys = {key: default or "required" for key, default in re.findall(r"`(\w+)(?: = ([^`]+))?`", cell)}
-        expected = {key: value for key, value in _keys_with_defaults(kind).items() if key not in ("at_s", "for_s")}
+        in_prose = ("at_s", "for_s", "person")
+        expected = {key: value for key, value in _keys_with_defaults(kind).items() if key not in in_prose}
         assert keys == expected, kind
 
 

@@ -122,8 +122,10 @@ MAY_USE = {
     "launcher/trace": "agents/simulated"
     " launcher agents planning/environment planning/radio protocol/carrying protocol/messages"
     " protocol/tree agents/situation",
-    "launcher/simulation": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment"
-    " planning/radio protocol protocol/*",
+    "launcher/faults": "launcher/review launcher/scenario_file launcher/trace agents agents/peer agents/simulated"
+    " planning/paths protocol/messages",
+    "launcher/simulation": "launcher launcher/faults launcher/scenario_file launcher/trace agents agents/*"
+    " planning/environment planning/radio protocol protocol/*",
     "launcher/rules": "launcher launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol"
     " protocol/*",
     "launcher/review": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment protocol/*"

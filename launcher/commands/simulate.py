@@ -96,7 +96,8 @@ def _simulate(
     for warning in preparation.warnings:
         tell(f"Warning: {warning}", err, "yellow")
     mission, environment = preparation.mission, preparation.environment
-    faults = None if timetable is None else read_timetable(timetable, [entry.name for entry in mission.processes])
+    peers = [entry.name for entry in mission.processes]
+    faults = None if timetable is None else read_timetable(timetable, peers, mission.person_traits)
     length_s = duration_s or mission.duration_s or UNTIL_TOLD_S
     conduct = None
     if console:

@@ -26,6 +26,7 @@ from launcher.review.broken_moment import moment_at, rounded
 from launcher.review.recorded_simulation import record_simulation
 from launcher.review.report import measure, sample
 from launcher.scenario_file.drivers import check_virtual
+from launcher.scenario_file.fault_timetable import PeerFault, Timetable, true_role
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation import simulate
@@ -70,9 +71,8 @@ class Cell:
             mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
         walls = [ring.tobytes() for ring in (*self.preparation.environment.rings, *self.preparation.true_floor.rings)]
         asked = seed, self.duration_s, self.walk.hidden, policy
-        return digest(
-            msgspec.json.encode((mission, self.preparation.casting.scenery)), *asked, *walls, _digest_source()
-        )
+        staged = mission, self.preparation.casting.scenery, self.preparation.scenario.faults
+        return digest(msgspec.json.encode(staged), *asked, *walls, _digest_source())
 
     def adopt(self, outcome: Outcome) -> Outcome:
         """A known outcome under this cell's names: the same team can be called ``k`` or ``5``."""
@@ -86,7 +86,7 @@ class Cell:
             record, ready, seed,
             lambda recorder: simulate(
                 mission, ready.environment, recorder=recorder, duration_s=self.duration_s, seed=seed,
-                casting=ready.casting,
+                casting=ready.casting, faults=Timetable(faults=ready.scenario.faults),
             ),
         )  # fmt: skip
         metrics = measure(trace, ready.environment)
@@ -113,18 +113,22 @@ class Cell:
             },
             counted_s=shares.seconds if metrics.persons else None,
             ran_empty=sum(one.empty_s is not None for one in metrics.batteries.values()),
+            role_faults=metrics.role_faults,
         )  # fmt: skip
 
     def _optimum(self, trace: MissionTrace, from_s: float, kept: float) -> tuple[float, float]:
         """A lower and an upper bound of the share that a team could have kept that knew all paths.
 
-        The search in hindsight knows one person and no batteries. The upper bound knows one size of robots, and persons
-        who are inside throughout, and links by sight. Beyond that, the bounds are what the team did keep, and 1.
+        The search in hindsight knows one person, no batteries and no faults. The upper bound knows one size of robots,
+        persons who are inside throughout, and links by sight. Beyond that, the bounds are what the team did keep,
+        and 1.
         """
         if self.hindsight is None:
             return kept, 1.0
         mission = self.preparation.mission
-        is_plain = not named_persons(trace.persons) and mission.battery_s is None
+        is_plain = (
+            not named_persons(trace.persons) and mission.battery_s is None and not self.preparation.scenario.faults
+        )
         least = max(kept, self.hindsight.share(trace, from_s)) if is_plain else kept
         most = 1.0
         are_alike = all(mission.build_of(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet)
@@ -155,9 +159,11 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
             raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
         planning = structs.replace(planning, search="chain", topology="optimum")
     team = structs.replace(robots, count=size.robots(floor.needed, floor.name), starts=())
+    # Only a role means the same in teams of every size and policy.
+    faults = tuple(one for one in floor.scenario.faults if isinstance(one, PeerFault) and true_role(one.who, persons))
     scenario = structs.replace(
         floor.scenario, agent=next(iter(persons.values())), agents=persons if floor.scenario.agents else {},
-        robots=team, planning=planning, duration_s=duration_s, faults=(), seed=0,
+        robots=team, planning=planning, duration_s=duration_s, faults=faults, seed=0,
         name=floor.scenario.name or "evaluation",
     )  # fmt: skip
     if floor.chains is not None:

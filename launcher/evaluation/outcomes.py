@@ -9,6 +9,7 @@ import msgspec
 
 from launcher.review.broken_moment import BrokenMoment
 from launcher.review.chain_breaks import ChainBreak
+from launcher.review.report_faults import RoleFault
 from launcher.scenario_file.scenario import ScenarioFault
 from protocol.messages import Point
 
@@ -70,6 +71,8 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """With a crew: the time since the first deployment in which anybody was inside."""
     ran_empty: int = 0
     """Number of robots whose batteries ran empty."""
+    role_faults: tuple[RoleFault, ...] = ()
+    """Which robots the scenario's faults of the relay or the escort have hit, and when."""
     quick: bool = False
     """True only in files of versions that made quick tours. No mission has the state of such a line."""
 

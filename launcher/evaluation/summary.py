@@ -71,7 +71,7 @@ def describe_optimum(outcomes: Sequence[Outcome]) -> str:
 
 
 def describe_crews(outcomes: Sequence[Outcome]) -> Iterator[str]:
-    """A sentence for each cell that has a crew, with each person's mean share, or robots that ran empty."""
+    """A sentence for each cell that has a crew, with each person's mean share, robots that ran empty, or faults."""
     cells: dict[tuple[str, ...], list[Outcome]] = {}
     for one in outcomes:
         cells.setdefault(one.cell, []).append(one)
@@ -82,6 +82,8 @@ def describe_crews(outcomes: Sequence[Outcome]) -> Iterator[str]:
             parts.append(f"% of the time in contact: {', '.join(shares)}")
         if empty := sum(bool(one.ran_empty) for one in found):
             parts.append(f"robots ran empty in {empty} of {counted(len(found), 'mission')}")
+        if struck := sum(bool(one.role_faults) for one in found):
+            parts.append(f"faults struck in {struck} of {counted(len(found), 'mission')}")
         if parts:
             yield f"{name}, {behaviour}, {short_policy(policy)}, {team}: {'; '.join(parts)}."
 

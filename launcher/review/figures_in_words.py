@@ -10,6 +10,7 @@ from launcher.review.contacts import Overlap
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import PersonFigures, tell_person
 from launcher.review.report_estimate import EstimateFigures
+from launcher.review.report_faults import describe_role_fault
 from launcher.review.report_hold_ups import describe_person_hold_up
 from launcher.review.report_lateness import LatenessFigures
 from launcher.review.report_storeys import tell_storeys
@@ -108,6 +109,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *((title.lower(), text) for title, text in tell_storeys([metrics])),
         ("leaders", _describe_leaders(metrics.reigns)),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
+        *(("fault", describe_role_fault(fault)) for fault in metrics.role_faults),
         *(("driver", text) for text in metrics.driver_troubles),
         *(("clock", text) for text in metrics.clock_steps),
         *(("protocol rules", text) for text in _describe_rules(metrics)),

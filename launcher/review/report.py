@@ -31,6 +31,7 @@ from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.log_events import describe_first, find_events
 from launcher.review.report_crew import PersonFigures, measure_person
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
+from launcher.review.report_faults import RoleFault, list_role_faults
 from launcher.review.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
 from launcher.review.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.report_person import (
@@ -207,6 +208,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Those of each robot that has said its charge."""
     driving: DrivingFigures | None = None
     """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
+    role_faults: tuple[RoleFault, ...] = ()
+    """Which robots the faults of the relay or the escort have hit, and when."""
     quick: bool = False
     """Always false. Programs read this key."""
 
@@ -334,6 +337,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         estimate=measure_estimates(trace, environment),
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
+        role_faults=list_role_faults(trace),
         driver_troubles=_mishaps(trace, "driver"),
         clock_steps=_mishaps(trace, "clock"),
         leading_faults=None,

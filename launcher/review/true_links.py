@@ -7,7 +7,7 @@ of its packets got through.
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from copy import copy
 from itertools import combinations
 
@@ -20,6 +20,7 @@ from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.radio.coverage import LEAST_SHARE, LIVE_SHARE, Coverage
 from planning.radio.reach import nominal_reach_m
+from protocol.messages import Point
 
 
 class TrueLinks:
@@ -59,6 +60,24 @@ class TrueLinks:
         """Whether ``p[i]`` and ``q[i]``, each (n, 2) metres, were linked, unless a fault cut the link: (n,) bool."""
         seen = np.array(self._model.direct(p, q)) if self.needs_sight else np.ones(len(p), dtype=np.bool_)
         return self._carrying(seen, p, q)
+
+    def among(self, places: Floats, sees: Callable[[Point, Point], bool] | None = None) -> Bools:
+        """Which of some places (n, 2), metres, are linked, unless a fault cuts the link: (n, n) bool.
+
+        ``sees`` is the sight in somebody else's simulator, which goes before the floor.
+        """
+        if (building := self.floor.building) is not None:
+            places = building.settle_all(places)
+        i, j = np.triu_indices(len(places), 1)
+        p, q = places[i], places[j]
+        if sees is None or not self.needs_sight:
+            pairs = self.direct(p, q)
+        else:
+            seen = np.array([sees((x, y), (u, v)) for x, y, u, v in np.hstack((p, q)).tolist()], dtype=np.bool_)
+            pairs = self._carrying(seen & (np.hypot(*(q - p).T) <= self._model.max_length_m), p, q)
+        linked = np.eye(len(places), dtype=np.bool_)
+        linked[i, j] = linked[j, i] = pairs
+        return linked
 
     def _carrying(self, linked: Bools, p: Floats, q: Floats) -> Bools:
         """Those of some pairs in sight and within reach whose radios carried."""

@@ -10,6 +10,7 @@ from launcher.review.chain_breaks import describe_cause
 from launcher.review.figures_in_words import OVERLOADED_S
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import describe_person
+from launcher.review.report_faults import describe_role_fault
 from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
 from launcher.review.report_storeys import tell_storeys
 from launcher.trace.charges import describe_batteries
@@ -23,6 +24,9 @@ MeasuredMissions: TypeAlias = Mapping[int, Metrics]
 MOST_CAUSES: Final = 3
 """So many causes of waiting are named. ``--verbose`` has all."""
 
+MOST_FAULTS: Final = 3
+"""So many faults by role are told. ``--verbose`` has all."""
+
 MOST_NOTED: Final = 2
 """So many of a run's ``noted_failures`` are told. ``--json`` has all."""
 
@@ -30,8 +34,8 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most fifteen lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
-    lines = _maydays, _contact, _storeys, _waiting, _person, _batteries, _leader, _troubles
+    """At most sixteen lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
+    lines = _maydays, _contact, _storeys, _waiting, _person, _batteries, _faults, _leader, _troubles
     return [line for tell in lines for line in tell(missions)]
 
 
@@ -148,6 +152,18 @@ def _batteries(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
 def _crew(missions: MeasuredMissions) -> list[str]:
     """The names of the persons of a crew; empty without one."""
     return list(next(iter(missions.values())).persons)
+
+
+def _faults(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line on the robots that faults by role have hit, in the first mission that has any."""
+    struck = {seed: metrics.role_faults for seed, metrics in missions.items() if metrics.role_faults}
+    if not struck:
+        return
+    seed, faults = next(iter(struck.items()))
+    text = "; ".join(map(describe_role_fault, faults[:MOST_FAULTS]))
+    text += f"; and {len(faults) - MOST_FAULTS} more" if len(faults) > MOST_FAULTS else ""
+    share = f"in {len(struck)} of {len(missions)} missions; with seed {seed}, " if len(missions) > 1 else ""
+    yield "Faults", share + text
 
 
 def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:

@@ -7,8 +7,9 @@
     who = "leader"           # or a name on the roster
 
 A fault begins at mission time ``at_s`` and lasts ``for_s`` seconds, or until the mission ends. ``who`` is a name on the
-roster, or ``leader``: the peer that leads then, or the next to lead. Without ``speakers`` or ``hearers``, a fault of
-links concerns all peers. Faults of one kind on one link or peer do not add up: the latest counts.
+roster, or a role: ``leader``, ``relay`` or ``escort``. A fault by role waits until a peer has that role, and then stays
+with that peer. Without ``speakers`` or ``hearers``, a fault of links concerns all peers. Faults of one kind on one link
+or peer do not add up: the latest counts.
 
 Simulated teams (:mod:`launcher.simulation`) know all kinds; live teams know all but delay, duplicate, corrupt, disk and
 clock.
@@ -18,22 +19,32 @@ clock.
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
-from typing import Annotated, Any, Final, Literal, TypeAlias
+from typing import TYPE_CHECKING, Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
-from msgspec import Meta
+from msgspec import Meta, structs
 
 from launcher.scenario_file.toml_file import read_toml
 from launcher.wording import misfit
 from protocol.messages import Name
 
+if TYPE_CHECKING:
+    from agents.mission import PersonTraits
+
 LEADER: Final = "leader"
 """Stands for the peer that leads when the fault is due."""
 
+RELAY: Final = "relay"
+ESCORT: Final = "escort"
+"""Stand for the middle robot of the true chain to a person, and for the robot that is nearest to a person
+(:mod:`launcher.faults.true_roles`)."""
+
+ROLES: Final = (LEADER, RELAY, ESCORT)
+
 LOOK_S: Final = 0.05
-"""While nobody leads, a fault of the leader waits. Its timetable looks for a leader this often."""
+"""While no peer has its role, a fault waits. Its timetable looks for such a peer this often."""
 
 Moment = Annotated[float, Meta(ge=0.0, le=86400.0)]
 Duration = Annotated[float, Meta(gt=0.0, le=86400.0)]
@@ -60,6 +71,8 @@ class _Fault(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
 class _PeerFault(_Fault, frozen=True, kw_only=True):
     who: Name
+    person: Name | None = None
+    """Whose relay or escort ``who`` means; None: the first person's."""
 
 
 class _LinkFault(_Fault, frozen=True, kw_only=True):
@@ -174,15 +187,15 @@ class Timetable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     faults: tuple[Fault, ...] = ()
 
 
-def read_timetable(path: Path, peers: Collection[str]) -> Timetable:
-    """Read a TOML file, and check it against the roster.
+def read_timetable(path: Path, peers: Collection[str], persons: Mapping[str, PersonTraits] | None = None) -> Timetable:
+    """Read a TOML file, and check it against the roster as :func:`checked` does.
 
     Raises:
         FaultyTimetable: the file is not valid, or names a peer that is not on the roster.
     """
     raw = read_toml(path, FaultyTimetable)
     try:
-        return checked(timetable_of(raw), peers)
+        return checked(timetable_of(raw), peers, persons)
     except FaultyTimetable as problem:
         raise FaultyTimetable(f"{path}: {problem}") from problem
 
@@ -199,22 +212,57 @@ def timetable_of(raw: dict[str, Any]) -> Timetable:
         raise FaultyTimetable(_explain(str(problem), raw)) from problem
 
 
-def checked(timetable: Timetable, peers: Collection[str]) -> Timetable:
+def checked(
+    timetable: Timetable, peers: Collection[str], persons: Mapping[str, PersonTraits] | None = None
+) -> Timetable:
     """Return the timetable if it fits the roster.
 
+    Args:
+        timetable: as it was read.
+        peers: the names of the processes.
+        persons: by name, in roster order; None: the persons of faults by role are not checked.
+
     Raises:
-        FaultyTimetable: it names a peer that is not on the roster, or pauses one for ever.
+        FaultyTimetable: it names a peer that is not on the roster, pauses one for ever, or names a role that no robot
+            can be found for.
     """
     for place, fault in enumerate(timetable.faults):
         for key, name in _named(fault):
-            if name not in peers and not (key == "who" and name == LEADER):
-                known = ", ".join([*peers, *([LEADER] if key == "who" else [])])
+            if name not in peers and not (key == "who" and name in ROLES):
+                known = ", ".join(dict.fromkeys([*peers, *(ROLES if key == "who" else ())]))
                 raise FaultyTimetable(
                     f"faults[{place}].{key} names '{name}', which is not in the team; choose one of {known}"
                 )
         if isinstance(fault, Pause) and fault.for_s is None:
             raise FaultyTimetable(f"faults[{place}] pauses {fault.who} forever; add for_s = 2.0, or kill it")
+        if isinstance(fault, PeerFault) and persons is not None:
+            role = true_role(fault.who, peers)
+            if problem := why_no_role(role, fault.person, persons, "person"):
+                raise FaultyTimetable(f"faults[{place}]: {problem}")
     return timetable
+
+
+def true_role(who: str, peers: Collection[str]) -> str:
+    """``who`` if it stands for the relay or the escort; otherwise empty. A peer of that name goes before the role."""
+    return who if who in (RELAY, ESCORT) and who not in peers else ""
+
+
+def why_no_role(role: str, person: str | None, persons: Mapping[str, PersonTraits], key: str) -> str:
+    """Why a role does not fit a person, with the remedy; empty if it does.
+
+    Args:
+        role: a result of :func:`true_role`.
+        person: the name that the user has given, if any.
+        persons: by name, in roster order.
+        key: under which the user gives that name.
+    """
+    if not role:
+        return "" if person is None else f"{key} applies only to the roles {RELAY} and {ESCORT}; leave it out"
+    if person is not None and person not in persons:
+        return f"{key} names '{person}', which is not a person of the team; choose one of {', '.join(persons)}"
+    if not persons[person or next(iter(persons))].simulated:
+        return f"the {role} is found by the person's true position, which is unknown for a real person; name a robot"
+    return ""
 
 
 def concerns(fault: Fault, speaker: str, hearer: str) -> bool:
@@ -243,8 +291,10 @@ def cut_pairs(fault: Fault, names: Collection[str]) -> tuple[tuple[str, str], ..
     return tuple(sorted({(min(a, b), max(a, b)) for a in speakers for b in hearers if a != b}))
 
 
-def describe(fault: Fault) -> str:
-    """What goes wrong, in a few words, without its time."""
+def describe(fault: Fault, role: str = "") -> str:
+    """What goes wrong, in a few words, without its time. ``role`` is the one by which the fault has found its robot."""
+    if role and isinstance(fault, PeerFault):
+        fault = structs.replace(fault, who=f"{fault.who} ({describe_role(role, fault.person)})")
     for_s = "" if fault.for_s is None else f" for {fault.for_s:g} s"
     match fault:
         case Kill(who=who, disk=disk):
@@ -262,6 +312,11 @@ def describe(fault: Fault) -> str:
         case Clock(who=who, rate=rate, offset_s=offset_s):
             return f"the clock of {who} runs at {rate:g} and is {offset_s:+g} s ahead{for_s}"
     return f"{_describe_link_fault(fault)} {_links(fault)}{for_s}"
+
+
+def describe_role(role: str, person: str | None) -> str:
+    """The relay or the escort of a person, in words."""
+    return f"the {role}" if person is None else f"the {role} of {person}"
 
 
 def _describe_link_fault(fault: LinkFault) -> str:

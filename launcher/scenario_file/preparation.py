@@ -203,9 +203,9 @@ def kernel_parts(mission: Mission, floor: Environment | None = None) -> list[str
 
 
 def _check_faults(file: Path, scenario: Scenario, mission: Mission) -> None:
-    """Raise if a fault names a peer that is not on the roster, or pauses one for ever."""
+    """Raise if a fault does not fit the roster."""
     try:
-        checked(Timetable(faults=scenario.faults), [entry.name for entry in mission.processes])
+        checked(Timetable(faults=scenario.faults), [entry.name for entry in mission.processes], mission.person_traits)
     except FaultyTimetable as problem:
         raise ScenarioFault(f"{file}: {problem}") from problem
 

@@ -11,6 +11,7 @@ from typing import Final, TypeVar
 from msgspec import structs
 
 from agents.records import Mishap
+from launcher.faults.true_roles import TrueRoles, TrueState
 from launcher.scenario_file.fault_timetable import (
     LEADER,
     LOOK_S,
@@ -34,6 +35,7 @@ from launcher.scenario_file.fault_timetable import (
     cut_pairs,
     describe,
     pace_of,
+    true_role,
 )
 from launcher.simulation.simulated_hardware import WRITING_S
 from launcher.simulation.simulated_peer import SimulatedPeer
@@ -58,6 +60,7 @@ class FaultInjection:
         peers: by name.
         timetable: checked against their names (:func:`launcher.scenario_file.fault_timetable.checked`).
         leader: returns the present leader's name, or None.
+        roles: finds the relay and the escort.
         note: records what begins and what is over.
     """
 
@@ -68,10 +71,11 @@ class FaultInjection:
         peers: Mapping[str, SimulatedPeer],
         timetable: Timetable,
         leader: Callable[[], str | None],
+        roles: TrueRoles,
         note: Callable[[Mishap], None],
     ) -> None:
         self._time, self._network, self._peers = time, network, peers
-        self._leader, self._note = leader, note
+        self._leader, self._roles, self._note = leader, roles, note
         self._active: list[Fault] = []
         self._to_come = len(timetable.faults)
         """Number of faults that are not over. Kills for good, clocks and bodies do not count once they have begun."""
@@ -100,16 +104,25 @@ class FaultInjection:
             self._end(fault)
         return len(ended)
 
+    def find(self, who: str, person: str | None = None) -> str | None:
+        """The peer that a name or a role stands for now; None if no peer has that role."""
+        if not true_role(who, self._peers):
+            return self._leader() if who == LEADER else who
+        places = {name: peer.place for name, peer in self._peers.items() if peer.runs}
+        places |= {node: place for peer in self._peers.values() for node, place in peer.nodes.items()}
+        return self._roles.find(who, person, TrueState(self._time.now_s, places, self._active))
+
     def _begin(self, fault: Fault) -> None:
-        if isinstance(fault, PeerFault) and fault.who == LEADER:
-            name = self._leader()
+        role = ""
+        if isinstance(fault, PeerFault):
+            role, name = true_role(fault.who, self._peers), self.find(fault.who, fault.person)
             if name is None:
                 self._time.call_at(self._time.now_s + LOOK_S, self._begin, fault)
                 return
             fault = structs.replace(fault, who=name)
         self._changed_s = self._time.now_s
         self._active.append(fault)
-        self._tell(fault, over=False)
+        self._tell(fault, over=False, role=role)
         match fault:
             case Kill(who=who, disk=disk, noticed_after_s=noticed_after_s):
                 self._peers[who].kill(lose_disk=disk == "lost", noticed_after_s=noticed_after_s)
@@ -183,9 +196,10 @@ class FaultInjection:
             if concerns(fault, speaker, hearer):
                 self._network.hide_token(speaker, hearer)
 
-    def _tell(self, fault: Fault, *, over: bool) -> None:
-        text = f"over: {describe(fault)}" if over else describe(fault)
-        self._note(Mishap(kind=fault.kind, who=_whom(fault), text=text, over=over, cut=cut_pairs(fault, self._peers)))
+    def _tell(self, fault: Fault, *, over: bool, role: str = "") -> None:
+        text = f"over: {describe(fault)}" if over else describe(fault, role)
+        cut = cut_pairs(fault, self._peers)
+        self._note(Mishap(kind=fault.kind, who=_whom(fault), text=text, over=over, cut=cut, role=role))
 
 
 def _worsen(wrong: LinkFaults, fault: Fault) -> LinkFaults:

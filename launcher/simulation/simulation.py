@@ -13,6 +13,7 @@ from msgspec import structs
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.records import AnyRecord, Carried
+from launcher.faults.true_roles import TrueRoles
 from launcher.scenario_file.fault_timetable import Timetable
 from launcher.simulation.fault_injection import FaultInjection
 from launcher.simulation.ground_audit import GroundAudit
@@ -85,6 +86,7 @@ class SimulatedTeam:
             self.peers,
             faults or Timetable(),
             self.leader,
+            TrueRoles(mission, casting, None if physics is None else physics.sees),
             lambda mishap: record(time.now_s, WORLD, mishap),
         )
         if physics is not None:

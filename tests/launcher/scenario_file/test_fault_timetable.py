@@ -9,6 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from agents.mission import OnDemand, PersonTraits
 from launcher.scenario_file.fault_timetable import (
     Fault,
     FaultyTimetable,
@@ -31,7 +32,7 @@ def values(kind: type) -> st.SearchStrategy[Fault]:
     known = {
         "at_s": st.floats(0.0, 1e3), "for_s": st.none() | st.floats(0.1, 1e3), "group": names,
         "disk": st.sampled_from(("kept", "lost")), "noticed_after_s": shares,
-        "who": st.sampled_from(("agent", "leader")),
+        "who": st.sampled_from(("agent", "leader", "relay", "escort")), "person": st.none() | st.just("agent"),
         "speakers": names | st.just(()), "hearers": names | st.just(()), "share": shares, "burst": st.floats(1.0, 9.0),
         "least_s": shares, "mean_s": shares, "tail": st.sampled_from(("uniform", "exponential", "log-normal")),
         "spikes": shares, "spike_s": shares, "overtaking": st.booleans(),
@@ -106,6 +107,12 @@ def test_a_file_that_is_no_text_or_not_there_is_one_sentence(tmp_path: Path) -> 
     file.write_bytes(b"\xff\xfe\x00")
     with pytest.raises(FaultyTimetable, match="UTF-8"):
         read_timetable(file, PEERS)
+
+
+def test_a_real_person_has_no_relay_that_a_fault_could_find() -> None:
+    persons = {"agent": PersonTraits(behaviour=OnDemand(), radius_m=0.2, speed_m_s=1.0, simulated=False)}
+    with pytest.raises(FaultyTimetable, match=r"faults\[0\]: the relay .* unknown for a real person; name a robot"):
+        checked(Timetable(faults=(Kill(at_s=0.0, who="relay"),)), PEERS, persons)
 
 
 def test_names_of_other_teams_are_refused_wherever_the_timetable_comes_from() -> None:
