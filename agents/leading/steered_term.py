@@ -158,6 +158,7 @@ class SteeredTerm(TermOfOffice):
             lost=lost,
             blocked=blocked,
             unheard=unheard,
+            gap=self._gap,
             sent=self._desk.sent,
             memory=self._memory,
         )

@@ -13,7 +13,7 @@ from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
-from protocol.messages import Capsule, Plan, Point, RobotTask, Sighting
+from protocol.messages import Capsule, Gap, Plan, Point, RobotTask, Sighting
 
 if TYPE_CHECKING:
     from agents.thesis.deployments.auction_lot import Bids
@@ -94,6 +94,8 @@ class PlanRequest:
     """The tasks that the robots follow at present; empty if they drive in stages."""
     unheard: Mapping[str, Unheard] = field(default_factory=dict)
     """The voters that the leader does not hear; empty if the robots drive in stages."""
+    gap: Gap | None = None
+    """The gap that the present tasks are to close."""
     blocked: tuple[Capsule, ...] = ()
     """The ground of the robots that are silent, lost or stuck. Nobody drives through it."""
 

@@ -82,11 +82,10 @@ class SteeredRobot:
         command, state = self._seat.drive(woken, tasks, lease_s, now_s, is_held=self._is_held())
         turns_back = state.mode == "retreating" and (self.said is None or self.said.mode != "retreating")
         self._steered_s, has_braked_well = now_s, self.said is None or self.said.brakes_m_s2 is None
+        has_begun = state.mode == "retreating" or tasks or (latest is not None and latest.decision)
         self.said = state = structs.replace(
             state,
-            mode=state.mode
-            if state.mode == "retreating" or tasks or (latest is not None and latest.decision)
-            else "waiting",
+            mode=state.mode if has_begun else "waiting",
             obeying=None if latest is None else latest.authority,
             map_revision=self._revision(),
             person_at=self.person_at,

@@ -155,14 +155,12 @@ class Direction:
         return ()
 
     def _hear(self, term: Term, said: ActingTasks, now_s: float) -> None:
-        before = self._offers.get(term.leader)
         if term.leader not in self._voters:
             return
-        if before is not None and (term.incarnation, said.sequence) <= (
-            before.directive.term.incarnation,
-            before.sequence,
-        ):
-            return
+        if (before := self._offers.get(term.leader)) is not None:
+            latest = before.directive.term.incarnation, before.sequence
+            if (term.incarnation, said.sequence) <= latest:
+                return
         since_s = before.since_s if before is not None and self._is_offered(term.leader, now_s) else now_s
         given_s = now_s if self._own.leader in said.members else -math.inf
         self._offers[term.leader] = _Offer(Directive(term, said.tasks, said.gap, given_s), said.sequence, since_s)
@@ -179,9 +177,8 @@ class Direction:
     def _should_act(self, now_s: float) -> bool:
         heard = {*self._voters} - {*self._silences.names(now_s)}
         # A robot that is switched on before the others has nothing to do on its own.
-        if now_s < self._begins_s or not (
-            self._last is not None or self._allegiance.is_restarted or self._base in heard
-        ):
+        has_team = self._last is not None or self._allegiance.is_restarted or self._base in heard
+        if now_s < self._begins_s or not has_team:
             return False
         defers = any(map(self._is_earlier, heard)) or (self._last is not None and self._last.term.leader in heard)
         return not defers or now_s >= self._directed_s + DEFERS_S

@@ -20,6 +20,7 @@ from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Woken
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
+from planning.plane import step_m
 from protocol.messages import Point, Sighting, State
 
 SILENT_S, SILENT_REPORTS = 0.7, 1.4
@@ -28,6 +29,9 @@ SILENT_S, SILENT_REPORTS = 0.7, 1.4
 LOOK_S: Final = 0.2
 
 MOVED_M: Final = 0.3
+
+WINDING: Final = 1.5
+"""A robot takes so much longer to its post than it would on a straight line at full speed."""
 
 APART_M, MOST_PLACES = 1.0, 8
 """The places from which a voter is missed are so far apart, and the latest so many are kept."""
@@ -72,6 +76,7 @@ class Silences:
     def __init__(self, team: Team, rates: Rates, name: str, links: Callable[[], LinkModel], now_s: float) -> None:
         self.silent_s = max(SILENT_S, SILENT_REPORTS / max(rates.control_hz, rates.heartbeat_hz))
         self._voters = {one: _Voter(team.starts[one], now_s) for one in team.voters.voters if one != name}
+        self._team = team
         self._links, self._position, self._looking = links, team.starts[name], Rhythm(LOOK_S, now_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -93,14 +98,9 @@ class Silences:
         """Take what the scanner of a member shows, which may be this voter."""
         for sighting in sightings:
             if (voter := self._voters.get(sighting.robot)) is not None and now_s > voter.heard_s + self.silent_s:
-                before, position = voter.sighting, sighting.position
+                before, position = voter.sighting and voter.sighting.position, sighting.position
                 # Noise must not move an obstacle, or all paths round it are worked out again.
-                if (
-                    before is None
-                    or before.position is None
-                    or position is None
-                    or math.dist(before.position, position) > MOVED_M
-                ):
+                if before is None or position is None or math.dist(before, position) > MOVED_M:
                     voter.sighting = sighting
 
     def names(self, now_s: float) -> list[str]:
@@ -123,21 +123,32 @@ class Silences:
         return [(name, bool(self._voters[name].missed_from), self._voters[name].sighting) for name in self.names(now_s)]
 
     def _look(self, names: list[str], now_s: float) -> None:
-        members = [self._position, *(one.position for name, one in self._voters.items() if name not in names)]
-        for one in (self._voters[name] for name in names):
-            if (place := _joins(self._links(), members, one.post or one.position)) is None:
+        links, heard = self._links(), [one for name, one in self._voters.items() if name not in names]
+        members = [self._position, *(member.position for member in heard)]
+        for name in names:
+            one = self._voters[name]
+            post = one.post or one.position
+            if _joins(links, members, post) is None:
                 one.linked_s = None
                 continue
             if one.linked_s is None:
                 is_first_look = now_s < one.heard_s + self.silent_s + 1.5 * LOOK_S
                 one.linked_s = one.heard_s if is_first_look else now_s
-            is_new = all(math.dist(place, before) > APART_M for before in one.missed_from)
-            if is_new and now_s >= one.linked_s + self.silent_s:
+                if post != one.position and _joins(links, members, one.position) is None:  # it is still on its way
+                    drives_s = WINDING * step_m(one.position, post) / self._team.speed_of(name)
+                    one.linked_s = max(one.linked_s, one.heard_s + drives_s)
+            # A member that has not spoken since may be beyond the same gap, and only about to count as unheard.
+            due_s = one.linked_s + self.silent_s
+            witnesses = [self._position] * (now_s >= due_s) + [each.position for each in heard if each.heard_s >= due_s]
+            place = _joins(links, witnesses, post)
+            if place is not None and all(math.dist(place, before) > APART_M for before in one.missed_from):
                 one.missed_from = [*one.missed_from[1 - MOST_PLACES :], place]
 
 
 def _joins(links: LinkModel, members: list[Point], post: Point) -> Point | None:
     """The position of the nearest member that has a link to a post; None if none has."""
+    if not members:
+        return None
     inside = pulled_inside(links.sight, [post, *members])
     rows = np.flatnonzero(links.linked(inside[:1], inside[1:])[0]).tolist()
     return min((members[row] for row in rows), key=lambda one: math.dist(one, post), default=None)

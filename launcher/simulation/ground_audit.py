@@ -15,6 +15,8 @@ from protocol.buses.simulated_bus import VirtualTime
 from protocol.keys import route
 from protocol.messages import ActingGrants, Grants, State
 
+KINDS: Final = ("state", "grants", "acting_grants")
+
 LOOK_S: Final = 0.1
 
 JUMP_S: Final = 3.0 * LOOK_S
@@ -56,9 +58,7 @@ class GroundAudit:
         time.call_at(LOOK_S, self._look)
 
     def _hear(self, peer: SimulatedPeer, key: str, payload: bytes) -> None:
-        if route(key)[0] not in ("state", "grants", "acting_grants") or isinstance(
-            message := read_shared(Received(key, payload)), str
-        ):
+        if route(key)[0] not in KINDS or isinstance(message := read_shared(Received(key, payload)), str):
             return
         body, now_s = message.envelope.body, self._time.now_s
         if isinstance(body, Grants | ActingGrants):

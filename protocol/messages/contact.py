@@ -47,7 +47,7 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     agent: Name = "agent"
     """The person whom the advice is for."""
     is_acting: bool = False
-    """True if an acting leader gives it. ``epoch`` is then that of the last leader whom it has obeyed, and at least 1."""
+    """True if an acting leader gives it. ``epoch`` is then that of its last leader, and at least 1."""
 
 
 class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):

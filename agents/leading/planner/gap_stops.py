@@ -169,6 +169,8 @@ class GapStops:
             rises_m = np.abs(building.elevations_m(self._stops) - building.elevations_m([position])[0])
             lengths_m += kind.stretch * building.run_per_rise * rises_m
         lengths_m[_within(self._stops, np.reshape(blocked, (-1, 5)), kind.clear_radius_m)] = math.inf
+        for path in self._request.lost.values():
+            lengths_m[_within(self._stops, np.array([[*path[0], *path[-1], 0.0]]), self._roadmap.apart_m)] = math.inf
         drives_s = lengths_m / kind.speed_m_s + SETS_OFF_S
         drives_s[self._rows[position]] = 0.0
         return drives_s

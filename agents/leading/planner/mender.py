@@ -2,7 +2,11 @@
 
 The robots beyond the gap are taken to stand at their posts, except those that are missed (:mod:`agents.team.silences`).
 The part makes the quickest chain to any of them. If that brings no answer, that robot is missed too, and so the next
-plan reaches farther. Both sides do this at once, and a robot that is too many becomes a spare.
+plan reaches farther. A robot that is too many becomes a spare.
+
+The two sides cannot agree on a plan. If both moved, each might drive to where the other no longer is. So each works out
+the other's plan too, and the base station's side stands unless it is much the quicker, or the other side is overdue.
+A relay leaves its post as late as it can.
 
 ==============================  ===========================================================================
 the part has                    its chain leads
@@ -37,6 +41,14 @@ PURSUED_S: Final = 8.0
 
 GRACE_S: Final = 6.0
 """The other side gets so much more time than it seems to need."""
+
+QUICK_S, QUICKER = 6.0, 0.6
+"""The base station's side moves if it needs no more than this time, or this share of the other side's."""
+
+EARLY_S: Final = 2.5
+"""A relay sets off so much earlier than it needs to."""
+
+THERE_M: Final = 0.5
 
 AT_BASE_M: Final = 3.0
 """A base station that is missed from so near has failed. Until then a door may have shut on the link."""
@@ -75,6 +87,7 @@ class _Mender:
         self._before = {one.robot: one for one in request.tasks if one.robot in robots}
         self._far = {name: one.post or one.position for name, one in self._unheard.items() if not one.missed_from}
         self._free = {name: at for name, at in robots.items() if name not in request.homeward}
+        self._relays = {one.robot for one in (() if request.previous is None else request.previous.relays)}
         self._posts: dict[str, Point] = {}
         self._escorts: dict[str, RobotTask] = {}
 
@@ -107,9 +120,13 @@ class _Mender:
         """Whether a person is on this side of any gap."""
         if person.region is None:
             return person.is_heard
-        is_pursued = self._base is not None and any(one.escorts == person.name for one in self._before.values())
-        is_pursued &= self._request.time_s < person.region.newest_s + PURSUED_S
-        return is_pursued or bool(person.ranged_by - self._request.unheard.keys())
+        ranged_s, unheard = person.region.newest_s, self._request.unheard
+        is_escorted = any(one.escorts == person.name for one in self._before.values())
+        was_here = ranged_s > max(one.heard_s for one in unheard.values()) + TOGETHER_S
+        is_pursued = (
+            self._base is not None and (is_escorted or was_here) and self._request.time_s < ranged_s + PURSUED_S
+        )
+        return is_pursued or bool(person.ranged_by - unheard.keys())
 
     def _find_seed(self, person: Target) -> str | None:
         """The unheard robot that was last with a person; None if the person was not lost with any."""
@@ -172,19 +189,25 @@ class _Mender:
     def _close(self, stops: GapStops, person: Target, begins: Sequence[Point], other: _Side) -> Gap | None:
         if (own := self._chain(stops, begins, other.ends, other.within_m)) is None:
             return None
-        gap = Gap(position=own.end, agents=(person.name,))
         theirs = stops.chain(other.begins, [*begins, *self._free.values()], other.robots, {})
         passed_s = self._request.time_s - max(one.heard_s for one in self._request.unheard.values())
-        left_s = theirs.takes_s - passed_s if theirs is not None and theirs.is_whole and theirs.drives_s else -math.inf
-        if own.is_whole and not 0.0 < left_s < own.takes_s:
-            gap = _closed_by(gap, own, own.takes_s, is_assumed=False)
-        elif theirs is not None and left_s > -GRACE_S:
+        left_s = theirs.takes_s - passed_s if theirs is not None and theirs.is_whole and theirs.drives_s else math.inf
+        left_s = left_s if left_s > -GRACE_S else math.inf
+        waits = left_s < math.inf and not own.is_whole
+        has_begun = any(self._has_left(name, own.posts[name]) for name in own.drives_s)
+        waits |= self._base is None and not has_begun and own.takes_s > max(QUICK_S, QUICKER * left_s)
+        gap = Gap(position=own.end, agents=(person.name,))
+        if theirs is not None and (waits or 0.0 < left_s < own.takes_s):
             gap = _closed_by(gap, theirs, max(left_s, 0.0), is_assumed=True)
-            if not own.is_whole:  # the other side counts on the robot that is nearest to it
-                held = {name: at for name, at in self._free.items() if at == theirs.end}
-                self._take(GapChain(held, {}, theirs.end, True))
-                own = self._chain(stops, begins, [theirs.end])
-        self._take(own)
+        elif own.is_whole:
+            gap = _closed_by(gap, own, own.takes_s, is_assumed=False)
+        if theirs is not None and waits:  # the other side counts on the robot that is nearest to it
+            self._take(
+                GapChain({name: at for name, at in self._free.items() if at == theirs.end}, {}, theirs.end, True)
+            )
+            self._take(self._chain(stops, begins, [theirs.end]))
+        else:
+            self._take(own)
         return gap
 
     def _chain(
@@ -195,13 +218,23 @@ class _Mender:
 
     def _take(self, chain: GapChain | None) -> None:
         for name, post in () if chain is None else chain.posts.items():
-            self._posts[name] = post
-            del self._free[name]
+            position = self._free.pop(name)
+            has_time = chain is not None and chain.drives_s.get(name, 0.0) < chain.takes_s - EARLY_S
+            self._posts[name] = (
+                position if name in self._relays and has_time and not self._has_left(name, post) else post
+            )
+
+    def _has_left(self, robot: str, post: Point) -> bool:
+        """Whether a robot is on its way to a post that it was given for this gap."""
+        return self._request.gap is not None and robot in self._before and self._before[robot].goal == post
 
     def _rejoin(self, stops: GapStops) -> Mending:
         _, _, ends, within_m = self._base_side(stops)
         for name, position in [*self._free.items()]:
-            if (post := stops.nearest_link(name, position, ends, self._posts.values(), within_m)) is not None:
+            before = self._before.get(name)
+            if before is not None and before.insists and math.dist(before.goal, position) > THERE_M:
+                self._take(GapChain({name: before.goal}, {}, ends[0], True))  # it was sent to close the gap
+            elif (post := stops.nearest_link(name, position, ends, self._posts.values(), within_m)) is not None:
                 self._take(GapChain({name: post}, {}, ends[0], True))
         return self._finish(Gap(position=stops.nearest(next(iter(self._robots.values()), ends[0]), ends)), ())
 
