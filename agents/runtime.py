@@ -171,7 +171,13 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     identity = identity_of(mission, name, clock.unix_s)
     casting = Casting.load(mission, folder) if casting is None else casting.recast(mission)
     bodies = BodyPlaces(folder / BODIES, mission.bodies) if (folder / BODIES).exists() else None
-    casting = casting.staged(now, lambda body: None if bodies is None else bodies.get(body))
+    peers = [entry.name for entry in mission.roster]
+    table = LinkTable(folder / LINKS, peers) if (folder / LINKS).exists() else None
+    casting = casting.staged(
+        now,
+        lambda body: None if bodies is None else bodies.get(body),
+        has_radio=lambda peer: table is None or table.has_radio(peer),
+    )
     voter_file = VoterFile(folder, name)
     promise = voter_file.read(team=mission.team, incarnation=incarnation) if name in mission.voters.voters else None
     role, driver = casting.cast(
@@ -185,16 +191,17 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     worker = Worker(inbox)
     voter_file.serve(inbox.put)
     ending.wakes(inbox)
-    peers = [entry.name for entry in mission.roster]
     links = None
-    if (folder / LINKS).exists():
-        links = LinkFilter(LinkTable(folder / LINKS, peers), name, inbox.put, mission.seed)
+    if table is not None:
+        links = LinkFilter(table, name, inbox.put, mission.seed, is_remote=mission.entry(name).role == "robot")
     dials = mission.dials.get(name, mission.endpoints)
     bus = ZenohBus.open(
         mission.team, name, mission.entry(name).endpoint, dials, inbox.put if links is None else links.deliver,
         kinds=heard_kinds(mission, role.hears), identity=identity,
         answers_ms=RADIO_ANSWERS_MS if name in mission.dials else ANSWERS_MS, polls=False,
     )  # fmt: skip
+    if links is not None:
+        bus.may_send = links.reaches_operators
     relaying = pass_on(
         mission, name, incarnation, bus, kinds=role.hears, deliver=lambda event: shell.take(event), now=now,
         record=records.record, seals=identity,

@@ -105,7 +105,7 @@ MAY_USE = {
     "launcher/hosts": "agents/peer agents/simulated"
     " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
     " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages",
-    "launcher/live": "launcher launcher/scenario_file launcher/hosts agents agents/*"
+    "launcher/live": "launcher launcher/faults launcher/scenario_file launcher/hosts agents agents/*"
     " planning/environment planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
     " agents/mapping agents/peer agents/situation"

@@ -97,11 +97,15 @@ class Casting:
         return other
 
     def staged(
-        self, now_s: Callable[[], float], place_of: Callable[[str], Point | None], physics: Physics | None = None
+        self,
+        now_s: Callable[[], float],
+        place_of: Callable[[str], Point | None],
+        physics: Physics | None = None,
+        has_radio: Callable[[str], bool] = lambda _: True,
     ) -> Casting:
         """A casting for one run. The arguments are those of a :class:`~agents.simulated.stage.Stage`."""
         other = copy(self)
-        other.truth = self.truth.on(Stage(now_s, place_of, physics))
+        other.truth = self.truth.on(Stage(now_s, place_of, physics, has_radio))
         return other
 
     def cast(

@@ -267,10 +267,16 @@ class GroundTruth:
         """The components that play a voter's ranges to a person. They have to come just before the ranger."""
         answering = self.transponder(mission, person.name, asker=name)
         is_building = mission.ranging.simulated.model == "building"
+
+        def last_place() -> Point | None:
+            """The person's position, if the range must not depend on messages."""
+            has_radios = self._stage.has_radio(name) and self._stage.has_radio(person.name)
+            return self._stage.place_of(person.name) if is_building or not has_radios else None
+
         return [
             TeammateRanges(ranger, self.transponder(mission, person.name, name), name),
             PersonRanges(
                 ranger, answering, name, person.name, lambda at: is_there(person, at, self._stage.now_s()),
-                lambda: self._stage.place_of(person.name) if is_building else None, 1.0 / mission.control_hz,
+                last_place, 1.0 / mission.control_hz,
             ),
         ]  # fmt: skip

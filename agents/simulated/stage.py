@@ -19,3 +19,5 @@ class Stage:
     """Returns where the body of a peer is, metres in the map frame; None if that is not known here."""
     physics: Physics | None = None
     """Somebody else's simulator, which moves the robots and casts all rays."""
+    has_radio: Callable[[str], bool] = lambda _: True
+    """Says in a live run whether messages pass to and from a peer."""

@@ -132,15 +132,16 @@ def goal(
 def fault(
     run: Annotated[str, typer.Argument(metavar="RUN", help="Folder or name of a run, or latest.")],
     action: Annotated[
-        Literal["kill", "pause", "cut", "heal", "start"],
-        typer.Argument(metavar="ACTION", help="kill, pause, cut, heal or start."),
+        Literal["kill", "pause", "radio", "cut", "partition", "heal", "start"],
+        typer.Argument(metavar="ACTION", help="kill, pause, radio, cut, partition, heal or start."),
     ],
     who: Annotated[
         list[str] | None,
         typer.Argument(
             metavar="[PEER]...",
-            help="Names of peers, or leader. cut takes one peer, or two to cut off from each other. heal takes one "
-            "peer, or none for all links. start takes a peer that has no process.",
+            help="Names of peers, or leader, relay or escort. cut takes one peer, or two to cut off from each other. "
+            "partition takes the peers of one side. heal takes one peer, or none for all links. start takes a peer "
+            "that has no process.",
         ),
     ] = None,
     for_s: Annotated[
@@ -154,8 +155,11 @@ def fault(
             "robot continues.",
         ),
     ] = None,
+    person: Annotated[
+        str | None, typer.Option(metavar="NAME", help="In a crew: whose relay or escort is meant. Default: the first.")
+    ] = None,
 ) -> None:
-    """Inject a fault into a running team (kill, pause, cut), or end a fault (heal, start)."""
+    """Inject a fault into a running team (kill, pause, radio, cut, partition), or end a fault (heal, start)."""
     from launcher.live.fault_order import FaultOrder, give_order
     from launcher.live.room_words import floor_of, read_position
     from launcher.scenario_file.run_folder import RunFolder
@@ -164,7 +168,7 @@ def fault(
         check_option("--for", for_s, 0.05, LONGEST_S, "seconds")
         folder = RunFolder.find(run)
         place = None if at is None else read_position(at, "--at", lambda: floor_of(folder))
-        order = FaultOrder(action=action, who=tuple(who or ()), for_s=for_s, at=place)
+        order = FaultOrder(action=action, who=tuple(who or ()), person=person, for_s=for_s, at=place)
         tell(give_order(folder, folder.read_mission(), order) + ".")
 
 

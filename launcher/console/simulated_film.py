@@ -16,9 +16,9 @@ from launcher.console.reel import MOMENT_S, Instant, Reel
 from launcher.console.requests import Requests
 from launcher.console.showing import show
 from launcher.console.source import Reply
-from launcher.live.fault_order import FaultOrder, check_order, describe_done, faults_of
+from launcher.live.fault_order import FaultOrder, check_order, describe_done, faults_of, role_of, why_no_cut
 from launcher.live.order_words import why_no_goal
-from launcher.scenario_file.fault_timetable import LEADER, Cut, Kill, Partition
+from launcher.scenario_file.fault_timetable import Cut, DeadRadio, Kill, Partition
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation.simulation import SimulatedTeam
 from launcher.wording import counted
@@ -90,22 +90,28 @@ class SimulatedFilm:
 
     def _cause(self, order: FaultOrder) -> str:
         """Cause or end a fault, and say what was done. Raises ScenarioFault."""
-        check_order(order, list(self._team.peers))
-        leader = self._team.leader()
-        if LEADER in order.who and leader is None:
-            raise ScenarioFault("the team has no leader at the moment; try again in a second")
-        who = tuple(leader if name == LEADER and leader else name for name in order.who)
+        check_order(order, self.mission)
+        who = [self._find(name) for name in order.who]
+        if problem := why_no_cut(order, who):
+            raise ScenarioFault(problem)
         if order.action == "heal":
-            return f"{counted(self._team.faults.end((Partition, Cut), who[0] if who else None), 'link fault')} ended"
+            healed = self._team.faults.end((DeadRadio, Partition, Cut), who[0] if who else None)
+            return f"{counted(healed, 'link fault')} ended"
         if order.action == "start":
             if not self._team.faults.end((Kill,), who[0]):
                 raise ScenarioFault(f"{who[0]} is already running")
             return f"{who[0]} was started"
-        if order.action != "cut" and not self._team.peers[who[0]].runs:
+        if order.action in ("kill", "pause") and not self._team.peers[who[0]].runs:
             raise ScenarioFault(f"{who[0]} is not running")
         for fault in faults_of(order, who):
-            self._team.faults.cause(fault)
+            self._team.faults.cause(fault, role_of(order, who))
         return describe_done(order, who)
+
+    def _find(self, who: str) -> str:
+        """The peer that a name or a role stands for. Raises ScenarioFault."""
+        if (peer := self._team.faults.find(who)) is None:
+            raise ScenarioFault(f"the team has no {who} at the moment; try again in a second")
+        return peer
 
 
 def show_simulation(mission: Mission, environment: Environment, team: SimulatedTeam, duration_s: float) -> float:

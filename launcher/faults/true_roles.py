@@ -17,7 +17,7 @@ from agents.peer.composition import Casting
 from agents.simulated.visit import is_there
 from launcher.review.chain_breaks import ways_from
 from launcher.review.true_links import TrueLinks
-from launcher.scenario_file.fault_timetable import RELAY, Fault, cut_pairs
+from launcher.scenario_file.fault_timetable import RELAY, DeadRadio, Fault, cut_pairs
 from launcher.trace.mission_trace import MissionTrace
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
@@ -72,10 +72,11 @@ class TrueRoles:
         base, routers = self._mission.base_station.name, self._mission.routers
         places = {**state.places, **routers}
         others = self._persons.keys() - {person}  # persons pass nothing on
+        others |= {fault.who for fault in state.faults if isinstance(fault, DeadRadio)}
         peers = [entry.name for entry in self._mission.roster]
         members = dict.fromkeys((*peers, *routers, *self._mission.bodies))  # this order decides between equal chains
         names = [name for name in members if name in places and name not in others]
-        if base not in names:
+        if base not in names or person not in names:
             return []
         linked = self._links.at(state.time_s).among(np.array([places[name] for name in names]), self._sees)
         for fault in state.faults:

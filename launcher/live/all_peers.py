@@ -42,6 +42,14 @@ class AllPeers:
             return self._supervisor.start(name, place)
         return self._command("start", name, None, place=place)
 
+    def has_process(self, name: str) -> bool:
+        """Whether a peer has a process, as far as its host has told."""
+        if name in self._supervisor.peers:
+            return self._supervisor.has_process(name)
+        with self._meeting.lock:
+            there = self._meeting.book.there(name)
+        return there is not None and there.runs
+
     def gone(self, name: str) -> str:
         """Why a peer will not come back by itself; empty if it will, or is there."""
         if name in self._supervisor.peers:

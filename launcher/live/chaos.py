@@ -1,4 +1,4 @@
-"""Faults of real processes: kills, pauses, cut links, and bodies that are stuck or slow, on a timetable or on request.
+"""Faults of real processes: kills, pauses, dead radios, cut links, and hampered bodies, on a timetable or on request.
 
 A killed process gets SIGKILL, a paused one SIGSTOP. A link is cut in the process that listens
 (:mod:`protocol.buses.link_faults`), and a body's pace is set in a file that its process reads
@@ -17,11 +17,13 @@ from msgspec import structs
 from agents.mission import Mission
 from agents.records import Mishap
 from agents.simulated.body_places import BodyPlaces
+from launcher.faults.true_roles import TrueRoles, TrueState
 from launcher.live.supervisor import PeerProcesses
 from launcher.scenario_file.fault_timetable import (
     LEADER,
     LOOK_S,
     Cut,
+    DeadRadio,
     Fault,
     Kill,
     Loss,
@@ -34,11 +36,12 @@ from launcher.scenario_file.fault_timetable import (
     cut_pairs,
     describe,
     pace_of,
+    true_role,
 )
 from launcher.scenario_file.scenario import ScenarioFault
 from protocol.buses.link_faults import CUT, LinkTable
 
-LiveFault: TypeAlias = Kill | Pause | Partition | Cut | Loss | Stuck | Slow
+LiveFault: TypeAlias = Kill | Pause | DeadRadio | Partition | Cut | Loss | Stuck | Slow
 
 
 def check_live(timetable: Sequence[Fault]) -> tuple[LiveFault, ...]:
@@ -52,7 +55,7 @@ def check_live(timetable: Sequence[Fault]) -> tuple[LiveFault, ...]:
         if not isinstance(fault, LiveFault):
             raise ScenarioFault(
                 f"faults[{place}].kind is '{fault.kind}', which only `sightline simulate` supports; "
-                "in a live run use kill, pause, partition, cut, loss, stuck and slow"
+                "in a live run use kill, pause, radio, partition, cut, loss, stuck and slow"
             )
         if isinstance(fault, Loss) and fault.burst > 1.0:
             raise ScenarioFault(
@@ -71,8 +74,9 @@ class Chaos:
         mission: the team's.
         processes: of its peers.
         links: the table that its processes read.
-        bodies: likewise, with the pace of each body.
+        bodies: likewise, with the place and the pace of each body.
         leader: the present leader's name; None while none is known.
+        roles: finds the relay and the escort.
         now: mission time, seconds.
         note: records what has been done.
     """
@@ -84,21 +88,29 @@ class Chaos:
         links: LinkTable,
         bodies: BodyPlaces,
         leader: Callable[[], str | None],
+        roles: TrueRoles,
         now: Callable[[], float],
         note: Callable[[Mishap], None],
     ) -> None:
         self._names = [entry.name for entry in mission.roster]
+        self._peers = [entry.name for entry in mission.processes]
+        self._nodes = mission.bodies[len(mission.roster) :]
         self._processes = processes
         self._links = links
         self._bodies = bodies
         self._leader = leader
+        self._roles = roles
         self._now = now
         self._note = note
-        self._broken: list[Partition | Cut | Loss] = []
+        self._broken: list[DeadRadio | Partition | Cut | Loss] = []
         """Current link faults, the oldest first."""
         self._hampered: list[Stuck | Slow] = []
         """Present faults of bodies, the oldest first."""
+        self._paused: set[str] = set()
         self._tasks: set[asyncio.Task[None]] = set()
+        """One for each fault of the timetable that has not begun."""
+        self._postponed: set[asyncio.Task[None]] = set()
+        """One for each order that waits for a role."""
 
     def play(self, faults: Sequence[LiveFault]) -> None:
         """Cause each fault when it is due, and at once if its time has passed."""
@@ -109,13 +121,42 @@ class Chaos:
 
     def close(self) -> None:
         """Cause no more faults."""
-        for task in self._tasks:
+        for task in self._tasks | self._postponed:
             task.cancel()
 
-    def begin(self, fault: LiveFault) -> str:
+    def find(self, who: str, person: str | None = None) -> str | None:
+        """The peer that a name or a role stands for now; None if no peer is known to have that role."""
+        if not true_role(who, self._peers):
+            return self._leader() if who == LEADER else who
+        running = [name for name in self._peers if self._processes.has_process(name) and name not in self._paused]
+        places = {name: place for name in (*running, *self._nodes) if (place := self._bodies.get(name)) is not None}
+        if not places.keys() >= set(running):
+            return None  # the order in which processes start must not decide
+        return self._roles.find(who, person, TrueState(self._now(), places, self._broken))
+
+    def postpone(self, who: Sequence[str], person: str | None, strike: Callable[[Sequence[str]], str]) -> None:
+        """Call ``strike`` with the peers that some names and roles stand for, as soon as all are found.
+
+        ``strike`` returns why it could do nothing, or nothing.
+        """
+
+        async def wait() -> None:
+            if problem := strike(await self._found(who, person)):
+                self._note(Mishap(kind="order", who=(), text=f"nothing done: {problem}"))
+
+        task = asyncio.create_task(wait())
+        self._postponed.add(task)
+        task.add_done_callback(self._postponed.discard)
+
+    def withdraw(self) -> int:
+        """Forget all that was postponed. Return the number of those orders."""
+        withdrawn, self._postponed = self._postponed, set()
+        return sum(task.cancel() for task in withdrawn)
+
+    def begin(self, fault: LiveFault, role: str = "") -> str:
         """Cause a fault now, whatever its ``at_s``. Return why that is impossible, or nothing.
 
-        The fault names a peer: only :meth:`play` waits for a leader.
+        The fault names a peer: only :meth:`play` waits for a role. ``role`` is the one by which that peer was found.
         """
         match fault:
             case Kill(who=who, for_s=for_s):
@@ -124,13 +165,14 @@ class Chaos:
             case Pause(who=who, for_s=for_s):
                 if for_s is None or not self._processes.pause(who, for_s):
                     return f"{who} is not running, or is already paused"
-            case Partition() | Cut() | Loss():
+                self._paused.add(who)
+            case DeadRadio() | Partition() | Cut() | Loss():
                 self._broken.append(fault)
                 self._write_links()
             case Stuck() | Slow():
                 self._hampered.append(fault)
                 self._write_pace(fault.who)
-        self._tell(fault, describe(fault))
+        self._tell(fault, describe(fault, role), role=role)
         if not isinstance(fault, Kill) and fault.for_s is not None:
             asyncio.get_running_loop().call_later(fault.for_s, self._end, fault)
         return ""
@@ -142,35 +184,38 @@ class Chaos:
             self._end(fault)
         return len(ended)
 
-    def leader(self) -> str | None:
-        """The present leader, if one is known."""
-        return self._leader()
+    async def _found(self, who: Sequence[str], person: str | None) -> list[str]:
+        """Wait until each of some names and roles stands for a peer, and return these peers."""
+        while len(found := [name for one in who if (name := self.find(one, person))]) < len(who):
+            await asyncio.sleep(LOOK_S)
+        return found
 
     async def _play(self, fault: LiveFault) -> None:
         await asyncio.sleep(max(fault.at_s - self._now(), 0.0))
-        if isinstance(fault, PeerFault) and fault.who == LEADER:
-            while (leader := self._leader()) is None:
-                await asyncio.sleep(LOOK_S)
-            fault = structs.replace(fault, who=leader)
-        if problem := self.begin(fault):
+        role = ""
+        if isinstance(fault, PeerFault):
+            role, (name,) = true_role(fault.who, self._peers), await self._found((fault.who,), fault.person)
+            fault = structs.replace(fault, who=name)
+        if problem := self.begin(fault, role):
             self._tell(fault, f"nothing done: {problem}")
 
     def _end(self, fault: LiveFault) -> None:
         """End a fault, unless it has been ended before."""
         if isinstance(fault, Pause):
+            self._paused.discard(fault.who)
             self._tell(fault, f"{fault.who} resumes", over=True)
         elif isinstance(fault, Stuck | Slow):
             self._hampered = [other for other in self._hampered if other is not fault]
             self._write_pace(fault.who)
             self._tell(fault, f"over: {describe(fault)}", over=True)
-        elif isinstance(fault, Partition | Cut | Loss) and any(fault is broken for broken in self._broken):
+        elif any(fault is broken for broken in self._broken):
             self._broken = [broken for broken in self._broken if broken is not fault]
             self._write_links()
             self._tell(fault, f"over: {describe(fault)}", over=True)
 
-    def _tell(self, fault: Fault, text: str, *, over: bool = False) -> None:
-        who = (fault.who,) if isinstance(fault, PeerFault) else tuple(_touched(fault, self._names))
-        self._note(Mishap(kind=fault.kind, who=who, over=over, text=text, cut=cut_pairs(fault, self._names)))
+    def _tell(self, fault: Fault, text: str, *, over: bool = False, role: str = "") -> None:
+        who, cut = tuple(_touched(fault, self._names)), cut_pairs(fault, self._names)
+        self._note(Mishap(kind=fault.kind, who=who, over=over, text=text, cut=cut, role=role))
 
     def _write_pace(self, who: str) -> None:
         paces = [pace_of(fault) for fault in self._hampered if fault.who == who]
@@ -183,13 +228,15 @@ class Chaos:
             lost = round(CUT * fault.share) if isinstance(fault, Loss) else CUT
             for i, speaker in enumerate(names):
                 for j, hearer in enumerate(names):
-                    if i != j and concerns(fault, speaker, hearer):
+                    if (i != j or isinstance(fault, DeadRadio)) and concerns(fault, speaker, hearer):
                         percent[i][j] = lost
         self._links.lose(percent)
 
 
 def _touched(fault: Fault, names: Sequence[str]) -> Sequence[str]:
-    """The peers whose links a fault names; all if it names none."""
+    """The peers that a fault names; all if it names none."""
+    if isinstance(fault, PeerFault):
+        return (fault.who,)
     if isinstance(fault, Partition):
         return fault.group
     meant = {*getattr(fault, "speakers", ()), *getattr(fault, "hearers", ())}

@@ -13,11 +13,13 @@ import sys
 import termios
 import tty
 from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from functools import partial
 from pathlib import Path
 from typing import Final
 
 import msgspec
 
+from agents.mission import Mission
 from launcher.live.chaos import Chaos
 from launcher.live.fault_order import (
     ANSWER_WITHIN_S,
@@ -29,10 +31,12 @@ from launcher.live.fault_order import (
     check_order,
     describe_done,
     faults_of,
+    role_of,
     shortened,
+    why_no_cut,
 )
 from launcher.live.replacement import Replacements
-from launcher.scenario_file.fault_timetable import LEADER
+from launcher.scenario_file.fault_timetable import LEADER, describe_role
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.wording import counted
 
@@ -40,26 +44,40 @@ KEYS_FOR_S: Final = 5.0
 """Duration of what a key causes, pauses aside."""
 
 
-def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, names: Sequence[str]) -> FaultReply:
-    """Carry out an order."""
+def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, mission: Mission) -> FaultReply:
+    """Carry out an order. If it names a relay or an escort, and there is none, it is carried out later."""
     try:
-        check_order(order, names)
+        check_order(order, mission)
     except ScenarioFault as problem:
         return FaultReply(done=False, text=str(problem))
-    leader = chaos.leader()
-    if LEADER in order.who and leader is None:
+    found = {name: chaos.find(name, order.person) for name in order.who}
+    if LEADER in found and found[LEADER] is None:
         return FaultReply(done=False, text="no leader is known at the moment; try again in a second")
-    who = tuple(leader if name == LEADER and leader else name for name in order.who)
+    if missing := [name for name, peer in found.items() if peer is None]:
+        chaos.postpone(order.who, order.person, partial(_strike, order, chaos))
+        role = describe_role(missing[0], order.person)
+        return FaultReply(done=True, text=f"no robot is {role} at the moment; the fault waits until there is one")
+    who = [peer for peer in found.values() if peer is not None]
     if order.action == "heal":
         healed = chaos.heal(who[0] if who else None)
-        return FaultReply(done=True, text=f"{counted(healed, 'link fault')} ended")
+        withdrawn = 0 if who else chaos.withdraw()
+        also = f", and {counted(withdrawn, 'waiting fault')} withdrawn" if withdrawn else ""
+        return FaultReply(done=True, text=f"{counted(healed, 'link fault')} ended{also}")
     if order.action == "start":
         obstacle = replacements.start(who[0], order.at)
         return FaultReply(done=not obstacle, text=obstacle or f"{who[0]} was started")
+    obstacle = _strike(order, chaos, who)
+    return FaultReply(done=not obstacle, text=obstacle or describe_done(order, who))
+
+
+def _strike(order: FaultOrder, chaos: Chaos, who: Sequence[str]) -> str:
+    """Cause the faults of an order for the peers that it means. Return why that is impossible, or nothing."""
+    if obstacle := why_no_cut(order, who):
+        return obstacle
     for fault in faults_of(order, who):
-        if obstacle := chaos.begin(fault):
-            return FaultReply(done=False, text=obstacle)
-    return FaultReply(done=True, text=describe_done(order, who))
+        if obstacle := chaos.begin(fault, role_of(order, who)):
+            return obstacle
+    return ""
 
 
 @contextlib.asynccontextmanager

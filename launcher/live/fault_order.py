@@ -17,12 +17,23 @@ from typing import Final, Literal, TypeAlias
 import msgspec
 
 from agents.mission import Mission
-from launcher.scenario_file.fault_timetable import LEADER, Cut, Kill, Partition, Pause
+from launcher.scenario_file.fault_timetable import (
+    LEADER,
+    ROLES,
+    Cut,
+    DeadRadio,
+    Kill,
+    Partition,
+    Pause,
+    describe_role,
+    true_role,
+    why_no_role,
+)
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from protocol.messages import Point
 
-Action: TypeAlias = Literal["kill", "pause", "cut", "heal", "start"]
+Action: TypeAlias = Literal["kill", "pause", "radio", "cut", "partition", "heal", "start"]
 
 CONTROL: Final = "control"
 """Name of the socket in the run's folder."""
@@ -39,7 +50,9 @@ class FaultOrder(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
 
     action: Action
     who: tuple[str, ...] = ()
-    """Names on the roster, or ``leader``."""
+    """Names on the roster, or roles."""
+    person: str | None = None
+    """Whose relay or escort is meant; None: the first person's."""
     for_s: float | None = None
     at: Point | None = None
     """For ``start``: where another body of that name stands, metres; None: the same body as before."""
@@ -52,55 +65,78 @@ class FaultReply(msgspec.Struct, frozen=True, kw_only=True):
     text: str
 
 
-def check_order(order: FaultOrder, names: Sequence[str]) -> None:
+def check_order(order: FaultOrder, mission: Mission) -> None:
     """Check an order against the roster.
 
     Raises:
         ScenarioFault: a name is not on the roster, the number of names is wrong, or an option does not apply to the
             action.
     """
-    known = [*names] if order.action == "start" else [*names, LEADER]
+    names = [entry.name for entry in mission.processes]
+    known = [*dict.fromkeys((*names, *{"start": (), "heal": (LEADER,)}.get(order.action, ROLES)))]
     for name in order.who:
         if name not in known:
             near = difflib.get_close_matches(name, known, n=1, cutoff=0.5)
             hint = f"did you mean {near[0]}" if near else f"choose one of {', '.join(known)}"
             raise ScenarioFault(f"no peer is called {name}: {hint}")
-    most = 2 if order.action == "cut" else 1
+    most = {"cut": 2, "partition": len(names) - 1}.get(order.action, 1)
     if len(order.who) > most or (not order.who and order.action != "heal"):
         wanted = {
             "cut": "one peer to cut off, or two that are to be cut off from each other",
+            "partition": "the peers of one side, and not all peers",
             "heal": "one peer at most",
             "start": "one peer",
         }
-        raise ScenarioFault(f"{order.action}: name {wanted.get(order.action, 'one peer, or leader')}")
-    if len({*order.who}) < len(order.who):
-        raise ScenarioFault(f"cut: {order.who[0]} cannot be cut off from itself; name two peers")
+        raise ScenarioFault(f"{order.action}: name {wanted.get(order.action, 'one peer, or leader, relay or escort')}")
+    if problem := why_no_cut(order, order.who):
+        raise ScenarioFault(problem)
     if order.for_s is not None and order.action in ("heal", "start"):
         raise ScenarioFault(f"--for does not apply to {order.action}; leave it out")
     if order.at is not None and order.action != "start":
         raise ScenarioFault(f"--at does not apply to {order.action}; leave it out")
+    role = next((name for name in order.who if true_role(name, names)), "")
+    if problem := why_no_role(role, order.person, mission.person_traits, "--person"):
+        raise ScenarioFault(problem)
 
 
-def faults_of(order: FaultOrder, who: Sequence[str]) -> tuple[Kill | Pause | Partition | Cut, ...]:
-    """The faults that an order to kill, pause or cut asks for.
+def why_no_cut(order: FaultOrder, who: Sequence[str]) -> str:
+    """Why an order cannot cut the link between these peers; empty if it can, or is no such order."""
+    is_loop = order.action == "cut" and len({*who}) < len(who)
+    return f"cut: {who[0]} cannot be cut off from itself; name two peers" if is_loop else ""
+
+
+def role_of(order: FaultOrder, who: Sequence[str]) -> str:
+    """``relay`` or ``escort`` if an order names one robot by that role, and has found ``who``; otherwise empty."""
+    return true_role(order.who[0], who) if len(who) == 1 else ""
+
+
+def faults_of(order: FaultOrder, who: Sequence[str]) -> tuple[Kill | Pause | DeadRadio | Partition | Cut, ...]:
+    """The faults that an order asks for, unless it is one to heal or to start.
 
     Args:
         order: checked against the roster.
-        who: the peers that it names, the leader by name.
+        who: the peers that its names and roles stand for.
     """
     if order.action == "kill":
-        return (Kill(at_s=0.0, for_s=order.for_s, who=who[0]),)
+        return (Kill(at_s=0.0, for_s=order.for_s, who=who[0], person=order.person),)
     if order.action == "pause":
-        return (Pause(at_s=0.0, for_s=order.for_s or PAUSE_S, who=who[0]),)
-    if len(who) == 1:
-        return (Partition(at_s=0.0, for_s=order.for_s, group=(who[0],)),)
+        return (Pause(at_s=0.0, for_s=order.for_s or PAUSE_S, who=who[0], person=order.person),)
+    if order.action == "radio":
+        return (DeadRadio(at_s=0.0, for_s=order.for_s, who=who[0], person=order.person),)
+    if order.action == "partition" or len(who) == 1:
+        return (Partition(at_s=0.0, for_s=order.for_s, group=tuple(dict.fromkeys(who))),)
     return tuple(Cut(at_s=0.0, for_s=order.for_s, speakers=(one,), hearers=(other,)) for one, other in (who, who[::-1]))
 
 
 def describe_done(order: FaultOrder, who: Sequence[str]) -> str:
     """What such an order has done, in words."""
-    done = {"kill": "is killed", "pause": "is paused", "cut": "is cut off"}[order.action]
-    return f"{' and '.join(who)} {done if len(who) == 1 else 'are cut off from each other'}"
+    if len(who) > 1:
+        if order.action == "cut":
+            return f"{' and '.join(who)} are cut off from each other"
+        return f"{', '.join(who)} are cut off from all others"
+    done = {"kill": "is killed", "pause": "is paused", "radio": "has lost its radio"}.get(order.action, "is cut off")
+    role = role_of(order, who)
+    return f"{who[0]} ({describe_role(role, order.person)}) {done}" if role else f"{who[0]} {done}"
 
 
 def give_order(run: RunFolder, mission: Mission, order: FaultOrder) -> str:
@@ -109,7 +145,7 @@ def give_order(run: RunFolder, mission: Mission, order: FaultOrder) -> str:
     Raises:
         ScenarioFault: the run is over, the order does not fit the team, or it could not be carried out.
     """
-    check_order(order, [entry.name for entry in mission.processes])
+    check_order(order, mission)
     with shortened(run.path) as short, socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as connection:
         connection.settimeout(ANSWER_WITHIN_S)
         try:

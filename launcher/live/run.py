@@ -22,6 +22,7 @@ from agents.peer.team_identity import identity_of
 from agents.records import Mishap
 from agents.runtime import import_all
 from agents.simulated.body_places import BODIES, BodyPlaces
+from launcher.faults.true_roles import TrueRoles
 from launcher.hosts.meeting import Meeting
 from launcher.hosts.places import elsewhere
 from launcher.kernels import load
@@ -153,7 +154,8 @@ def run(
     tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)
     replacements = Replacements(mission, preparation.open_ground, peers, bodies.get)
-    running = RunningTeam(mission, clock, view, supervisor, links, bodies, journal, replacements, peers, meeting)
+    roles = TrueRoles(mission, casting)
+    running = RunningTeam(mission, clock, view, supervisor, links, bodies, journal, replacements, roles, peers, meeting)
     try:
         with beside(folder):
             asyncio.run(_accompany(running, faults, outcome, stop, console, preparation.environment.rooms))
@@ -180,6 +182,7 @@ class RunningTeam:
     bodies: BodyPlaces
     journal: Journal
     replacements: Replacements
+    roles: TrueRoles
     peers: PeerProcesses
     """Those of all hosts."""
     meeting: Meeting | None
@@ -195,7 +198,7 @@ def _faults(file: Path, preparation: Preparation, timetable: Path | None) -> tup
         faults = check_live(preparation.scenario.faults)
         if timetable is not None:
             place = timetable
-            faults += check_live(read_timetable(timetable, names).faults)
+            faults += check_live(read_timetable(timetable, names, preparation.mission.person_traits).faults)
     except FaultyTimetable as problem:  # names its file already
         raise ScenarioFault(str(problem)) from problem
     except ScenarioFault as problem:
@@ -251,7 +254,7 @@ async def _accompany(
     def leader() -> str | None:
         return view.leader(mission_time())
 
-    chaos = Chaos(mission, team.peers, team.links, team.bodies, leader, mission_time, team.journal.note)
+    chaos = Chaos(mission, team.peers, team.links, team.bodies, leader, team.roles, mission_time, team.journal.note)
     room = RoomWatch(outcome.folder.path, lambda text: tell(f"Warning: {text}", console, "yellow"))
     guests = None
     if team.meeting is not None:
@@ -308,10 +311,10 @@ async def _take_orders(
     stack: contextlib.AsyncExitStack, chaos: Chaos, team: RunningTeam, folder: Path, console: Console
 ) -> None:
     """Obey ``sightline fault`` and keys until the stack is closed."""
-    names, robots = [entry.name for entry in team.mission.processes], [entry.name for entry in team.mission.robots]
+    robots = [entry.name for entry in team.mission.robots]
 
     def carry_out(order: FaultOrder) -> FaultReply:
-        return obey(order, chaos, team.replacements, names)
+        return obey(order, chaos, team.replacements, team.mission)
 
     def press(key: str) -> None:
         order = order_of_key(key, robots)

@@ -85,6 +85,9 @@ class PeerProcesses(Protocol):
     def start(self, name: str, place: Point | None = None) -> bool:
         """Start a process for a peer that has none. Return False if it has one."""
 
+    def has_process(self, name: str) -> bool:
+        """Whether a peer has a process that nobody has killed."""
+
     def gone(self, name: str) -> str:
         """Why a peer will not come back by itself; empty if it will, or is there."""
 
@@ -189,6 +192,10 @@ class Supervisor:
         os.kill(pid, signal.SIGSTOP)
         self._paused[name] = asyncio.get_running_loop().call_later(for_s, self.resume, name)
         return True
+
+    def has_process(self, name: str) -> bool:
+        """Whether a peer has a process that nobody has killed."""
+        return self.peers[name].pid is not None and self.peers[name].killed is None
 
     def resume(self, name: str) -> None:
         """Resume a peer's process if it is paused."""

@@ -13,6 +13,7 @@ from itertools import combinations
 
 import numpy as np
 
+from agents.records import Mishap
 from agents.simulated.changing_floor import ChangingFloor
 from launcher.trace.mission_trace import MissionTrace
 from planning.arrays import Bools, Floats
@@ -105,11 +106,14 @@ class TrueLinks:
                 both = present[:, i] & present[:, j]
                 linked[both, i, j] = linked[both, j, i] = links.direct(places[both, i], places[both, j])
         self._testify(linked, places, there, times_s)
+        peers = len(self._trace.trails)
         column = {trail.peer: index for index, trail in enumerate(self._trace.trails)}
-        for pairs, from_s, until_s in self._cuts():
+        for mishap, from_s, until_s in self._cuts():
             during = (from_s <= times_s) & (times_s < until_s)
-            for one, other in (pair for pair in pairs if column.keys() >= set(pair)):
+            for one, other in (pair for pair in mishap.cut if column.keys() >= set(pair)):
                 linked[during, column[one], column[other]] = linked[during, column[other], column[one]] = False
+            if mishap.kind == "radio" and (deaf := column.get(mishap.who[0])) is not None:  # no router hears it either
+                linked[during, deaf, peers:] = linked[during, peers:, deaf] = False
         return linked
 
     def _testify(self, linked: Bools, places: Floats, there: Bools, times_s: Floats) -> None:
@@ -124,8 +128,8 @@ class TrueLinks:
             seen = sights[:, i, j] & there[:, i] & there[:, j] & (np.hypot(*(q - p).T) <= longest_m)
             linked[:, i, j] = linked[:, j, i] = self._carrying(seen, p, q)
 
-    def _cuts(self) -> Iterator[tuple[tuple[tuple[str, str], ...], float, float]]:
-        """The pairs of peers that each fault cut, and from when until when."""
+    def _cuts(self) -> Iterator[tuple[Mishap, float, float]]:
+        """Each fault that cut links, and from when until when."""
         cutting = [(at_s, mishap) for at_s, mishap in self._trace.leader_terms.mishaps if mishap.cut]
         ends = [(at_s, mishap.cut) for at_s, mishap in cutting if mishap.over]
         for from_s, mishap in cutting:
@@ -133,4 +137,4 @@ class TrueLinks:
                 end = next((end for end in ends if end[0] >= from_s and end[1] == mishap.cut), None)
                 if end is not None:
                     ends.remove(end)
-                yield mishap.cut, from_s, math.inf if end is None else end[0]
+                yield mishap, from_s, math.inf if end is None else end[0]

@@ -100,6 +100,10 @@ class Pause(_PeerFault, frozen=True, kw_only=True, tag="pause"):
     pause."""
 
 
+class DeadRadio(_PeerFault, frozen=True, kw_only=True, tag="radio"):
+    """The peer is deaf and mute while its process runs. Its ranging radio is another device, and goes on working."""
+
+
 class Partition(_Fault, frozen=True, kw_only=True, tag="partition"):
     """No message passes between a group and all others."""
 
@@ -175,8 +179,10 @@ class Clock(_PeerFault, frozen=True, kw_only=True, tag="clock"):
     """How far the clock is ahead. Only a process that begins later shows it: a clock in use does not jump."""
 
 
-Fault: TypeAlias = Kill | Pause | Partition | Cut | Loss | Delay | Duplicate | Corrupt | Disk | Clock | Stuck | Slow
-PeerFault: TypeAlias = Kill | Pause | Disk | Clock | Stuck | Slow
+Fault: TypeAlias = (
+    Kill | Pause | DeadRadio | Partition | Cut | Loss | Delay | Duplicate | Corrupt | Disk | Clock | Stuck | Slow
+)
+PeerFault: TypeAlias = Kill | Pause | DeadRadio | Disk | Clock | Stuck | Slow
 BodyFault: TypeAlias = Stuck | Slow
 LinkFault: TypeAlias = Cut | Loss | Delay | Duplicate | Corrupt
 
@@ -268,6 +274,8 @@ def why_no_role(role: str, person: str | None, persons: Mapping[str, PersonTrait
 def concerns(fault: Fault, speaker: str, hearer: str) -> bool:
     """Whether a fault affects the link from a speaker to a hearer."""
     match fault:
+        case DeadRadio(who=who):
+            return who in (speaker, hearer)
         case Partition(group=group):
             return (speaker in group) is not (hearer in group)
         case Cut() | Loss() | Delay() | Duplicate() | Corrupt():
@@ -282,7 +290,9 @@ def pace_of(fault: BodyFault) -> float:
 
 def cut_pairs(fault: Fault, names: Collection[str]) -> tuple[tuple[str, str], ...]:
     """The pairs among these peers between which a fault lets nothing pass, one way or both."""
-    if isinstance(fault, Partition):
+    if isinstance(fault, DeadRadio):
+        speakers, hearers = {fault.who}, set(names)
+    elif isinstance(fault, Partition):
         speakers, hearers = set(fault.group), set(names) - set(fault.group)
     elif isinstance(fault, Cut) or (isinstance(fault, Loss) and fault.share == 1.0):
         speakers, hearers = set(fault.speakers or names), set(fault.hearers or names)
@@ -295,12 +305,16 @@ def describe(fault: Fault, role: str = "") -> str:
     """What goes wrong, in a few words, without its time. ``role`` is the one by which the fault has found its robot."""
     if role and isinstance(fault, PeerFault):
         fault = structs.replace(fault, who=f"{fault.who} ({describe_role(role, fault.person)})")
+    elif role and isinstance(fault, Partition):
+        fault = structs.replace(fault, group=(f"{fault.group[0]} ({describe_role(role, None)})",))
     for_s = "" if fault.for_s is None else f" for {fault.for_s:g} s"
     match fault:
         case Kill(who=who, disk=disk):
             return f"{who} is killed{' and loses its disk' if disk == 'lost' else ''}{for_s}"
         case Pause(who=who, speaking=speaking):
             return f"{who} is paused{' while it publishes' if speaking else ''}{for_s}"
+        case DeadRadio(who=who):
+            return f"{who} loses its radio{for_s}"
         case Partition(group=group):
             return f"{', '.join(group)} cut off from all others{for_s}"
         case Disk(who=who, takes_s=takes_s, full=full):

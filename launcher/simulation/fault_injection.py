@@ -18,6 +18,7 @@ from launcher.scenario_file.fault_timetable import (
     Clock,
     Corrupt,
     Cut,
+    DeadRadio,
     Delay,
     Disk,
     Duplicate,
@@ -39,6 +40,7 @@ from launcher.scenario_file.fault_timetable import (
 )
 from launcher.simulation.simulated_hardware import WRITING_S
 from launcher.simulation.simulated_peer import SimulatedPeer
+from launcher.simulation.simulated_radio import LEASE_S
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 from protocol.buses.simulated_links import Delays, LinkFaults
 
@@ -92,10 +94,10 @@ class FaultInjection:
         """Whether a peer is down because of a kill."""
         return bool(self._on(Kill, who))
 
-    def cause(self, fault: Fault) -> None:
-        """Cause a fault now that is not on the timetable."""
+    def cause(self, fault: Fault, role: str = "") -> None:
+        """Cause a fault now that is not on the timetable. ``role`` is the one by which its robot was found, if any."""
         self._to_come += 1
-        self._begin(fault)
+        self._begin(fault, role)
 
     def end(self, kinds: tuple[type[Fault], ...], who: str | None = None) -> int:
         """End present faults of some kinds, of one peer or of all. Return their number."""
@@ -108,14 +110,15 @@ class FaultInjection:
         """The peer that a name or a role stands for now; None if no peer has that role."""
         if not true_role(who, self._peers):
             return self._leader() if who == LEADER else who
+        if any(peer.incarnation < 0 and not self.keep_away(name) for name, peer in self._peers.items()):
+            return None  # the order in which processes start must not decide
         places = {name: peer.place for name, peer in self._peers.items() if peer.runs}
         places |= {node: place for peer in self._peers.values() for node, place in peer.nodes.items()}
         return self._roles.find(who, person, TrueState(self._time.now_s, places, self._active))
 
-    def _begin(self, fault: Fault) -> None:
-        role = ""
+    def _begin(self, fault: Fault, role: str = "") -> None:
         if isinstance(fault, PeerFault):
-            role, name = true_role(fault.who, self._peers), self.find(fault.who, fault.person)
+            role, name = role or true_role(fault.who, self._peers), self.find(fault.who, fault.person)
             if name is None:
                 self._time.call_at(self._time.now_s + LOOK_S, self._begin, fault)
                 return
@@ -131,6 +134,9 @@ class FaultInjection:
             case Partition(noticed_after_s=noticed_after_s):
                 self._set(fault)
                 self._time.call_at(self._time.now_s + noticed_after_s, self._hide_tokens, fault)
+            case DeadRadio():
+                self._set(fault)
+                self._time.call_at(self._time.now_s + LEASE_S, self._hide_tokens, fault)
             case Clock(who=who, rate=rate, offset_s=offset_s):
                 self._peers[who].set_clock(rate, offset_s)
             case Stuck() | Slow():
@@ -168,13 +174,15 @@ class FaultInjection:
             case _:
                 self._set(fault)
 
-    def _set(self, fault: Partition | LinkFault | Disk) -> None:
+    def _set(self, fault: DeadRadio | Partition | LinkFault | Disk) -> None:
         """Apply a fault that has just begun or ended."""
         if isinstance(fault, Disk):
             disk, faults = self._peers[fault.who].disk, self._on(Disk, fault.who)
             disk.takes_s = faults[-1].takes_s if faults else WRITING_S
             disk.full = bool(faults) and faults[-1].full
             return
+        if isinstance(fault, DeadRadio):
+            self._peers[fault.who].set_radio(works=not self._on(DeadRadio, fault.who))
         for speaker, hearer in permutations(self._peers, 2):
             if concerns(fault, speaker, hearer):
                 self._network.set_faults(speaker, hearer, self._on_link(speaker, hearer))
@@ -191,7 +199,7 @@ class FaultInjection:
                 wrong = _worsen(wrong, fault)
         return None if wrong is usual else wrong
 
-    def _hide_tokens(self, fault: Partition) -> None:
+    def _hide_tokens(self, fault: DeadRadio | Partition) -> None:
         for speaker, hearer in permutations(self._peers, 2):
             if concerns(fault, speaker, hearer):
                 self._network.hide_token(speaker, hearer)
@@ -204,7 +212,7 @@ class FaultInjection:
 
 def _worsen(wrong: LinkFaults, fault: Fault) -> LinkFaults:
     match fault:
-        case Partition() | Cut():
+        case DeadRadio() | Partition() | Cut():
             return replace(wrong, cut=True)
         case Loss(share=share, burst=burst):
             return replace(wrong, loss=share, burst=burst)

@@ -83,6 +83,8 @@ class SimulatedPeer:
         """Those that its body has left behind, and where."""
         self.persons: Mapping[str, SimulatedPeer] = {}
         """Whom its built-in radio ranges directly, by name. It asks any other person over the bus."""
+        self.has_radio = True
+        """False while a fault makes it deaf and mute."""
         self._battery = SimulatedBattery.of(mission, name)
         self.watch = watch
         """Is called after each event that the peer has handled."""
@@ -265,6 +267,12 @@ class SimulatedPeer:
             self._body.advance(self._time.now_s)
             self._body.pace = pace
 
+    def set_radio(self, *, works: bool) -> None:
+        """Note whether its radio works. Operators stand beside the base station and the persons, but not a robot."""
+        self.has_radio = works
+        if self._mission.entry(self.name).role == "robot":
+            self._network.set_reach_of_operators(self.name, reaches=works)
+
     def publish(self, key: str, payload: bytes) -> None:
         """Send a message; the shell takes this peer for its bus."""
         self._show(key, payload)
@@ -291,9 +299,14 @@ class SimulatedPeer:
         """Do nothing: :meth:`kill` closes the bus."""
 
     def _locate_person(self, name: str) -> tuple[Point, Point] | None:
-        """Where this peer and a person are; None during a fault between them, which then acts on real messages."""
+        """Where this peer and a person are; None during a fault between them, which then acts on real messages.
+
+        A dead radio is no such fault: ranges are measured by another device.
+        """
         person = self.persons.get(name)
-        if person is None or not (person.runs and self._network.is_sound(self.name, person.name)):
+        if person is None or not person.runs:
+            return None
+        if self.has_radio and person.has_radio and not self._network.is_sound(self.name, person.name):
             return None
         return self.place, person.place
 

@@ -18,7 +18,7 @@ from agents.records import AnyRecord, Mishap, TermChange
 from launcher.trace.intervals import SILENT_S, TermInterval, find_intervals
 from launcher.trace.recorded_rules import SLACK_S, RecordedRules
 
-_FELLED: Final = frozenset({"kill", "pause", "crash", "partition"})
+_FELLED: Final = frozenset({"kill", "pause", "crash", "partition", "radio"})
 """Kinds of mishaps that can part the leader from the team."""
 
 
@@ -115,7 +115,7 @@ def _takeovers(
             interval.from_s for interval in obeyed if interval.from_s >= at_s and interval.epoch > before.epoch
         )
         again_s = next((time_s for time_s in times_s[before.peer] if time_s > at_s + SLACK_S), None)
-        back_after_s = None if again_s is None or mishap.kind == "partition" else again_s - at_s
+        back_after_s = None if again_s is None or mishap.kind in ("partition", "radio") else again_s - at_s
         after = None
         for moment_s in moments_s:
             there = {

@@ -3,7 +3,7 @@
 The launcher writes the table: one byte for each ordered pair of peers, the percentage of the speaker's publications
 that the hearer loses. Every peer's process reads it in shared memory whenever something arrives. So a cut takes effect
 for all peers at the same moment, also holds for processes that start later, and can be in one direction only. Without a
-table nothing is lost; only a launcher on the same machine makes one.
+table nothing is lost; only a launcher on the same machine makes one. A peer whose link to itself is cut has no radio.
 
 Limits: publications are lost whole, after zenoh and the machine's network have carried them. So there is no delay, no
 backlog that arrives late when the link heals, no tcp retransmission and no new connection. The token of a peer that is
@@ -61,6 +61,10 @@ class LinkTable:
         i, j = self._index.get(speaker), self._index.get(hearer)
         return 0 if i is None or j is None else self._cells[i * len(self.names) + j]
 
+    def has_radio(self, name: str) -> bool:
+        """Whether the radio of a peer works."""
+        return self.lost_percent(name, name) < CUT
+
     def lose(self, percent: Sequence[Sequence[int]]) -> None:
         """Write the whole table: ``percent[speaker][hearer]``, 0 to :data:`CUT`."""
         self._cells[:] = bytes(value for row in percent for value in row)
@@ -93,10 +97,12 @@ class LinkFilter:
         name: of the peer that hears.
         deliver: receives the rest; called from any thread.
         seed: of the losses.
+        is_remote: whether operators reach this peer only by its radio, as they do a robot.
     """
 
-    def __init__(self, table: LinkTable, name: str, deliver: Deliver, seed: int) -> None:
+    def __init__(self, table: LinkTable, name: str, deliver: Deliver, seed: int, *, is_remote: bool = False) -> None:
         self._table = table
+        self._is_remote = is_remote
         self._name = name
         self._forward = deliver
         self._chance = Random(f"{seed}/{name}/links")
@@ -112,7 +118,7 @@ class LinkFilter:
         match event:
             case Received(key):
                 address = keys.parse(key)
-                if address is None or address.operator or self.passes(address.speaker):
+                if address is None or (self.reaches_operators() if address.operator else self.passes(address.speaker)):
                     self._forward(event)
             case Refused():
                 self._forward(event)
@@ -133,6 +139,10 @@ class LinkFilter:
         """Draw whether one publication of a peer gets through. Any thread."""
         lost = self._lost(speaker)
         return lost == 0 or (lost < CUT and self._chance.random() * CUT >= lost)
+
+    def reaches_operators(self) -> bool:
+        """Whether anything passes between this peer and operators. Any thread."""
+        return not self._is_remote or self._table.has_radio(self._name)
 
     def look(self, now_s: float) -> None:
         """Report tokens that the table hides or shows by now; call it several times a second by any steady clock."""

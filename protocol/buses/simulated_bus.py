@@ -145,6 +145,8 @@ class SimulatedNetwork:
         self._attached: dict[str, SimulatedBus] = {}
         self._operators = 0
         self._links: dict[tuple[str, str], Link] = {}
+        self._without_operators: set[str] = set()
+        """The peers between which and operators nothing passes."""
         self._routes: dict[tuple[str, str], list[tuple[Link, SimulatedBus]]] = {}
         """By speaker and key, to the receivers attached now."""
 
@@ -198,6 +200,16 @@ class SimulatedNetwork:
         self._link(speaker, hearer).set_passing(share)
         if hearer in self._attached:
             self._show_token(speaker, self._attached[hearer])
+
+    def set_reach_of_operators(self, peer: str, *, reaches: bool) -> None:
+        """Cut or restore the links between a peer and all operators, also those that attach later."""
+        if reaches:
+            self._without_operators.discard(peer)
+        else:
+            self._without_operators.add(peer)
+        for speaker, hearer in tuple(self._links):
+            if _joins_operator(speaker, hearer, {peer}):
+                self.set_passing(speaker, hearer, float(reaches))
 
     def is_sound(self, one: str, other: str) -> bool:
         """Whether the link between two peers has no fault in either direction, whatever their radios carry."""
@@ -272,4 +284,11 @@ class SimulatedNetwork:
         if link is None:
             link = self._links[speaker, hearer] = Link(f"{self._seed}/{speaker}/{hearer}", self._delays)
             link.set_faults(self.usual)
+            if _joins_operator(speaker, hearer, self._without_operators):
+                link.set_passing(0.0)
         return link
+
+
+def _joins_operator(one: str, other: str, peers: Collection[str]) -> bool:
+    """Whether a link has an operator at one end, and one of some peers at the other."""
+    return (one in peers and other.startswith("operator/")) or (other in peers and one.startswith("operator/"))

@@ -101,6 +101,8 @@ class ZenohBus:
         """Publications not sent because the bus was closed, or refused on arrival because they were too long."""
         self.refused: Counter[tuple[str, str]] = Counter()
         """How many publications were refused because they are not authentic, by speaker and reason."""
+        self.may_send: Callable[[], bool] = lambda: True
+        """Says whether the bus publishes and answers. A simulated fault of the peer's radio replaces it."""
         self._session = session
         self._deliver = deliver
         self._kinds = kinds
@@ -204,6 +206,8 @@ class ZenohBus:
         kind, _ = keys.route(key)
         if kind in STANDING_KINDS or kind in LASTING_KINDS:
             self._said[key] = (time.monotonic(), payload, seal)
+        if not self.may_send():
+            return
         attachment = self._seal(key, payload) if seal is None else seal or None
         try:
             for expression in (keys.among_peers(key), key) if to_peers and kind in keys.REPEATED_KINDS else (key,):
@@ -390,7 +394,7 @@ class ZenohBus:
         """Answer a query with the standing messages that match it."""
         now_s = time.monotonic()
         with query:
-            for key, (said_s, payload, seal) in tuple(self._said.items()):
+            for key, (said_s, payload, seal) in tuple(self._said.items()) if self.may_send() else ():
                 lasts = str(query.key_expr).endswith(tuple(f"/{kind}" for kind in LASTING_KINDS))  # they may be long
                 if (lasts or now_s - said_s < STANDS_FOR_S) and query.key_expr.intersects(zenoh.KeyExpr(key)):
                     query.reply(

@@ -340,7 +340,7 @@ export type Frame =
   | { kind: "ended"; text: string };
 
 export interface Fault {
-  action: "kill" | "pause" | "cut" | "heal" | "start";
+  action: "kill" | "pause" | "radio" | "cut" | "partition" | "heal" | "start";
   who: string;
   for_s?: number;
 }

@@ -11,17 +11,20 @@ import pytest
 from typer.testing import CliRunner
 
 from agents.mission import Mission
+from agents.peer.composition import Casting
 from agents.records import Mishap
 from agents.simulated.body_places import BodyPlaces
 from launcher.cli import app
+from launcher.faults.true_roles import TrueRoles
 from launcher.live import chaos_control
 from launcher.live.chaos import Chaos, LiveFault, check_live
 from launcher.live.chaos_control import listening, obey, order_of_key
-from launcher.live.fault_order import FaultOrder, FaultReply, give_order, shortened
+from launcher.live.fault_order import Action, FaultOrder, FaultReply, give_order, shortened
 from launcher.live.replacement import Replacements
 from launcher.live.supervisor import Supervisor
 from launcher.scenario_file.fault_timetable import (
     Cut,
+    DeadRadio,
     Delay,
     Fault,
     FaultyTimetable,
@@ -42,6 +45,7 @@ from protocol.buses.link_faults import CUT, LinkTable
 from protocol.messages import Point
 
 NAMES = ("base", "agent", "robot1", "robot2")
+CORNER = Environment([(0, 0), (8, 0), (8, 8), (5, 8), (5, 3), (0, 3)])
 
 
 class Stand:
@@ -63,12 +67,15 @@ class Stand:
         self.done.append(("pause", name, for_s))
         return name not in self.down
 
+    def has_process(self, name: str) -> bool:
+        return name not in self.down
+
 
 class Rig:
     """A chaos, its links, and what it noted."""
 
     def __init__(self, mission: Mission, folder: Path) -> None:
-        self.stand = Stand()
+        self.mission, self.stand = mission, Stand()
         self.links = LinkTable(folder / "links", NAMES, create=True)
         self.noted: list[Mishap] = []
         self.leader: str | None = "base"
@@ -78,9 +85,19 @@ class Rig:
         ground = Ground(folder / "map.json", Environment([(0, 0), (6, 0), (6, 6), (0, 6)]))
         self.replacements = Replacements(mission, ground, supervisor, self.places.get)
         self.bodies = BodyPlaces(folder / "bodies", NAMES, create=True)
+        roles = TrueRoles(mission, Casting(mission, CORNER))
         self.chaos = Chaos(
-            mission, supervisor, self.links, self.bodies, lambda: self.leader, lambda: self.now_s, self.noted.append
-        )
+            mission, supervisor, self.links, self.bodies, lambda: self.leader, roles, lambda: self.now_s,
+            self.noted.append,
+        )  # fmt: skip
+
+    def stand_round_the_corner(self) -> None:
+        """robot1 joins the person to the base station, and robot2 is beside the person."""
+        for name, place in zip(NAMES, ((1.0, 1.5), (6.5, 7.0), (6.5, 1.5), (6.0, 6.0)), strict=True):
+            self.bodies.put(name, place)
+
+    def order(self, action: Action, *who: str) -> str:
+        return obey(FaultOrder(action=action, who=who), self.chaos, self.replacements, self.mission).text
 
     def lost(self) -> dict[tuple[str, str], int]:
         return {(a, b): lost for a in NAMES for b in NAMES if (lost := self.links.lost_percent(a, b))}
@@ -232,6 +249,10 @@ def test_who_is_not_on_the_roster_is_refused(mission: Mission) -> None:
         (FaultOrder(action="cut", who=NAMES[:3]), "cut: name one peer to cut off, or two"),
         (FaultOrder(action="cut", who=("base", "base")), "cut: base cannot be cut off from itself"),
         (FaultOrder(action="heal", who=("base", "agent")), "heal: name one peer at most"),
+        (FaultOrder(action="heal", who=("relay",)), "no peer is called relay: "),
+        (FaultOrder(action="partition", who=NAMES), "partition: name the peers of one side, and not all peers"),
+        (FaultOrder(action="radio", who=("relay",), person="ben"), "--person names 'ben', which is not a person of"),
+        (FaultOrder(action="kill", who=("base",), person="agent"), "--person applies only to the roles relay and"),
         (FaultOrder(action="heal", for_s=2.0), "--for does not apply to heal; leave it out"),
         (FaultOrder(action="start"), "start: name one peer"),
         (
@@ -249,7 +270,7 @@ def test_who_is_not_on_the_roster_is_refused(mission: Mission) -> None:
 def test_an_order_that_does_not_fit_is_one_sentence_and_nothing_happens(
     rig: Rig, order: FaultOrder, sentence: str
 ) -> None:
-    answer = obey(order, rig.chaos, rig.replacements, NAMES)
+    answer = obey(order, rig.chaos, rig.replacements, rig.mission)
     assert not answer.done
     assert answer.text.startswith(sentence)
     assert rig.stand.done == []
@@ -264,7 +285,9 @@ def test_orders(rig: Rig) -> None:
             FaultOrder(action="cut", who=("leader", "robot2")),
             FaultOrder(action="heal"),
         )
-        return [answer.text for order in orders if (answer := obey(order, rig.chaos, rig.replacements, NAMES)).done]
+        return [
+            answer.text for order in orders if (answer := obey(order, rig.chaos, rig.replacements, rig.mission)).done
+        ]
 
     said = asyncio.run(play())
     assert said == [
@@ -275,14 +298,53 @@ def test_orders(rig: Rig) -> None:
     ]
     assert rig.stand.done == [("kill", "base", 2.0, False), ("pause", "robot1", chaos_control.PAUSE_S)]
     rig.leader = None
-    assert obey(FaultOrder(action="kill", who=("leader",)), rig.chaos, rig.replacements, NAMES).text.startswith(
+    assert obey(FaultOrder(action="kill", who=("leader",)), rig.chaos, rig.replacements, rig.mission).text.startswith(
         "no leader is known"
     )
 
 
+def test_a_fault_of_the_timetable_waits_for_its_role_and_ends_for_the_same_robot(rig: Rig) -> None:
+    async def play() -> None:
+        for name, place in (("base", (1.0, 1.5)), ("agent", (6.5, 7.0)), ("robot2", (6.5, 1.5))):
+            rig.bodies.put(name, place)
+        rig.chaos.play((DeadRadio(at_s=0.0, for_s=0.01, who="relay"),))
+        await asyncio.sleep(0.06)
+        assert rig.noted == [], "robot1 is still starting"
+        rig.stand_round_the_corner()
+        await until(lambda: len(rig.noted) == 2)
+
+    asyncio.run(play())
+    assert [(mishap.text, mishap.role) for mishap in rig.noted] == [
+        ("robot1 (the relay) loses its radio for 0.01 s", "relay"),
+        ("over: robot1 loses its radio for 0.01 s", ""),
+    ]
+    assert rig.lost() == {}
+
+
+def test_orders_by_role_count_only_robots_that_run_and_wait_until_they_are_healed_away(rig: Rig) -> None:
+    waits = "no robot is the relay at the moment; the fault waits until there is one"
+
+    async def play() -> None:
+        rig.stand_round_the_corner()
+        assert rig.order("pause", "escort") == "robot2 (the escort) is paused"
+        assert rig.order("cut", "relay", "escort").startswith("cut: robot1 cannot be cut off from itself")
+        assert rig.order("radio", "relay") == "robot1 (the relay) has lost its radio"
+        assert rig.lost() == both_ways("robot1", *NAMES)
+        assert rig.order("pause", "relay") == waits
+        assert rig.order("heal") == "1 link fault ended, and 1 waiting fault withdrawn"
+        rig.stand.down = {"robot1"}
+        assert rig.order("partition", "base", "relay") == waits
+        rig.stand.down = set()
+        await until(lambda: bool(rig.lost()))
+        assert rig.lost() == both_ways("base", "agent", "robot2") | both_ways("robot1", "agent", "robot2")
+
+    asyncio.run(play())
+    assert rig.stand.done == [("pause", "robot2", chaos_control.PAUSE_S)]
+
+
 def test_a_peer_that_is_gone_is_started_where_there_is_room_for_it(rig: Rig) -> None:
     def start(at: Point | None) -> FaultReply:
-        return obey(FaultOrder(action="start", who=("robot2",), at=at), rig.chaos, rig.replacements, NAMES)
+        return obey(FaultOrder(action="start", who=("robot2",), at=at), rig.chaos, rig.replacements, rig.mission)
 
     assert start(None) == FaultReply(done=False, text="robot2 is already running")
     rig.stand.down = {"robot2"}

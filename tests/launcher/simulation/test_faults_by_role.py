@@ -64,7 +64,7 @@ def test_a_fault_waits_for_a_relay_and_ends_for_the_same_robot() -> None:
 
 def test_the_second_fault_of_the_escort_hits_the_robot_that_is_left_and_the_third_none() -> None:
     mission = make_mission((1.0, 1.5), (6.5, 1.5), [(2.0, 1.5), (4.0, 1.5)])
-    trace = run(mission, 1.0, *(Kill(at_s=0.3, who="escort") for _ in range(3)))
+    trace = run(mission, 1.0, *(Kill(at_s=0.0, who="escort") for _ in range(3)))
     assert [mishap.who for _, mishap in trace.leader_terms.mishaps] == [("robot2",), ("robot1",)]
 
 

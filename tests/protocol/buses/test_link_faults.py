@@ -54,6 +54,16 @@ def test_a_cut_is_one_way_and_spares_operators(table: LinkTable) -> None:
     assert heard == [said("robot2"), said("base", operator=True), Received("no key of ours", b"")]
 
 
+@pytest.mark.parametrize("is_remote", [False, True])
+def test_operators_do_not_reach_a_remote_peer_without_a_radio(table: LinkTable, is_remote: bool) -> None:
+    heard: list[BusEvent] = []
+    at_robot1 = LinkFilter(table, "robot1", heard.append, seed=0, is_remote=is_remote)
+    table.lose(percent(robot1_robot1=CUT))
+    at_robot1.deliver(said("ada", operator=True))
+    assert [table.has_radio(name) for name in NAMES] == [True, False, True]
+    assert at_robot1.reaches_operators() is bool(heard) is not is_remote
+
+
 def test_a_share_is_lost(table: LinkTable) -> None:
     heard: list[BusEvent] = []
     at_robot1 = LinkFilter(table, "robot1", heard.append, seed=3)
