@@ -17,7 +17,7 @@ from agents.driver import Battery, Ranged
 from agents.hardware.scanned import Scanned
 from agents.hardware.wheel_limits import WheelLimits
 from agents.records import AnyRecord
-from protocol.buses.bus import PeerAppeared, PeerVanished
+from protocol.buses.bus import PeerAppeared, PeerVanished, Received
 from protocol.core import Persist, Written
 from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Point
@@ -61,6 +61,8 @@ class Heard(msgspec.Struct, frozen=True):
 
     address: Address
     envelope: Envelope
+    signed: Received | None = None
+    """For an operator's message in a team with keys: the message as it arrived, with its seal."""
 
 
 class JobDone(msgspec.Struct, frozen=True):

@@ -175,8 +175,9 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     voter_file = VoterFile(folder, name)
     promise = voter_file.read(team=mission.team, incarnation=incarnation) if name in mission.voters.voters else None
     role, driver = casting.cast(
-        name, incarnation=incarnation, promise=promise, instructed=voter_file.instructed, now_s=now()
-    )
+        name, incarnation=incarnation, promise=promise, instructed=voter_file.instructed, now_s=now(),
+        witness=None if identity is None else identity.witness,
+    )  # fmt: skip
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
 

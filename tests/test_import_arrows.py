@@ -52,7 +52,8 @@ MAY_USE = {
     "protocol/carrying": "protocol protocol/messages",
     "protocol/buses": "protocol protocol/messages protocol/credentials protocol/carrying",
     "protocol/relaying": "protocol protocol/messages protocol/buses protocol/credentials",
-    "protocol/election": "protocol protocol/messages protocol/buses",
+    "protocol/orders": "protocol protocol/messages protocol/credentials",
+    "protocol/election": "protocol protocol/messages protocol/buses protocol/orders",  # one file has both
     "protocol/tree": "protocol protocol/messages",
     # Beside its folders, agents has the seams and the values that all of them share: mission, role, driver, records.
     "agents": "agents/hardware agents/peer agents/simulated planning/environment planning/links"
@@ -67,13 +68,17 @@ MAY_USE = {
     " planning/readiness planning/world protocol/messages",
     "agents/mapping": "agents agents/hardware agents/leading agents/policies agents/sensing agents/situation"
     " agents/scene agents/steering agents/team agents/tracking estimation/measurements planning/environment"
-    " planning/links planning/mapping planning/paths planning/world protocol/messages",
+    " planning/links planning/mapping planning/paths planning/world protocol/election protocol/messages"
+    " protocol/orders",
+    "agents/orders": "agents agents/mapping agents/team planning/environment protocol/election protocol/messages"
+    " protocol/orders",
     "agents/team": "agents agents/sensing planning/certificate planning/environment planning/links"
     " planning/paths planning/radio planning/scheduling protocol protocol/buses protocol/carrying"
-    " protocol/election protocol/messages protocol/tree",
+    " protocol/election protocol/messages protocol/orders protocol/tree",
     "agents/leading": "agents agents/hardware agents/policies agents/situation agents/steering agents/team"
     " agents/thesis agents/tracking planning/environment planning/links planning/paths"
-    " planning/placements planning/radio planning/world protocol/election protocol/messages",
+    " planning/placements planning/radio planning/world protocol/election protocol/messages"
+    " protocol/orders",
     "agents/policies": "agents agents/sensing agents/team agents/thesis agents/tracking planning/environment"
     " planning/links planning/paths planning/placements planning/radio planning/readiness"
     " planning/trees planning/world protocol/messages",
@@ -85,10 +90,11 @@ MAY_USE = {
     "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
     " planning/environment planning/links planning/paths planning/radio planning/steering planning/world"
     " protocol/election protocol/messages protocol/relaying",
-    "agents/peer": "agents agents/hardware agents/leading agents/mapping agents/policies agents/sensing"
-    " agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis agents/tracking"
-    " estimation/measurements planning/environment planning/links planning/world protocol protocol/buses"
-    " protocol/carrying protocol/credentials protocol/election protocol/messages protocol/relaying",
+    "agents/peer": "agents agents/hardware agents/leading agents/mapping agents/orders agents/policies"
+    " agents/sensing agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis"
+    " agents/tracking estimation/measurements planning/environment planning/links planning/world protocol"
+    " protocol/buses protocol/carrying protocol/credentials protocol/election protocol/messages protocol/orders"
+    " protocol/relaying",
     "agents/simulated": "agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
     " planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
     "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"

@@ -85,8 +85,8 @@ class GroundDesk:
 
     def _grant(self, book: GroundBook, term: Term, now_s: float) -> Iterable[Effect]:
         orders, self._granted_s = self._orders.in_force(now_s), now_s
-        tasks, instructions = ((), ()) if orders is None else (orders.tasks, orders.instructions)
-        freed = [one.robot for one in instructions if one.what == "free" and one.robot]
+        tasks = () if orders is None else orders.tasks
+        freed = [one.robot for one in self._orders.instructions if one.what == "free" and one.robot]
         grants = book.grant([task.robot for task in tasks], now_s, freed)
         self._held.take(grants, term, now_s)
         effects: list[Effect] = [Publish(grants)]

@@ -77,7 +77,7 @@ class Leadership:
         held: has the ground of robots that steer themselves; None: they drive in stages.
     """
 
-    hears = frozenset({"state", "intent", "order", "mayday"})
+    hears = frozenset({"state", "intent"})
 
     def __init__(
         self,
@@ -99,9 +99,7 @@ class Leadership:
         self._complete_by_s = now_s + GRACE_S
         self._auctioneer, self._relief = auctioneer, relief
         self._begin_term = _staged_term() if held is None else partial(SteeredTerm, held=held)
-        self._desk = OperatorDesk(
-            briefing.team, briefing.planning, allegiance, reports, lambda *asked: planner().object_to(*asked)
-        )
+        self._desk = OperatorDesk(briefing.team, briefing.planning, orders)
         self._prepared = False
         self._leading: LeaderTerm | SteeredTerm | None = None
         self._asked: LeaderTerm | SteeredTerm | None = None
@@ -113,7 +111,7 @@ class Leadership:
         term, leading = self._allegiance.term, self._leading
         if leading is None:
             return math.inf if term is None else AT_ONCE_S
-        return min(leading.next_s, self._desk.next_s) if term == leading.term else AT_ONCE_S
+        return leading.next_s if term == leading.term else AT_ONCE_S
 
     @property
     def aside(self) -> Mapping[str, Point]:
@@ -136,7 +134,7 @@ class Leadership:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Begin or end a term, and lead in it."""
-        idle = self._leading is None and self._asked is None and self._desk.looking is None
+        idle = self._leading is None and self._asked is None
         if self._prepared and idle and self._allegiance.term is None:
             return ()
         effects: list[Effect] = []
@@ -156,7 +154,6 @@ class Leadership:
             asked, self._asked = self._asked, None
             if leading is not None and leading is asked:
                 leading.take(event, now_s)
-        effects += self._desk.handle(event, now_s)
         if leading is not None:
             leading.lead(now_s)
             request = self._ask(leading, now_s, effects)

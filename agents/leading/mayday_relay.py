@@ -1,24 +1,21 @@
-"""The part of the base station that tells the leader who has called for help, so that the team keeps them first."""
+"""The part of the base station that turns a call for help into an instruction to keep the caller first."""
 
 from __future__ import annotations
 
 import math
 from collections.abc import Callable, Collection, Iterable, Sequence
-from typing import Final
 
-from agents.role import Called, Effect, Event, Publish, Woken
+from agents.role import Called, Effect, Event, Publish
 from protocol.messages import Instruction, Mayday
-
-REPEAT_S: Final = 0.5
 
 
 class MaydayRelay:
-    """Repeats each call until it is among the leader's instructions. Its body wakes the mind often enough.
+    """Passes on each call of a person for whom no mayday stands.
 
     Args:
         persons: those whom an instruction can name.
         instructions: returns the instructions that stand.
-        tell_own: takes each message, too, as this peer may lead and does not hear itself.
+        tell_own: enters a call in this voter's ledger, from where it spreads.
     """
 
     hears = frozenset[str]()
@@ -31,19 +28,13 @@ class MaydayRelay:
         tell_own: Callable[[Mayday], None],
     ) -> None:
         self._crew, self._instructions, self._tell_own = persons, instructions, tell_own
-        self._calling: list[str] = []
-        self._told_s = -math.inf
 
-    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note a call, and tell the leader of those that it has not taken."""
-        if isinstance(event, Called) and event.person in self._crew and event.person not in self._calling:
-            self._calling.append(event.person)
-        if not self._calling or not isinstance(event, Called | Woken) or now_s < self._told_s + REPEAT_S:
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002
+        """Note a call, and tell programs of it."""
+        if not isinstance(event, Called) or event.person not in self._crew:
             return ()
-        standing = self._instructions()
-        self._calling = [name for name in self._calling if Instruction(what="mayday", agent=name) not in standing]
-        if not self._calling:
+        if Instruction(what="mayday", agent=event.person) in self._instructions():
             return ()
-        self._told_s, mayday = now_s, Mayday(agents=tuple(self._calling))
+        mayday = Mayday(agents=(event.person,))
         self._tell_own(mayday)
         return (Publish(mayday),)

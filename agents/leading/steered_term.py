@@ -64,7 +64,7 @@ class SteeredTerm(TermOfOffice):
             self._instructions, self._urgent, self._order_at_s = self._desk.standing, True, now_s
         if self._nodes.look(self._plan, self._states, now_s):
             self._urgent, self._order_at_s = True, now_s
-        facts = [*self._available(now_s)], self._requests.tracker.goal(), self._requests.world.revision
+        facts = [*self._available(now_s)], self._requests.tracker.goal(), self._requests.world
         self._facts, self._urgent = facts, self._urgent or facts != self._facts
         self._settle(now_s)
         if now_s >= self._order_at_s - EARLY_S:

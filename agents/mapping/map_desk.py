@@ -1,96 +1,69 @@
-"""Takes operators' orders to close or open an area, and answers when a majority of voters has the map that results."""
+"""Brings the operators' orders to close or open an area from the ledger into the leader's revisions of the map."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Final
+from collections.abc import Mapping
 
 import shapely
 
-from agents.briefing import Team
-from agents.mapping.areas import area_of
+from agents.mapping.closed_areas import closed_areas
 from agents.mapping.revising import MapNews
-from agents.role import Effect, Publish
-from planning.environment import Environment
-from protocol.messages import MapRevision, OperatorOrder, OrderReply, Point
-
-LONGEST_M: Final = 200.0
-"""Greatest extent of an area, along either axis."""
-
-REMEMBERED: Final = 64
-"""Most orders whose answers are remembered."""
+from agents.team.order_book import OrderBook
+from protocol.election.roster import Roster
+from protocol.messages import LedgerEntry, MapCorrections, MapRevision
+from protocol.orders.subjects import AREAS
 
 
 class MapDesk:
-    """The desk of one term. It works on one order at a time; operators repeat theirs.
+    """The desk of one term. An order is *done* when a majority of voters has a revision with it.
 
     Args:
-        team: has the voters, and the robots' size.
+        book: has the orders.
+        voters: of the team.
         leader: of the term.
     """
 
-    def __init__(self, team: Team, leader: str) -> None:
-        self.news: MapNews | None = None
-        """What the order at hand changes, until a job takes it."""
-        self._team, self._leader = team, leader
-        self._order: str | None = None
-        """Correlation of the order at hand."""
-        self._awaited: MapRevision | None = None
-        self._answers: dict[str, OrderReply] = {}
+    def __init__(self, book: OrderBook, voters: Roster, leader: str) -> None:
+        self._book, self._voters, self._leader = book, voters, leader
+        self._at_hand: list[LedgerEntry] = []
+        """The orders of the last :meth:`news`."""
+        self._awaited: dict[LedgerEntry, MapRevision] = {}
+        """Orders that are not done yet, each with the revision that has it."""
+        self._seen: object = None
+        """The ledger and the revision for which there is no news, or whose news was refused."""
+
+    def news(self, revised: MapCorrections) -> MapNews | None:
+        """What the orders change in a revision, with one ``open`` at most; None if they change nothing."""
+        ledger = self._book.ledger
+        if self._seen == (ledger, revised.revision):
+            return None
+        undone = [entry for entry in ledger.about(AREAS) if not entry.done and entry not in self._awaited]
+        opening = next((entry for entry in undone if entry.order.what == "open"), None)
+        closed, before = closed_areas(ledger), [area for area in revised.areas if area.kind == "closed"]
+        removed, added = [area for area in before if area not in closed], [one for one in closed if one not in before]
+        self._at_hand = [entry for entry in undone if entry.order.what == "close" or entry is opening]
+        self._seen = ledger, revised.revision
+        if opening is None:
+            return MapNews(removed=removed, added=added) if undone or removed or added else None
+        order = opening.order
+        return MapNews(
+            removed=removed, added=added, opened=shapely.Polygon(order.area),
+            keeps_walls=order.keeps_walls or opening.blocked, only_seen=order.only_seen,
+        )  # fmt: skip
+
+    def settle(self, revision: MapRevision) -> None:
+        """Learn which revision holds the last :meth:`news`."""
+        self._awaited |= dict.fromkeys(self._at_hand, revision)
+        self._seen = None
 
     @property
     def is_waiting(self) -> bool:
         """Whether it waits for the others to get a revision."""
-        return self._awaited is not None
+        return bool(self._awaited)
 
-    def take(self, order: OperatorOrder, positions: Mapping[str, Point], possible: Environment) -> Iterator[Effect]:
-        """Take an order, given where the base station and the robots are, and all that is not known to be wall."""
-        if order.correlation in self._answers:
-            yield Publish(self._answers[order.correlation])
-        elif self._order is None:
-            self._order = order.correlation
-            shape = shapely.Polygon(order.area or ())
-            if objection := self._object(order, shape, positions, possible):
-                yield self._answer(objection)
-            elif order.what == "open":
-                self.news = MapNews(opened=shape, keeps_walls=order.keeps_walls, only_seen=order.only_seen)
-            else:
-                self.news = MapNews(added=[area_of("closed", shape)])
-
-    def settle(self, revision: MapRevision, refusal: str) -> Iterator[Effect]:
-        """Learn which revision holds the order at hand, or why none does."""
-        if refusal:
-            yield self._answer(f"the order cannot be carried out, because then {refusal}")
-        else:
-            self._awaited = revision
-
-    def look(self, others: Mapping[str, MapRevision]) -> Iterator[Effect]:
-        """Answer if enough of the other voters have the revision."""
-        if (awaited := self._awaited) is None:
-            return
-        if self._team.voters.is_majority({self._leader, *(name for name, one in others.items() if one >= awaited)}):
-            yield self._answer("")
-
-    def _object(
-        self, order: OperatorOrder, shape: shapely.Polygon, positions: Mapping[str, Point], possible: Environment
-    ) -> str:
-        if order.area is None or order.robot is not None or order.place is not None:
-            return f"the order '{order.what}' needs an area, and takes neither a robot nor a position"
-        x0, y0, x1, y1 = shape.bounds
-        if not shape.is_valid or shape.area < 0.001 or max(x1 - x0, y1 - y0) > LONGEST_M:
-            return f"the area is empty, crosses itself, or is longer than {LONGEST_M:g} m: give a simple polygon"
-        if not shape.intersects(possible.polygon):
-            return "the area lies inside a wall or off the map: give one that reaches onto the floor"
-        radius_m = self._team.envelope.radius_m
-        inside = [name for name, place in positions.items() if shape.dwithin(shapely.Point(place), radius_m)]
-        if order.what == "close" and inside:
-            return f"the area holds {', '.join(inside)}: close another area, or send the robots out of it first"
-        return ""
-
-    def _answer(self, objection: str) -> Effect:
-        assert self._order is not None
-        reply = OrderReply(correlation=self._order, accepted=not objection, reason=objection[:500])
-        self._answers[self._order], self._order, self._awaited = reply, None, None
-        if len(self._answers) > REMEMBERED:
-            del self._answers[next(iter(self._answers))]
-        return Publish(reply)
+    def look(self, others: Mapping[str, MapRevision]) -> None:
+        """Mark the orders as done whose revision enough of the other voters have."""
+        for entry, awaited in tuple(self._awaited.items()):
+            if self._voters.is_majority({self._leader, *(name for name, one in others.items() if one >= awaited)}):
+                self._book.finish([entry])
+                del self._awaited[entry]

@@ -27,11 +27,12 @@ from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.allegiance import Allegiance
 from agents.team.link_watch import LinkWatch
+from agents.team.order_book import OrderBook
 from planning.arrays import Int8s
 from planning.mapping.raster import CELL_M, TILE, Index, Tiles
 from planning.mapping.scan_grid import TILES
 from planning.world.start_floor import has_plan
-from protocol.messages import MapArea, MapObservation, MapRevision, OperatorOrder, Point, Term
+from protocol.messages import MapArea, MapObservation, MapRevision, Point, Term
 
 REVISING: Final = "revising the map"
 """Name of the job beside the control loop."""
@@ -87,9 +88,10 @@ class MapMaker:
         position_of: returns where a robot is, this one too; None if it is not heard.
         link_watch: knows the links that carry nothing.
         estimates: have the ranges, one for each person who does not announce.
+        book: has the orders to close or open an area.
     """
 
-    hears = frozenset({"map_observation", "order"})
+    hears = frozenset({"map_observation"})
     next_s = math.inf
 
     def __init__(
@@ -102,13 +104,14 @@ class MapMaker:
         position_of: Callable[[str], Point | None],
         link_watch: LinkWatch,
         estimates: Sequence[SharedEstimate],
+        book: OrderBook,
     ) -> None:
         self._needs_sight, self._reads_long = (
             ranging.needs_sight,
             ranging.tag is not None or atlas.plan.world.free.building is not None,
         )
         self._team, self._atlas, self._map, self._allegiance = team, atlas, team_map, allegiance
-        self._position_of, self._link_watch = position_of, link_watch
+        self._position_of, self._link_watch, self._book = position_of, link_watch, book
         self._estimates = estimates if has_plan(atlas.plan.world.free) else ()
         self._term: _Term | None = None
         self._job: tuple[_Term, MapRevision, bool] | None = None
@@ -146,7 +149,8 @@ class MapMaker:
         elif self._term is None or self._term.term != leads:
             team = self._team
             check = partial(WallCheck, team.person_speed_m_s, team.envelope.pose_error_m, needs_sight=self._needs_sight)
-            self._term = _Term(leads, now_s, MapDesk(team, leads.leader), [check() for _ in self._estimates])
+            desk = MapDesk(self._book, team.voters, leads.leader)
+            self._term = _Term(leads, now_s, desk, [check() for _ in self._estimates])
         term = self._term
         if isinstance(event, JobDone) and event.job == REVISING:
             return self._finish(event, now_s)
@@ -156,34 +160,29 @@ class MapMaker:
             body = event.envelope.body
             if isinstance(body, MapObservation):
                 self.observe(event.envelope.sender, body, now_s)
-            elif isinstance(body, OperatorOrder) and body.what in ("close", "open"):
-                return term.desk.take(body, self._positions(), self._map.tables.world.possible)
         elif isinstance(event, Woken) and now_s >= self._looks_s:
             self._looks_s = now_s + 0.9 * LOOK_S
             return self._look(term, now_s)
         return ()
 
-    def _positions(self) -> dict[str, Point]:
-        robots = {name: at for name in self._team.robots if (at := self._position_of(name)) is not None}
-        return {self._team.base: self._team.base_position, **robots}
-
     def _look(self, term: _Term, now_s: float) -> Iterator[Effect]:
         self._check_walls(term, now_s)
         if term.desk.is_waiting:
-            yield from term.desk.look(self._map.of_others())
-        if self._job is not None or now_s < term.revises_s or (news := self._gathered(term, now_s)) is None:
+            term.desk.look(self._map.of_others())
+        if self._job is not None or now_s < term.revises_s or self._may_lack_revision(term, now_s):
+            return
+        before = self._map.revised
+        ordered = term.desk.news(before)
+        if (news := ordered or self._gathered(term, now_s)) is None:
             return
         for robot in sorted({robot for robot, _, _ in term.seen if term.disputes.is_distrusted(robot, now_s)}):
             text = f"other robots see through things that {robot} reports: its hits do not count for {MUTED_S:g} s"
             yield from _complain(term, f"{text}; check its scanner and its localisation")
-        if is_order := news is term.desk.news:
-            term.desk.news = None
-        else:
+        if ordered is None:
             term.seen, term.added = [], {}
-        before = self._map.tables.corrections
         revision = term.term.epoch, before.revision[1] + 1 if before.revision[0] == term.term.epoch else 1
         tiles = term.tiles[1] if term.tiles is not None and term.tiles[0] == before.revision else None
-        self._job, term.revises_s = (term, before.revision, is_order), now_s + PERIOD_S
+        self._job, term.revises_s = (term, before.revision, ordered is not None), now_s + PERIOD_S
         yield Compute(REVISING, revise, (self._atlas, before, revision, tiles, news, now_s))
 
     def _check_walls(self, term: _Term, now_s: float) -> None:
@@ -195,16 +194,18 @@ class MapMaker:
             if shape is not None:
                 term.added[""] = area_of("doubted", shape, now_s + AHEAD_S)
 
+    def _may_lack_revision(self, term: _Term, now_s: float) -> bool:
+        """Whether this leader is so new that another voter may have a later revision."""
+        return now_s < term.begun_s + COLLECTS_S or (now_s < term.begun_s + PATIENCE_S and self._map.is_behind())
+
     def _gathered(self, term: _Term, now_s: float) -> MapNews | None:
-        """What to revise the map by; None if there is nothing, or this leader may not have the latest revision."""
-        areas = self._map.tables.corrections.areas
+        """What the robots have found since the last revision; None if there is nothing."""
+        areas = self._map.revised.areas
         aged = age_blockages(areas, self._link_watch.places(now_s), now_s) if areas else MapNews()
-        if not (term.desk.news or term.seen or term.added or aged.removed):
-            return None
-        if now_s < term.begun_s + COLLECTS_S or (now_s < term.begun_s + PATIENCE_S and self._map.is_behind()):
+        if not (term.seen or term.added or aged.removed):
             return None
         seen = [(index, cells) for _, index, cells in term.seen]
-        return term.desk.news or MapNews(seen, aged.removed, [*aged.added, *term.added.values()])
+        return MapNews(seen, aged.removed, [*aged.added, *term.added.values()])
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
         job, self._job = self._job, None
@@ -222,10 +223,10 @@ class MapMaker:
             term.revises_s = now_s
         if revised.tiles or not revised.refusal:
             term.tiles = self._map.revision, revised.tiles
-        if is_order:
-            yield from term.desk.settle(self._map.revision, revised.refusal)
-        elif revised.refusal:
+        if revised.refusal:
             yield from _complain(term, f"the map is not corrected, because then {revised.refusal}")
+        elif is_order:
+            term.desk.settle(self._map.revision)
 
 
 def _complain(term: _Term, text: str) -> Iterator[Effect]:

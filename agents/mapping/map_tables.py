@@ -89,7 +89,7 @@ class MapTables:
 
     Args:
         atlas: of the mission.
-        corrections: the revision.
+        corrections: the revision, with the areas that a voter has added to it.
     """
 
     def __init__(self, atlas: Atlas, corrections: MapCorrections) -> None:
@@ -98,6 +98,7 @@ class MapTables:
         self._sights: dict[str, AgentSight] = {}
         self._floors: dict[str, SteeredFloor] = {}
         self.doubted = tuple(area for area in corrections.areas if area.kind == "doubted")
+        self.closed = frozenset(area for area in corrections.areas if area.kind == "closed")
 
     def prepare(self) -> None:
         """Build what every voter reads in its control loop. It takes some hundredths of a second, so a job calls it."""
@@ -123,7 +124,8 @@ class MapTables:
         if self.corrections is PLAN:
             return self._plan
         possible = self._atlas.possible(self.doubted)
-        return corrected_world(self.floor, self._plan.anchor, self.corrections.revision, possible)
+        revision = max(self.corrections.revision, (0, 1))  # the plan with a voter's own areas is not the plan
+        return corrected_world(self.floor, self._plan.anchor, revision, possible)
 
     @cached_property
     def roadmap(self) -> Roadmap:
@@ -206,3 +208,12 @@ class MapTables:
             thin=edges_of(thin),
             frontier=floor.frontier,
         )
+
+
+def object_to_tables(tables: MapTables) -> str:
+    """Build the tables; why that is impossible, or nothing. Another peer may have said anything."""
+    try:
+        tables.prepare()
+    except ValueError as problem:
+        return str(problem)
+    return ""

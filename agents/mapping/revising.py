@@ -146,13 +146,12 @@ def _with_things(
 
 
 def _open(areas: list[MapArea], shape: shapely.Polygon, tiles: dict[Index, Int8s]) -> list[MapArea]:
-    """The areas without the things in a shape, and without that part of closed ones; if there is none, as floor."""
-    blocking = [area for area in areas if area.kind in STOPS_WHEELS and shape_of(area).intersection(shape).area > 0.0]
-    left = [part for closed in shapes_of(blocking, {"closed"}) for part in shapely.get_parts(closed.difference(shape))]
-    added = [area_of("closed", part) for part in left if part.area > 0.0] if blocking else [area_of("opened", shape)]
-    for cleared in (shape, *shapes_of(blocking, STOPS_WHEELS - {"closed"})):
+    """The areas without the things in a shape; if there is none, with the shape as floor. Closed areas stay."""
+    things = (area for area in areas if area.kind in STOPS_WHEELS - {"closed"})
+    blocking = [area for area in things if shape_of(area).intersection(shape).area > 0.0]
+    for cleared in (shape, *map(shape_of, blocking)):
         _forget(cleared, tiles)
-    return [*(area for area in areas if area not in blocking), *added]
+    return [area for area in areas if area not in blocking] if blocking else [*areas, area_of("opened", shape)]
 
 
 def _forget(shape: BaseGeometry, tiles: dict[Index, Int8s]) -> None:

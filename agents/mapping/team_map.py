@@ -4,21 +4,26 @@ Only the leader makes revisions (:mod:`agents.mapping.map_maker`). Each voter sa
 has. A peer that hears of an earlier one sends what is lacking, so lost patches, restarts and partitions need no
 questions. The leader does that if it can. Else the first voter does that has the latest revision, and so a new leader
 learns it.
+
+A voter drives and plans on the last revision plus what only it or its part knows: the areas that its ledger closes, and
+any areas of :meth:`TeamMap.add`. It publishes neither, and reports the number of the revision.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from agents.mapping.map_tables import KEPT, Atlas, MapTables
+from agents.mapping.closed_areas import closed_areas, with_own_areas
+from agents.mapping.map_tables import KEPT, Atlas, MapTables, object_to_tables
 from agents.mapping.patches import PLAN, patch_between, patched
 from agents.records import LogLine
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record, Woken
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
-from protocol.messages import MapPatch, MapRevision
+from agents.team.order_book import OrderBook
+from protocol.messages import MapArea, MapCorrections, MapPatch, MapRevision
 
 BUILDING: Final = "building the map"
 """Name of the job beside the control loop."""
@@ -40,31 +45,46 @@ class TeamMap:
         atlas: makes the tables of revisions.
         allegiance: says who leads.
         reports: latest reports of the others.
+        book: has the operators' orders.
     """
 
     hears = frozenset({"map_patch"})
     next_s = math.inf
 
-    def __init__(self, atlas: Atlas, allegiance: Allegiance, reports: LatestReports) -> None:
-        self.tables = atlas.plan
-        """The tables of the revision in force. The components of this peer read them here whenever they need the
+    def __init__(self, atlas: Atlas, allegiance: Allegiance, reports: LatestReports, book: OrderBook) -> None:
+        self.atlas, self.tables = atlas, atlas.plan
+        """The tables in force, with this voter's own areas. Its components read them here whenever they need the
         map."""
-        self._atlas, self._allegiance, self._reports = atlas, allegiance, reports
+        self.revised = PLAN
+        """The revision in force, as a leader has published it."""
+        self._allegiance, self._reports, self._book = allegiance, reports, book
         self._voters, self._base = atlas.briefing.team.voters.voters, atlas.briefing.team.base
         self._latest = PLAN
         """The latest revision received. A job may still be building its tables."""
-        self._building: MapTables | None = None
-        self._recent: tuple[MapTables, ...] = ()
+        self._added: tuple[MapArea, ...] = ()
+        self._building: tuple[MapCorrections, MapTables] | None = None
+        """The revision and the tables that a job builds."""
+        self._built: object = None
+        """Revision, closed areas and added areas of the last look at what to build."""
+        self._recent: tuple[MapCorrections, ...] = ()
         self._helps_s = math.inf
 
     @property
     def revision(self) -> MapRevision:
-        """The revision of the map in force."""
-        return self.tables.corrections.revision
+        """The number of the revision in force."""
+        return self.revised.revision
+
+    def add(self, areas: Sequence[MapArea]) -> None:
+        """Put areas on top of this and later revisions, in place of those of the last call. A job builds the tables."""
+        self._added = tuple(areas)
+
+    def has_closed_areas(self) -> bool:
+        """Whether the tables in force close exactly what the operators' orders close."""
+        return self.tables.closed == frozenset(closed_areas(self._book.ledger))
 
     def is_behind(self) -> bool:
         """Whether a later revision than the one in force is known, here or to a voter that is heard."""
-        return self._building is not None or any(known > self.revision for known in self.of_others().values())
+        return any(known > self.revision for known in (self._latest.revision, *self.of_others().values()))
 
     def of_others(self) -> dict[str, MapRevision]:
         """The revision of each other voter that is heard."""
@@ -73,14 +93,17 @@ class TeamMap:
 
     def commit(self, tables: MapTables, now_s: float) -> Iterator[Effect]:
         """Put a revision into force that this peer has made as the leader, and publish it."""
-        yield Publish(patch_between(self.tables.corrections, tables.corrections))
-        self._latest = tables.corrections
-        yield from self._adopt(tables, now_s)
+        yield Publish(patch_between(self.revised, tables.corrections))
+        self._latest = revised = tables.corrections
+        if with_own_areas(revised, closed_areas(self._book.ledger), self._added) is revised:
+            self.tables = tables
+        yield from self._adopt(revised, now_s)
+        yield from self._build()
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take patches, put their tables into force when they are built, and help those who lack a revision."""
         if isinstance(event, Woken):
-            return self._help(now_s) if now_s >= self._helps_s else ()
+            return [*self._build(), *(self._help(now_s) if now_s >= self._helps_s else ())]
         if isinstance(event, Heard) and isinstance(event.envelope.body, MapPatch):
             self._take(event.envelope.sender, event.envelope.body)
             return self._build()
@@ -96,25 +119,34 @@ class TeamMap:
             self._latest = patched(self._latest, patch) or self._latest
 
     def _build(self) -> Iterator[Effect]:
-        if self._building is None and self._latest.revision > self.revision:
-            self._building = self._atlas.tables(self._latest)
-            yield Compute(BUILDING, _prepare, (self._building,))
+        closed = closed_areas(self._book.ledger)
+        if self._building is None and (wanted := (self._latest, closed, self._added)) != self._built:
+            self._built, corrections = wanted, with_own_areas(*wanted)
+            if corrections != self.tables.corrections:
+                self._building = self._latest, self.atlas.tables(corrections)
+                yield Compute(BUILDING, object_to_tables, (self._building[1],))
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
-        tables, self._building = self._building, None
-        if tables is None or tables.corrections.revision <= self.revision:
+        built, self._building = self._building, None
+        if built is None or built[0].revision < self.revision:
             return
         if fault := done.failure or done.result:
-            self._latest = self.tables.corrections
-            yield Record(LogLine(level="warning", text=f"a revision of the map cannot be used: {fault}"))
+            what = "the areas that this peer has added to the map" if self._added else "a revision of the map"
+            if self._added:
+                self._added = ()
+            elif built[0].revision > self.revision:
+                self._latest, self._built = self.revised, None
+            yield Record(LogLine(level="warning", text=f"{what} cannot be used: {fault}"))
             return
-        yield from self._adopt(tables, now_s)
+        revised, self.tables = built
+        if revised.revision > self.revision:
+            yield from self._adopt(revised, now_s)
         yield from self._build()
 
-    def _adopt(self, tables: MapTables, now_s: float) -> Iterator[Effect]:
-        self.tables, self._recent, self._helps_s = tables, (tables, *self._recent[: KEPT - 1]), now_s + ANSWERED_S
+    def _adopt(self, revised: MapCorrections, now_s: float) -> Iterator[Effect]:
+        self.revised, self._recent, self._helps_s = revised, (revised, *self._recent[: KEPT - 1]), now_s + ANSWERED_S
         if self._allegiance.term is not None or self._allegiance.name == self._base:
-            yield Publish(tables.corrections, repeats=True)  # for programs only
+            yield Publish(revised, repeats=True)  # for programs only
 
     def _help(self, now_s: float) -> Iterator[Effect]:
         self._helps_s = now_s + ANSWERED_S
@@ -125,16 +157,6 @@ class TeamMap:
         first = next(name for name in turns if known.get(name, PLAN.revision) >= self.revision)
         if not lacking or (first != self._allegiance.name and self._allegiance.term is None):
             return
-        recent = (one.corrections for one in self._recent)
-        base = next((corrections for corrections in recent if lacking == {corrections.revision}), PLAN)
+        base = next((corrections for corrections in self._recent if lacking == {corrections.revision}), PLAN)
         self._helps_s = now_s + (WHOLE_AGAIN_S if base is PLAN else AGAIN_S)
-        yield Publish(patch_between(base, self.tables.corrections))
-
-
-def _prepare(tables: MapTables) -> str:
-    """Build the tables; why that is impossible, or nothing. Another peer may have said anything."""
-    try:
-        tables.prepare()
-    except ValueError as problem:
-        return str(problem)
-    return ""
+        yield Publish(patch_between(base, self.revised))

@@ -41,7 +41,9 @@ from agents.team.team_links import TeamLinks
 from planning.environment import Environment
 from planning.world.start_floor import has_plan
 from planning.world.world import World
-from protocol.messages import Instructed, Point, Term
+from protocol.election.promises import StoredOrders
+from protocol.messages import Point, Term
+from protocol.orders.notary import Notary, Witness
 
 if TYPE_CHECKING:
     from agents.leading.planner.team_planner import TeamPlanner
@@ -110,9 +112,10 @@ class Casting:
         *,
         incarnation: int = 0,
         promise: Term | None = None,
-        instructed: Instructed | None = None,
+        instructed: StoredOrders | None = None,
         now_s: float = 0.0,
         body: PeerBody | None = None,
+        witness: Witness | None = None,
     ) -> tuple[Role, PeerBody]:
         """Role and body of a peer.
 
@@ -123,6 +126,7 @@ class Casting:
             instructed: what operators had ordered, from there too.
             now_s: the present time by its clock.
             body: that of an earlier process, if it lives on.
+            witness: checks the operators' signatures, in a team with keys.
 
         Raises:
             KeyError: the roster does not have this name.
@@ -148,7 +152,9 @@ class Casting:
                 heartbeat_s=1.0 / mission.heartbeat_hz,
                 now_s=now_s,
             )
-            parts = self._with_radios(briefing, name, self.voters.compose(briefing, allegiance, incarnation, now_s))
+            notary = Notary(mission.team, mission.recording_id, mission.epoch_unix_s, witness)
+            voter = self.voters.compose(briefing, allegiance, incarnation, now_s, notary)
+            parts = self._with_radios(briefing, name, voter)
         body = body or self._make_body(briefing, name, incarnation, parts)
         if isinstance(body, BaseRadio) and self._has_real_barometer(name):
             parts.append(Barometer(body.read_pressure, partial(_tell_heights, parts)))

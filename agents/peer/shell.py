@@ -122,7 +122,7 @@ def read(publication: Received) -> Heard | Refusal:
         return "misplaced"
     if (envelope.kind in OPERATORS_KINDS) is not address.operator:
         return "misplaced"
-    return Heard(address, envelope)
+    return Heard(address, envelope, publication if publication.seal else None)
 
 
 class PeerShell:

@@ -22,6 +22,8 @@ from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.surveyor import Surveyor
 from agents.mapping.team_map import TeamMap
 from agents.mind import Part
+from agents.orders.ledger_keeper import LedgerKeeper
+from agents.orders.order_clerk import OrderClerk
 from agents.peer.person_senses import PersonSenses
 from agents.policies.roadmap import Roadmap
 from agents.sensing.ranging import Ranger
@@ -48,6 +50,7 @@ from agents.tracking.tracker import RangedTracker
 from planning.links.link_model import LinkModel
 from planning.world.start_floor import has_plan
 from protocol.messages import GroundReport, Instruction, Point
+from protocol.orders.notary import NO_RUN, Notary
 
 if TYPE_CHECKING:
     from agents.thesis.stages.robot import Robot
@@ -83,7 +86,9 @@ class VoterFactory:
 
         return StagedRobots(self.atlas.roadmap)
 
-    def compose(self, briefing: Briefing, allegiance: Allegiance, incarnation: int, now_s: float) -> VoterParts:
+    def compose(
+        self, briefing: Briefing, allegiance: Allegiance, incarnation: int, now_s: float, notary: Notary = NO_RUN
+    ) -> VoterParts:
         """The components of the voter whose allegiance this is.
 
         Args:
@@ -91,11 +96,13 @@ class VoterFactory:
             allegiance: names the voter.
             incarnation: of its process.
             now_s: the present time by its clock.
+            notary: judges the operators' orders.
         """
         voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s)
         moving, tree = voter.moving(), voter.tree()
         rangers = {person: one.ranger for person, one in voter.senses.items() if one.ranger is not None}
-        return VoterParts([*voter.knowing, *moving, tree, *voter.leading(tree)], rangers, voter.meter, voter.reports)
+        parts = [*voter.knowing, *moving, tree, *voter.leading(tree), *voter.taking_orders(notary)]
+        return VoterParts(parts, rangers, voter.meter, voter.reports)
 
 
 class VoterBuilder:
@@ -110,7 +117,7 @@ class VoterBuilder:
         starts = {one.name: one.start if one.announces and radio.is_relayed else None for one in team.persons.values()}
         self.orders = orders = StandingOrders(allegiance)
         self.reports = reports = LatestReports(allegiance, team.first_person.name, crew=starts)
-        self.team_map = TeamMap(factory.atlas, allegiance, reports)
+        self.team_map = TeamMap(factory.atlas, allegiance, reports, orders.book)
         self.senses = senses = {
             person: PersonSenses(briefing, one, name, self.tables, reports, incarnation, now_s, orders.is_calm)
             for person, one in team.persons.items()
@@ -132,7 +139,7 @@ class VoterBuilder:
         )  # fmt: skip
         self.map_maker = MapMaker(
             team, briefing.ranging, factory.atlas, self.team_map, allegiance, self.position_of, self.link_watch,
-            [*self.estimates.values()],
+            [*self.estimates.values()], orders.book,
         )  # fmt: skip
         self.robot: Robot | SteeredRobot | None = None
         self.held: HeldGround | None = None
@@ -160,7 +167,7 @@ class VoterBuilder:
 
     def instructions(self) -> Sequence[Instruction]:
         """The operators' instructions that stand."""
-        return () if self.orders.latest is None else self.orders.latest.instructions
+        return self.orders.instructions
 
     def needs_sight(self) -> bool:
         """Whether walls are known to stop ranges."""
@@ -268,6 +275,14 @@ class VoterBuilder:
             building = tables().world.free.building
             parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground, building))
         return parts
+
+    def taking_orders(self, notary: Notary) -> list[Part]:
+        """The components that take the operators' orders and pass them on, whoever leads."""
+        briefing, allegiance, team_map = self.briefing, self.allegiance, self.team_map
+        return [
+            LedgerKeeper(briefing, allegiance, self.orders.book, notary, team_map.has_closed_areas),
+            OrderClerk(briefing, allegiance, self.orders, notary, team_map, self.position_of),
+        ]
 
     def _choosing_radios(self) -> list[Part]:
         """The components that tell the persons' tags which radios to range; none if a tag ranges all of them."""

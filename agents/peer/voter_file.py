@@ -15,11 +15,14 @@ from queue import SimpleQueue
 from typing import Final
 
 from protocol.core import Persist, Written
-from protocol.election.promises import MAXIMUM_BYTES, VoterFileFault, decode_promise, read_instructions
-from protocol.messages import Instructed, Term
+from protocol.election.promises import StoredOrders, VoterFileFault, decode_promise, read_instructions
+from protocol.messages import Term
 
 PROMISES: Final = "promises"
 """Folder of a run in which each voter keeps its file."""
+
+TRIAL_BYTES: Final = 16384
+"""A voter writes so much when it starts, to find out whether it can store its votes."""
 
 
 class VoterFile:
@@ -32,7 +35,7 @@ class VoterFile:
 
     def __init__(self, run: Path, voter: str) -> None:
         self.path = run / PROMISES / f"{voter}.json"
-        self.instructed: Instructed | None = None
+        self.instructed: StoredOrders | None = None
         """What operators had ordered when it was last :meth:`read`."""
         self._voter = voter
         self._promises: SimpleQueue[Persist] = SimpleQueue()
@@ -53,7 +56,7 @@ class VoterFile:
         promise = decode_promise(content, file=str(self.path), team=team, voter=self._voter, incarnation=incarnation)
         self.instructed = read_instructions(content)
         try:
-            _synchronise(self._partial, bytes(MAXIMUM_BYTES))
+            _synchronise(self._partial, bytes(TRIAL_BYTES))
             self._partial.unlink()
         except OSError as problem:
             raise VoterFileFault(

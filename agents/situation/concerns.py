@@ -57,6 +57,7 @@ def chain_concerns(
     places: Mapping[str, Point],
     text: str,
     rooms: Sequence[Room] = (),
+    standing: Sequence[Instruction] = (),
 ) -> list[Concern]:
     """What is wrong between base station and person.
 
@@ -68,6 +69,7 @@ def chain_concerns(
         places: position of the base station, of each router and of each robot that is heard, metres.
         text: the chain in words.
         rooms: the named rooms of the map.
+        standing: the operators' instructions.
     """
     concerns = []
     if chain.dead:
@@ -77,7 +79,6 @@ def chain_concerns(
     if chain.silent:
         remedy = "check that it has power; the team avoids it where possible"
         concerns.append(Concern("router_silent", f"no messages arrive via {', '.join(chain.silent)}", remedy))
-    standing = () if plan is None else plan.instructions
     instructions = [one for one in standing if one.agent in (None, agent)]  # a meeting may be another person's
     # A measured link counts as broken only after some silence.
     patience_s = UNPROVEN_S if chain.by_map else UNPROVEN_S - HOLDS_S
@@ -158,6 +159,7 @@ def way_concerns(
     agent: str,
     last: AgentRegion | None,
     rooms: Sequence[Room] = (),
+    instructions: Sequence[Instruction] = (),
 ) -> list[Concern]:
     """Which robots the person keeps from doing what an operator has ordered.
 
@@ -167,11 +169,12 @@ def way_concerns(
         agent: what the texts call the person.
         last: where the person was last, and how long ago; None: nothing is known.
         rooms: the named rooms of the map.
+        instructions: the operators' instructions that stand.
     """
     if order is None or last is None or last.age_s > UNHEARD_S:
         return []
-    goals = {one.robot: one.place for one in order.instructions if one.robot and one.place}
-    if any(one.what == "meet" for one in order.instructions):
+    goals = {one.robot: one.place for one in instructions if one.robot and one.place}
+    if any(one.what == "meet" for one in instructions):
         goals |= {relay.robot: relay.position for relay in order.placements if not relay.spare}
     building = building_of(rooms)
     concerns, distance_m = [], math.dist if building is None else building.distance_m

@@ -18,7 +18,7 @@ from agents.team.link_watch import LinkWatch
 from agents.team.team_links import LinkFinding, TeamLinks
 from agents.wording import PERSON
 from planning.links.link_model import LinkModel
-from protocol.messages import DeploymentOrder, EstimateReport, PersonContact, Point
+from protocol.messages import DeploymentOrder, EstimateReport, Instruction, PersonContact, Point
 
 MILLIMETRES: Final = 3
 """Decimals of coordinates; more would only make messages longer."""
@@ -109,17 +109,23 @@ class PersonWatch:
         )  # fmt: skip
 
     def concerns(
-        self, text: str, places: Mapping[str, Point], standing: Mapping[str, Point], now_s: float
+        self,
+        text: str,
+        places: Mapping[str, Point],
+        standing: Mapping[str, Point],
+        instructions: Sequence[Instruction],
+        now_s: float,
     ) -> Sequence[Concern]:
         """What is wrong with the contact, given it in words, all positions, and those of the robots that stand."""
         last, order, rooms = self._last_place(now_s), self._order, self._rooms
         scarce = [] if order is None else priority_concerns(order, self.name)
         is_planned = order is not None and not scarce and (not order.branches or order.branch(self.name) is not None)
-        found = chain_concerns(self.chain, self._own if is_planned else None, self._called, last, places, text, rooms)
+        plan = self._own if is_planned else None
+        found = chain_concerns(self.chain, plan, self._called, last, places, text, rooms, instructions)
         found += scarce
         if self._called != PERSON:
             found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
-        return [*found, *way_concerns(standing, order, self._called, last, rooms)]
+        return [*found, *way_concerns(standing, order, self._called, last, rooms, instructions)]
 
     def _about_person(self, concern: Concern) -> Concern:
         return replace(

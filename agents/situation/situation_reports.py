@@ -229,7 +229,8 @@ class SituationReports:
             rests_on=whole.rests_on,
             since_s=whole.since_s,
             links=whole.links,
-            instructions=() if self._orders.latest is None else self._orders.latest.instructions,
+            instructions=self._orders.instructions,
+            orders=self._orders.book.describe(self._team.voters.voters),
             last_place=whole.last_place,
             last_place_s=whole.last_place_s,
             last_within_m=whole.last_within_m,
@@ -257,8 +258,7 @@ class SituationReports:
         }
         lost = {robot for robot in self._robots if robot not in silent and robot not in places}
         stood = {robot: places.get(robot, self._reports.heard_at(robot)) for robot in self._robots}
-        latest = self._orders.latest
-        instructed = () if latest is None else latest.instructions
+        latest, instructed = self._orders.latest, self._orders.instructions
         left = {order.robot for order in instructed if order.what in ("leave", "free")}
         stood = {robot: place for robot, place in stood.items() if robot not in left}
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
@@ -267,7 +267,7 @@ class SituationReports:
             *(
                 one
                 for watch in self._inside
-                for one in watch.concerns(contacts[watch.name].text, everywhere, standing, now_s)
+                for one in watch.concerns(contacts[watch.name].text, everywhere, standing, instructed, now_s)
             ),
             *self._leading.battery_concerns,
             *wall_concerns(self._tables().alarming, now_s, self._environment.rooms),

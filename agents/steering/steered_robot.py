@@ -80,7 +80,7 @@ class SteeredRobot:
         orders, latest = self._orders.in_force(now_s), self._orders.latest
         lease_s = 0.0 if orders is None else self._allegiance.obeyed_until_s - now_s
         tasks = () if orders is None else orders.tasks
-        command, state = self._seat.drive(woken, tasks, lease_s, now_s, is_held=self._is_held())
+        command, state = self._seat.drive(woken, tasks, lease_s, now_s, is_held=self._orders.holds(self._name))
         turns_back = state.mode == "retreating" and (self.said is None or self.said.mode != "retreating")
         self._steered_s, has_braked_well = now_s, self.said is None or self.said.brakes_m_s2 is None
         self.said = state = structs.replace(
@@ -95,13 +95,6 @@ class SteeredRobot:
         if has_braked_well and state.brakes_m_s2 is not None:
             lines.append(Record(LogLine(level="warning", text=describe_braking(self._name))))
         return [command, *lines, *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
-
-    def _is_held(self) -> bool:
-        """Whether an operator has stopped the team or this robot, by the last orders that it knows."""
-        return self._orders.latest is not None and any(
-            one.what in ("hold", "leave", "free") and one.agent is None and one.robot in (None, self._name)
-            for one in self._orders.latest.instructions
-        )
 
     def _explain(self, state: State) -> list[Effect]:
         """Log once why the robot is blocked or stuck."""

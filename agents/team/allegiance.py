@@ -6,6 +6,7 @@ A leader asks :meth:`Allegiance.warrant` for the warrant that each order bears. 
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Iterable
 from typing import Final, Literal
 
@@ -22,9 +23,9 @@ from protocol.election.ballot import CAUTION
 from protocol.election.membership import Changed, Membership, Presence, Restarted
 from protocol.election.membership import MembershipEffect as MembershipEffect
 from protocol.election.obedience import Obeys, ObeysNobody
-from protocol.election.promises import add_instructions, encode_promise
+from protocol.election.promises import StoredOrders, add_instructions, encode_promise
 from protocol.election.roster import Roster
-from protocol.messages import Authority, Instructed, Term, Vote, VoteRequest, Warrant
+from protocol.messages import Authority, Term, Vote, VoteRequest, Warrant
 
 AT_ONCE_S: Final = float("-inf")
 """A time in the past: whoever asks to be woken then is woken immediately."""
@@ -69,7 +70,7 @@ class Allegiance:
         name: str,
         incarnation: int,
         promise: Term | None,
-        instructed: Instructed | None = None,
+        instructed: StoredOrders | None = None,
         seed: int,
         heartbeat_s: float,
         now_s: float,
@@ -81,11 +82,12 @@ class Allegiance:
             roster, team=team, name=name, incarnation=incarnation, promise=promise, seed=seed, now_s=now_s
         )
         self.instructed = instructed
-        """The operators' instructions, as this peer knows them: from the last order taken, from votes, or from disk."""
-        self._written = instructed
-        """The instructions on disk, or being written."""
-        self._file = b"" if promise is None else encode_promise(promise, team=team, voter=name, incarnation=incarnation)
-        """The voter's file with the last promise, without instructions; empty before the first one."""
+        """What operators have ordered: from the disk, and then the ledger of :meth:`remember`."""
+        self._stored = instructed
+        self._writing: deque[StoredOrders | None] = deque()
+        """What is on disk, and what each write has that is under way."""
+        self._file = encode_promise(promise, team=team, voter=name, incarnation=incarnation)
+        """The voter's file with the last promise, without instructions."""
         self._write_s = now_s
         """Instructions are not written before this time."""
         self.membership = Membership(roster, name, heartbeat_s)
@@ -169,8 +171,13 @@ class Allegiance:
         """A time before which the order with this warrant was not given; -inf if none is known."""
         return self.election.obedience.given_after_s(warrant)
 
-    def remember(self, instructed: Instructed) -> None:
-        """Keep what operators have ordered, by an order that this peer has taken: for those who lead next."""
+    @property
+    def is_stored(self) -> bool:
+        """Whether :attr:`instructed` is on disk."""
+        return self._stored is self.instructed
+
+    def remember(self, instructed: StoredOrders) -> None:
+        """Keep what operators have ordered, also for a later process of this voter."""
         self.instructed = instructed
         self._election_s = AT_ONCE_S  # it is to be on disk soon
 
@@ -190,24 +197,24 @@ class Allegiance:
                 self._join(self.membership.handle(core.PeerSaid(peer, incarnation, body), now_s))
             if isinstance(body, WORDS):
                 word = core.PeerSaid(peer, incarnation, body)
-                if isinstance(body, Vote) and _is_later(body.instructed, self.instructed):
-                    self.instructed = body.instructed
         elif isinstance(event, TOKENS):
             self._join(self.membership.handle(event, now_s))
             if isinstance(event, PeerAppeared):
                 self.election.hasten(now_s)
                 self._election_s = now_s
         elif isinstance(event, Written):
-            word = event
+            word, written = event, self._writing.popleft() if self._writing else self._stored
             if event.failure:
-                self._written, self._write_s = None, now_s + WRITE_AGAIN_S
+                self._write_s = now_s + WRITE_AGAIN_S
+            else:
+                self._stored = written
         elif now_s >= self._membership_s:
             self._join(self.membership.handle(TICK, now_s))
         if word is not None or now_s >= self._election_s:
             ended_s = self.election.lease_until_s, self.obeyed_until_s
             self._vote(self.election.handle(word or TICK, now_s))
             self._note_terms(*ended_s, now_s)
-        if self.instructed is not self._written and self._file and now_s >= self._write_s:
+        if self.instructed is not self._stored and not self._writing and now_s >= self._write_s:
             self._effects.append(self._persist(self._file, INSTRUCTIONS))
         if not self._effects:
             return ()
@@ -218,8 +225,6 @@ class Allegiance:
         for effect in effects:
             match effect:
                 case Say(body):
-                    if isinstance(body, Vote) and self.instructed is not None:
-                        body = structs.replace(body, instructed=self.instructed)
                     self._effects.append(Publish(body))
                 case Persist(content, token):
                     self._file = content
@@ -239,7 +244,7 @@ class Allegiance:
 
     def _persist(self, content: bytes, token: int) -> Persist:
         """Write the voter's file with the instructions known now."""
-        self._written = self.instructed
+        self._writing.append(self.instructed)
         return Persist(content if self.instructed is None else add_instructions(content, self.instructed), token)
 
     def _join(self, effects: Iterable[MembershipEffect]) -> None:
@@ -276,14 +281,6 @@ class Allegiance:
 
     def _log(self, level: Literal["debug", "info", "warning", "error"], text: str) -> None:
         self._effects.append(Record(LogLine(level=level, text=text)))
-
-
-def _is_later(heard: Instructed | None, known: Instructed | None) -> bool:
-    """Whether instructions were heard that were given after those known."""
-    if heard is None or known is None:
-        return heard is not None
-    after, before = heard.authority, known.authority
-    return (after.epoch, after.sequence) > (before.epoch, before.sequence)
 
 
 def _describe_presence(peer: str, presence: Presence, reason: str) -> str:

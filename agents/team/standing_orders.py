@@ -13,7 +13,9 @@ from typing import Final
 from agents.records import LogLine, Taken
 from agents.role import Effect, Event, Heard, Record
 from agents.team.allegiance import Allegiance
-from protocol.messages import Authority, DeploymentOrder, Instructed, OrderedMotion, Term
+from agents.team.order_book import OrderBook
+from protocol.messages import Authority, DeploymentOrder, Instruction, OrderedMotion, Term
+from protocol.orders.subjects import stops_robots
 
 KIND = "deployment"
 
@@ -40,6 +42,8 @@ class StandingOrders:
         self.motions: dict[str, tuple[int, OrderedMotion]] = {}
         """Robot → epoch and latest revision of the last motion in which it takes part. One that is not heard may follow
         that, and know of no order since."""
+        self.book = OrderBook(allegiance)
+        """The ledger of the operators' orders."""
         self._allegiance = allegiance
         self._term: Term | None = None
         self._given: deque[tuple[int, int, float]] = deque(maxlen=REMEMBERED)
@@ -48,6 +52,15 @@ class StandingOrders:
         """When it last found that it had missed an order."""
         self._refused: tuple[str, str] = ("", "")
         """Sender of the last order refused, and why."""
+
+    @property
+    def instructions(self) -> tuple[Instruction, ...]:
+        """The operators' instructions that stand, whoever leads or does not lead."""
+        return self.book.ledger.instructions
+
+    def holds(self, robot: str) -> bool:
+        """Whether an operator has stopped the team or this robot."""
+        return any(stops_robots(one) and one.robot in (None, robot) for one in self.instructions)
 
     def in_force(self, now_s: float) -> DeploymentOrder | None:
         """The order to follow; None: hold. This peer obeys nobody then, or its leader has given no order yet."""
@@ -97,7 +110,6 @@ class StandingOrders:
                 self._missed_s = now_s
             self.latest, self._term = orders, _term(orders, sender, incarnation)
             self._refused = ("", "")
-            self._note_instructions(orders)
             given_s = self._allegiance.given_after_s(orders.warrant)
             self._given.append((orders.authority.epoch, orders.authority.sequence, given_s))
         return refusal
@@ -112,14 +124,6 @@ class StandingOrders:
             known = (-1,) if before is None else (before[0], before[1].plan, before[1].revision)
             if way.scheduled and (epoch, motion.plan, motion.revision) > known:
                 self.motions[way.member] = epoch, motion
-
-    def _note_instructions(self, orders: DeploymentOrder) -> None:
-        """Let the allegiance remember what operators have ordered, for those who lead next."""
-        known, epoch = self._allegiance.instructed, orders.authority.epoch
-        if known is None and not orders.instructions:
-            return
-        if known is None or known.instructions != orders.instructions or known.authority.epoch != epoch:
-            self._allegiance.remember(Instructed(authority=orders.authority, instructions=orders.instructions))
 
 
 def _what(orders: DeploymentOrder) -> tuple[int, tuple[int, int] | None]:

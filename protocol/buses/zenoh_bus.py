@@ -340,7 +340,8 @@ class ZenohBus:
         self._keep_route(arrived_as)
         if self._missing:
             self._missing.discard(keys.route(key)[0])
-        self._deliver(Received(key, payload, attachment or b"" if self._passes_on else b""))
+        is_passed_on = self._passes_on or key.endswith("/order")
+        self._deliver(Received(key, payload, attachment or b"" if is_passed_on else b""))
 
     def _refuse(self, key: str, why: str) -> None:
         address = keys.parse(key)

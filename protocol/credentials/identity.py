@@ -86,6 +86,11 @@ class Identity:
         self._look()
         return self._verifier.speaker(key, content, attachment, self._clock())
 
+    def witness(self, key: str, payload: bytes, attachment: bytes) -> float | None:
+        """When a message was signed, as :meth:`~protocol.credentials.verifier.MessageVerifier.witness` says."""
+        self._look()
+        return self._verifier.witness(key, payload, attachment)
+
     def _look(self) -> None:
         """See now and then whether somebody was revoked."""
         if time.monotonic() - self._looked_s <= LOOK_S:

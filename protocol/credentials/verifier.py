@@ -128,6 +128,19 @@ class MessageVerifier:
             return Speaker("", refusal)
         return Speaker(known.holder.name, refusal or ("" if _is_signed(known, key, content, seal) else ALTERED))
 
+    def witness(self, key: str, payload: bytes, attachment: bytes) -> float | None:
+        """When a message of any age was signed, in seconds since 1970; None if it did not count at that time.
+
+        What a holder has signed before its certificate was revoked still counts.
+        """
+        seal = decode_seal(attachment)
+        known = None if seal is None else self._recognise(seal.certificate)
+        if seal is None or known is None or not known.holder.may_say(key) or not _is_signed(known, key, payload, seal):
+            return None
+        signed_s, revoked_ns = 1e-6 * seal.signed_us, self.revoked.get(known.holder.name, -1)
+        is_void = known.made_ns <= revoked_ns <= 1000 * seal.signed_us
+        return signed_s if known.begins_s <= signed_s <= known.ends_s and not is_void else None
+
     def doubt(self, known: Certified | None, now_s: float) -> Doubt:
         """Why a certificate counts for nothing now; empty: it counts."""
         if known is None:

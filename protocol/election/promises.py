@@ -5,6 +5,9 @@ Two lines of text::
     {"schema":1,"team":"demo","voter":"robot1","incarnation":2,"promise":{"epoch":3,"leader":"base","incarnation":0}}
     crc32 5d3ab1f0
 
+Schema 1 has the orders as the leader's instructions, in ``instructed``. Schema 2 has the entries of the ledger, in
+``ledger``, and has no promise if the voter has never voted. A voter writes schema 2 once it has a ledger.
+
 The first line is JSON, the second its checksum. This module only encodes and decodes the bytes; they are written as
 :class:`protocol.core.Persist` demands, so that a file is never half written. If a file is damaged nevertheless, by the
 disk or by people, its peer stays out of the election rather than vote twice.
@@ -12,16 +15,20 @@ disk or by people, its peer stays out of the election rather than vote twice.
 
 from __future__ import annotations
 
-from typing import Final, Literal
+from typing import Final, Literal, TypeAlias
 from zlib import crc32
 
 import msgspec
 from msgspec import structs
 
-from protocol.messages import Count, Instructed, Name, Term
+from protocol.messages import Count, Instructed, LedgerEntry, Name, Term
+from protocol.orders.ledger import Ledger
 
-MAXIMUM_BYTES: Final = 16384
-"""A longer file is not a voter's file."""
+MAXIMUM_BYTES: Final = 1 << 26
+"""A longer file is not a voter's file. The fullest ledger takes less."""
+
+StoredOrders: TypeAlias = Ledger | Instructed
+"""What operators have ordered, from a file of schema 2 or 1."""
 
 
 class VoterFileFault(ValueError):
@@ -29,30 +36,36 @@ class VoterFileFault(ValueError):
 
 
 class _Content(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    schema: Literal[1] = 1
+    schema: Literal[1, 2] = 1
     team: Name
     voter: Name
     incarnation: Count
     """Of the process that wrote the file."""
-    promise: Term
+    promise: Term | None
     instructed: Instructed | msgspec.UnsetType = msgspec.UNSET
-    """What operators have ordered, as far as the voter knows."""
+    ledger: tuple[LedgerEntry, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
-def encode_promise(promise: Term, *, team: str, voter: str, incarnation: int) -> bytes:
+def encode_promise(promise: Term | None, *, team: str, voter: str, incarnation: int) -> bytes:
     """Content of a voter's file."""
     return _encode(_Content(team=team, voter=voter, incarnation=incarnation, promise=promise))
 
 
-def add_instructions(content: bytes, instructed: Instructed) -> bytes:
-    """The same file, with what operators have ordered."""
+def add_instructions(content: bytes, instructed: StoredOrders) -> bytes:
+    """A file of :func:`encode_promise`, with what operators have ordered."""
+    if isinstance(instructed, Ledger):
+        return _encode(structs.replace(_read(content), schema=2, ledger=instructed.entries))
     return _encode(structs.replace(_read(content), instructed=instructed))
 
 
-def read_instructions(content: bytes | None) -> Instructed | None:
+def read_instructions(content: bytes | None) -> StoredOrders | None:
     """What operators had ordered, from a file that :func:`decode_promise` accepts."""
-    found = None if content is None else _read(content).instructed
-    return None if found is msgspec.UNSET else found
+    if content is None:
+        return None
+    found = _read(content)
+    if found.ledger is not msgspec.UNSET:
+        return Ledger(found.ledger)
+    return None if found.instructed is msgspec.UNSET else found.instructed
 
 
 def decode_promise(content: bytes | None, *, file: str, team: str, voter: str, incarnation: int) -> Term | None:

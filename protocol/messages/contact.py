@@ -49,7 +49,7 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
 
 
 class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):
-    """Tells the leader that persons of a crew have called for help. The call itself is on the channel ``mayday``."""
+    """Says that persons of a crew have called for help. The call itself is on the channel ``mayday``."""
 
     agents: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=8)]
-    """The persons whose calls have reached the base station, and are not yet among the leader's instructions."""
+    """The persons whose calls have reached the base station. The team now keeps them first."""

@@ -25,7 +25,7 @@ from protocol.messages.layers import NeedsDigits, NoLayer, in_layers, to_plane
 from protocol.messages.leading import Vote, VoteRequest
 from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
 from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
-from protocol.messages.operating import OperatorOrder, OrderReply, UnreadableOrder
+from protocol.messages.operating import LedgerReport, OperatorOrder, OrderReply, UnreadableOrder
 from protocol.messages.ranging import (
     AirPressure,
     RangeBase,
@@ -74,6 +74,7 @@ AnyBody: TypeAlias = (
     | MapReport
     | OperatorOrder
     | OrderReply
+    | LedgerReport
     | LinkReport
     | CoverageReport
     | Advice
@@ -115,6 +116,7 @@ BODIES: dict[str, type[MessageBody]] = {
         MapReport,
         OperatorOrder,
         OrderReply,
+        LedgerReport,
         LinkReport,
         CoverageReport,
         Advice,

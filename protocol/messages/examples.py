@@ -43,6 +43,7 @@ from protocol.messages import (
     Intent,
     LastHeard,
     LearnedRadio,
+    LedgerReport,
     LinkReport,
     LinkView,
     MapArea,
@@ -323,7 +324,8 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         rooms=(MapRoom(name="Office 3", outline=((9.0, 0.0), (17.0, 0.0), (17.0, 6.0), (9.0, 6.0))),),
     ),
     OperatorOrder(what="leave", robot="robot3", correlation="77d0e1"),
-    OrderReply(correlation="77d0e1", accepted=True),
+    OrderReply(correlation="77d0e1", accepted=True, confirmed=("base", "robot1", "robot2"), unconfirmed=("robot3",)),
+    LedgerReport(digest="5d3ab1f09c27e644"),
     LinkReport(
         links=(
             MeasuredLink(to="base", by="heard", delivery=0.96, signal_dbm=-68.0),

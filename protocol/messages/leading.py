@@ -78,7 +78,7 @@ class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     the map that block a part of ``area``; if there are none, it treats the plan's walls in ``area`` as floor. These two
     change the map, and are not listed among the instructions. Four are for a person of a crew, whom ``agent`` names.
     ``prefer``: if the robots are too few, the team keeps this person before the others. ``mayday``: the same, and
-    before all who are preferred; the leader gives it by itself when the person calls for help. ``leave``: the person
+    before all who are preferred; the team gives it by itself when the person calls for help. ``leave``: the person
     has left, and the team neither follows nor searches. ``go_on``: take back all three. ``free``, for a silent
     robot that steers itself: as ``leave``, and it has been taken off the floor, so others may drive where it was. The
     order becomes a ``leave`` when the robot is heard again."""
@@ -91,7 +91,7 @@ class Instruction(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Instructed(msgspec.Struct, frozen=True, kw_only=True):
-    """The operator's instructions that were in force when a peer last accepted an order from the leader."""
+    """The operator's instructions as a leader gave them, in stored runs and in a voter's file of schema 1."""
 
     authority: Authority
     """Identifies the leader's first order that carried these instructions."""
@@ -112,5 +112,4 @@ class Vote(MessageBody, frozen=True, kw_only=True, tag="vote"):
     mark: Correlation
     """A nonce that the voter renews whenever time has passed. The leader returns it in warrants."""
     instructed: Instructed | None = None
-    """The operator's instructions as far as the voter knows them; null: none yet. A new leader continues with the
-    latest instructions that any voter of its majority knows."""
+    """Always null: voters exchange the orders in ``ledger``. In stored runs: the instructions that the voter knew."""

@@ -10,6 +10,7 @@ from typing import Annotated, Literal
 import msgspec
 
 from protocol.messages.leading import Instruction
+from protocol.messages.operating import OrderInForce
 from protocol.messages.wire_types import (
     Coordinate,
     Count,
@@ -118,6 +119,9 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """The state of the chain in words."""
     persons: Annotated[tuple[PersonContact, ...], msgspec.Meta(max_length=8)] = ()
     """Each person of a crew, in the order of the scenario; empty without a crew."""
+    orders: Annotated[tuple[OrderInForce, ...], msgspec.Meta(max_length=64)] = ()
+    """Each of ``instructions`` with its ids and who has not confirmed it, and then the latest closed areas that
+    ``map_corrections`` may lack."""
 
     def for_person(self, agent: str) -> ChainReport:
         """The report as if this person of the crew were the only one. A report without the person stays as it is."""

@@ -131,7 +131,7 @@ def handling_of(key: str) -> Handling | None:
     kind, origin = address.kind, f"{keys.OPERATOR}/{address.speaker}" if address.operator else address.speaker
     if kind in URGENT_KINDS:
         urgency = URGENT
-    elif kind in ("deployment", "grants"):
+    elif kind in ("deployment", "grants", "ledger"):
         urgency = DEPLOYMENTS
     elif kind in RANGING_KINDS:
         urgency = RANGING

@@ -144,4 +144,4 @@ class RelayingBus:
             if handling.is_peer and self._flood.passes_on:
                 self._below.echo(item.key, item.payload, item.seal)
             if handling.kind in self._kinds and handling.to in ("", self._name):
-                self._deliver(Received(item.key, item.payload))
+                self._deliver(Received(item.key, item.payload, b"" if handling.is_peer else item.seal))

@@ -5,7 +5,8 @@ from __future__ import annotations
 from agents.team.allegiance import Allegiance
 from agents.team.standing_orders import StandingOrders
 from protocol.election.membership import Presence
-from protocol.messages import Authority, Instructed, Term, Warrant
+from protocol.election.promises import StoredOrders
+from protocol.messages import Authority, Term, Warrant
 
 ORDER_LASTS_S = 3.0
 
@@ -19,7 +20,7 @@ class Sworn(Allegiance):
 
     def __init__(self, name: str, incarnation: int = 0) -> None:
         self.name, self.incarnation = name, incarnation
-        self.instructed: Instructed | None = None
+        self.instructed: StoredOrders | None = None
         self._last: Term | None = None
         self._until_s = float("-inf")
         self._order = (-1, -1)
@@ -33,7 +34,7 @@ class Sworn(Allegiance):
     def obeyed_until_s(self) -> float:
         return self._until_s
 
-    def remember(self, instructed: Instructed) -> None:
+    def remember(self, instructed: StoredOrders) -> None:
         self.instructed = instructed
 
     def leads(self, _now_s: float) -> bool:

@@ -140,7 +140,7 @@ class ReliefDesk:
 
     def _call_roll(self, found: HomeSurvey, term: Term, now_s: float) -> Iterator[Effect]:
         positions, order = self._positions(), self._orders.latest
-        instructions = [] if order is None else [one for one in order.instructions if one.agent is None]
+        instructions = [one for one in self._orders.instructions if one.agent is None]
         held = {one.robot for one in instructions if one.what in ("hold", "leave", "free")}
         heard = {name: self._heard[name] for name in positions if name in self._heard}
         empty = {name for name, (report, _) in heard.items() if report.charge == 0.0 and not report.charging}

@@ -308,10 +308,8 @@ class Advisor:
     def _can_follow(self) -> bool:
         """Whether the team has robots enough, and no operator holds them."""
         order = self._order()
-        if order is None:
-            return True
-        is_held = any(one.robot is None and one.what in ("hold", "meet") for one in order.instructions)
-        return not is_held and order.relays_needed <= len(order.placements)
+        is_held = any(one.robot is None and one.what in ("hold", "meet") for one in self._orders.instructions)
+        return not is_held and (order is None or order.relays_needed <= len(order.placements))
 
 
 def _follow_intention(state: State, driving: DrivingReport) -> MemberCourse:

@@ -217,7 +217,8 @@ class Robot:
             drives_s = min(self._patience_s, max(0.0, obeyed_s))
         else:
             lost = -obeyed_s >= self._retreat_after_s and self._inertia.stands(now_s)
-            self._leg = self._go_back(now_s, position, place) if lost else STANDING
+            retreats = lost and not self._standing.holds(self._name)
+            self._leg = self._go_back(now_s, position, place) if retreats else STANDING
             drives_s = self._patience_s
             if self._follower.progress is None and obeyed_s > 0.0:
                 settles, drives_s = self._follower.settle(position), min(drives_s, obeyed_s)
@@ -290,6 +291,8 @@ class Robot:
             return self._halt(f"decision {orders.decision}: ordered to hold", now_s)
         if not self._follower.takes_part(orders.motion):
             return self._halt(f"decision {orders.decision} has no path for {self._name}: holding", now_s)
+        if self._standing.holds(self._name):  # and the leader does not know that yet
+            return False
         self._consider(orders.authority.epoch, orders.motion, place)
         if self._follower.is_astray(position) and self._follower.is_in(orders.authority.epoch, orders.motion):
             self._find_back(orders.authority.epoch, orders.motion, position, now_s)

@@ -6,10 +6,11 @@ from functools import reduce
 
 import pytest
 
-from agents.leading.operator_desk import instruct
 from agents.mission import OnDemand, PersonTraits
 from agents.tracking.crew_tracker import rank_persons
 from protocol.messages import Instruction
+from protocol.orders.entering import with_instruction
+from protocol.orders.ledger import Ledger
 
 CREW = {
     name: PersonTraits(behaviour=OnDemand(), radius_m=0.2, speed_m_s=1.0, priority=priority)
@@ -35,6 +36,8 @@ def orders(text):
     ],
 )
 def test_orders_stand_until_they_are_taken_back_and_rank_the_persons(given, standing, ranked):
-    instructions = reduce(instruct, orders(given), ())
+    instructions = reduce(
+        lambda ledger, new: with_instruction(ledger, new, ledger.digest), orders(given), Ledger()
+    ).instructions
     assert instructions == orders(standing)
     assert rank_persons(CREW, instructions) == ranked.split()

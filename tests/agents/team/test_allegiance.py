@@ -99,11 +99,10 @@ class World:
 
     def order(
         self, sequence: int, warrant: Warrant, leader: str = "base", epoch: int = 1, sender: str = "base",
-        instructions: tuple[Instruction, ...] = (),
     ) -> None:  # fmt: skip
         body = DeploymentOrder(
             authority=Authority(epoch=epoch, leader=leader, sequence=sequence), warrant=warrant, decision=1,
-            placements=(), edges=(), cost=0.0, relays_needed=0, reason="test", instructions=instructions,
+            placements=(), edges=(), cost=0.0, relays_needed=0, reason="test",
         )  # fmt: skip
         self.hear(sender, body)
 
@@ -256,8 +255,9 @@ def test_what_operators_have_ordered_is_written_once_beside_the_promise_and_agai
     world.follow()
     hold, before = Instruction(what="hold"), len(world.kept)
     world.disk_fault = "no space left on device"
-    for sequence in (1, 2):
-        world.order(sequence, world.warrant(), instructions=(hold,))
+    world.orders.book.give(hold)
+    for _ in range(2):
+        world.give(Woken((0.0, 0.0)))
         world.live_until(world.now_s + 0.1)
     assert len(world.kept) == before + 1, "it does not try all the time"
     world.disk_fault = ""

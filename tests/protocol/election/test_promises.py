@@ -61,7 +61,7 @@ def test_noise_is_a_fault(content: bytes) -> None:
 def test_a_file_of_another_team_or_voter_or_version_is_a_fault() -> None:
     assert "of robot1 of team demo, not those of robot1 of team rescue" in fault(CONTENT, team="rescue")
     assert "not those of robot2 of team demo" in fault(CONTENT, voter="robot2")
-    line = CONTENT.partition(b"\n")[0].replace(b'"schema":1', b'"schema":2')
+    line = CONTENT.partition(b"\n")[0].replace(b'"schema":1', b'"schema":3')
     from zlib import crc32
 
     assert "another version" in fault(line + b"\ncrc32 %08x\n" % crc32(line))

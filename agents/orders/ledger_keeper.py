@@ -1,0 +1,107 @@
+"""The part of a voter that keeps its ledger equal to those of the voters that it hears."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from agents.briefing import Briefing
+from agents.orders.objections import object_to_form
+from agents.records import LogLine
+from agents.role import Effect, Event, Heard, Publish, Record
+from agents.team.allegiance import Allegiance
+from agents.team.order_book import OrderBook
+from protocol.election.membership import Presence
+from protocol.messages import MOST_ENDED, LedgerEntry, LedgerReport
+from protocol.orders.exchange import Exchange
+from protocol.orders.ledger import mark_of
+from protocol.orders.notary import Notary
+from protocol.orders.subjects import subjects_of
+
+
+class LedgerKeeper:
+    """Publishes and receives ``ledger``, checks the entries in it, and notes who has confirmed what.
+
+    Args:
+        briefing: has the team, and says which orders it can follow.
+        allegiance: says who is present, and whether the ledger is on disk.
+        book: has this voter's ledger.
+        notary: checks run and signature of each entry.
+        is_mapped: returns whether the closed areas of the ledger are in force.
+    """
+
+    hears = frozenset({"ledger"})
+
+    def __init__(
+        self, briefing: Briefing, allegiance: Allegiance, book: OrderBook, notary: Notary, is_mapped: Callable[[], bool]
+    ) -> None:
+        self._briefing, self._allegiance, self._book = briefing, allegiance, book
+        self._notary, self._is_mapped, voters = notary, is_mapped, briefing.team.voters.voters
+        self._others = tuple(voter for voter in voters if voter != allegiance.name)
+        self._exchange = Exchange(allegiance.name, voters.index(allegiance.name))
+        self._unmatched: dict[str, LedgerReport] = {}
+        """Voter → its latest report, until this voter has a ledger with that digest."""
+        self._noted: object = None
+        """Digest and flags of this voter's own last confirmation."""
+        self._doubted: set[str] = set()
+        """The voters of which the log says that they have sent an entry that does not count."""
+
+    @property
+    def next_s(self) -> float:
+        """When an answer is due. For all else its body wakes the mind often enough."""
+        return self._exchange.next_s
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Merge what another voter sends, and say what is due."""
+        if isinstance(event, Heard):
+            sender, report = event.envelope.sender, event.envelope.body
+            return self._hear(sender, report, now_s) if isinstance(report, LedgerReport) else ()
+        return self._speak(now_s) if self._book.ledger.entries or now_s >= self.next_s else ()
+
+    def _hear(self, voter: str, report: LedgerReport, now_s: float) -> Iterator[Effect]:
+        if voter not in self._others:
+            return
+        book = self._book
+        new = [entry for entry in report.entries if mark_of(entry) not in book.ledger.marks]
+        sound = [entry for entry in new if self._is_sound(entry, new, now_s)]
+        if sound:
+            book.add(sound, is_shared=True)
+        if len(sound) < len(new) and voter not in self._doubted:
+            self._doubted.add(voter)
+            text = f"refused an order that {voter} has passed on: it is malformed, unsigned, or from another run"
+            yield Record(LogLine(level="warning", text=text))
+        if report.marks is None:
+            self._unmatched[voter] = report
+        else:
+            self._unmatched.pop(voter, None)
+            book.receipts.note(voter, report.marks, stored=report.stored, mapped=report.mapped)
+        self._match()
+        self._exchange.hear(voter, report, book.ledger, now_s)
+
+    def _is_sound(self, entry: LedgerEntry, beside: Sequence[LedgerEntry], now_s: float) -> bool:
+        """Whether an entry counts, and names not too many orders once it is merged with its other versions."""
+        order, briefing = entry.order, self._briefing
+        if object_to_form(order, briefing.team, briefing.planning) or entry.subject not in subjects_of(order):
+            return False
+        versions = (one for one in (*self._book.ledger.entries_of(order), *beside) if one.order == order)
+        named = {ended for one in versions for ended in one.ends}
+        return len(named) <= MOST_ENDED and self._notary.vouches_for(entry, now_s)
+
+    def _match(self) -> None:
+        """Take each report with this voter's own digest as a confirmation of all entries."""
+        ledger = self._book.ledger
+        for voter in [voter for voter, report in self._unmatched.items() if report.digest == ledger.digest]:
+            report = self._unmatched.pop(voter)
+            self._book.receipts.note(voter, ledger.marks, stored=report.stored, mapped=report.mapped)
+
+    def _speak(self, now_s: float) -> Iterator[Effect]:
+        book, allegiance = self._book, self._allegiance
+        stored, mapped = allegiance.is_stored, self._is_mapped()
+        if (own := (book.ledger.digest, stored, mapped)) != self._noted:
+            self._noted = own
+            book.receipts.note(allegiance.name, book.ledger.marks, stored=stored, mapped=mapped)
+            self._match()
+        self._exchange.offer(book.unsent)
+        book.unsent.clear()
+        present = [voter for voter in self._others if allegiance.presence(voter) is Presence.PRESENT]
+        if (report := self._exchange.report(book.ledger, present, now_s, stored=stored, mapped=mapped)) is not None:
+            yield Publish(report)

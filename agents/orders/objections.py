@@ -1,0 +1,106 @@
+"""Why a team refuses an order, in words for the operator. An empty text means that there is no objection."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Mapping
+from typing import Final
+
+import shapely
+
+from agents.briefing import PlanningChoices, Team
+from planning.environment import Environment
+from protocol.messages import Instruction, OperatorOrder, Point, UnreadableOrder
+from protocol.orders.ledger import KEPT_AREAS, Ledger
+from protocol.orders.subjects import AREAS
+
+LONGEST_M: Final = 200.0
+"""Greatest extent of an area, along either axis."""
+
+MOST_AREA_ORDERS: Final = {"close": KEPT_AREAS // 4, "open": KEPT_AREAS // 2}
+"""These orders are refused once a run has had so many of both. The rest of the ledger is room for parts that meet."""
+
+
+def object_to_form(order: OperatorOrder, team: Team, planning: PlanningChoices) -> str:
+    """Why this team can never follow an order. All voters come to the same result."""
+    if isinstance(order, UnreadableOrder):
+        return order.fault
+    steers = planning.motion == "steering"
+    if order.ends and (order.what not in ("go_on", "open") or order.only_seen):
+        return "only 'go_on', and 'open' without 'only_seen', can name the orders that they end"
+    if order.what in ("close", "open"):
+        if steers:
+            return _object_to_shape(order)
+        return "robots that drive in stages keep to the map as drawn: change its file, or remove planning.motion"
+    if order.robot is not None and order.robot not in team.robots:
+        return f"{order.robot} is not a robot of this team: choose one of {', '.join(sorted(team.robots))}"
+    if objection := _object_to_person(order, team):
+        return objection
+    if order.what in ("leave", "free", "go") and order.robot is None and order.agent is None:
+        return f"the order '{order.what}' needs a robot: name one"
+    if order.what == "free" and not steers:
+        return "robots that drive in stages hold no ground to free: give the order 'leave'"
+    if order.what == "meet" and order.robot is not None:
+        return "the order 'meet' is for the whole team: name no robot"
+    if (order.what in ("go", "meet")) is not (order.place is not None):
+        return f"the order '{order.what}' {'needs a' if order.place is None else 'takes no'} position"
+    return "" if order.area is None else f"the order '{order.what}' takes no area"
+
+
+def object_at_present(
+    order: OperatorOrder, team: Team, ledger: Ledger, positions: Mapping[str, Point], possible: Environment
+) -> str:
+    """Why the team cannot follow a well-formed order now, as far as one voter knows.
+
+    Args:
+        order: the order.
+        team: has the robots' size.
+        ledger: has the other orders.
+        positions: of the base station, and of each robot that reports one.
+        possible: all that is not known to be wall.
+    """
+    if order.what == "free" and order.robot in positions:
+        return f"{order.robot} still reports its position: take it off the floor and switch it off first"
+    if order.place is not None:
+        return _object_to_place(order.place, order.robot, ledger.instructions, 2.0 * team.envelope.clear_radius_m)
+    if order.area is None:
+        return ""
+    if len(ledger.about(AREAS)) >= (most := MOST_AREA_ORDERS[order.what]):
+        return f"this run has had {most} orders for areas, and takes no further '{order.what}': begin a new run"
+    shape = shapely.Polygon(order.area)
+    if not shape.intersects(possible.polygon):
+        return "the area lies inside a wall or off the map: give one that reaches onto the floor"
+    inside = [name for name, place in positions.items() if shape.dwithin(shapely.Point(place), team.envelope.radius_m)]
+    if order.what == "close" and inside:
+        return f"the area holds {', '.join(inside)}: close another area, or send the robots out of it first"
+    return ""
+
+
+def _object_to_shape(order: OperatorOrder) -> str:
+    if order.area is None or order.robot is not None or order.place is not None:
+        return f"the order '{order.what}' needs an area, and takes neither a robot nor a position"
+    shape = shapely.Polygon(order.area)
+    x0, y0, x1, y1 = shape.bounds
+    if not shape.is_valid or shape.area < 0.001 or max(x1 - x0, y1 - y0) > LONGEST_M:
+        return f"the area is empty, crosses itself, or is longer than {LONGEST_M:g} m: give a simple polygon"
+    return ""
+
+
+def _object_to_person(order: OperatorOrder, team: Team) -> str:
+    is_personal, crew = order.what in ("prefer", "mayday"), team.named_persons
+    if order.agent is None and not is_personal:
+        return ""
+    if not crew:
+        return "this mission has one person, and no crew: give an order that names no person"
+    if order.agent not in crew:
+        return f"the order '{order.what}' needs a person of this crew: name one of {', '.join(crew)}"
+    if order.robot is not None or not (is_personal or order.what in ("leave", "meet", "go_on")):
+        return "an order for a person is prefer, leave, meet or go_on, and names no robot"
+    return ""
+
+
+def _object_to_place(place: Point, robot: str | None, standing: Iterable[Instruction], apart_m: float) -> str:
+    for one in standing:
+        if one.robot not in (None, robot) and one.place is not None and math.dist(one.place, place) < apart_m:
+            return f"{one.robot} has already been sent to that position"
+    return ""

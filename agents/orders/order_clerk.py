@@ -1,0 +1,223 @@
+"""The part of a voter that takes operators' orders into its ledger, and replies.
+
+Every voter takes ``hold``, and ``leave`` for a robot, at once: no voter could object to these where another does not.
+The other orders depend on what a voter knows, so one voter of each part should judge them. The leader does so at once.
+Any other voter waits for a later repetition, which comes only if nobody has refused the order meanwhile.
+
+Only the leader accepts an order: when a majority has confirmed it, and the deployment or the map has it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from typing import Final
+
+from msgspec import structs
+
+from agents.briefing import Briefing
+from agents.mapping.closed_areas import is_blocked, object_to_closing, reopened_by
+from agents.mapping.team_map import TeamMap
+from agents.orders.objections import object_at_present, object_to_form
+from agents.role import Compute, Effect, Event, Heard, JobDone, Publish
+from agents.team.allegiance import Allegiance
+from agents.team.standing_orders import StandingOrders
+from protocol.election.membership import Presence
+from protocol.messages import MOST_SIGNED_BYTES, LedgerEntry, OperatorOrder, OrderProof, OrderReply, Point
+from protocol.orders.entering import earliest_ms, enter
+from protocol.orders.notary import Notary
+
+LOOKING: Final = "looking at a place"
+"""Name of the job that finds out whether a robot can go somewhere, or an area can be closed."""
+
+LEADERLESS_S: Final = 0.4
+STAND_IN_S: Final = 2.0
+"""How long the first voter of a part without a leader waits before it judges an order, and how long all others wait."""
+
+REPLY_S: Final = 0.2
+STAND_IN_REPLY_S: Final = 1.0
+"""Least time between two equal replies of the voter that speaks for its part, and before each reply of any other."""
+
+OPEN_S: Final = 10.0
+"""For so long after the last repetition of an order, the operator is told of news."""
+
+REMEMBERED: Final = 64
+"""Most orders whose replies are remembered."""
+
+
+@dataclass
+class _Request:
+    """An order that this voter has received from an operator."""
+
+    order: OperatorOrder
+    first_s: float
+    latest_s: float
+    """When it arrived first, and last."""
+    is_judged: bool = False
+    refusal: str = ""
+    is_accepted: bool = False
+    said: OrderReply | None = None
+    said_s: float = -math.inf
+
+
+class OrderClerk:
+    """Judges the orders that operators send, and tells them who has confirmed.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        briefing: has the team, and says which orders it can follow.
+        allegiance: says who leads, and who is present.
+        orders: has the ledger, and the last deployment.
+        notary: checks run and signature of an order.
+        team_map: has the map in force.
+        position_of: returns where a robot is, this one too; None if it is not heard.
+    """
+
+    hears = frozenset({"order", "ledger"})
+    next_s = math.inf
+
+    def __init__(
+        self,
+        briefing: Briefing,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        notary: Notary,
+        team_map: TeamMap,
+        position_of: Callable[[str], Point | None],
+    ) -> None:
+        self._team, self._planning, self._allegiance = briefing.team, briefing.planning, allegiance
+        self._orders, self._book, self._notary = orders, orders.book, notary
+        self._map, self._position_of = team_map, position_of
+        self._requests: dict[str, _Request] = {}
+        self._open_until_s = -math.inf
+        self._looking: tuple[_Request, int, OrderProof | None] | None = None
+        """The order that a job looks at, when it was given, and its proof."""
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Judge an order if it is this voter's turn, and reply."""
+        if isinstance(event, Heard) and isinstance(event.envelope.body, OperatorOrder):
+            return self._receive(event, event.envelope.body, now_s)
+        if isinstance(event, JobDone) and event.job == LOOKING and self._looking is not None:
+            (request, given_ms, proof), self._looking = self._looking, None
+            request.refusal = event.failure or event.result or self._take(request.order, given_ms, proof)
+        if now_s > self._open_until_s:
+            return ()
+        recent = [request for request in self._requests.values() if now_s <= request.latest_s + OPEN_S]
+        return [effect for request in recent for effect in self._reply(request, now_s, is_asked=False)]
+
+    def _receive(self, heard: Heard, order: OperatorOrder, now_s: float) -> Iterator[Effect]:
+        request = self._requests.get(order.correlation)
+        if request is None or request.order != order:
+            request = self._requests[order.correlation] = _Request(order, now_s, now_s)
+            if len(self._requests) > REMEMBERED:
+                del self._requests[next(iter(self._requests))]
+        request.latest_s, self._open_until_s = now_s, now_s + OPEN_S
+        request.is_judged = request.is_judged or bool(self._book.ledger.entries_of(order))
+        is_turn = self._looking is None and now_s >= request.first_s + self._wait_s(now_s)
+        if not request.is_judged and (is_turn or _is_urgent(order)):
+            request.is_judged = True
+            yield from self._judge(request, heard, now_s)
+        yield from self._reply(request, now_s, is_asked=True)
+
+    def _wait_s(self, now_s: float) -> float:
+        """How long this voter leaves a new order to the others."""
+        allegiance = self._allegiance
+        if allegiance.leads(now_s):
+            return 0.0
+        voters = self._team.voters.voters
+        earlier = voters[: voters.index(allegiance.name)]
+        is_first = not any(allegiance.presence(voter) is Presence.PRESENT for voter in earlier)
+        return LEADERLESS_S if is_first and allegiance.obeyed(now_s) is None else STAND_IN_S
+
+    def _judge(self, request: _Request, heard: Heard, now_s: float) -> Iterator[Effect]:
+        order, tables, proof = request.order, self._map.tables, None
+        if (signed := heard.signed) is not None:
+            proof = OrderProof(operator=heard.envelope.sender, payload=signed.payload, seal=signed.seal)
+        request.refusal = self._object(order, proof)
+        if request.refusal:
+            return
+        given = self._notary.date(order, heard.envelope.sent_at_s, proof, now_s)
+        if isinstance(given, str):
+            request.refusal = given
+        elif order.place is not None:
+            self._looking = request, given, proof
+            yield Compute(LOOKING, tables.planner.object_to, (order.place, order.robot))
+        elif order.what == "close":
+            self._looking = request, given, proof
+            yield Compute(LOOKING, object_to_closing, (self._map.atlas, tables.corrections, order))
+        else:
+            request.refusal = self._take(order, given, proof)
+
+    def _object(self, order: OperatorOrder, proof: OrderProof | None) -> str:
+        team = self._team
+        if proof is not None and max(len(proof.payload), len(proof.seal)) > MOST_SIGNED_BYTES:
+            return f"a signed order has at most {MOST_SIGNED_BYTES} bytes: leave out what is no field of it"
+        robots = {name: at for name in team.robots if (at := self._position_of(name)) is not None}
+        positions, possible = {team.base: team.base_position, **robots}, self._map.tables.world.possible
+        return object_to_form(order, team, self._planning) or object_at_present(
+            order, team, self._book.ledger, positions, possible
+        )
+
+    def _take(self, order: OperatorOrder, given_ms: int, proof: OrderProof | None) -> str:
+        """Enter an order in the ledger. Return why that is impossible, or nothing."""
+        ledger = self._book.ledger
+        if ledger.entries_of(order):  # another voter was faster than the job
+            return ""
+        if not self._notary.has_keys and order.given_s is None:  # its envelope may have any time
+            given_ms = max(given_ms, ledger.latest_ms + 1)
+        entries = enter(ledger, order, given_ms, reopened_by(order, ledger))
+        late_ms = earliest_ms(ledger, entries) - entries[0].given_ms
+        if late_ms > 0 and not _is_urgent(order):
+            return (
+                f"the order that this one ends was given {late_ms / 1e3:.1f} s later by its operator's clock: "
+                "try again, and check the operators' clocks"
+            )
+        blocked = order.what == "open" and (bool(entries[0].ends) or is_blocked(order, self._map.tables.corrections))
+        entries = [structs.replace(entry, blocked=blocked, proof=proof) for entry in entries]
+        self._book.add(entries, is_shared=_is_urgent(order))
+        return ""
+
+    def _reply(self, request: _Request, now_s: float, *, is_asked: bool) -> Iterator[Effect]:
+        """Reply to a repetition. The voter that speaks for its part also tells news at once."""
+        speaks = self._wait_s(now_s) < STAND_IN_S
+        if not speaks and not (is_asked and now_s >= request.first_s + STAND_IN_REPLY_S):
+            return
+        if (reply := self._conclude(request, now_s)) is None:
+            return
+        is_due = is_asked and now_s >= request.said_s + (REPLY_S if speaks else STAND_IN_REPLY_S)
+        if is_due or (speaks and reply != request.said):
+            request.said, request.said_s = reply, now_s
+            yield Publish(reply)
+
+    def _conclude(self, request: _Request, now_s: float) -> OrderReply | None:
+        """What this voter can say of an order; None if there is nothing that the operator would understand."""
+        order, voters = request.order, self._team.voters.voters
+        entries = self._book.ledger.entries_of(order)
+        if request.refusal and not entries:
+            return OrderReply(correlation=order.correlation, accepted=False, reason=request.refusal[:500])
+        if not entries:
+            return request.said if request.is_accepted else None
+        confirmed = self._book.receipts.confirmed(entries, voters)
+        request.is_accepted = request.is_accepted or self._accepts(entries, confirmed, now_s)
+        if not (request.is_accepted or (order.progress and confirmed)):
+            return None
+        freed = {one.robot for one in self._orders.instructions if one.what == "free"}
+        unconfirmed = tuple(voter for voter in voters if voter not in confirmed and voter not in freed)
+        return OrderReply(
+            correlation=order.correlation, accepted=request.is_accepted, confirmed=confirmed, unconfirmed=unconfirmed
+        )
+
+    def _accepts(self, entries: list[LedgerEntry], confirmed: tuple[str, ...], now_s: float) -> bool:
+        if not (self._allegiance.leads(now_s) and self._team.voters.is_majority(confirmed)):
+            return False
+        if entries[0].order.area is not None:
+            return all(entry.done for entry in entries)
+        deployment = self._orders.in_force(now_s)
+        return deployment is not None and deployment.instructions == self._orders.instructions
+
+
+def _is_urgent(order: OperatorOrder) -> bool:
+    """Whether an order stops robots, and its form alone decides whether it can be followed."""
+    return order.what in ("hold", "leave") and order.agent is None

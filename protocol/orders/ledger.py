@@ -1,0 +1,158 @@
+"""The ledger: a set of entries that any two voters can merge, and the instructions that follow from it.
+
+An order has one entry for each subject that it touches (:mod:`protocol.orders.subjects`). The rules are:
+
+1. Merging takes the union of the entries. Two versions of one entry become one, with all ``ends`` and flags of both.
+2. Each subject keeps only its latest entries. An entry that falls out has ended.
+3. An entry has ended if a later entry of its subject names it in ``ends``. So the entry that ends another one is kept
+   for longer than that one, and an ended order never comes back.
+4. Parts of a team that did not hear each other can leave several entries of one subject standing. Then an order that
+   stops a robot counts before the others, and otherwise the latest one. A person who calls for help has not left.
+
+Merging is commutative, associative and idempotent. So voters that have received the same entries, in any sequence and
+any number of times, have equal ledgers. This is a multi-value register for each subject, with observed removal:
+M. Shapiro, N. Preguiça, C. Baquero and M. Zawirski, "A comprehensive study of convergent and commutative replicated
+data types", INRIA RR-7506 (2011).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import cached_property, lru_cache
+from hashlib import blake2b
+from typing import Final, NamedTuple
+
+import msgspec
+from msgspec import structs
+
+from protocol.messages import Instruction, LedgerEntry, OperatorOrder
+from protocol.orders.subjects import AREAS, stops_robots, subject_of
+
+KEPT: Final = 16
+KEPT_AREAS: Final = 1024
+"""Entries that are kept of each subject, and of :data:`~protocol.orders.subjects.AREAS`."""
+
+NAME_DIGITS: Final = 10
+"""So many digits at the beginning of a mark are the same in all versions of an entry."""
+
+
+class Standing(NamedTuple):
+    """An instruction that stands."""
+
+    instruction: Instruction
+    entry: LedgerEntry
+    """The entry that it comes from."""
+
+
+class Ledger:
+    """An immutable set of entries. Making one takes O(n log n) for n entries."""
+
+    def __init__(self, entries: Iterable[LedgerEntry] = ()) -> None:
+        joined: dict[tuple[int, str, bytes], LedgerEntry] = {}
+        for entry in entries:
+            key = _key(entry)
+            joined[key] = _join(joined.get(key, entry), entry)
+        subjects: dict[str, list[LedgerEntry]] = {}
+        for key in sorted(joined):
+            subjects.setdefault(joined[key].subject, []).append(joined[key])
+        self._subjects = {subject: tuple(found[-_room(subject) :]) for subject, found in subjects.items()}
+        self.entries = tuple(sorted((entry for kept in self._subjects.values() for entry in kept), key=_key))
+        """The oldest first."""
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Ledger) and self.entries == other.entries
+
+    def __hash__(self) -> int:
+        return hash(self.digest)
+
+    def merge(self, entries: Iterable[LedgerEntry]) -> Ledger:
+        """The ledger with further entries; this very ledger if they change nothing."""
+        merged = Ledger((*self.entries, *entries))
+        return self if merged.digest == self.digest else merged
+
+    @cached_property
+    def marks(self) -> Mapping[str, LedgerEntry]:
+        """The entries by their marks, the oldest first."""
+        return {mark_of(entry): entry for entry in self.entries}
+
+    @cached_property
+    def digest(self) -> str:
+        """A checksum of all entries, without their proofs."""
+        return blake2b("".join(self.marks).encode(), digest_size=8).hexdigest()
+
+    @property
+    def latest_ms(self) -> int:
+        """When the latest order was given; 0 if there is none."""
+        return self.entries[-1].given_ms if self.entries else 0
+
+    def about(self, subject: str) -> tuple[LedgerEntry, ...]:
+        """The entries of a subject, the oldest first."""
+        return self._subjects.get(subject, ())
+
+    def entries_of(self, order: OperatorOrder) -> list[LedgerEntry]:
+        """The entries of an order; none if it is unknown."""
+        return [one for one in self.entries if one.order.correlation == order.correlation and one.order == order]
+
+    def enders_of(self, entry: LedgerEntry) -> list[LedgerEntry]:
+        """The entries that end an entry. An ``open`` ends a ``close`` only within its own area."""
+        later = (one for one in self.about(entry.subject) if one.given_ms > entry.given_ms)
+        return [one for one in later if entry.order.correlation in one.ends]
+
+    def live(self, subject: str) -> list[LedgerEntry]:
+        """The entries that stand under a subject, the oldest first."""
+        own = (one for one in self.about(subject) if subject_of(one.order) == subject)
+        return [one for one in own if not (one.done and one.order.what == "meet") and not self.enders_of(one)]
+
+    def forgotten_ms(self, subject: str) -> int:
+        """An entry of this subject has to be later than this time to be kept for certain."""
+        kept = self.about(subject)
+        return kept[0].given_ms if len(kept) == _room(subject) else -1
+
+    @cached_property
+    def standing(self) -> tuple[Standing, ...]:
+        """What stands, the oldest first, without the closed areas."""
+        live = {subject: found for subject in self._subjects if subject != AREAS and (found := self.live(subject))}
+        chosen = [max(found, key=lambda one: (stops_robots(one.order), _key(one))) for found in live.values()]
+        calling = {one.order.agent for one in chosen if one.order.what == "mayday"}
+        chosen = [one for one in chosen if not (one.order.what == "leave" and one.order.agent in calling)]
+        return tuple(Standing(_instruction(entry), entry) for entry in sorted(chosen, key=_key))
+
+    @cached_property
+    def instructions(self) -> tuple[Instruction, ...]:
+        """The instructions of :attr:`standing`."""
+        return tuple(one.instruction for one in self.standing)
+
+
+@lru_cache(maxsize=4096)
+def mark_of(entry: LedgerEntry) -> str:
+    """Sixteen hexadecimal digits that tell one version of an entry from all others. Its proof does not count."""
+    name = blake2b(msgspec.json.encode(_key(entry)), digest_size=NAME_DIGITS // 2)
+    version = blake2b(msgspec.json.encode((entry.ends, entry.done, entry.blocked)), digest_size=8 - NAME_DIGITS // 2)
+    return name.hexdigest() + version.hexdigest()
+
+
+def _key(entry: LedgerEntry) -> tuple[int, str, bytes]:
+    """What all versions of an entry have in common. It sorts entries by time."""
+    return entry.given_ms, entry.subject, msgspec.json.encode(entry.order)
+
+
+def _join(one: LedgerEntry, other: LedgerEntry) -> LedgerEntry:
+    """Two versions of an entry as one. Any proof will do, but all voters have to choose the same."""
+    proofs = [proof for proof in (one.proof, other.proof) if proof is not None]
+    return structs.replace(
+        one,
+        ends=tuple(sorted({*one.ends, *other.ends})),
+        done=one.done or other.done,
+        blocked=one.blocked or other.blocked,
+        proof=min(proofs, key=structs.astuple, default=None),
+    )
+
+
+def _room(subject: str) -> int:
+    return KEPT_AREAS if subject == AREAS else KEPT
+
+
+def _instruction(entry: LedgerEntry) -> Instruction:
+    order = entry.order
+    what = "leave" if entry.done and order.what == "free" else order.what
+    return Instruction(what=what, robot=order.robot, place=order.place, agent=order.agent)

@@ -1,0 +1,92 @@
+"""Checks that an order is for this run and, in a team with keys, that an operator has signed it.
+
+An entry carries the operator's message with its seal, so each voter checks the signature itself, whoever has passed the
+entry on. The time of the entry is the signed one, so a member cannot turn an old order against a later one.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable
+from typing import Final, TypeAlias
+
+from protocol.credentials.holders import FRESH_S
+from protocol.keys import Address
+from protocol.messages import LedgerEntry, MalformedMessage, OperatorOrder, OrderProof, decode
+
+Witness: TypeAlias = Callable[[str, bytes, bytes], float | None]
+"""Given key, payload and seal: when the message was signed, in seconds since 1970; None if it is not authentic."""
+
+ANOTHER_RUN: Final = "the order is for another run of this team: use the mission.json of the present run"
+BEFORE_THE_RUN: Final = "the order was signed before this run began: set the operator's clock, and try again"
+UNSIGNED: Final = "no operator has signed the order"
+
+
+class Notary:
+    """Judges the orders of one run.
+
+    Args:
+        team: its name.
+        run: names the run.
+        began_s: when the run began, seconds since 1970.
+        witness: checks signatures; None: the team has no keys.
+    """
+
+    def __init__(self, team: str, run: str, began_s: float, witness: Witness | None = None) -> None:
+        self._team, self._run, self._began_s, self._witness = team, run, began_s, witness
+
+    @property
+    def has_keys(self) -> bool:
+        """Whether orders have to be signed."""
+        return self._witness is not None
+
+    def date(self, order: OperatorOrder, sent_at_s: float, proof: OrderProof | None, now_s: float) -> int | str:
+        """When an order was given, in milliseconds since 1970; or why the order does not count.
+
+        Args:
+            order: an operator's.
+            sent_at_s: from its envelope, seconds since 1970.
+            proof: its signature; None if it has none.
+            now_s: the present mission time.
+        """
+        if order.run not in (None, self._run):
+            return ANOTHER_RUN
+        if self._witness is None:
+            said_s = sent_at_s if order.given_s is None else order.given_s
+            return _milliseconds(min(said_s, self._began_s + now_s + FRESH_S))
+        if proof is None or _order_in(proof) != order:
+            return UNSIGNED
+        key = Address(self._team, proof.operator, "order", operator=True).key
+        if (signed_s := self._witness(key, proof.payload, proof.seal)) is None:
+            return UNSIGNED
+        if order.run is None and signed_s < self._began_s:
+            return BEFORE_THE_RUN
+        return _milliseconds(min(signed_s, math.inf if order.given_s is None else order.given_s))
+
+    def vouches_for(self, entry: LedgerEntry, now_s: float) -> bool:
+        """Whether an entry from another voter counts, at a mission time."""
+        order = entry.order
+        if order.ends and {*entry.ends} != {*order.ends}:
+            return False
+        if self._witness is None:
+            return order.run in (None, self._run)
+        if entry.given_ms > 1e3 * (self._began_s + now_s + FRESH_S):
+            return False
+        if entry.proof is None:  # the team gives these two by itself
+            return order.what in ("mayday", "leave") and order.agent is not None and order.robot is None
+        return self.date(order, 0.0, entry.proof, now_s) == entry.given_ms
+
+
+NO_RUN: Final = Notary("", "", 0.0)
+"""For a voter that is composed outside any mission: it has no keys, and takes the orders that name no run."""
+
+
+def _order_in(proof: OrderProof) -> object:
+    try:
+        return decode(proof.payload).body
+    except MalformedMessage:
+        return None
+
+
+def _milliseconds(time_s: float) -> int:
+    return round(1e3 * max(time_s, 0.0))

@@ -1,0 +1,143 @@
+"""The ledger against two simple models: a list for one voter, and sets that forget nothing for several."""
+
+from __future__ import annotations
+
+from random import Random
+
+import pytest
+from msgspec import structs
+
+from protocol.messages import Instruction, OperatorOrder
+from protocol.orders.entering import enter, with_instruction
+from protocol.orders.ledger import KEPT, Ledger
+
+ORDERS = [
+    *(Instruction(what=what) for what in ("hold", "go_on", "go_on")),
+    *(Instruction(what="meet", place=(1.0, 2.0), agent=agent) for agent in (None, "anna")),
+    *(Instruction(what=what, robot=f"robot{n}") for what in ("hold", "leave", "free", "go_on") for n in (1, 2)),
+    Instruction(what="go", robot="robot1", place=(3.0, 4.0)),
+    *(Instruction(what=what, agent=who) for what in ("prefer", "mayday", "leave", "go_on") for who in ("anna", "ben")),
+]
+HOLD, GO_ON = ORDERS[:2]
+
+
+def give(ledger, instruction, number, **more):
+    order = OperatorOrder(**structs.asdict(instruction), correlation=str(number), **more)
+    return ledger.merge(enter(ledger, order, number))
+
+
+def ended_by(new, standing):
+    """The model: which of the standing instructions, the oldest first, a new one ends."""
+    if new.robot is not None:
+        return [one for one in standing if one.robot == new.robot]
+    if new.what == "go_on" and new.agent is not None:
+        return [one for one in standing if one.agent == new.agent]
+    if new.what in ("go_on", "hold", "meet"):
+        teams = [one for one in standing if one.robot is None and one.what in ("hold", "meet")]
+        what = teams[-1].what if new.what == "go_on" and teams else new.what
+        return [one for one in teams if one.what == what]
+    kinds = {"leave": ("leave", "mayday", "prefer"), "mayday": ("mayday", "leave"), "prefer": ("prefer",)}[new.what]
+    return [one for one in standing if one.agent == new.agent and one.what in kinds]
+
+
+def live_ids(ledger):
+    subjects = {entry.subject for entry in ledger.entries}
+    return {int(entry.order.correlation) for subject in subjects for entry in ledger.live(subject)}
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_one_voter_keeps_what_a_list_would_and_no_more_entries_however_long_the_mission(seed):
+    chance, ledger, standing = Random(seed), Ledger(), []
+    for number in range(300):
+        new = chance.choice(ORDERS)
+        ended = ended_by(new, standing)
+        standing = [one for one in standing if one not in ended] + [new] * (new.what != "go_on")
+        ledger = give(ledger, new, number)
+        assert list(ledger.instructions) == standing
+    assert len(ledger.entries) <= KEPT * len({entry.subject for entry in ledger.entries}) < 300
+
+
+def history(seed, steps):
+    """Three voters take orders and meet at random. Yields a voter, its ledger, and what stands by the model."""
+    chance, given, ends = Random(seed), {}, {}
+    ledgers, known = [Ledger()] * 3, [set()] * 3
+
+    def standing(voter):
+        return known[voter] & given.keys() - {ended for number in known[voter] for ended in ends[number]}
+
+    for number in range(steps):
+        voter, other = chance.sample(range(3), 2)
+        if chance.random() < 0.4:
+            ledgers[voter], known[voter] = ledgers[voter].merge(ledgers[other].entries), known[voter] | known[other]
+        else:
+            new = chance.choice(ORDERS)
+            ended = ended_by(new, [given[one] for one in sorted(standing(voter))])
+            ends[number] = {one for one in standing(voter) if given[one] in ended}
+            given |= {} if new.what == "go_on" else {number: new}
+            ledgers[voter], known[voter] = give(ledgers[voter], new, number), known[voter] | {number}
+        yield voter, ledgers[voter], standing(voter)
+
+
+@pytest.mark.parametrize("seed", range(15))
+def test_an_order_stands_wherever_it_is_known_until_an_order_that_knew_it_ends_it(seed):
+    for _, ledger, standing in history(seed, 100):
+        assert live_ids(ledger) == standing
+
+
+@pytest.mark.parametrize("seed", range(15))
+def test_an_order_that_has_ended_never_comes_back_however_little_is_kept(seed, monkeypatch):
+    monkeypatch.setattr("protocol.orders.ledger.KEPT", 2)
+    stood, over = [set(), set(), set()], [set(), set(), set()]
+    for voter, ledger, standing in history(seed, 100):
+        live = live_ids(ledger)
+        assert not live & over[voter]
+        over[voter] |= stood[voter] - live
+        stood[voter] = live
+        assert live <= standing
+
+
+@pytest.mark.parametrize("seed", range(15))
+def test_merging_is_commutative_associative_and_idempotent(seed, monkeypatch):
+    monkeypatch.setattr("protocol.orders.ledger.KEPT", 3)
+    chance = Random(seed)
+    entries = list(dict.fromkeys(entry for _, ledger, _ in history(seed, 60) for entry in ledger.entries))
+
+    def some():
+        versions = ({"done": chance.random() < 0.2, "ends": (str(chance.randrange(60)),)} for _ in entries)
+        return Ledger(structs.replace(chance.choice(entries), **version) for version in versions)
+
+    a, b, c = some(), some(), some()
+    assert a.merge(b.entries) == b.merge(a.entries)
+    assert a.merge(b.entries).merge(c.entries) == a.merge(b.merge(c.entries).entries)
+    assert a.merge(a.entries) is a
+    assert a.merge(b.entries).digest == b.merge(a.entries).digest != a.digest
+
+
+def test_a_go_on_ends_no_hold_that_it_does_not_know_unless_it_names_that_hold():
+    held = give(Ledger(), HOLD, 1)
+    assert held.merge(give(Ledger(), GO_ON, 2).entries).instructions == (HOLD,)
+    assert held.merge(give(Ledger(), GO_ON, 2, ends=("1",)).entries).instructions == ()
+    assert held.merge(give(Ledger(), GO_ON, 0, ends=("1",)).entries).instructions == (HOLD,), "it was given earlier"
+
+
+@pytest.mark.parametrize(
+    ("first", "later"),
+    [
+        (Instruction(what="hold", robot="robot1"), Instruction(what="go", robot="robot1", place=(1.0, 1.0))),
+        (Instruction(what="mayday", agent="anna"), Instruction(what="leave", agent="anna")),
+    ],
+)
+def test_of_two_orders_that_did_not_know_each_other_the_careful_one_counts(first, later):
+    both = give(Ledger(), first, 1).merge(give(Ledger(), later, 2).entries)
+    assert both.instructions == (first,)
+    assert (
+        with_instruction(both, Instruction(what="go_on", robot=first.robot, agent=first.agent), "3").instructions == ()
+    )
+
+
+def test_many_orders_about_other_subjects_push_out_no_standing_one():
+    meet = ORDERS[3]
+    ledger = give(Ledger(), meet, 0)
+    for number in range(1, 4 * KEPT + 1):
+        ledger = give(ledger, HOLD if number % 2 else GO_ON, number)
+    assert ledger.instructions == (meet,)
