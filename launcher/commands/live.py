@@ -25,6 +25,9 @@ if TYPE_CHECKING:
 
 DEMO = "rescue"
 
+PARTLY_CONFIRMED = 3
+"""Exit status of an order that some voters have, but that is not confirmed."""
+
 WithViewer = Annotated[bool, typer.Option("--live", help="Stream the recording to rerun's viewer during the run.")]
 RunName = Annotated[str | None, typer.Option(help="Name of the run's folder in runs/; scenario and time if not given.")]
 
@@ -76,9 +79,13 @@ def order(
     ] = None,
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
 ) -> None:
-    """Give a running team an order, such as to hold, or to close an area of the map."""
+    """Give a running team an order, such as to hold, or to close an area of the map.
+
+    The order needs no leader. Exit status 0: it is confirmed. 3: only a part of the team has confirmed it.
+    """
     from agents.peer.mission_clock import MissionClock
     from launcher.live.operator import send_order
+    from launcher.live.order_tally import describe_confirmations, describe_doubt, outcome_of
     from launcher.live.order_words import addressed, describe_order
     from launcher.live.room_words import floor_of, read_room_order
     from launcher.scenario_file.run_folder import RunFolder
@@ -91,10 +98,19 @@ def order(
         mission = folder.read_mission()
         instruction = addressed(instruction, mission)
         clock = MissionClock(folder.path, mission.epoch_unix_s)
-        reply = send_order(mission, instruction, area, clock.unix_s, keeps_walls=bool(room), building=building)
-        if not reply.accepted:
+        reply = send_order(
+            mission, instruction, area, clock.unix_s, keeps_walls=bool(room), building=building,
+            progress=lambda so_far: tell(f"{describe_confirmations(so_far)} Waiting …"),
+        )  # fmt: skip
+        if (outcome := outcome_of(instruction, reply)) == "refused":
             raise ScenarioFault(f"the team refused the order: {reply.reason}")
-        tell(f"Confirmed: {describe_order(instruction, room, building)}.")
+        if outcome == "partly":
+            tell(f"Partly confirmed: {describe_doubt(reply)}.")
+        else:
+            tell(f"Confirmed: {describe_order(instruction, room, building)}.")
+        tell(describe_confirmations(reply))
+    if outcome == "partly":
+        raise typer.Exit(PARTLY_CONFIRMED)
 
 
 def goal(

@@ -15,7 +15,7 @@ from agents.mission import Mission
 from launcher.live.fault_order import Action
 from launcher.wording import is_named
 from protocol.carrying.notices import Capacity
-from protocol.messages import Envelope, Instruction, MapArea, MapBuilding, MapReport, Name, Point
+from protocol.messages import Envelope, Instruction, MapArea, MapBuilding, MapReport, Name, OrderIds, Point
 from protocol.messages.wire_types import Seconds
 
 SHOWN: Final = (
@@ -117,6 +117,11 @@ class AnswerFrame(_Frame, frozen=True, kw_only=True, tag="answer"):
     id: int
     accepted: bool
     text: str
+    doubt: Literal["waiting", "partly", "unknown"] | None = None
+    """Why an order is neither accepted nor refused. ``waiting``: another answer follows. ``partly``: only a part of
+    the team has confirmed it. ``unknown``: nobody has answered."""
+    who: str = ""
+    """Who has confirmed an order and who has not, in sentences."""
 
 
 class EndedFrame(_Frame, frozen=True, kw_only=True, tag="ended"):
@@ -216,6 +221,8 @@ class Ask(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="ask"
     """The vertices of the polygon that an order closes or opens, metres, map frame."""
     only_seen: bool = False
     """Whether the order opens only the plan's walls that scanners see through."""
+    ends: OrderIds = ()
+    """The orders that a ``go_on`` or an ``open`` ends; empty: the team names them."""
 
 
 class Play(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="play", forbid_unknown_fields=True):

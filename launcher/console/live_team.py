@@ -106,7 +106,9 @@ class LiveTeam:
         self._bus = ZenohBus.open(
             mission.team, name, None, mission.endpoints, self._inbox.put, operator=True, kinds=KINDS, identity=identity
         )
-        self._requests = Requests(mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s())
+        self._requests = Requests(
+            mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s(), mission.recording_id
+        )
         has_peer = any(person in mission.processes for person in mission.persons)
         self.talk = Talk(mission.team, mission.base_station, now_s, identity) if has_peer else None
         """Joins pages to the base station, for texts and voice; None: no person carries a peer."""
@@ -158,7 +160,9 @@ class LiveTeam:
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Ask something of the team."""
         if ask.order is not None:
-            self._requests.order(ask.id, ask.order, reply, time.monotonic(), ask.area, only_seen=ask.only_seen)
+            self._requests.order(
+                ask.id, ask.order, reply, time.monotonic(), ask.area, only_seen=ask.only_seen, ends=ask.ends
+            )
         elif ask.goal is not None and not why_no_goal(self._mission, ask.goal.agent):
             self._requests.send_agent(ask.id, ask.goal.position, reply, time.monotonic(), ask.goal.agent)
         elif ask.fault is not None and self._cause is not None:

@@ -72,7 +72,9 @@ class SimulatedFilm:
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Ask something of the simulated team."""
         if ask.order is not None:
-            self._requests.order(ask.id, ask.order, reply, self.reel.ends_s, ask.area, only_seen=ask.only_seen)
+            self._requests.order(
+                ask.id, ask.order, reply, self.reel.ends_s, ask.area, only_seen=ask.only_seen, ends=ask.ends
+            )
         elif ask.goal is not None and not why_no_goal(self.mission, ask.goal.agent):
             self._requests.send_agent(ask.id, ask.goal.position, reply, self.reel.ends_s, ask.goal.agent)
         elif ask.fault is not None:

@@ -5,13 +5,16 @@ from __future__ import annotations
 import secrets
 import socket
 import time
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Generator, Sequence
+from contextlib import closing
+from itertools import count
 from typing import TYPE_CHECKING, TypeVar
 
 import msgspec
 
 from agents.mission import Mission
 from agents.peer.team_identity import identity_of
+from launcher.live.order_tally import UNANSWERED, OrderTally
 from launcher.live.order_words import why_no_goal
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.wording import in_prose, is_named
@@ -39,9 +42,6 @@ if TYPE_CHECKING:
 
 REPEAT_S = 0.25
 ANSWER_WITHIN_S = 5.0
-
-ORDER_WITHIN_S = 8.0
-"""An order waits until somebody leads, and until a majority of the team knows it."""
 
 _Reply = TypeVar("_Reply", GoalReply, OrderReply)
 
@@ -71,13 +71,16 @@ def send_goal(
         raise ScenarioFault(reason)
     name = agent or mission.tracked_agent.name
     request = Goal(goal=goal, correlation=secrets.token_hex(8), agent=name if is_named(name) else None)
-    reply = _ask(mission, request, GoalReply, [name], ANSWER_WITHIN_S, clock, building)
-    if reply is None:
-        raise ScenarioFault(
-            f"{in_prose(name, 'the simulated')} of team '{mission.team}' did not answer within "
-            f"{ANSWER_WITHIN_S:g} s; its process may be restarting: look at the run's status, and try again"
-        )
-    return reply
+    with closing(_ask(mission, request, GoalReply, [name], clock, building)) as replies:
+        for waited_s, reply in replies:
+            if reply is not None:
+                return reply
+            if waited_s >= ANSWER_WITHIN_S:
+                break
+    raise ScenarioFault(
+        f"{in_prose(name, 'the simulated')} of team '{mission.team}' did not answer within "
+        f"{ANSWER_WITHIN_S:g} s; its process may be restarting: look at the run's status, and try again"
+    )
 
 
 def send_order(
@@ -88,8 +91,11 @@ def send_order(
     *,
     keeps_walls: bool = False,
     building: Building | None = None,
+    progress: Callable[[OrderReply], None] = lambda _: None,
 ) -> OrderReply:
-    """Give the team an order, repeatedly until its leader answers.
+    """Give the team an order, repeatedly until all voters have confirmed it, it is refused, or some seconds are over.
+
+    The result adds up all replies. If no leader has accepted the order, it still binds the voters in ``confirmed``.
 
     Args:
         mission: the team's.
@@ -98,31 +104,37 @@ def send_order(
         clock: seconds since 1970 by the team's clock.
         keeps_walls: for ``open``: the plan's walls in the area stay.
         building: as for :func:`send_goal`.
+        progress: is told who has confirmed so far, if that takes a while.
 
     Raises:
         KeyFault: the team has keys, and none here is for the launcher.
-        ScenarioFault: the order does not fit its schema, the team does not run, or no leader answers within
-            :data:`ORDER_WITHIN_S`.
+        ScenarioFault: the order does not fit its schema, the team does not run, or no peer answers.
     """
     fields = {
         **msgspec.structs.asdict(order),
         "area": area,
         "keeps_walls": keeps_walls,
         "correlation": secrets.token_hex(8),
+        "run": mission.recording_id,
+        "given_s": clock(),
+        "progress": True,
     }
     try:
         request = msgspec.convert(fields, OperatorOrder)
     except msgspec.ValidationError as problem:
         raise ScenarioFault(f"this is not a valid order: {problem}") from problem
-    reply = _ask(
-        mission, request, OrderReply, [entry.name for entry in mission.roster], ORDER_WITHIN_S, clock, building
-    )
-    if reply is None:
-        raise ScenarioFault(
-            f"team '{mission.team}' did not answer within {ORDER_WITHIN_S:g} s; "
-            "check that it has a leader, and try again"
-        )
-    return reply
+    tally, peers = OrderTally(0.0), [entry.name for entry in mission.roster]
+    with closing(_ask(mission, request, OrderReply, peers, clock, building)) as replies:
+        for waited_s, reply in replies:
+            if reply is not None:
+                tally.hear(reply, waited_s)
+            if tally.is_over(waited_s):
+                break
+            if (news := tally.take_news(waited_s)) is not None:
+                progress(news)
+    if tally.reply is None:
+        raise ScenarioFault(f"team '{mission.team}': {UNANSWERED}")
+    return tally.reply
 
 
 def _ask(
@@ -130,11 +142,10 @@ def _ask(
     request: Goal | OperatorOrder,
     expected: type[_Reply],
     speakers: Collection[str],
-    within_s: float,
     clock: Callable[[], float],
     building: Building | None,
-) -> _Reply | None:
-    """Repeat a request until one of the speakers replies. Return None if none does in time."""
+) -> Generator[tuple[float, _Reply | None], None, None]:
+    """Repeat a request. Yield the seconds so far with each reply of a speaker, and with None after each repetition."""
     endpoints = mission.endpoints
     if not any(_listens(endpoint) for endpoint in endpoints):
         raise ScenarioFault(
@@ -148,22 +159,21 @@ def _ask(
     inbox: Inbox[None] = Inbox()
     bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, identity=identity)
     try:
-        until_s, sequence = time.monotonic() + within_s, 0
-        while time.monotonic() < until_s:
+        begun_s = time.monotonic()
+        for sequence in count():
             envelope = Envelope(
                 sender=name, incarnation=incarnation, sequence=sequence, sent_at_s=clock(), body=request
             )
-            sequence += 1
             bus.publish(key, encode(envelope, None if building is None else building.middle_x_m))
             again_s = time.monotonic() + REPEAT_S
             while (left_s := again_s - time.monotonic()) > 0:
                 for event in inbox.wait(left_s):
                     reply = _reply(event, expected, speakers) if isinstance(event, Received) else None
                     if reply is not None and reply.correlation == request.correlation:
-                        return reply
+                        yield time.monotonic() - begun_s, reply
+            yield time.monotonic() - begun_s, None
     finally:
         bus.close()
-    return None
 
 
 def _reply(event: Received, expected: type[_Reply], speakers: Collection[str]) -> _Reply | None:

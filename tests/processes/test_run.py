@@ -158,7 +158,8 @@ class Page:
         """Whether the team does what was asked, and what it answers."""
         self._asked += 1
         self._feed.send(json.dumps({"kind": "ask", "id": self._asked, **wanted}))
-        answer = self.hear("answer")
+        while (answer := self.hear("answer"))["doubt"] == "waiting":
+            pass
         assert answer["id"] == self._asked
         return answer["accepted"], answer["text"]
 

@@ -1,6 +1,6 @@
 /** What an operator can ask, by what they point at. */
 
-/** @import {Askable, Instruction, Mission, Peer, Point, Wish} from "./types.js" */
+/** @import {Askable, Instruction, Mission, OrderInForce, Peer, Point, Wish} from "./types.js" */
 
 /** How long a fault lasts: as long as those of the keys on the launcher's terminal. */
 const FAULT_S = 5;
@@ -84,6 +84,23 @@ export function takingBack({ robot, agent = null }) {
   return { key: "o", label, wish: { order: { what: "go_on", robot, place: null, agent } } };
 }
 
+/** Ends exactly one entry of the list of orders. @param {OrderInForce} standing @returns {Choice} */
+export function ending({ order, ids, area }) {
+  const choice = area ? choiceForArea(AREA_ORDERS[1], area, "this area") : takingBack(order);
+  return { ...choice, wish: { ...choice.wish, ends: ids } };
+}
+
+/**
+ * @param {(typeof AREA_ORDERS)[number]} order
+ * @param {Point[]} area
+ * @param {string} named the area in words, for the question
+ * @returns {Choice}
+ */
+function choiceForArea({ key, what, verb, effect }, area, named) {
+  const question = { title: `${verb} ${named}?`, detail: `This team is live. ${effect}`, yes: `${verb} it` };
+  return { key, label: `${verb} this area`, wish: { order: { what }, area }, question };
+}
+
 /**
  * @param {[Point, Point]} box opposite corners of a rectangle
  * @param {string} storey in words; empty on a single floor
@@ -99,12 +116,7 @@ export function choicesForArea(box, storey) {
     [x0, y1],
   ];
   const size = `${Math.abs(x1 - x0).toFixed(1)} × ${Math.abs(y1 - y0).toFixed(1)} m${storey && ` ${storey}`}`;
-  const choices = AREA_ORDERS.map(({ key, what, verb, effect }) => ({
-    key,
-    label: `${verb} this area`,
-    wish: { order: { what }, area },
-    question: { title: `${verb} this area of ${size}?`, detail: `This team is live. ${effect}`, yes: `${verb} it` },
-  }));
+  const choices = AREA_ORDERS.map((order) => choiceForArea(order, area, `this area of ${size}`));
   return { title: `Area of ${size}`, choices };
 }
 

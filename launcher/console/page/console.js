@@ -6,10 +6,10 @@ import {
   choicesFor,
   choicesForArea,
   choicesForPerson,
+  ending,
   GO_ON,
   HOLD_ALL,
   sending,
-  takingBack,
 } from "./choices.js";
 import { askFirst } from "./confirmation.js";
 import { showBadges, showPersons } from "./crew.js";
@@ -23,12 +23,13 @@ import { placeOf } from "./map/scene.js";
 import { MaydayBanner } from "./mayday.js";
 import { Menu } from "./menu.js";
 import { note } from "./notes.js";
-import { showFacts, showInstructions, showPeers } from "./panel.js";
+import { showFacts, showPeers } from "./panel.js";
 import { setPlaying, showPlayer } from "./player.js";
 import { Questions } from "./questions.js";
 import { Revisions } from "./revisions.js";
 import { showRoute } from "./route.js";
 import { Stack } from "./stack.js";
+import { OrderedAreas, showOrders } from "./standing_orders.js";
 import { StoreyChoice } from "./storey_choice.js";
 import { Strip } from "./strip.js";
 import { Talk } from "./talk/talk.js";
@@ -75,6 +76,7 @@ export class OperatorConsole {
   stack = new Stack(part("storeys"), (storey) => this.chooseStorey(storey));
   storeys = new StoreyChoice();
   revisions = new Revisions();
+  ordered = new OrderedAreas();
   questions = new Questions(
     part("asking"),
     (choice) => this.choose(choice),
@@ -227,7 +229,7 @@ export class OperatorConsole {
         points: this.history.trail(place, time_s - (own ? PERSON_TRAIL_S : ROBOT_TRAIL_S), time_s, hasStoreys),
       };
     });
-    this.chart.setAreas(this.revisions.at(time_s));
+    this.chart.setAreas(this.ordered.add(this.revisions.at(time_s), moment.chain));
     this.chart.show(moment, trails, still);
     this.followStorey();
   }
@@ -291,16 +293,14 @@ export class OperatorConsole {
     part("area").ariaPressed = String(this.chart.marking);
     this.hint(this.hintText());
     if (!latest || !shown) return;
-    const given = latest.chain?.instructions ?? [];
-    /** @type {HTMLButtonElement} */ (part("go-on")).disabled = given.every((order) => order.robot || order.agent);
+    const isFree = latest.chain?.instructions.every((order) => order.robot || order.agent); // unknown without a report
+    /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree ?? false;
     const { rooms } = this.chart;
     showFacts(part("facts"), shown, this.ledFor(shown), building);
     showAttention(part("alarms"), shown, past ? judge(past, 0) : now, this.mayday.callers);
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
-    showInstructions(part("standing"), shown.chain?.instructions ?? [], rooms, (order) =>
-      this.choose(takingBack(order)),
-    );
+    showOrders(part("standing"), shown, rooms, (standing) => this.choose(ending(standing)));
     const pick = (/** @type {Peer} */ peer, /** @type {HTMLElement} */ button) => {
       const box = button.getBoundingClientRect();
       this.tap(null, peer, [box.left, box.bottom - 10]);
@@ -467,7 +467,7 @@ export class OperatorConsole {
       part("text").focus();
     }
     this.sends = sends ?? null;
-    if (wish) note(part("notes"), label, this.feed.ask(wish));
+    if (wish) note(part("notes"), label, (waits) => this.feed.ask(wish, waits));
     this.write();
   }
 

@@ -70,7 +70,7 @@ export class Feed {
     this.#socket = socket.onmessage = socket.onclose = null;
     this.isOpen = false;
     socket.close();
-    for (const id of [...this.#open.keys()]) this.#giveUp(id, "the connection broke before an answer came");
+    for (const id of [...this.#open.keys()]) this.#giveUp(id, "the connection broke before an answer came", "unknown");
     this.changed(false);
     this.#polls = !this.#hasWebSocket && !(socket instanceof PolledSocket);
     setTimeout(() => this.connect(), this.#polls ? 0 : this.#again_ms);
@@ -80,21 +80,23 @@ export class Feed {
   /**
    * Ask something of the team.
    * @param {Wish} wish
+   * @param {(answer: Answer) => void} waits is called with each answer that another one follows
    * @returns {Promise<Answer>}
    */
-  ask(wish) {
-    return this.request({ kind: "ask", ...wish });
+  ask(wish, waits) {
+    return this.request({ kind: "ask", ...wish }, waits);
   }
 
   /**
    * Send something that the server answers.
    * @param {object} message
+   * @param {(answer: Answer) => void} [waits] as for `ask`
    * @returns {Promise<Answer>}
    */
-  request(message) {
+  request(message, waits) {
     const id = ++this.#asked;
     return new Promise((resolve) => {
-      this.#open.set(id, resolve);
+      this.#open.set(id, (answer) => (answer.doubt === "waiting" ? waits?.(answer) : resolve(answer)));
       if (!this.#send({ ...message, id })) this.#giveUp(id, "there is no connection to the console");
     });
   }
@@ -127,14 +129,14 @@ export class Feed {
     else this.take(frame);
   }
 
-  /** @param {number} id @param {string} text */
-  #giveUp(id, text) {
-    this.#answer({ kind: "answer", id, accepted: false, text, unanswered: true });
+  /** @param {number} id @param {string} text @param {Answer["doubt"]} [doubt] */
+  #giveUp(id, text, doubt) {
+    this.#answer({ kind: "answer", id, accepted: false, text, doubt, unanswered: true });
   }
 
   /** @param {Answer} answer */
   #answer(answer) {
     this.#open.get(answer.id)?.(answer);
-    this.#open.delete(answer.id);
+    if (answer.doubt !== "waiting") this.#open.delete(answer.id);
   }
 }

@@ -5,11 +5,11 @@ import { describeDriving, escortOf } from "./driving.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { describeWhere } from "./whereabouts.js";
-import { ADVICE, instruction, lasting, MODES, sentence, shortened, within } from "./words.js";
+import { ADVICE, lasting, MODES, shortened, within } from "./words.js";
 
 /** @import {Building} from "./building.js" */
 /** @import {Rooms} from "./rooms.js" */
-/** @import {Instruction, Moment, Peer, Person} from "./types.js" */
+/** @import {Moment, Peer, Person} from "./types.js" */
 
 /**
  * Let a long name go on in the next line after `_`.
@@ -80,27 +80,6 @@ export function showFacts(list, moment, led_s, building) {
       ["span", value],
       ["small", more],
     ]);
-  });
-}
-
-/**
- * @param {HTMLElement} section
- * @param {Instruction[]} instructions
- * @param {Rooms} rooms
- * @param {(order: Instruction) => void} takeBack
- */
-export function showInstructions(section, instructions, rooms, takeBack) {
-  section.hidden = !instructions.length;
-  const list = /** @type {HTMLElement} */ (section.querySelector("ul"));
-  const inWords = (/** @type {Instruction} */ order) =>
-    instruction(order, order.place ? rooms.describe(order.place) : "");
-  keep(list, instructions, inWords, (entry, order) => {
-    if (entry.children.length) return;
-    const [words, button] = [document.createElement("span"), document.createElement("button")];
-    words.textContent = sentence(inWords(order)).slice(0, -1);
-    button.textContent = "Take back";
-    button.onclick = () => takeBack(order);
-    entry.append(words, button);
   });
 }
 

@@ -85,10 +85,19 @@ export interface RevisionFrame {
 }
 
 export interface Instruction {
-  what: "hold" | "go" | "leave" | "meet" | "go_on" | "prefer" | "mayday" | "free";
+  what: "hold" | "go" | "leave" | "meet" | "go_on" | "prefer" | "mayday" | "free" | "close";
   robot: string | null;
   place: Point | null;
   agent?: string | null;
+}
+
+export interface OrderInForce {
+  order: Instruction;
+  /** The orders behind it, which taking it back ends. */
+  ids: string[];
+  unconfirmed?: string[];
+  /** The polygon of a `close`. */
+  area?: Point[];
 }
 
 export interface Heartbeat {
@@ -182,6 +191,7 @@ export interface Chain {
   since_s: number;
   links: ChainLink[];
   instructions: Instruction[];
+  orders?: OrderInForce[];
   last_place: Point | null;
   last_place_s: number | null;
   /** Empty without a crew. */
@@ -280,6 +290,10 @@ export interface Answer {
   id: number;
   accepted: boolean;
   text: string;
+  /** Why an order is neither accepted nor refused. After `waiting`, another answer follows. */
+  doubt?: "waiting" | "partly" | "unknown" | null;
+  /** Who has confirmed an order, and who has not. */
+  who?: string;
   /** Whether the page has made this answer up, because there is no connection. */
   unanswered?: boolean;
 }
@@ -352,6 +366,8 @@ export interface Wish {
   area?: Point[];
   /** Whether the order opens only the plan's walls that scanners see through. */
   only_seen?: boolean;
+  /** The ids of the orders that the order ends. */
+  ends?: string[];
   goal?: { position: Point; agent?: string };
   fault?: Fault;
 }

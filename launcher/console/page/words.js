@@ -92,6 +92,7 @@ export function instruction({ what, robot, agent }, there) {
     prefer: `${who}: is kept first`,
     mayday: `${who}: is kept first, after a mayday`,
     meet: `meet the person at ${there}`,
+    close: `closed: the area at ${there}`,
     go_on: `${who}: go on`,
   }[what];
 }
