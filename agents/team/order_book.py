@@ -58,7 +58,7 @@ class OrderBook:
         ledger = self.ledger
         listed = [(one.instruction, one.entry, ledger.live(one.entry.subject)) for one in ledger.standing]
         closes = [one for one in ledger.about(AREAS) if one.order.what == "close" and not one.done]
-        closes = [one for one in closes if all(ender.order.area != one.order.area for ender in ledger.enders_of(one))]
+        closes = [one for one in closes if not ledger.enders_of(one)]
         listed += ((Instruction(what="close"), one, [one]) for one in closes[-LISTED_AREAS:])
         return tuple(
             OrderInForce(

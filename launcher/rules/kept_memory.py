@@ -11,6 +11,7 @@ from typing import Any, Final, TypeAlias
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from protocol.election.roster import Roster
+from protocol.orders.ledger import Ledger
 
 OURS: Final = ("agents.", "protocol.", "estimation.")
 """Objects of these packages are looked into; maps, arrays and the rest of the world are not the mind's."""
@@ -18,8 +19,9 @@ OURS: Final = ("agents.", "protocol.", "estimation.")
 PLAIN: Final = frozenset({str, bytes, int, float, bool, type(None)})
 """Types in which nothing is kept."""
 
-SHARED: Final = (Mission, Roster, Casting)
-"""What all peers of a simulation have in common; of planners a mind keeps but a way to ask for them."""
+SHARED: Final = (Mission, Roster, Casting, Ledger)
+"""What all peers of a simulation have in common; of planners a mind keeps but a way to ask for them.
+The ledger of orders has limits of its own."""
 
 Look: TypeAlias = Callable[[Any], Iterable[Any]]
 

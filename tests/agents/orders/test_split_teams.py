@@ -11,6 +11,7 @@ from agents.leading.operator_desk import OperatorDesk
 from agents.mapping.areas import area_of
 from agents.mapping.team_map import TeamMap
 from agents.mission import brief
+from agents.orders.objections import MOST_AREA_ORDERS
 from planning.radio.radio_model import RadioModel
 from protocol.election.promises import add_instructions, encode_promise, read_instructions
 from protocol.messages import Authority, Instructed, Instruction, Term
@@ -93,7 +94,9 @@ def test_a_closed_area_binds_without_a_leader_becomes_a_revision_and_stays_open_
     team.heal().run(3.0)
     assert all(team.peers[voter].part(TeamMap).revised.areas for voter in VOTERS) and not team.chain.orders
     team.split("base", "robot1").run(1.5)
-    assert team.order("open", area=CORRIDOR, for_s=2.0).confirmed == VOTERS[:2]
+    assert team.order("close", area=((9.0, 1.0), (10.0, 1.0), (10.0, 2.0)), for_s=2.0).confirmed == VOTERS[:2]
+    assert team.order("open", area=((5.0, -2.0), (11.0, -2.0), (11.0, 5.0), (5.0, 5.0)), for_s=2.0).confirmed
+    assert not team.chain.orders
     assert [is_open(team, voter) for voter in VOTERS] == [True, True, False, False, False]
     team.heal().run(3.0)
     assert not any(team.tables(voter).corrections.areas for voter in VOTERS), "and no wall has gone with it"
@@ -120,6 +123,14 @@ def test_a_voter_puts_areas_of_its_own_on_top_of_each_revision_and_publishes_non
         ["closed", "obstacle"],
         ["closed"],
     ]
+
+
+def test_a_run_refuses_areas_beyond_its_limit_and_still_opens_and_holds(monkeypatch):
+    monkeypatch.setitem(MOST_AREA_ORDERS, "close", 1)
+    team = SplitTeam(robots=ROBOTS[:2]).run(1.0)
+    assert team.order("close", area=CORRIDOR, for_s=0.5).confirmed
+    assert "no further 'close'" in team.order("close", area=CORRIDOR).reason
+    assert team.order("open", area=CORRIDOR, for_s=0.5).confirmed and team.order("hold").accepted
 
 
 def test_a_voter_without_a_term_notes_that_a_freed_robot_is_back():
