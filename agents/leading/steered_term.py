@@ -75,8 +75,7 @@ class SteeredTerm(TermOfOffice):
         self._desk.note_return(self._states)
         if self._desk.standing != self._instructions:
             self._instructions, self._urgent, self._order_at_s = self._desk.standing, True, now_s
-        tracker, revision = self._requests.tracker, self._requests.world.revision
-        facts = self._available(now_s), self._silences.news(now_s), tracker.goal(), revision
+        facts = self._available(now_s), self._silences.news(now_s), self._requests.tracker.goal(), self._requests.world
         self._facts, self._urgent = facts, self._urgent or facts != self._facts
         self._mind_tree(now_s)
         if now_s >= self._order_at_s - EARLY_S:
