@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 import shapely
@@ -84,9 +84,7 @@ def revise(
         news: what has been learned since.
         now_s: the present time.
     """
-    known = _draw(before.areas) if tiles is None else dict(tiles)
-    for index, cells in news.seen:
-        known[index] = np.where(cells == UNKNOWN, known.get(index, cells), cells)
+    known = _add_cells(before.areas, tiles, news.seen)
     areas = [*(area for area in before.areas if area not in news.removed), *news.added]
     plan = atlas.plan.world.free
     if news.opened is not None:
@@ -110,6 +108,31 @@ def revise(
     except ValueError as problem:
         return Revised(known, refusal=str(problem))
     return Revised(known, tables)
+
+
+class FoundThings(NamedTuple):
+    """What :func:`find_things` answers."""
+
+    things: list[MapArea]
+    tiles: Tiles
+
+
+def find_things(
+    plan: Environment, areas: Sequence[MapArea], tiles: Tiles | None, seen: Sequence[tuple[Index, Int8s]]
+) -> FoundThings:
+    """The obstacles of a map with some areas, after some more tiles. The other arguments are as for :func:`revise`."""
+    known = _add_cells(areas, tiles, seen)
+    revised = _with_things(plan, [*areas], known, {index for index, _ in seen})
+    return FoundThings([area for area in revised if area.kind in ("obstacle", "thin")], known)
+
+
+def _add_cells(
+    areas: Sequence[MapArea], tiles: Tiles | None, seen: Sequence[tuple[Index, Int8s]]
+) -> dict[Index, Int8s]:
+    known = _draw(areas) if tiles is None else dict(tiles)
+    for index, cells in seen:
+        known[index] = np.where(cells == UNKNOWN, known.get(index, cells), cells)
+    return known
 
 
 def _with_floor(plan: Environment, areas: list[MapArea], tiles: Tiles, changed: Collection[Index]) -> list[MapArea]:

@@ -20,6 +20,7 @@ from agents.leading.request_maker import RequestMaker
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_maker import MapMaker
 from agents.mapping.map_tables import Atlas, MapTables
+from agents.mapping.part_map import PartMap
 from agents.mapping.surveyor import Surveyor
 from agents.mapping.team_map import TeamMap
 from agents.mind import Part
@@ -52,7 +53,7 @@ from agents.tracking.crew_tracker import CrewTracker
 from agents.tracking.tracker import RangedTracker
 from planning.links.link_model import LinkModel
 from planning.world.start_floor import has_plan
-from protocol.messages import GroundReport, Instruction, Point
+from protocol.messages import GroundReport, Instruction, MapObservation, Point
 from protocol.orders.notary import NO_RUN, Notary
 
 if TYPE_CHECKING:
@@ -150,6 +151,7 @@ class VoterBuilder:
         self.direction = direction = Direction(
             team, allegiance, orders, self.silences, now_s, drives_in_parts=briefing.drives_in_parts
         )
+        self.part_map = PartMap(self.team_map, direction)
         self.knowing: list[Part] = [allegiance, orders, reports]
         self.knowing += [self.team_map, self.silences, direction] if self.steers else []
         self.knowing += [part for one in senses.values() for part in one.parts]
@@ -240,7 +242,11 @@ class VoterBuilder:
         )  # fmt: skip
         robot = SteeredRobot(own, rates, name, seat, self.direction, orders, lambda: self.team_map.revision, self.now_s)
         bodies = KnownBodies(team, rates, radio, name, self.reports, [one.located for one in self.senses.values()])
-        return robot, Surveyor(own, self.tables, bodies, seat.scans, robot, partial(self.map_maker.observe, name))
+        return robot, Surveyor(own, self.tables, bodies, seat.scans, robot, self._observe)
+
+    def _observe(self, observation: MapObservation, now_s: float) -> None:
+        self.map_maker.observe(self.allegiance.name, observation, now_s)
+        self.part_map.observe(observation)
 
     def tree(self) -> TeamTree:
         """The component that agrees with the others on the team's tree. Call :meth:`moving` first."""
@@ -284,7 +290,10 @@ class VoterBuilder:
         parts += [leadership, *self._telling(leadership), *self._choosing_radios()]
         building = tables().world.free.building
         if self.held is not None and briefing.drives_in_parts:
-            parts.append(PartDesk(team, briefing.rates, self.direction, self.held, self.own_ground, building))
+            parts += [
+                self.part_map,
+                PartDesk(team, briefing.rates, self.direction, self.held, self.own_ground, building),
+            ]
         elif self.held is not None:
             parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground, building))
         return parts

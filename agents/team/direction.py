@@ -21,7 +21,7 @@ from agents.role import Effect, Event, Heard, Publish, Record
 from agents.team.allegiance import Allegiance
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
-from protocol.messages import ActingTasks, DeploymentOrder, Gap, RobotTask, Term
+from protocol.messages import ActingTasks, DeploymentOrder, Gap, MapArea, RobotTask, Term
 
 EXPIRES_S: Final = 2.0
 """Where a team may drive in parts, tasks count for so long after they have arrived."""
@@ -48,6 +48,8 @@ class Directive(NamedTuple):
     gap: Gap | None
     given_s: float
     """When they arrived."""
+    areas: tuple[MapArea, ...] = ()
+    """The obstacles that an acting leader's part has found."""
 
 
 class _Offer(NamedTuple):
@@ -80,6 +82,8 @@ class Direction:
         drives_in_parts: bool,
     ) -> None:  # fmt: skip
         self.drives_in_parts, self.acts = drives_in_parts, False
+        self.areas: tuple[MapArea, ...] = ()
+        """The obstacles that go out with this voter's tasks (:mod:`agents.mapping.part_map`)."""
         self._allegiance, self._orders, self._silences = allegiance, orders, silences
         self._voters, self._base = team.voters.voters, team.base
         self._own = Term(epoch=0, leader=allegiance.name, incarnation=allegiance.incarnation)
@@ -163,7 +167,9 @@ class Direction:
                 return
         since_s = before.since_s if before is not None and self._is_offered(term.leader, now_s) else now_s
         given_s = now_s if self._own.leader in said.members else -math.inf
-        self._offers[term.leader] = _Offer(Directive(term, said.tasks, said.gap, given_s), said.sequence, since_s)
+        self._offers[term.leader] = _Offer(
+            Directive(term, said.tasks, said.gap, given_s, said.areas), said.sequence, since_s
+        )
 
     def _is_offered(self, voter: str, now_s: float) -> bool:
         return voter in self._offers and now_s < self._offers[voter].directive.given_s + KEPT_S
@@ -190,7 +196,7 @@ class Direction:
 
     def _say(self, members: tuple[str, ...], tasks: tuple[RobotTask, ...], gap: Gap | None) -> ActingTasks:
         self._sequence += 1
-        return ActingTasks(sequence=self._sequence, members=members, tasks=tasks, gap=gap)
+        return ActingTasks(sequence=self._sequence, members=members, tasks=tasks, gap=gap, areas=self.areas)
 
 
 def _is_same(one: Term, other: Term) -> bool:

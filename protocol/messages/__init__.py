@@ -4,7 +4,7 @@ Start with :mod:`protocol.messages.envelope`, which defines what all messages sh
 bodies of one subject. This package exports everything.
 """
 
-from protocol.messages.acting import ActingGrants, ActingTasks
+from protocol.messages.acting import MOST_PART_AREAS, ActingGrants, ActingTasks
 from protocol.messages.batteries import BatteryReport, Duty, ReliefReport, RobotDuty
 from protocol.messages.bodies import (
     BODY_MESSAGES,
@@ -180,6 +180,7 @@ __all__ = [
     "MAXIMUM_PAYLOAD_BYTES",
     "MOST_AREAS",
     "MOST_ENDED",
+    "MOST_PART_AREAS",
     "MOST_RAYS",
     "MOST_SENT",
     "MOST_SIGNED_BYTES",

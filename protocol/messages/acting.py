@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Final
 
 import msgspec
 
 from protocol.messages.gaps import Gap
 from protocol.messages.ground import Holding
 from protocol.messages.leading import Authority
+from protocol.messages.mapping import MapArea
 from protocol.messages.moving import RobotTask
 from protocol.messages.wire_types import Count, MessageBody, Name
+
+MOST_PART_AREAS: Final = 24
 
 
 class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
@@ -27,6 +30,8 @@ class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
     tasks: Annotated[tuple[RobotTask, ...], msgspec.Meta(max_length=64)] = ()
     """By falling right of way. A member without a task holds."""
     gap: Gap | None = None
+    areas: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_PART_AREAS)] = ()
+    """Obstacles that the part has found, and that the sender's revision of the map lacks."""
 
 
 class ActingGrants(MessageBody, frozen=True, kw_only=True, tag="acting_grants"):

@@ -1,0 +1,87 @@
+"""The obstacles that a part without a leader has found, such as a door that has shut. They become no revision.
+
+The acting leader makes them of its members' tiles, and sends them with its tasks. Every member puts them on top of the
+last revision. Once a leader is elected, the robots tell it the same tiles, and the part's own obstacles end.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from typing import Final
+
+from agents.mapping.map_maker import MOST_SEEN, PERIOD_S
+from agents.mapping.revising import FoundThings, find_things
+from agents.mapping.team_map import TeamMap
+from agents.mapping.tile_message import unpack_tile
+from agents.role import Compute, Effect, Event, Heard, JobDone
+from agents.team.direction import Direction
+from planning.arrays import Int8s
+from planning.mapping.raster import Index, Tiles
+from protocol.messages import MOST_PART_AREAS, MapArea, MapObservation
+
+FINDING: Final = "finding the part's obstacles"
+"""Name of the job beside the control loop."""
+
+OUTLASTS_S: Final = 4.0
+"""A part's obstacles stay for so long under a leader, until its revisions have them."""
+
+
+class PartMap:
+    """Keeps the obstacles of this voter's part in its map.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        team_map: holds the map.
+        direction: says whether this voter acts, and carries the obstacles.
+    """
+
+    hears = frozenset({"map_observation"})
+    next_s = math.inf
+
+    def __init__(self, team_map: TeamMap, direction: Direction) -> None:
+        self._map, self._direction = team_map, direction
+        self._areas: tuple[MapArea, ...] = ()
+        self._seen: list[tuple[Index, Int8s]] = []
+        self._tiles: Tiles | None = None
+        self._finds_s = -math.inf
+        """When the next job may begin; infinite while one runs."""
+        self._unled_s = -math.inf
+
+    def observe(self, observation: MapObservation) -> None:
+        """Take an observation of a robot, which may be this one."""
+        if self._direction.acts:
+            tiles = (((one.column, one.row), unpack_tile(one)) for one in observation.tiles)
+            self._seen = [*self._seen, *((index, cells) for index, cells in tiles if cells is not None)][-MOST_SEEN:]
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Follow the acting leader's obstacles, or find them."""
+        direction, last = self._direction, self._direction.last
+        if isinstance(event, Heard) and isinstance(event.envelope.body, MapObservation):
+            self.observe(event.envelope.body)
+        elif isinstance(event, JobDone) and event.job == FINDING:
+            self._finds_s = now_s + PERIOD_S
+            if direction.acts and not event.failure:
+                found: FoundThings = event.result
+                self._tiles = found.tiles
+                self._use([one for one in found.things if one not in self._map.revised.areas][-MOST_PART_AREAS:])
+        if not direction.acts:
+            self._tiles = None
+            if last is not None and not last.term.epoch:
+                self._use(last.areas)
+            elif self._areas and now_s > self._unled_s + OUTLASTS_S:
+                self._use(())
+        if direction.acts or (last is not None and not last.term.epoch):
+            self._unled_s = now_s
+        if not (direction.acts and self._seen and now_s >= self._finds_s):
+            return ()
+        seen, self._seen, self._finds_s = self._seen, [], math.inf
+        areas = (*self._map.revised.areas, *self._areas)
+        return (Compute(FINDING, find_things, (self._map.atlas.plan.world.free, areas, self._tiles, seen)),)
+
+    def _use(self, areas: Iterable[MapArea]) -> None:
+        # Another peer may have said anything, and only an obstacle makes nobody bolder.
+        if (things := tuple(one for one in areas if one.kind in ("obstacle", "thin"))) != self._areas:
+            self._areas = self._direction.areas = things
+            self._map.add(things)
