@@ -98,7 +98,7 @@ class Silences:
         """Take what the scanner of a member shows, which may be this voter."""
         for sighting in sightings:
             if (voter := self._voters.get(sighting.robot)) is not None and now_s > voter.heard_s + self.silent_s:
-                before, position = voter.sighting and voter.sighting.position, sighting.position
+                before, position = None if voter.sighting is None else voter.sighting.position, sighting.position
                 # Noise must not move an obstacle, or all paths round it are worked out again.
                 if before is None or position is None or math.dist(before, position) > MOVED_M:
                     voter.sighting = sighting
