@@ -42,6 +42,12 @@ class Doors(NamedTuple):
     depths_m: Floats
     """(d,): the thickness of its wall."""
 
+    def gaps(self, beside_m: float) -> Floats:
+        """The capsules (d, 5) from jamb to jamb that reach so far from either side of the wall."""
+        radii_m = 0.5 * self.depths_m + beside_m
+        along = np.maximum(0.5 * self.widths_m - radii_m, 0.0)[:, None] * self.across
+        return np.column_stack([self.middles - along, self.middles + along, radii_m])
+
     def lanes(self, wider_m: float) -> Floats:
         """The capsules (d, 5) on which one walks through each, with so much more room on either side."""
         along = (0.5 * self.depths_m + LANE_M)[:, None] * self.across[:, ::-1] * (-1.0, 1.0)

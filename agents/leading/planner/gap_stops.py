@@ -34,6 +34,9 @@ KEPT: Final = 0.85
 LACKING_S2, SHORT_S2_M = 1e6, 1e3
 """A chain that does not reach its end pays so much for each link that it lacks, and for each metre."""
 
+_AROUND: Final = np.array([(0.35 * x, 0.35 * y) for x in range(-6, 7) for y in range(-6, 7) if 1 < x * x + y * y <= 36])
+"""Metres."""
+
 
 class GapChain(NamedTuple):
     """Some robots at their posts. Positions are metres in the map frame."""
@@ -64,7 +67,9 @@ class GapStops:
 
     def __init__(self, roadmap: Roadmap, request: PlanRequest, heard: Sequence[Point], others: Sequence[Point]) -> None:
         self._roadmap, self._request, graph, links = roadmap, request, roadmap.graph, request.links
-        self._rows = {place: row for row, place in enumerate(dict.fromkeys([*heard, *others]))}
+        self._rows = {
+            place: row for row, place in enumerate(dict.fromkeys([*heard, *others, *_around_missed(roadmap, request)]))
+        }
         self._own = own = pulled_inside(links.sight, [*self._rows])
         self._places = [*self._rows, *((x, y) for x, y in graph.positions.tolist())]
         stops, count = np.vstack([own, graph.positions]), len(own)
@@ -78,8 +83,8 @@ class GapStops:
         members = len(set(heard))
         direct[:members, :members] |= self._weak.matrix(own[:members])
         self._linked = links.add_routers(direct, stops, stops)
-        self._stops, lanes = stops, find_doors(request.world.likely).lanes(0.0)
-        self._door_s2 = DOOR_S2 * _within(stops, lanes, 0.0)
+        self._stops, doors = stops, find_doors(request.world.likely).gaps(roadmap.apart_m)
+        self._door_s2 = DOOR_S2 * _within(stops, doors, 0.0)
         self._drives_s = cache(self._find_drives_s)
 
     def joined(self, first: Point, others: Mapping[str, Point]) -> list[str]:
@@ -174,6 +179,13 @@ class GapStops:
         drives_s = lengths_m / kind.speed_m_s + SETS_OFF_S
         drives_s[self._rows[position]] = 0.0
         return drives_s
+
+
+def _around_missed(roadmap: Roadmap, request: PlanRequest) -> list[Point]:
+    """A fine grid around the latest robots that are missed. No placement may have the links that they had."""
+    missed = sorted((one for one in request.unheard.values() if one.missed_from), key=lambda one: -one.heard_s)
+    points = np.concatenate([_AROUND[:0], *(one.position + _AROUND for one in missed[:2])])
+    return [(x, y) for x, y in points[roadmap.graph.free.contains(points)].tolist()]
 
 
 def _within(points: Floats, capsules: Floats, margin_m: float) -> Bools:

@@ -12,6 +12,7 @@ from agents.policies.foresight.look_ahead import LookAhead
 from agents.policies.foresight.ranging_term import RangingPost
 from agents.policies.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
 from agents.policies.foresight.spread_term import RangingSpread
+from agents.policies.foresight.standby_terms import InDoor, Standby
 from agents.policies.foresight.trunk import TrunkPost
 
 COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
@@ -23,6 +24,8 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     CornerLag,
     OffItinerary,
     SecondChain,
+    Standby,
+    InDoor,
     LookAhead,
     RangingPost,
     RangingSpread,

@@ -1,0 +1,67 @@
+"""Cost terms that keep the team ready for the death of a relay."""
+
+from __future__ import annotations
+
+import numpy as np
+
+from agents.policies.foresight.constants import FORESIGHT_COSTS
+from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.moves import RobotMoves
+from agents.policies.foresight.scene import MoveScene
+from planning.arrays import Bools, Floats
+from planning.mapping.moved_hits import find_clear
+from planning.world.doorways import find_doors
+
+
+class Standby(CostTerm):
+    """For a spare: how long the worst gap would last, if one relay of the standing chain died after the move."""
+
+    name = "standby"
+    scope = "branch"
+
+    def __init__(self, scene: MoveScene) -> None:
+        super().__init__(scene)
+        spares = [scene.moves[row] for row in scene.rows if row not in scene.team.relays and row not in scene.homeward]
+        bridges = _find_bridges(scene) if spares else []
+        self._needs_s = {
+            spare.row: np.sqrt(np.column_stack([spare.efforts_s2[:, stops].min(axis=1) for stops in bridges]))
+            for spare in spares
+            if bridges
+        }
+        """Row of a spare → the time (c, g) that it needs to each of g gaps after each of its moves."""
+
+    def cost(self, robot: RobotMoves) -> Floats | None:
+        """With the other spares at their goals. The other gaps count a little, so that a second spare takes these."""
+        if robot.row not in self._needs_s:
+            return None
+        others_s = [one[self.scene.moves[row].chosen] for row, one in self._needs_s.items() if row != robot.row]
+        gaps_s = np.minimum(self._needs_s[robot.row], np.min(others_s, axis=0) if others_s else np.inf)
+        gaps_s = np.minimum(gaps_s, FORESIGHT_COSTS.longest_gap_s)
+        return np.asarray(FORESIGHT_COSTS.standby * (gaps_s.max(axis=1) + gaps_s.mean(axis=1)), dtype=np.float64)
+
+
+class InDoor(CostTerm):
+    """A goal in a door. A robot that waits there blocks people, and one that dies there blocks the team."""
+
+    name = "in_door"
+
+    def __init__(self, scene: MoveScene) -> None:
+        super().__init__(scene)
+        self._gaps = find_doors(scene.network.target_links.sight).gaps(scene.model.apart_m)
+
+    def cost(self, robot: RobotMoves) -> Floats:
+        """The same for every such goal."""
+        return np.where(find_clear(robot.goals, self._gaps, 0.0), 0.0, FORESIGHT_COSTS.in_door)
+
+
+def _find_bridges(scene: MoveScene) -> list[Bools]:
+    """For each relay that the standing chain cannot do without, the stops (n,) that join its neighbours."""
+    linked, chain = scene.network.linked, scene.standing_chain.tolist()
+    sides = [*(linked[stop] for stop in chain), scene.network.reaching(scene.soon.middle[None])[:, 0]]
+    bridges = []
+    for place, stop in enumerate(chain[1:], 1):
+        stops = sides[place - 1] & sides[place + 1]
+        stops[stop] = False
+        if stops.any() and not sides[place + 1][chain[place - 1]]:
+            bridges.append(stops)
+    return bridges
