@@ -46,11 +46,13 @@ class PlanMemory:
     """The dictionary that a policy may write to (:attr:`agents.policies.policy.Situation.notes`)."""
     search_maps: Mapping[str, SearchMap] = field(default_factory=dict)
     """Person → what the team knows from silence. A person who is ranged, or announces a path, has no entry."""
+    closing: Mapping[str, tuple[Mapping[str, Point], Point]] = field(default_factory=dict)
+    """Person → the posts with which their gap is being closed, and the position beyond it that these reach."""
 
     @property
     def on_another_map(self) -> PlanMemory:
         """What still holds when the map has been revised. The rest refers to other tables."""
-        return PlanMemory(self.search_map, search_maps=self.search_maps)
+        return PlanMemory(self.search_map, search_maps=self.search_maps, closing=self.closing)
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)

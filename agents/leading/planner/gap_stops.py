@@ -17,6 +17,7 @@ from planning.arrays import Bools, Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.mapping.moved_hits import find_clear
 from planning.placements.wider_placements import WiderPlacements
+from planning.plane import step_m
 from planning.trees.quickest_chain import quickest_chain
 from planning.trees.relays import count_links
 from planning.world.doorways import find_doors
@@ -27,6 +28,9 @@ SETS_OFF_S: Final = 0.8
 
 RELAY_S2, DOOR_S2 = 1.0, 9.0
 """One more robot in a chain costs so many square seconds, and a post in a door so many more."""
+
+THERE_M: Final = 0.3
+"""A robot that is so near to its post has taken it."""
 
 KEPT: Final = 0.85
 """The post that a robot already has counts as this share of its distance, so that it does not waver."""
@@ -128,6 +132,12 @@ class GapStops:
             self.nearest(self._places[stop], reached or ends),
             bool(reached),
         )
+
+    def resume(self, posts: Mapping[str, Point], end: Point, robots: Mapping[str, Point]) -> GapChain:
+        """A chain that was whole when it was planned, with the times that some robots at these positions still need."""
+        drives_s = {name: self._drives_s(name, robots[name]).item(self._rows[post]) for name, post in posts.items()}
+        drives_s = {name: time_s for name, time_s in drives_s.items() if step_m(robots[name], posts[name]) > THERE_M}
+        return GapChain(dict(posts), drives_s, end, True)
 
     def nearest_link(
         self, robot: str, position: Point, ends: Sequence[Point], taken: Collection[Point], within_m: float

@@ -26,11 +26,12 @@ from typing import Final, NamedTuple
 
 from msgspec import structs
 
-from agents.leading.planner.gap_stops import GapChain, GapStops
+from agents.leading.planner.gap_stops import THERE_M, GapChain, GapStops
 from agents.leading.planner.tasks import choose_escort
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.tracking.target import Target
+from planning.plane import step_m
 from protocol.messages import Gap, Point, RobotTask, SilentRobot
 
 TOGETHER_S: Final = 1.5
@@ -48,7 +49,11 @@ QUICK_S, QUICKER = 6.0, 0.6
 EARLY_S: Final = 2.5
 """A relay sets off so much earlier than it needs to."""
 
-THERE_M: Final = 0.5
+RESUMES_S: Final = 3.0
+"""Robots that are on their way go on, if a chain that also reaches the person would take so much longer."""
+
+NEAR_M: Final = 6.0
+"""A robot on its way to the gap becomes an escort only if the person is so near."""
 
 AT_BASE_M: Final = 3.0
 """A base station that is missed from so near has failed. Until then a door may have shut on the link."""
@@ -59,6 +64,8 @@ class Mending(NamedTuple):
 
     tasks: tuple[RobotTask, ...]
     gap: Gap
+    closing: Mapping[str, tuple[Mapping[str, Point], Point]]
+    """For the next request's memory."""
 
 
 class _Side(NamedTuple):
@@ -89,6 +96,7 @@ class _Mender:
         self._free = {name: at for name, at in robots.items() if name not in request.homeward}
         self._relays = {one.robot for one in (() if request.previous is None else request.previous.relays)}
         self._posts: dict[str, Point] = {}
+        self._closing: dict[str, tuple[Mapping[str, Point], Point]] = {}
         self._escorts: dict[str, RobotTask] = {}
 
     def mend(self) -> Mending | None:
@@ -146,7 +154,9 @@ class _Mender:
     def _escort(self, person: Target) -> Point:
         """Give a person of this side an escort. Returns where their chain begins."""
         assert person.position is not None
-        task = choose_escort(person, self._free, self._request, self._roadmap)
+        posted = {name for name, one in self._before.items() if one.insists}
+        robots = [name for name, at in self._free.items() if name not in posted or step_m(at, person.position) < NEAR_M]
+        task = choose_escort(person, robots, self._request, self._roadmap)
         if task is None:
             return person.position
         self._escorts[task.robot] = task
@@ -156,7 +166,8 @@ class _Mender:
         heard = [*self._robots.values(), *anchors, *([self._team.base_position] * (self._base is None))]
         kept = (one.goal for one in self._before.values() if not one.escorts)
         far = (one.position for one in self._unheard.values())
-        others = [self._team.base_position, *kept, *self._far.values(), *far]
+        closing = (at for posts, _ in self._request.memory.closing.values() for at in posts.values())
+        others = [self._team.base_position, *kept, *closing, *self._far.values(), *far]
         return GapStops(self._roadmap, self._request, heard, others)
 
     def _base_side(self, stops: GapStops) -> _Side:
@@ -187,7 +198,7 @@ class _Mender:
         return self._close(stops, person, [self._team.base_position, *self._posts.values()], other)
 
     def _close(self, stops: GapStops, person: Target, begins: Sequence[Point], other: _Side) -> Gap | None:
-        if (own := self._chain(stops, begins, other.ends, other.within_m)) is None:
+        if (own := self._choose_chain(stops, person, begins, other)) is None:
             return None
         theirs = stops.chain(other.begins, [*begins, *self._free.values()], other.robots, {})
         passed_s = self._request.time_s - max(one.heard_s for one in self._request.unheard.values())
@@ -208,7 +219,22 @@ class _Mender:
             self._take(self._chain(stops, begins, [theirs.end]))
         else:
             self._take(own)
+            self._closing |= {person.name: (own.posts, own.end)} if own.is_whole else {}
         return gap
+
+    def _choose_chain(self, stops: GapStops, person: Target, begins: Sequence[Point], other: _Side) -> GapChain | None:
+        """This side's chain. One that is begun is finished, also if the person has meanwhile walked out of its reach."""
+        own = self._chain(stops, begins, other.ends, other.within_m)
+        posts, end = self._request.memory.closing.get(person.name, ({}, None))
+        if posts and end is not None and end in other.ends and posts.keys() <= self._free.keys():
+            begun = stops.resume(posts, end, self._free)
+            if begun.takes_s < (own.takes_s - RESUMES_S if own is not None and own.is_whole else math.inf):
+                return begun
+        if own is None or own.is_whole or self._base is None or other.within_m < math.inf:
+            return own
+        # Robots that are too few are of most use at the base station's end, where its leader can add others.
+        outward = self._chain(stops, other.ends, begins)
+        return own if outward is None else outward._replace(end=own.end, is_whole=False)
 
     def _chain(
         self, stops: GapStops, begins: Sequence[Point], ends: Sequence[Point], within_m: float = math.inf
@@ -263,7 +289,7 @@ class _Mender:
             if one.missed_from
         ]
         gap = structs.replace(gap, silent=tuple(silent), agents=tuple(agents))
-        return Mending((*self._escorts.values(), *posts, *followers, *homeward, *spares), gap)
+        return Mending((*self._escorts.values(), *posts, *followers, *homeward, *spares), gap, self._closing)
 
 
 def _closed_by(gap: Gap, chain: GapChain, takes_s: float, *, is_assumed: bool) -> Gap:

@@ -93,8 +93,8 @@ class TeamPlanner:
             )
             tasks = (*mending.tasks, *ordered)
             return PlanResult(
-                request.previous or NO_PLAN, None, left_out=left_out, memory=situation.plan_request.memory, tasks=tasks,
-                paths=self._find_paths(tasks, request), gap=mending.gap,
+                request.previous or NO_PLAN, None, left_out=left_out, tasks=tasks,
+                memory=replace(situation.plan_request.memory, closing=mending.closing), paths=self._find_paths(tasks, request), gap=mending.gap,
             )  # fmt: skip
         posts = self._ask(situation)
         return replace(
@@ -105,7 +105,7 @@ class TeamPlanner:
             in_sight_s=min(
                 self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets
             ),
-            memory=replace(situation.plan_request.memory, of_policy=posts.memory),
+            memory=replace(situation.plan_request.memory, of_policy=posts.memory, closing={}),
         )
 
     def situation_of(self, request: PlanRequest) -> Situation:
