@@ -147,7 +147,7 @@ class VoterBuilder:
         )  # fmt: skip
         self.robot: Robot | SteeredRobot | None = None
         self.held: HeldGround | None = None
-        self.silences = Silences(team, briefing.rates, name, self.planned_links, now_s)
+        self.silences = Silences(briefing, name, self.planned_links, now_s)
         self.direction = direction = Direction(
             team, allegiance, orders, self.silences, now_s, drives_in_parts=briefing.drives_in_parts
         )

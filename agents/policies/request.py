@@ -32,6 +32,8 @@ class Unheard(NamedTuple):
     """Positions from which it should have been heard."""
     sighting: Sighting | None = None
     """What a scanner has last shown on its ground."""
+    may_escort: str | None = None
+    """The person with whom it probably still is, since it drives on without a leader."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -14,7 +14,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.briefing import Rates, Team
+from agents.briefing import Briefing
 from agents.policies.request import Unheard
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Woken
@@ -29,6 +29,9 @@ SILENT_S, SILENT_REPORTS = 0.7, 1.4
 LOOK_S: Final = 0.2
 
 MOVED_M: Final = 0.3
+
+ESCORTS_S: Final = 20.0
+"""An unheard escort is taken to stay with its person for so long."""
 
 WINDING: Final = 1.5
 """A robot takes so much longer to its post than it would on a straight line at full speed."""
@@ -63,8 +66,7 @@ class Silences:
     It needs no wake-ups of its own: every body wakes its mind often.
 
     Args:
-        team: has the voters and their starts.
-        rates: say how often they speak.
+        briefing: has the voters, their starts, and how often they speak.
         name: of this voter.
         links: returns the links that plans rely on.
         now_s: the present time. A voter that has never been heard counts as heard then, at its start.
@@ -73,7 +75,8 @@ class Silences:
     hears = frozenset({"state", "heartbeat", "vote", "vote_request"})
     next_s = math.inf
 
-    def __init__(self, team: Team, rates: Rates, name: str, links: Callable[[], LinkModel], now_s: float) -> None:
+    def __init__(self, briefing: Briefing, name: str, links: Callable[[], LinkModel], now_s: float) -> None:
+        team, rates, self._drives_in_parts = briefing.team, briefing.rates, briefing.drives_in_parts
         self.silent_s = max(SILENT_S, SILENT_REPORTS / max(rates.control_hz, rates.heartbeat_hz))
         self._voters = {one: _Voter(team.starts[one], now_s) for one in team.voters.voters if one != name}
         self._team = team
@@ -115,7 +118,9 @@ class Silences:
             # A revision of the map may explain the silence, as by a door that has shut.
             missed = tuple(at for at in one.missed_from if _joins(links, [at], one.post or one.position) is not None)
             escorts = None if one.state is None or one.state.driving is None else one.state.driving.escorts
-            found[name] = Unheard(one.position, one.heard_s, one.post, escorts, missed, one.sighting)
+            stands = one.sighting is not None and one.sighting.position is not None
+            goes_on = escorts if self._drives_in_parts and not stands and now_s < one.heard_s + ESCORTS_S else None
+            found[name] = Unheard(one.position, one.heard_s, one.post, escorts, missed, one.sighting, goes_on)
         return found
 
     def news(self, now_s: float) -> object:

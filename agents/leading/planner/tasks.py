@@ -68,6 +68,8 @@ def make_tasks(
             continue
         if not _needs_escort(target, request) or target.name in attended:
             continue
+        if not target.ranged_by and any(one.may_escort == target.name for one in request.unheard.values()):
+            busy |= {one.robot for one in plan.relays}  # a relay that left its post would only be cut off too
         able = [
             one.robot
             for one in own.placements
