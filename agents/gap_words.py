@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from agents.wording import list_robots
 from protocol.messages import Gap
 
 CLOSING: Final = "Wait here. A robot"
@@ -24,3 +25,20 @@ def name_gap(gap: Gap) -> str:
     if gap.closers:
         return f"{cause}: {gap.closers[0]} {'should close' if gap.is_assumed else 'closes'} the gap"
     return cause
+
+
+def describe_closing(gap: Gap) -> str:
+    """Who closes a gap, and when; empty if nobody has to drive. The console's ``gap.js`` has the same words."""
+    if gap.closes_in_s is None:
+        return "the robots seem too few to close the gap" if gap.agents else ""
+    if not gap.closers:
+        return ""
+    who, left_s = list_robots(gap.closers), int(gap.closes_in_s + 0.5)
+    if gap.is_assumed:
+        return f"{who} should be closing the gap from the other side" + f", in about {left_s} s" * (left_s > 0)
+    return f"{who} close{'s' * (len(gap.closers) == 1)} the gap in about {max(left_s, 1)} s"
+
+
+def describe_gap(gap: Gap) -> str:
+    """What an operator is told of a gap: the robot that fell silent last, and who closes the gap. It may be empty."""
+    return "; ".join(filter(None, (f"{gap.silent[0].robot} is silent" if gap.silent else "", describe_closing(gap))))

@@ -18,6 +18,7 @@ from protocol.messages import (
     DeploymentOrder,
     DrivingReport,
     EstimateReport,
+    Gap,
     GoalReply,
     MapCorrections,
     Mode,
@@ -198,6 +199,17 @@ class TermChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     """When it ceased to obey the term before, likewise."""
 
 
+class Directed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="directed"):
+    """The recording voter has begun or ceased to act as a leader, or does something else about a gap in the chain."""
+
+    acts: bool
+    """Whether it acts as the leader of a part that has no elected one."""
+    gap: Gap | None = None
+    """None: it knows of none, or neither leads nor acts."""
+    posts: dict[str, Point] = {}
+    """Each of the gap's closers in its own part → where it has sent that robot."""
+
+
 class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="estimate"):
     """The recording peer's feasible set of the person, twice a second from the first range on."""
 
@@ -349,6 +361,7 @@ AnyRecord: TypeAlias = (
     | Connectivity
     | Estimate
     | TermChange
+    | Directed
     | LogLine
     | Mishap
     | TopologyChange

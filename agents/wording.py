@@ -172,6 +172,12 @@ def count_relays(number: int) -> str:
     return f"{number} relay{'' if number == 1 else 's'}"
 
 
+def list_robots(names: Sequence[str], most: int = 4) -> str:
+    """Some names in a sentence: ``robot1, robot2 and robot5``. Those that are too many are counted."""
+    named = [*names] if len(names) <= most else [*names[: most - 1], f"{len(names) - most + 1} more"]
+    return " and ".join(filter(None, (", ".join(named[:-1]), *named[-1:])))
+
+
 def building_of(rooms: Sequence[Room]) -> Building | None:
     """The building that the rooms of a map belong to; None on a single floor."""
     return getattr(rooms, "building", None)  # to import BuildingRooms would load the kernels of maps

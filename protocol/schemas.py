@@ -87,8 +87,8 @@ SPEAKERS: Final = {
     "range_base": ("base station, robots", "when another peer lacks ranges that no peer stores any more"),
     "tag_ranges": ("a person", "at `ranging.rate_hz`, if the tag measures the ranges"),
     "pressure": ("a person with a barometer, and the base station", "twice a second, in a building"),
-    "tag_radios": ("the leader", "twice a second, if the tag cannot range all radios at a time"),
-    "estimate": ("the leader; the base station while there is no leader", "twice a second"),
+    "tag_radios": ("the leader or an acting leader", "twice a second, if the tag cannot range all radios at a time"),
+    "estimate": ("the leader; without one, the base station or the acting leader of its part", "twice a second"),
     "chain": ("as for `estimate`", "twice a second, and with every change"),
     "alarm": ("as for `estimate`", "twice a second"),
     "map": ("base station", "once; later it answers queries for this key"),
@@ -101,12 +101,12 @@ SPEAKERS: Final = {
     "links": ("base station, robots", "with every change and every 1.5 s, if it measures any link"),
     "coverage": ("the leader; any voter that knows more", "every 2 s, if links are by radio"),
     "advice": (
-        "the leader; the person's peer repeats it, or gives its own",
+        "the leader or an acting leader; the person's peer repeats it, or gives its own",
         "with every change; four times a second while anybody moves, else once",
     ),
     "mayday": ("base station", "when a crew member calls for help"),
     "battery": ("robots that know their charge", "once a second"),
-    "relief": ("the leader, if a robot knows its charge", "once a second"),
+    "relief": ("the leader or an acting leader, if a robot knows its charge", "once a second"),
 }
 """Kind → its publisher, and how often it is published."""
 

@@ -30,6 +30,7 @@ from agents.peer.person_senses import PersonSenses
 from agents.policies.roadmap import Roadmap
 from agents.sensing.ranging import Ranger
 from agents.situation.advice.advisor import Advisor
+from agents.situation.gap_watch import GapWatch
 from agents.situation.situation_reports import SituationReports
 from agents.steering.driver_seat import DriverSeat, WatchedPerson
 from agents.steering.held_ground import HeldGround
@@ -39,6 +40,7 @@ from agents.team.allegiance import Allegiance
 from agents.team.base_station import BaseStation
 from agents.team.data_routes import DataRoutes
 from agents.team.direction import Direction
+from agents.team.direction_log import DirectionLog
 from agents.team.known_radio import KnownRadio
 from agents.team.latest_reports import LatestReports
 from agents.team.link_meter import LinkMeter
@@ -328,10 +330,12 @@ class VoterBuilder:
     def _telling(self, leadership: Leadership) -> list[Part]:
         """The components that tell the operator and the persons how the mission stands."""
         team, radio, attendance = self.briefing.team, self.briefing.radio, self.attendance
+        silences = self.silences if self.steers and radio.is_relayed else None
+        gaps = GapWatch(team, self.allegiance, self.orders, self.reports, self.direction, silences)
         situation = SituationReports(
             team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
-            self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform,
+            gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform,
         )  # fmt: skip
         advisors = (
             Advisor(
@@ -341,4 +345,4 @@ class VoterBuilder:
             )
             for person, one in self.senses.items()
         )  # fmt: skip
-        return [situation, *advisors]
+        return [situation, *advisors, *([DirectionLog(self.direction)] if self.steers else [])]

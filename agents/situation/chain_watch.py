@@ -135,6 +135,8 @@ class ChainWatch:
             found = self._measured(near, far, now_s)
             if found is None or ((near, far) != ends and found.rests_on != "heard"):
                 found = LinkFinding(sees[frozenset(ends)])
+            elif near not in places and far not in places:
+                found = LinkFinding(None, found.rests_on)  # it lies beyond a gap, where it may well hold
             elif found.holds and any(end != self._agent and end not in places for end in (near, far)):
                 found = LinkFinding(None, found.rests_on)  # its last report may be all that is left of a member
             findings.append(found)

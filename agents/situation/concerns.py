@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Final
 
 from agents.briefing import Rates
+from agents.gap_words import describe_closing
 from agents.mapping.areas import shape_of
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
@@ -21,10 +22,11 @@ from agents.wording import (
     describe_place,
     describe_position,
     hold_up_of,
+    list_robots,
 )
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
-from protocol.messages import DeploymentOrder, Instruction, MapArea, Plan, Point, State
+from protocol.messages import DeploymentOrder, Gap, Instruction, MapArea, Plan, Point, State
 from protocol.relaying.neighbour_table import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
@@ -42,6 +44,9 @@ DOUBT_S: Final = 20.0
 BLOCKED_S: Final = 7.0
 """A robot that says for so long that it is blocked is worth an alarm. It has then stood for about 10 s."""
 
+ACTING_S: Final = 5.0
+"""An acting leader is worth an alarm after so long: a short gap and the election after it are over by then."""
+
 MOST_NAMED: Final = 3
 """An alarm counts robots instead of naming them if there are more."""
 
@@ -58,6 +63,7 @@ def chain_concerns(
     text: str,
     rooms: Sequence[Room] = (),
     standing: Sequence[Instruction] = (),
+    gap: Gap | None = None,
 ) -> list[Concern]:
     """What is wrong between base station and person.
 
@@ -70,6 +76,7 @@ def chain_concerns(
         text: the chain in words.
         rooms: the named rooms of the map.
         standing: the operators' instructions.
+        gap: the gap that cuts the person off, if this peer plans for one.
     """
     concerns = []
     if chain.dead:
@@ -82,7 +89,10 @@ def chain_concerns(
     instructions = [one for one in standing if one.agent in (None, agent)]  # a meeting may be another person's
     # A measured link counts as broken only after some silence.
     patience_s = UNPROVEN_S if chain.by_map else UNPROVEN_S - HOLDS_S
-    if not chain.joined:
+    if chain.holds is False and gap is not None and gap.closers:
+        remedy = f"ask {agent} to wait while the team closes the gap"
+        concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
+    elif not chain.joined:
         remedy = "check that the base station is on and within network range; the robots continue without it"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
     elif chain.holds is False and last is not None:
@@ -214,15 +224,17 @@ def robot_concerns(
     lost: Collection[str],
     aside: Collection[str],
     rooms: Sequence[Room] = (),
+    gap: Gap | None = None,
 ) -> list[Concern]:
     """What is wrong with robots.
 
     Args:
         last_places: robot → where it was last; None: it has never been heard.
-        silent: robots that are not heard.
+        silent: robots that are not heard, except those that a gap has only cut off.
         lost: robots that do not know where they are.
         aside: robots that do not get on, so that the team goes on without them.
         rooms: the named rooms of the map.
+        gap: what is done about a gap in the chain; None: nothing.
     """
     concerns = []
     for robot, place in last_places.items():
@@ -231,6 +243,8 @@ def robot_concerns(
         last = "" if place is None else f"; last known position: {describe_place(place, rooms)}"
         if robot in silent:
             remedy = "check that it is on and within network range; the other robots continue without it"
+            if gap is not None and gap.closers and any(one.robot == robot for one in gap.silent[:1]):
+                last += f"; {describe_closing(gap)}"
             concerns.append(Concern("robot_silent", f"lost contact with {robot}{last}", remedy, robot))
         elif robot in lost:
             remedy = "give its localisation an initial pose, or move it to a position that it recognises"
@@ -239,6 +253,16 @@ def robot_concerns(
             remedy = "check what blocks it, and free it; the other robots drive around it"
             concerns.append(Concern("robot_stuck", f"{robot} is stuck{last}", remedy, robot))
     return concerns
+
+
+def split_concerns(speaker: str, cut_off: Sequence[str], *, drives_in_parts: bool) -> list[Concern]:
+    """One concern for all the robots that a gap has cut off from the peer that reports."""
+    if not cut_off:
+        return []
+    text = f"the team has split: no link joins {speaker} to {list_robots(cut_off)}, which may still work"
+    robots = "robots on both sides drive on" if drives_in_parts else "only a side with a majority drives on"
+    remedy = f"restore the link if the team does not; {robots}, and no order crosses the gap"
+    return [Concern("team_split", text, remedy)]
 
 
 def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) -> list[Concern]:
@@ -271,22 +295,33 @@ def floor_concerns(left_out: Mapping[str, Point], rooms: Sequence[Room] = ()) ->
     return concerns
 
 
-def voter_concerns(rates: Rates, roster: Roster, there: Set[str], *, led: bool) -> list[Concern]:
-    """What is wrong with leading, given the voters of the roster that are there."""
+def voter_concerns(
+    rates: Rates,
+    roster: Roster,
+    there: Set[str],
+    *,
+    led: bool,
+    drives_in_parts: bool = False,
+    acting: str | None = None,
+) -> list[Concern]:
+    """What is wrong with leading, given the voters of the roster that are there, and the one that acts as a leader."""
     voters, can_elect = len(roster.voters), roster.is_majority(there)
     count = f"{len(there)} of {voters} voters are reachable, and a majority is {roster.describe_votes_needed()}"
-    if not led and can_elect:
+    remedy = "restart the silent peers, or repair the network"
+    if can_elect:
         remedy = (
             "check for an overloaded machine or network, and for a full or slow disk: a vote must be written and "
             "delivered within a quarter of a second"
         )
-        return [Concern("nobody_leads", f"the team has no leader, although {count}", remedy)]
+    why = f", although {count}" if can_elect else f": {count}"
+    if drives_in_parts:  # no robot stops for lack of votes, so a narrow majority is worth no alarm
+        text = "no elected leader is heard" if acting is None else f"{acting} acts for lack of an elected leader"
+        return [] if led else [Concern("nobody_leads", text + why, f"{remedy}; the robots drive on", None, ACTING_S)]
     if not led:
-        remedy = (
-            "restart the silent peers, or repair the network; the robots hold, and retreat along their paths "
-            f"after {rates.retreat_after_s:g} s"
-        )
-        return [Concern("nobody_leads", f"the team has no leader: {count}", remedy)]
+        if can_elect:
+            return [Concern("nobody_leads", f"the team has no leader{why}", remedy)]
+        remedy += f"; robots without a leader hold, and retreat along their paths after {rates.retreat_after_s:g} s"
+        return [Concern("nobody_leads", f"no leader can be reached{why}", remedy)]  # there may be one beyond a gap
     if can_elect and len(there) < voters and not all(roster.is_majority(there - {voter}) for voter in there):
         remedy = "bring a silent peer back before another one fails"
         return [Concern("few_voters", f"if one more robot fails, no leader can be elected: {count}", remedy)]

@@ -41,3 +41,11 @@ def sum_up(persons: Sequence[PersonContact]) -> PersonContact:
         last_within_m=worst.last_within_m,
         text=text[:LONGEST],
     )
+
+
+def indispensable_to_any(persons: Sequence[PersonContact]) -> tuple[str, ...] | None:
+    """The robots and routers that some person in contact cannot do without; None: unknown, or nobody is in contact."""
+    each = [person.indispensable for person in persons if person.holds]
+    if not each or None in each:
+        return None
+    return tuple(dict.fromkeys(name for names in each for name in names or ()))

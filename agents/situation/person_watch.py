@@ -12,13 +12,14 @@ from agents.situation.agent_in_view import AgentInView, AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
 from agents.situation.concerns import chain_concerns, priority_concerns, way_concerns
+from agents.situation.indispensable import BelievedLinks
 from agents.situation.situation_words import describe_chain
 from agents.situation.whereabouts import reach_m, rooms_touched
 from agents.team.link_watch import LinkWatch
 from agents.team.team_links import LinkFinding, TeamLinks
 from agents.wording import PERSON
 from planning.links.link_model import LinkModel
-from protocol.messages import DeploymentOrder, EstimateReport, Instruction, PersonContact, Point
+from protocol.messages import DeploymentOrder, EstimateReport, Gap, Instruction, PersonContact, Point
 
 MILLIMETRES: Final = 3
 """Decimals of coordinates; more would only make messages longer."""
@@ -98,6 +99,14 @@ class PersonWatch:
             ),
         )  # fmt: skip
 
+    def find_indispensable(self, believed: BelievedLinks, now_s: float) -> tuple[str, ...] | None:
+        """The robots and routers without which the person would be out of contact; None: unknown."""
+
+        def link_of(peer: str, place: Point) -> LinkFinding:
+            return self._measured(peer, self.name, now_s) or LinkFinding(self._in_view.seen_from(peer, place, now_s))
+
+        return believed.indispensable(self._base, None if self._last is None else self._last.center, link_of)
+
     def report_estimate(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
         """The message of a region that :meth:`locate` has returned."""
         if region is None:
@@ -115,13 +124,15 @@ class PersonWatch:
         standing: Mapping[str, Point],
         instructions: Sequence[Instruction],
         now_s: float,
+        gap: Gap | None = None,
     ) -> Sequence[Concern]:
         """What is wrong with the contact, given it in words, all positions, and those of the robots that stand."""
         last, order, rooms = self._last_place(now_s), self._order, self._rooms
-        scarce = [] if order is None else priority_concerns(order, self.name)
+        own_gap = gap if gap is not None and self.name in gap.agents else None
+        scarce = [] if order is None or own_gap else priority_concerns(order, self.name)
         is_planned = order is not None and not scarce and (not order.branches or order.branch(self.name) is not None)
-        plan = self._own if is_planned else None
-        found = chain_concerns(self.chain, plan, self._called, last, places, text, rooms, instructions)
+        plan = self._own if is_planned and not own_gap else None  # the robots that close a gap follow no deployment
+        found = chain_concerns(self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap)
         found += scarce
         if self._called != PERSON:
             found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]

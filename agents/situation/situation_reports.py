@@ -1,8 +1,8 @@
 """Tells programs outside the team how the mission stands: messages ``estimate``, ``chain`` and ``alarm``.
 
-The leader speaks twice a second, and at once when a link breaks or holds again. While it hears no leader, the base
-station does: that is where operators are. It also says the ``map``, once. All voters watch, so that whoever speaks next
-knows since when everything is so.
+The leader speaks twice a second, and at once when a link breaks or holds again. Operators are at the base
+station. So while that hears no leader, the acting leader of its part speaks, or else the base station itself. It also
+says the ``map``, once. All voters watch, so that whoever speaks next knows since when everything is so.
 """
 
 from __future__ import annotations
@@ -11,15 +11,27 @@ import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final, Protocol
 
+from msgspec import structs
+
 from agents.briefing import Rates, Team
+from agents.gap_words import describe_gap
 from agents.radio import Radio
 from agents.records import LogLine
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Publish, Record, Woken
 from agents.situation.agent_in_view import AgentInView
 from agents.situation.alarm_book import AlarmBook, Concern
-from agents.situation.concerns import blocked_concerns, floor_concerns, robot_concerns, voter_concerns, wall_concerns
-from agents.situation.crew_contact import outside, sum_up
+from agents.situation.concerns import (
+    blocked_concerns,
+    floor_concerns,
+    robot_concerns,
+    split_concerns,
+    voter_concerns,
+    wall_concerns,
+)
+from agents.situation.crew_contact import indispensable_to_any, outside, sum_up
+from agents.situation.gap_watch import GapWatch
+from agents.situation.indispensable import BelievedLinks
 from agents.situation.map_report import describe_map
 from agents.situation.person_watch import PersonWatch
 from agents.situation.standstill import Standstill
@@ -29,9 +41,19 @@ from agents.team.link_watch import LinkWatch
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
 from agents.team.team_links import TeamLinks
+from agents.wording import LONGEST
 from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
-from protocol.messages import AlarmReport, ChainReport, MapArea, PersonContact, Point, State
+from protocol.messages import (
+    AlarmReport,
+    ChainReport,
+    Gap,
+    MapArea,
+    PersonContact,
+    Point,
+    State,
+    UnheardRobot,
+)
 
 LOOK_S: Final = 0.25
 """Time between two looks at the chain."""
@@ -58,15 +80,15 @@ class Leading(Protocol):
 
     @property
     def aside(self) -> Mapping[str, Point]:
-        """Robots that do not get on, and where they stand; empty unless it leads."""
+        """Robots that do not get on, and where they stand; empty unless it leads or acts."""
 
     @property
     def left_out(self) -> Mapping[str, Point]:
-        """Robots for which the map has no room where they stand, and their positions; empty unless it leads."""
+        """Robots for which the map has no room where they stand, and their positions; likewise."""
 
     @property
     def battery_concerns(self) -> Sequence[Concern]:
-        """What is wrong with batteries; empty unless it leads."""
+        """What is wrong with batteries; likewise."""
 
 
 class ReportedTables(Protocol):
@@ -96,6 +118,7 @@ class SituationReports:
         leading: this peer's own leadership.
         body: its own body, if it is a robot.
         link_watch: takes what is measured of links.
+        gaps: what this peer knows of a split team.
         now_s: the present time.
         team_links: what the peers measure of their links; None: nothing.
         is_inside: says whether a person is in the building at a time.
@@ -117,6 +140,7 @@ class SituationReports:
         leading: Leading,
         body: OwnBody | None,
         link_watch: LinkWatch,
+        gaps: GapWatch,
         now_s: float,
         team_links: TeamLinks | None = None,
         is_inside: Callable[[str, float], bool] = lambda *_: True,
@@ -129,6 +153,7 @@ class SituationReports:
         self._is_inside, self._leading, self._body = is_inside, leading, body
         self._base, self._robots = team.base, tuple(team.robots)
         self._team_links, self._changes = team_links, 0
+        self._link_watch, self._inform, self._gaps = link_watch, inform, gaps
         self._watches = {
             name: PersonWatch(
                 team, team.persons[name], lambda: inform(tables().nominal_links), one, link_watch, team_links
@@ -146,7 +171,7 @@ class SituationReports:
     @property
     def next_s(self) -> float:
         """At once if a link has come or gone, or when an alarm is due. For all else its body wakes the mind often."""
-        if self._allegiance.term is None and self._allegiance.name != self._base:
+        if self._allegiance.term is None and self._allegiance.name != self._base and not self._gaps.acts_for_base:
             return math.inf
         return self._alarm_s if self._team_links is None or self._team_links.changes == self._changes else -math.inf
 
@@ -177,13 +202,18 @@ class SituationReports:
         if not due and not changed and now_s < self._alarm_s:
             return effects
         led = self._allegiance.leads(now_s)
-        speaks = led or self._is_alone(now_s)
+        speaks = led or self._gaps.acts_for_base or self._is_alone(now_s)
         regions = {watch: watch.locate(now_s) for watch in self._inside} if speaks or self._listening.due(now_s) else {}
         epoch = 0 if self._allegiance.followed is None else self._allegiance.followed.epoch
         contacts = {watch.name: watch.report_contact(now_s) for watch in self._inside}
-        persons = [contacts.get(name) or outside(name) for name in self._watches]
-        effects += [Publish(self._report_chain(epoch, persons, led=led))] if speaks else []
-        news = self._watch_alarms(contacts, places, led=led, speaks=speaks, now_s=now_s)
+        gap = None if all(watch.chain.holds for watch in self._inside) else self._gaps.gap(now_s)
+        unheard = self._gaps.unheard(now_s)
+        if speaks:
+            for name, members in self._find_indispensable(places, now_s).items():
+                contacts[name] = structs.replace(contacts[name], indispensable=members)
+            persons = [contacts.get(name) or outside(name) for name in self._watches]
+            effects.append(Publish(self._report_chain(epoch, persons, gap, unheard, led=led)))
+        news = self._watch_alarms(contacts, places, gap, unheard, led=led, speaks=speaks, now_s=now_s)
         self._alarm_s = self._alarms.next_s
         effects += news
         if speaks and due:
@@ -196,7 +226,7 @@ class SituationReports:
 
     def _is_alone(self, now_s: float) -> bool:
         """Whether this is the base station, and nobody has led for a while, or a break has cut the leader off."""
-        if self._allegiance.name != self._base:
+        if self._allegiance.name != self._base or self._gaps.follows_acting(now_s):
             return False
         followed, broken = self._allegiance.followed, (one.chain for one in self._inside if one.chain.holds is False)
         if self._radio.is_relayed and followed and any(followed.leader not in chain.joined for chain in broken):
@@ -220,7 +250,28 @@ class SituationReports:
                 states[robot] = state
         return states
 
-    def _report_chain(self, epoch: int, persons: Sequence[PersonContact], *, led: bool) -> ChainReport:
+    def _find_indispensable(self, places: Mapping[str, Point], now_s: float) -> dict[str, tuple[str, ...] | None]:
+        """Each person who is in contact → the robots and routers that this depends on."""
+        in_contact, team_links = [watch for watch in self._inside if watch.chain.holds], self._team_links
+        if not in_contact or self._base not in places:
+            return {}
+        known, silent = self._radio.known_routers(self._orders.latest), self._link_watch.routers.silent(now_s)
+        routers = {name: position for name, position in known.items() if name not in silent}
+        believed = BelievedLinks(
+            self._inform(self._tables().nominal_links), {**routers, **places}, routers,
+            lambda one, other: None if team_links is None else team_links.between(one, other, now_s),
+        )  # fmt: skip
+        return {watch.name: watch.find_indispensable(believed, now_s) for watch in in_contact}
+
+    def _report_chain(
+        self,
+        epoch: int,
+        persons: Sequence[PersonContact],
+        gap: Gap | None,
+        unheard: tuple[UnheardRobot, ...],
+        *,
+        led: bool,
+    ) -> ChainReport:
         whole = sum_up(persons) if self._team.named_persons else persons[0]
         return ChainReport(
             epoch=epoch,
@@ -234,14 +285,20 @@ class SituationReports:
             last_place=whole.last_place,
             last_place_s=whole.last_place_s,
             last_within_m=whole.last_within_m,
-            text=whole.text,
+            text="; ".join(filter(None, (whole.text, describe_gap(gap) if gap else "")))[:LONGEST],
             persons=tuple(persons) if self._team.named_persons else (),
+            acting=self._allegiance.name if self._gaps.acts_for_base and not led else None,
+            gap=gap,
+            unheard=unheard,
+            indispensable=indispensable_to_any(persons),
         )
 
     def _watch_alarms(
         self,
         contacts: Mapping[str, PersonContact],
         places: Mapping[str, Point],
+        gap: Gap | None,
+        unheard: Sequence[UnheardRobot],
         *,
         led: bool,
         speaks: bool,
@@ -260,24 +317,27 @@ class SituationReports:
         stood = {robot: places.get(robot, self._reports.heard_at(robot)) for robot in self._robots}
         latest, instructed = self._orders.latest, self._orders.instructions
         left = {order.robot for order in instructed if order.what in ("leave", "free")}
-        stood = {robot: place for robot, place in stood.items() if robot not in left}
+        cut_off, in_parts = [one.robot for one in unheard if one.is_cut_off], self._gaps.drives_in_parts
+        stood = {robot: place for robot, place in stood.items() if robot not in left and robot not in cut_off}
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
         everywhere, standing = {**self._radio.known_routers(latest), **places}, self._standstill.look(places, now_s)
         concerns = [
             *(
                 one
                 for watch in self._inside
-                for one in watch.concerns(contacts[watch.name].text, everywhere, standing, instructed, now_s)
+                for one in watch.concerns(contacts[watch.name].text, everywhere, standing, instructed, now_s, gap)
             ),
             *self._leading.battery_concerns,
             *wall_concerns(self._tables().alarming, now_s, self._environment.rooms),
             *blocked_concerns(self._states(), self._environment.rooms),
             *floor_concerns(self._leading.left_out, self._environment.rooms),
-            *robot_concerns(stood, silent, lost, stuck, self._environment.rooms),
+            *robot_concerns(stood, silent, lost, stuck, self._environment.rooms, gap),
+            *split_concerns(name, cut_off, drives_in_parts=in_parts),
             *voter_concerns(
-                self._rates, self._team.voters, {self._base, *self._robots} - silent, led=led or not speaks
+                self._rates, self._team.voters, {self._base, *self._robots} - silent, led=led or not speaks,
+                drives_in_parts=in_parts, acting=name if self._gaps.acts_for_base else None,
             ),
-        ]
+        ]  # fmt: skip
         raised, ended = self._alarms.note(concerns, now_s)
         if not speaks:
             return []

@@ -50,11 +50,11 @@ def describe_chain(
         return f"uncertain {since}{where}"
     if silent is not None:
         return f"broken {since}, because {silent} is unreachable{where}"
+    lacking = [link for link in links if not (link.sees or link.holds)]
     gaps = [
         " and ".join(called if end == agent else end for end in link.ends)
         + (" (no radio contact)" if link.ends in dead else "")
-        for link in links
-        if not (link.sees or link.holds)
+        for link in [link for link in lacking if link.holds is False] or lacking
     ]
     if not gaps and links and agent not in links[-1].ends:
         return f"broken beyond {links[-1].ends[-1]} {since}{where}"

@@ -134,6 +134,7 @@ from protocol.messages.situation import (
     MapRoom,
     MapStorey,
     PersonContact,
+    UnheardRobot,
 )
 from protocol.messages.tree import (
     Auction,
@@ -323,6 +324,7 @@ __all__ = [
     "TreeMethod",
     "TreeNumber",
     "TreeProposal",
+    "UnheardRobot",
     "UnreadableOrder",
     "Vector",
     "Vote",

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import Final
 
 from protocol.messages import (
+    ActingGrants,
+    ActingTasks,
     Advice,
     AirPressure,
     Alarm,
@@ -34,6 +36,7 @@ from protocol.messages import (
     CoverageReport,
     DeploymentOrder,
     EstimateReport,
+    Gap,
     Goal,
     GoalReply,
     Grants,
@@ -73,8 +76,10 @@ from protocol.messages import (
     ReliefReport,
     Ring,
     RobotDuty,
+    RobotTask,
     ScannedTile,
     SharedRange,
+    SilentRobot,
     State,
     TagRadios,
     TagRange,
@@ -82,6 +87,7 @@ from protocol.messages import (
     Term,
     Topology,
     TreeProposal,
+    UnheardRobot,
     Vote,
     VoteRequest,
     Warrant,
@@ -89,6 +95,13 @@ from protocol.messages import (
 
 _SHUT_DOOR = MapArea(kind="obstacle", outline=((8.4, 2.45), (8.55, 2.45), (8.55, 3.55), (8.4, 3.55)))
 _FREE_TILE = bytes.fromhex("789c63641c05a360148c54000006780401")
+_GAP = Gap(
+    position=(9.0, 4.0),
+    silent=(SilentRobot(robot="robot3", position=(4.0, 2.5)),),
+    closers=("robot1",),
+    closes_in_s=4.2,
+    agents=("agent",),
+)
 
 EXAMPLES: Final[tuple[AnyBody, ...]] = (
     Heartbeat(role="robot", mode="moving"),
@@ -111,6 +124,16 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
             ),
             Holding(robot="robot2", within=(9.0, 4.0, 9.0, 4.0, 0.3), silent=True),
         ),
+    ),
+    ActingTasks(
+        sequence=12,
+        members=("base", "robot1"),
+        tasks=(RobotTask(robot="robot1", goal=(4.8, 3.0), insists=True),),
+        gap=_GAP,
+    ),
+    ActingGrants(
+        authority=Authority(epoch=0, leader="base", sequence=355),
+        holdings=(Holding(robot="robot1", within=(2.0, 1.5, 2.6, 1.8, 1.25), granted=((2.0, 1.5, 2.6, 1.8, 0.45),)),),
     ),
     Intent(
         position=(9.0, 3.5),
@@ -297,13 +320,22 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         since_s=3.2,
         links=(
             ChainLink(ends=("base", "robot2"), sees=True, since_s=41.5, holds=True, rests_on="heard", delivery=0.96),
-            ChainLink(ends=("robot2", "robot5"), sees=False, since_s=3.2, holds=False, rests_on="heard", delivery=0.0),
-            ChainLink(ends=("robot5", "agent"), sees=True, since_s=12.0, holds=True, rests_on="ranged", delivery=1.0),
+            ChainLink(ends=("robot2", "robot3"), sees=False, since_s=3.2, holds=False, rests_on="heard", delivery=0.0),
+            ChainLink(ends=("robot3", "robot5"), sees=None, since_s=3.2),
+            ChainLink(ends=("robot5", "agent"), sees=None, since_s=3.2),
         ),
         last_place=(9.1, 3.4),
-        last_place_s=0.11,
+        last_place_s=3.3,
         last_within_m=0.45,
-        text="broken between robot2 and robot5 for 3.2 s; 0.1 s ago, the person was within 0.5 m of (9.1, 3.4)",
+        text=(
+            "broken between robot2 and robot3 for 3.2 s; 3.3 s ago, the person was within 0.5 m of (9.1, 3.4); "
+            "robot3 is silent; robot1 closes the gap in about 4 s"
+        ),
+        gap=_GAP,
+        unheard=(
+            UnheardRobot(robot="robot3", position=(4.0, 2.5)),
+            UnheardRobot(robot="robot5", position=(9.0, 4.0), is_cut_off=True),
+        ),
     ),
     AlarmReport(
         epoch=3,

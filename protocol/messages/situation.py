@@ -1,6 +1,7 @@
 """Status messages for programs outside the team, which need no map to read them (docs/messages/README.md).
 
-The leader publishes them from its own observations. While there is no leader, the base station does.
+The leader publishes them from its own observations. While the base station hears no leader, the acting leader of its
+part does, or else the base station itself.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ from typing import Annotated, Literal
 
 import msgspec
 
+from protocol.messages.gaps import Gap
 from protocol.messages.leading import Instruction
 from protocol.messages.operating import OrderInForce
 from protocol.messages.wire_types import (
@@ -70,6 +72,16 @@ class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
     """The share of recent messages or ranges that got through; null if nothing is measured."""
 
 
+class UnheardRobot(msgspec.Struct, frozen=True, kw_only=True):
+    """A robot with which the sender has lost contact."""
+
+    robot: Name
+    position: Point | None
+    """Where it was last heard; null: it has never been heard."""
+    is_cut_off: bool = False
+    """True if a gap explains its silence, so that it may still work. Otherwise the robot itself is silent."""
+
+
 class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
     """Whether one person of a crew is in contact. Fields without a meaning here are as in ``chain``."""
 
@@ -84,6 +96,7 @@ class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
     last_place_s: Seconds | None = None
     last_within_m: Extent | None = None
     text: Text
+    indispensable: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] | None = None
 
 
 class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
@@ -96,7 +109,7 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     epoch: Count
     """As in ``estimate``."""
     leader: Name | None
-    """The leader; null: there is none, and the base station publishes this message."""
+    """The elected leader; null: the base station's part of the team has none. There may be one beyond a gap."""
     holds: bool | None
     """Whether links that hold connect the person to the base station, via the planned links or any other robots.
     False while the base station is unreachable. Null: unknown."""
@@ -122,6 +135,17 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     orders: Annotated[tuple[OrderInForce, ...], msgspec.Meta(max_length=64)] = ()
     """Each of ``instructions`` with its ids and who has not confirmed it, and then the latest closed areas that
     ``map_corrections`` may lack."""
+    acting: Name | None = None
+    """The sender, if it acts as the leader of the base station's part. ``leader`` is then null."""
+    gap: Gap | None = None
+    """What the sender does about a gap in the chain. Null while the chain holds, while an operator holds the team, and
+    if the sender neither leads nor acts."""
+    unheard: Annotated[tuple[UnheardRobot, ...], msgspec.Meta(max_length=64)] = ()
+    """Robots that an operator has taken out of the team are left out."""
+    indispensable: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] | None = None
+    """The robots and routers that the chain cannot do without as everybody stands now, from the base station outward.
+    Without any one of them, no links would join the base station and a person who is in contact. Null: unknown,
+    or nobody is in contact."""
 
     def for_person(self, agent: str) -> ChainReport:
         """The report as if this person of the crew were the only one. A report without the person stays as it is."""
@@ -138,9 +162,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     cause: Name
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
-    ``robot_off_floor``,
-    ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``, ``no_relief``, ``battery_low`` or
-    ``battery_empty``. Later versions may add more."""
+    ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
+    ``no_relief``, ``battery_low`` or ``battery_empty``. Later versions may add more."""
     who: Name | None = None
     """The robot, or the person of a crew, that has the problem; null: it concerns the team."""
     text: Text

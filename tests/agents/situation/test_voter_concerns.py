@@ -32,4 +32,15 @@ def test_a_half_without_a_leader_is_told_whether_it_could_elect_one() -> None:
     roster = Roster(VOTERS, breaks_ties=True)
     (able,), (unable,) = (voter_concerns(RATES, roster, {*half}, led=False) for half in (VOTERS[2:], VOTERS[:2]))
     count = "2 of 4 voters are reachable, and a majority is 3, or 2 without base"
-    assert (able.text, unable.text) == (f"the team has no leader, although {count}", f"the team has no leader: {count}")
+    assert (able.text, unable.text) == (
+        f"the team has no leader, although {count}",
+        f"no leader can be reached: {count}",
+    )
+
+
+def test_a_team_that_drives_in_parts_is_told_who_acts_and_never_that_its_robots_hold() -> None:
+    roster = Roster(VOTERS)
+    assert not voter_concerns(RATES, roster, {*VOTERS[:3]}, led=True, drives_in_parts=True)
+    (concern,) = voter_concerns(RATES, roster, {"base"}, led=False, drives_in_parts=True, acting="base")
+    assert concern.text.startswith("base acts for lack of an elected leader: 1 of 4 voters")
+    assert concern.remedy.endswith("the robots drive on") and concern.patience_s > 4.0

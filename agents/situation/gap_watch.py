@@ -1,0 +1,83 @@
+"""What one voter can report of a split team: who acts, what is done about the gap, and why robots are unheard."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from agents.briefing import Team
+from agents.policies.request import Unheard
+from agents.team.allegiance import Allegiance
+from agents.team.direction import KEPT_S, Direction
+from agents.team.latest_reports import LatestReports
+from agents.team.silences import Silences
+from agents.team.standing_orders import StandingOrders
+from protocol.election.membership import Presence
+from protocol.messages import Gap, Instruction, UnheardRobot
+
+TOGETHER_S: Final = 2.0
+"""Voters that fall silent within this time of each other may be beyond one gap."""
+
+
+class GapWatch:
+    """Reads what the voter's other components know. With robots that drive in stages, nobody acts or is cut off.
+
+    Args:
+        team: has the voters.
+        allegiance: says who is there.
+        orders: has the operators' instructions.
+        reports: has the last position of each robot.
+        direction: says who acts, and has the gap.
+        silences: knows which voters should be heard; None: no gap stops messages, or nobody keeps that account.
+    """
+
+    def __init__(
+        self,
+        team: Team,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        reports: LatestReports,
+        direction: Direction,
+        silences: Silences | None,
+    ) -> None:
+        self.drives_in_parts = direction.drives_in_parts
+        self._team, self._allegiance, self._orders, self._reports = team, allegiance, orders, reports
+        self._direction, self._silences = direction, silences
+
+    @property
+    def acts_for_base(self) -> bool:
+        """Whether this voter acts as the leader of the base station's part."""
+        return self._direction.acts and not self._is_silent(self._team.base)
+
+    def follows_acting(self, now_s: float) -> bool:
+        """Whether this voter has fresh tasks of an acting leader."""
+        last = self._direction.last
+        return last is not None and last.term.epoch == 0 and now_s < last.given_s + KEPT_S
+
+    def gap(self, now_s: float) -> Gap | None:
+        """The gap for which this voter plans. Robots that an operator holds close none."""
+        last, is_held = self._direction.last, Instruction(what="hold") in self._orders.instructions
+        return None if last is None or is_held or not self._direction.directs(now_s) else last.gap
+
+    def unheard(self, now_s: float) -> tuple[UnheardRobot, ...]:
+        """The robots with which contact is lost, except those that an operator has taken out."""
+        left = {order.robot for order in self._orders.instructions if order.what in ("leave", "free")}
+        silent = [robot for robot in self._team.robots if robot not in left and self._is_silent(robot)]
+        cut_off = find_cut_off(self._silences.unheard(now_s)) if silent and self._silences is not None else ()
+        return tuple(
+            UnheardRobot(robot=robot, position=self._reports.heard_at(robot), is_cut_off=robot in cut_off)
+            for robot in silent
+        )
+
+    def _is_silent(self, voter: str) -> bool:
+        return voter != self._allegiance.name and self._allegiance.presence(voter) is not Presence.PRESENT
+
+
+def find_cut_off(unheard: Mapping[str, Unheard]) -> set[str]:
+    """The unheard voters whose silence a gap explains: they are not missed, and did not fall silent alone."""
+    return {
+        name
+        for name, one in unheard.items()
+        if not one.missed_from
+        and any(other != name and abs(its.heard_s - one.heard_s) < TOGETHER_S for other, its in unheard.items())
+    }
