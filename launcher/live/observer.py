@@ -86,6 +86,8 @@ class Status:
     """Each person of a crew; ``goal`` and ``whereabouts`` above are those of the first. Empty without a crew."""
     relief: ReliefReport | None = None
     """What the leader has lately said of the batteries."""
+    chain: ChainReport | None = None
+    """What the team has lately said of the chain: also who acts as a leader, and who closes a gap."""
 
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
@@ -218,9 +220,11 @@ class TeamView:
         persons = tuple(person.at(now_s, base_is_lost=is_lost) for person in self._persons.values())
         crew = tuple(person for person in persons if is_named(person.name))
         relief = self._relief[0] if self._relief is not None and now_s < self._relief[1] + REPORT_LASTS_S else None
+        told = self._contact.chain
+        chain = told[0] if told is not None and now_s < told[1] + REPORT_LASTS_S else None
         return Status(
             peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
-            self._contact.at(now_s, base_is_lost=is_lost), crew, relief,
+            self._contact.at(now_s, base_is_lost=is_lost), crew, relief, chain,
         )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:

@@ -15,6 +15,9 @@ SILENT_AFTER_S: Final = 2.0
 REPORT_LASTS_S: Final = 4.0
 """The chain is reported twice a second, and an election takes a second or two. An older report may be false by now."""
 
+LEADER_FIRST_S: Final = 0.8
+"""A listener that hears both sides of a gap keeps to the leader's report for so long, which is until its next one."""
+
 Report = ChainReport | EstimateReport | ReliefReport
 
 STATES: Final = {"at_risk": "at risk", "given_up": "given up", "sought": "searched for"}
@@ -55,7 +58,7 @@ class ContactView:
 
     def hear(self, chain: ChainReport, now_s: float) -> None:
         """Take in a report. Contact counts from when it is shown again: a new leader may have missed the break."""
-        if not replaces(chain, self.chain, now_s):
+        if not replaces(chain, self.chain, now_s) or self._is_second_voice(chain, now_s):
             return
         said_s, before = max(0.0, now_s - chain.since_s), self._contact
         self.chain = chain, now_s
@@ -65,6 +68,14 @@ class ContactView:
             self._contact = Contact(True, said_s)  # there was a break whose reports were lost
         elif before.holds and not chain.holds:
             self._contact = Contact(chain.holds, max(said_s, before.since_s))
+
+    def _is_second_voice(self, chain: ChainReport, now_s: float) -> bool:
+        """Whether a report comes from a side without the leader, which is heard too. News of a break always counts."""
+        if self.chain is None or chain.leader is not None:
+            return False
+        last, heard_s = self.chain
+        is_news = bool(last.holds) and not chain.holds
+        return last.leader is not None and now_s < heard_s + LEADER_FIRST_S and not is_news
 
     def at(self, now_s: float, *, base_is_lost: bool) -> Contact | None:
         """The contact now; None before the first report."""

@@ -11,9 +11,19 @@ from rich.live import Live
 from rich.table import Table
 from rich.text import Text
 
+from agents.gap_words import describe_closing
 from agents.mission import Mission
 from agents.situation.whereabouts import describe_disc
-from agents.wording import building_of, describe_escort, describe_hold_up, describe_layer, hold_up_of, is_standing
+from agents.wording import (
+    building_of,
+    describe_escort,
+    describe_hold_up,
+    describe_layer,
+    describe_place,
+    hold_up_of,
+    is_standing,
+    list_robots,
+)
 from launcher.live.observer import PeerStatus, Status
 from launcher.live.person_view import STATES, PersonStatus
 from launcher.terminal import tell
@@ -22,10 +32,13 @@ from planning.environment.named_rooms import Room, room_at
 from protocol.messages import Point
 
 LINE_S = 5.0
-"""Period of status lines without a terminal. A change of contact, or of who is up, is printed at once."""
+"""Period of status lines without a terminal. A change of contact, or of who is up or silent, is printed at once."""
 
 MOST_WAITS = 2
 """A status line names so many robots that wait."""
+
+MOST_SILENT, MOST_INDISPENSABLE = 2, 6
+"""A status gives the positions of so many silent robots, and names so many that the chain cannot do without."""
 
 _CONTACT = {
     True: ("IN CONTACT", "bold green"),
@@ -40,6 +53,7 @@ _COLOURS = {
     "retreating": "magenta",
     "holding": "yellow",
     "lost": "red",
+    "cut off": "yellow",
     "starting": "dim",
     "waiting": "dim",
 }
@@ -56,7 +70,12 @@ def shown(mission: Mission, console: Console, rooms: Sequence[Room] = ()) -> Ite
 
     def say(status: Status, now_s: float) -> None:
         nonlocal said
-        state = _contact(status).plain, status.up, [_standing(person) for person in status.persons]
+        state = (
+            _contact(status).plain,
+            status.up,
+            [_standing(person) for person in status.persons],
+            _silent(status).keys(),
+        )
         if now_s >= said[0] + LINE_S or state != said[1]:
             said = (now_s, state)
             tell(describe(status, mission, now_s, rooms), console)
@@ -67,14 +86,44 @@ def shown(mission: Mission, console: Console, rooms: Sequence[Room] = ()) -> Ite
 def describe(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> str:
     """The team as one line, which begins with whether the person is in contact."""
     parts = [f"{status.up}/{len(status.peers)} up"]
-    if status.deployment is None:
+    if _is_starting(status):
         parts.append("starting")
     else:
-        parts += [_leads(status, mission), counted(status.relays, "relay")]
+        parts.append(_leads(status, mission))
+        parts += [counted(status.relays, "relay")] if _leader(status) or not _acting(status) else []
         parts += _crew(status.crew) or [f"person {_person(status.persons[0], mission, rooms)}"]
     if strays := ", ".join(peer.name for peer in status.peers if peer.up and peer.mode == "lost"):
         parts.append(f"{strays} without a position (see logs/)")
-    return " · ".join((_contact(status).plain, f"now {now_s:.1f} s", ", ".join(parts), *_waits(status, rooms)))
+    news = *_chain_news(status, rooms), *_waits(status, rooms)
+    return " · ".join((_contact(status).plain, f"now {now_s:.1f} s", ", ".join(parts), *news))
+
+
+def _chain_news(status: Status, rooms: Sequence[Room]) -> list[str]:
+    """Which robots are silent and where, who closes a gap, and whom the chain cannot do without."""
+    if (chain := status.chain) is None:
+        return []
+    silent = _silent(status)
+    news = [f"{robot} is silent, last heard: {describe_place(at, rooms)}" for robot, at in silent.items()]
+    news = news if len(news) <= MOST_SILENT else [f"{list_robots([*silent])} are silent"]
+    if cut_off := _cut_off(status):
+        news.append(f"beyond the gap: {list_robots(cut_off)}")
+    if chain.gap is not None:
+        news.append(describe_closing(chain.gap))
+    if chain.indispensable:
+        news.append(f"cannot do without {list_robots(chain.indispensable, MOST_INDISPENSABLE)}")
+    return [text for text in news if text]
+
+
+def _silent(status: Status) -> dict[str, Point]:
+    """The robots whose silence no gap explains, and where they were last heard."""
+    unheard = () if status.chain is None else status.chain.unheard
+    return {one.robot: one.position for one in unheard if one.position is not None and not one.is_cut_off}
+
+
+def _cut_off(status: Status) -> list[str]:
+    """The robots that a gap has cut off, unless this listener hears them."""
+    unheard, up = () if status.chain is None else status.chain.unheard, {one.name for one in status.peers if one.up}
+    return [one.robot for one in unheard if one.is_cut_off and one.robot not in up]
 
 
 def _waits(status: Status, rooms: Sequence[Room]) -> list[str]:
@@ -114,12 +163,13 @@ def _standing(person: PersonStatus) -> str:
 def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> Table:
     """The team as a table."""
     length = f" of {mission.duration_s:g} s" if mission.duration_s is not None else " s, Ctrl-C ends the run"
-    leads = Text(_leads(status, mission), "" if _leader(status) else "bold red")
-    leads = Text("starting", "dim") if status.deployment is None else leads
+    leads = Text(_leads(status, mission), "" if _leader(status) else "yellow" if _acting(status) else "bold red")
+    leads = Text("starting", "dim") if _is_starting(status) else leads
+    batteries = [] if status.relief is None else [f"batteries: {status.relief.text}"]
     table = Table(
         title=Text(" · ").join([_contact(status), Text(f"{mission.team} at {now_s:.0f}{length}"), leads]),
         title_justify="left",
-        caption=Text(_deployment(status) + ("" if status.relief is None else f"\nbatteries: {status.relief.text}")),
+        caption=Text("\n".join((*_chain_news(status, rooms), _deployment(status), *batteries))),
         caption_justify="left",
         box=None,
         pad_edge=False,
@@ -132,21 +182,26 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
     )
     tasks = {person.name: _task(person, mission, rooms) for person in status.persons}
     duties = {} if status.relief is None else {duty.robot: duty for duty in status.relief.robots}
+    gap, cut_off = None if status.chain is None else status.chain.gap, _cut_off(status)
     for peer, entry in zip(status.peers, mission.processes, strict=True):
         task = "base station" if entry.role == "base_station" else tasks.pop(peer.name, "")
         if entry.role == "robot" and peer.name in spare:
             task = "spare" if spare[peer.name] else "relay"
         if peer.driving is not None and peer.driving.escorts is not None:
             task = describe_escort(peer.driving.escorts)
+        if gap is not None and peer.name in gap.closers:
+            task = "should be closing the gap" if gap.is_assumed else "closes the gap"
         if (duty := duties.get(peer.name)) is not None:
             doing = "" if duty.duty == "in_use" else duty.duty.replace("_", " ")
             task = ", ".join(filter(None, (doing or task, f"battery {math.floor(100.0 * duty.charge)} %")))
         task = ", ".join(filter(None, (task, _hold_up(peer, "", ()))))  # the position has the room
-        if peer.mode == "lost":
+        is_beyond = peer.name in cut_off or (gap is not None and peer.name in gap.agents and not peer.up)
+        mode = "cut off" if is_beyond else peer.mode
+        if mode == "lost":
             task = f"see logs/{peer.name}.log"
         # As Text, because rich takes brackets in a string for markup, and the names of rooms may have any.
         position = Text(_place(peer.position, rooms) + _room(peer.position, rooms))
-        table.add_row(peer.name, Text(peer.mode, _COLOURS.get(peer.mode, "")), position, Text(task))
+        table.add_row(peer.name, Text(mode, _COLOURS.get(mode, "")), position, Text(task))
     for name in named_persons(tasks):
         table.add_row(name, "no device", _place(None, rooms), Text(tasks[name]))
     return table
@@ -178,10 +233,21 @@ def _leader(status: Status) -> str | None:
     return status.leader if any(peer.up and peer.name == status.leader for peer in status.peers) else None
 
 
+def _acting(status: Status) -> str | None:
+    """The acting leader of the base station's part."""
+    return None if status.chain is None else status.chain.acting
+
+
+def _is_starting(status: Status) -> bool:
+    return status.deployment is None and _acting(status) is None
+
+
 def _leads(status: Status, mission: Mission) -> str:
-    """Who leads, or why nobody can."""
+    """Who leads or acts, or why nobody can."""
     if leader := _leader(status):
         return f"{leader} leads"
+    if acting := _acting(status):
+        return f"{acting} acts as leader"
     voters = mission.voters
     there = [peer.name for peer in status.peers if peer.up and peer.name in voters.voters]
     if voters.is_majority(there):

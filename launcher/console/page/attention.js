@@ -17,6 +17,7 @@ const ENDED = {
   agent_in_way: (who) => `The person no longer blocks ${who}`,
   robot_silent: (who) => `${who} is heard again`,
   robot_lost: (who) => `${who} is localised again`,
+  team_split: () => "The team is no longer split",
   nobody_leads: () => "The team has a leader again",
 };
 
@@ -82,6 +83,7 @@ function withoutAlarm({ peers }, { standing, title }) {
  */
 function isMended({ cause, who }, { peers, chain }) {
   const robot = peers.get(who ?? "");
+  if (cause === "team_split") return Boolean(chain?.holds);
   return cause === "nobody_leads" ? Boolean(chain?.leader) : !isGone(robot) && !robot?.lost;
 }
 

@@ -366,10 +366,12 @@ export class OperatorConsole {
     return describeDisc(person, speed_m_s * Math.abs(time_s - moment.time_s), this.chart.building);
   }
 
-  /** For how long the leader of a moment had led. @param {Moment} moment */
+  /** For how long the leader of a moment had led, or its acting leader had acted. @param {Moment} moment */
   ledFor({ time_s, chain }) {
     let since_s = Math.floor(time_s);
-    while (since_s > 0 && this.history.at(since_s - 1)?.chain?.leader === chain?.leader) since_s--;
+    const isSame = (/** @type {Moment | null} */ then) =>
+      then?.chain?.leader === chain?.leader && then?.chain?.acting === chain?.acting;
+    while (since_s > 0 && isSame(this.history.at(since_s - 1))) since_s--;
     return time_s - since_s;
   }
 

@@ -3,6 +3,7 @@
 import { drawSample, LOOKS } from "./map/corrections.js";
 import { COVERED, LOSSY } from "./map/coverage.js";
 import { drawStub } from "./map/elsewhere.js";
+import { drawGapMark } from "./map/gap_marks.js";
 import { drawGround, drawIntention } from "./map/intentions.js";
 import { drawCabin, drawSteps } from "./map/joints.js";
 import { drawBase, drawLink, drawPerson, drawRobot } from "./map/marks.js";
@@ -15,6 +16,12 @@ import { prepared } from "./map/palette.js";
 /** @typedef {(context: CanvasRenderingContext2D, colours: Palette) => void} Drawing */
 
 const robot = { radius: 9, heading_rad: 0, relay: true, there: true };
+
+/** @param {import("./map/gap_marks.js").GapMark} mark @param {boolean} there @returns {Drawing} */
+const marked = (mark, there) => (context, colours) => {
+  drawGapMark(context, [32, 16], 7, mark, colours);
+  drawRobot(context, [32, 16], { ...robot, radius: 7, heading_rad: null, there, mode: "arrived" }, colours);
+};
 
 /** @type {[string, Drawing][]} */
 const SIGNS = [
@@ -34,9 +41,13 @@ const SIGNS = [
     (context, colours) => drawRobot(context, [32, 16], { ...robot, relay: false, mode: "holding" }, colours),
   ],
   [
-    "robot without contact, or not localised",
+    "robot without contact, beyond a gap, or not localised",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, there: false, mode: null }, colours),
   ],
+  ["robot that the chain cannot do without", marked("indispensable", true)],
+  ["silent robot, where it was last heard", marked("silent", false)],
+  ["robot that closes a gap", marked("closes", true)],
+  ["robot beyond the gap that should be closing it", marked("should close", false)],
   [
     "where a robot wants to be, every 0.3 s",
     (context, colours) =>

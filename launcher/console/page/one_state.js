@@ -23,7 +23,7 @@ const OF_CONTACT = ["chain_broken", "out_of_reach"];
  * @returns {Moment}
  */
 export function reconcile(heard, probed, before) {
-  const peers = new Map([...heard.peers].map(([name, peer]) => [name, asTheTeamHears(peer, heard.alarms)]));
+  const peers = new Map([...heard.peers].map(([name, peer]) => [name, asTheTeamHears(peer, heard)]));
   if (!heard.chain) return { ...heard, peers, alarms: [], over: [] }; // they are as old as the last report
   const passed_s = heard.time_s - (before?.time_s ?? 0);
   const persons = heard.persons.map((person, i) => {
@@ -60,10 +60,20 @@ export function isGone(peer) {
   return Boolean(peer?.mode && !peer.up && peer.role !== "tracked_agent");
 }
 
-/** The console may still hear a robot that the team has lost. @param {Peer} peer @param {Alarm[]} alarms */
-function asTheTeamHears(peer, alarms) {
+/**
+ * The console may still hear a robot that the team has lost. One that a gap has cut off is shown as it is heard.
+ * @param {Peer} peer
+ * @param {Moment} heard
+ * @returns {Peer}
+ */
+function asTheTeamHears(peer, { alarms, chain }) {
   const isLost = alarms.some(({ cause, who, abated }) => cause === "robot_silent" && who === peer.name && !abated);
-  return isLost ? { ...peer, up: false } : peer;
+  if (peer.up && !isLost) return peer;
+  const unheard = chain?.unheard?.find(({ robot }) => robot === peer.name);
+  if (!unheard?.position) return { ...peer, up: false };
+  // A console that was opened later has never heard the robot, and knows only its start.
+  const place = peer.mode ? peer.place : unheard.position;
+  return { ...peer, up: false, place, absence: unheard.is_cut_off ? "cut_off" : "silent" };
 }
 
 /**
@@ -111,5 +121,6 @@ function summedUp(told, isCrew, contacts, peers) {
   const worst = inside.find(({ holds }) => holds === false) ?? inside.find(({ holds }) => holds === null);
   const links = told.links.map((link) => checked(link, peers));
   const { holds, since_s, rests_on } = worst && (!isCrew || worst.holds !== told.holds) ? worst : told;
-  return { ...told, holds, since_s, rests_on, links, persons: isCrew ? contacts : [] };
+  const indispensable = contacts.some((contact) => contact.holds) ? told.indispensable : null;
+  return { ...told, holds, since_s, rests_on, links, indispensable, persons: isCrew ? contacts : [] };
 }

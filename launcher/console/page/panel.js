@@ -2,6 +2,7 @@
 
 import { describeOutlook, dutyOf, LOW, percent } from "./batteries.js";
 import { describeDriving, escortOf } from "./driving.js";
+import { absenceOf, closingOf, indispensableOf, listRobots } from "./gap.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { describeWhere } from "./whereabouts.js";
@@ -35,6 +36,29 @@ function describeAdvice(advice) {
 }
 
 /**
+ * @param {Moment} moment
+ * @param {number} led_s
+ * @returns {[string, string]} who leads or acts, and more about that
+ */
+function describeLeader({ chain, peers }, led_s) {
+  if (chain?.acting) return [`${breakable(chain.acting)} acts`, `for ${lasting(led_s)}; no elected leader is heard`];
+  if (!chain?.leader)
+    return ["none", chain?.unheard?.some((one) => one.is_cut_off) ? "on this side of the gap" : "election under way"];
+  const isGone = peers.get(chain.leader)?.up === false;
+  return [breakable(chain.leader), isGone ? "no contact; election under way" : `for ${lasting(led_s)}`];
+}
+
+/**
+ * @param {Moment} moment
+ * @returns {[string, string]} whom the chain cannot do without, and what that means
+ */
+function describeIndispensable({ chain }) {
+  if (!chain?.indispensable) return ["–", chain?.holds === false ? "there is no chain" : "not known"];
+  if (!chain.indispensable.length) return ["nobody", "contact depends on no single robot"];
+  return [listRobots(chain.indispensable), "if one of these fails, contact breaks"];
+}
+
+/**
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
@@ -50,22 +74,26 @@ export function showFacts(list, moment, led_s, building) {
   const heard = age_s === null ? "no signal yet" : age_s < 2 ? "updated just now" : `updated ${lasting(age_s)} ago`;
   const size = within_m === null ? "unknown" : `within ${within(within_m)}`;
   const room = describeWhere(persons[0], building);
-  const leader = chain?.leader;
-  const gone = leader && peers.get(leader)?.up === false;
-  const led = gone ? "no contact; election under way" : leader ? `for ${lasting(led_s)}` : "election under way";
+  const beyond = robots.filter(({ absence }) => absence === "cut_off").length;
   const away = there.filter(
     ({ name, battery }) => !relays.has(name) && ["going_home", "charging", "empty"].includes(battery?.duty ?? ""),
   ).length;
-  const roles = `${used} assigned to the ${isCrew ? "tree" : "chain"}, ${there.length - used - away} spare`;
+  // The last deployment does not say what an acting leader has assigned.
+  const roles = [
+    chain?.acting ? "" : `${used} assigned to the ${isCrew ? "tree" : "chain"}, ${there.length - used - away} spare`,
+    away ? `${away} off duty` : "",
+    beyond ? `${beyond} beyond the gap` : "",
+  ];
   /** @type {[string, string, string][]} */
   const facts = [
     ["The person’s position", room || size, room ? `${size}, ${heard}` : heard],
     ["Advice to the person", ...describeAdvice(advice)],
-    ["Leader", breakable(leader ?? "none"), led],
-    ["Robots", `${there.length} of ${robots.length} available`, away ? `${roles}, ${away} off duty` : roles],
+    ["Leader", ...describeLeader(moment, led_s)],
+    ["Robots", `${there.length} of ${robots.length} available`, roles.filter((words) => words).join(", ")],
   ];
   if (isCrew) facts.splice(0, 2); // the list of persons has these
   if (outlook) facts.push(["Batteries", ...outlook]);
+  facts.push(["Cannot do without", ...describeIndispensable(moment)]);
   if (list.children.length !== facts.length) list.replaceChildren(...facts.map(() => document.createElement("div")));
   facts.forEach(([name, value, more], i) => {
     const entry = /** @type {HTMLElement} */ (list.children[i]);
@@ -103,23 +131,27 @@ export function showPeers(list, { peers, relays, chain, alarms }, rooms, selecte
     (entry, peer) => {
       if (!entry.children.length) entry.append(document.createElement("button"));
       const button = /** @type {HTMLButtonElement} */ (entry.children[0]);
-      const [{ name, lost, up }, fixed] = [peer, peer.role === "base_station"];
+      const [{ name, up }, fixed] = [peer, peer.role === "base_station"];
       const mode = fixed
         ? "base station"
         : dutyOf(peer) || escortOf(peer) || (peer.mode ? MODES[peer.mode] : "starting");
-      const state = out.has(name) ? "taken out" : lost ? "not localised" : up ? mode : "no contact";
+      const state = out.has(name) ? "taken out" : isThere(peer) ? closingOf(chain, name) || mode : absenceOf(peer);
       const isOffFloor = alarms.some(({ cause, who }) => cause === "robot_off_floor" && who === name);
       const why = isOffFloor ? "stands where the map is closed" : describeDriving(peer, rooms);
       const storey = rooms.building.hasStoreys && peer.place ? rooms.building.nameLayer(peer.place) : "";
+      const office = chain?.leader === name ? "leader" : chain?.acting === name ? "acting leader" : "";
+      const last = peer.absence === "silent" && peer.place ? `last heard at ${rooms.describe(peer.place)}` : "";
+      const needed = indispensableOf(chain).includes(name) ? "indispensable" : "";
+      const notes = isThere(peer) ? [storey, needed, why] : [last || storey, closingOf(chain, name)];
       fill(button, [
         ["b", shortened(name, 18)],
-        ["span", up && chain?.leader === name ? `leader, ${state}` : state],
+        ["span", up && office ? `${office}, ${state}` : state],
         ["output", peer.battery ? percent(peer.battery) : ""],
-        ["small", [storey, isThere(peer) ? why : ""].filter((words) => words).join(" · ")],
+        ["small", notes.filter((words) => words).join(" · ")],
       ]);
       showCharge(/** @type {HTMLElement} */ (button.children[2]), peer.battery);
       const kind = fixed ? "base" : relays.has(name) ? "relay" : "spare";
-      button.className = isThere(peer) ? kind : "away";
+      button.className = isThere(peer) ? kind : peer.absence === "silent" ? "away silent" : "away";
       button.ariaPressed = String(name === selected);
       button.onclick = () => choose(peer, button);
     },

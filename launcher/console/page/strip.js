@@ -173,7 +173,7 @@ export class Strip {
 
   /** @param {CanvasRenderingContext2D} context @param {History} history @param {Palette} colours */
   #drawLeaders(context, history, colours) {
-    for (const { value, from_s, to_s } of this.#runs(history, ({ chain }) => chain?.leader ?? null)) {
+    for (const { value, from_s, to_s } of this.#runs(history, whoLeads)) {
       const [x, width] = [this.#x(from_s), this.#x(to_s) - this.#x(from_s) - 2];
       if (!value || width < 1) continue;
       context.fillStyle = colours.faint;
@@ -247,10 +247,15 @@ function countFaults({ alarms }) {
   return alarms.filter(({ cause }) => FAULTS.has(cause)).length;
 }
 
-/** Names of those who have spoken and are silent. @param {Moment} moment */
+/** @param {Moment} moment */
+function whoLeads({ chain }) {
+  return chain?.leader ?? (chain?.acting ? `${shortened(chain.acting, 11)} acts` : null);
+}
+
+/** Names of those who have spoken and are silent, except those that a gap has cut off. @param {Moment} moment */
 function whoIsGone({ peers }) {
   return [...peers.values()]
-    .filter(isGone)
+    .filter((peer) => isGone(peer) && peer.absence !== "cut_off")
     .map((peer) => peer.name)
     .join();
 }

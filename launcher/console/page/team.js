@@ -20,6 +20,9 @@ const STANDS_M_S = 0.05;
 /** A leader tells the coverage every two seconds. After so long the robots may be elsewhere. */
 const COVERS_S = 7;
 
+/** A console that hears both sides of a gap keeps to the leader's report for so long, which is until its next one. */
+const LEADER_FIRST_S = 0.8;
+
 export class Team {
   /** @type {Map<string, Peer>} */
   #peers = new Map();
@@ -27,7 +30,7 @@ export class Team {
   #up = null;
   /** @type {Map<string, number>} when somebody was heard last */
   #heard_s = new Map();
-  /** @type {{body: Chain, time_s: number} | null} */
+  /** @type {{body: Chain, time_s: number, sender: string} | null} */
   #chain = null;
   /** @type {Map<string, PersonNews>} */
   #persons = new Map();
@@ -167,10 +170,14 @@ export class Team {
     } else if (body.kind === "deployment") {
       if (!this.#deployment || isLater(body, this.#deployment)) this.#deployment = body;
     } else if (body.kind === "chain") {
-      if (this.#speaks(body, this.#chain)) this.#chain = { body, time_s: this.#time_s };
+      const isNews = this.#chain?.body.holds && !body.holds;
+      if (this.#speaks(body, this.#chain) && (isNews || !this.#isSecondVoice(sender, body))) {
+        this.#chain = { body, time_s: this.#time_s, sender };
+      }
     } else if (body.kind === "estimate") {
       const news = this.#persons.get(body.agent);
-      if (news && this.#speaks(body, news.estimate)) news.estimate = { body, time_s: this.#time_s };
+      const counts = news && this.#speaks(body, news.estimate) && !this.#isSecondVoice(sender, body);
+      if (counts) news.estimate = { body, time_s: this.#time_s };
     } else if (body.kind === "advice") {
       this.#persons.get(body.agent)?.advice.set(sender === body.agent, { body, time_s: this.#time_s });
     } else if (body.kind === "battery") {
@@ -180,7 +187,8 @@ export class Team {
     } else if (body.kind === "coverage") {
       if (body.epoch && this.#speaks(body, this.#coverage)) this.#coverage = { body, time_s: this.#time_s };
     } else if (body.kind === "alarm") {
-      if (this.#speaks(body, this.#alarms)) this.#alarms = { body, time_s: this.#time_s };
+      const counts = this.#speaks(body, this.#alarms) && !this.#isSecondVoice(sender, body);
+      if (counts) this.#alarms = { body, time_s: this.#time_s };
     }
   }
 
@@ -188,6 +196,17 @@ export class Team {
   #isUp(name) {
     const silent_s = this.#time_s - (this.#heard_s.get(name) ?? -Infinity);
     return silent_s < SILENT_S && (this.#up?.has(name) ?? true);
+  }
+
+  /**
+   * Whether a report comes from a side without the leader, while that leader is heard too.
+   * @param {string} sender
+   * @param {{epoch: number}} body
+   */
+  #isSecondVoice(sender, { epoch }) {
+    const last = this.#chain;
+    if (!last?.body.leader || last.sender === sender || epoch > last.body.epoch) return false;
+    return this.#time_s < last.time_s + LEADER_FIRST_S;
   }
 
   /**

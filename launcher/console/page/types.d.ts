@@ -182,6 +182,18 @@ export interface PersonContact {
   links: ChainLink[];
 }
 
+/** A gap in the chain, and what is done about it. Empty fields are left out. */
+export interface Gap {
+  position: Point;
+  /** The robot that fell silent last is first. */
+  silent?: { robot: string; position: Point }[];
+  closers?: string[];
+  closes_in_s?: number | null;
+  /** Whether the closers are beyond the gap, so that nobody knows what they do. */
+  is_assumed?: boolean;
+  agents?: string[];
+}
+
 export interface Chain {
   kind: "chain";
   epoch: number;
@@ -197,6 +209,12 @@ export interface Chain {
   /** Empty without a crew. */
   persons: PersonContact[];
   text: string;
+  /** The acting leader of the base station's part, while that has no elected one. */
+  acting?: string | null;
+  gap?: Gap | null;
+  unheard?: { robot: string; position: Point | null; is_cut_off: boolean }[];
+  /** The robots and routers that the chain cannot do without; null: unknown. */
+  indispensable?: string[] | null;
 }
 
 export interface Alarm {
@@ -380,6 +398,8 @@ export interface Peer {
   role: Role;
   up: boolean;
   lost: boolean;
+  /** Why it is not up, if the team says so: it has fallen silent itself, or a gap has cut it off. */
+  absence?: "silent" | "cut_off";
   mode: Mode | null;
   place: Point | null;
   heading_rad: number | null;

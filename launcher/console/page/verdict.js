@@ -1,5 +1,6 @@
 /** Is the person safe? One sentence, and what it rests on. */
 
+import { describeGap } from "./gap.js";
 import { linkHolds } from "./links.js";
 import { clock, lasting, listed, sentence } from "./words.js";
 
@@ -33,7 +34,7 @@ export function judge(moment, steady_s) {
   const unheard = moment.alarms.find((alarm) => alarm.cause === "agent_unheard");
   if (unheard) {
     const remedy = sentence(unheard.remedy);
-    const detail = sentence(unheard.text);
+    const detail = `${sentence(unheard.text)}${aboutGap(chain)}`;
     return chain.holds
       ? { standing: "shaky", title: "The person is in contact, but not located", detail, remedy }
       : { standing: "broken", title: "No signal from the person", detail, remedy };
@@ -51,7 +52,7 @@ export function judge(moment, steady_s) {
     };
   }
   const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
-  const detail = `${whereBroken(moment, chain.links, "the person")}, for ${since}.${held ? " An operator has ordered the robots to hold." : ""}`;
+  const detail = `${whereBroken(moment, chain.links, "the person")}, for ${since}.${aboutGap(chain)}${held ? " An operator has ordered the robots to hold." : ""}`;
   const alarm = moment.alarms.find(({ cause }) => cause === "chain_broken");
   return alarm
     ? { standing: "broken", title: `Contact is broken${basis}`, detail, remedy: sentence(alarm.remedy) }
@@ -87,7 +88,7 @@ function judgeCrew(moment, chain, since) {
   const lost = inside.filter(({ holds }) => holds === false);
   if (lost.length) {
     const remedy = remedyOf(["chain_broken", "agent_unheard", "too_few_robots"]);
-    const where = `${whereBroken(moment, lost[0].links, lost[0].agent)}, for ${lasting(lost[0].since_s)}.`;
+    const where = `${whereBroken(moment, lost[0].links, lost[0].agent)}, for ${lasting(lost[0].since_s)}.${aboutGap(chain)}`;
     const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
     const explained = lost.every(({ state }) => state === "given_up" || state === "sought");
     const detail = [explained ? "" : where, ...wants, held ? "An operator has ordered the robots to hold." : ""];
@@ -132,6 +133,12 @@ export function judgePast(past, now) {
 export function judgeUnheard(moment, title, why) {
   const last = moment?.chain ? ` At ${clock(moment.time_s)}: ${judge(moment, 0).title.toLowerCase()}.` : "";
   return { standing: "unsure", title, detail: `${why}${last}` };
+}
+
+/** A further sentence on the gap, if the team says anything of it. Names keep their spelling. @param {Chain} chain */
+function aboutGap({ gap, holds }) {
+  const words = holds ? "" : describeGap(gap);
+  return words && ` ${words.replace(/^the /, "The ")}.`;
 }
 
 /** Why the console does not believe that a person is in contact; empty if it has no reason. @param {Moment} moment */

@@ -3,17 +3,20 @@
 import { dutyOf, LOW } from "../batteries.js";
 import { priorityOf, standingOf } from "../crew.js";
 import { escortOf } from "../driving.js";
+import { absenceOf, closingOf, indispensableOf } from "../gap.js";
 import { kindOf } from "../links.js";
 import { isSpread } from "../whereabouts.js";
 import { called, distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
 import { drawLinkAway } from "./elsewhere.js";
 import { outlined } from "./floor.js";
+import { drawGapMark } from "./gap_marks.js";
 import { drawGround, drawIntention } from "./intentions.js";
 import { drawLabels } from "./labels.js";
 import { drawBase, drawCharge, drawLink, drawPerson, drawRobot, drawRouter, drawTarget, drawTether } from "./marks.js";
 import { hatching } from "./palette.js";
 
+/** @import {GapMark} from "./gap_marks.js" */
 /** @import {Label} from "./labels.js" */
 /** @import {Palette} from "./palette.js" */
 /** @import {Capsule, Estimate, Moment, Peer, Person, Point} from "../types.js" */
@@ -71,7 +74,11 @@ export function drawScene(context, view, colours, moment, extras) {
   }
   const notes = drawChain(context, view, colours, moment, position, chosen);
   notes.unshift(...inside.flatMap((person) => (screen(person.name) ? [] : noteRegion(view, colours, person))));
-  for (const at of [...moment.routers.values()].map(shown)) if (at) drawRouter(context, at, colours);
+  for (const [name, router] of moment.routers) {
+    const at = shown(router);
+    if (at) drawRouter(context, at, colours);
+    if (at && indispensableOf(moment.chain).includes(name)) drawGapMark(context, at, 7, "indispensable", colours);
+  }
   for (const at of (moment.chain?.instructions ?? []).map(({ place }) => shown(place))) {
     if (at) drawFlag(context, at, colours);
   }
@@ -197,7 +204,7 @@ function drawTrails(context, view, colours, trails, { persons, isCrew }) {
  * @param {Point | null} place
  */
 function drawWay(context, view, colours, peer, place) {
-  if (!place || peer.path.length < 2) return;
+  if (!place || peer.path.length < 2 || peer.absence) return;
   const goal = peer.path[peer.path.length - 1];
   const colour = peer.role === "tracked_agent" ? colours.person : colours.robot;
   context.save();
@@ -289,17 +296,20 @@ function drawPeers(context, view, colours, moment, extras, { signs, screen, radi
     const [relay, there, chosen] = [moment.relays.has(robot.name), isThere(robot), robot.name === extras.selected];
     const [{ mode, heading_rad, battery }, radius] = [robot, radiusOf(robot.name)];
     if (chosen) drawRing(context, at, radius + 8, colours.ink);
+    const [mark, closing] = [markOf(moment, robot), closingOf(moment.chain, robot.name)];
+    if (mark) drawGapMark(context, at, radius, mark, colours);
     drawRobot(context, at, { radius, mode, heading_rad, relay, there }, colours);
     if (battery && there) {
       const colour = battery.charge < LOW ? colours.broken : colours.held;
       drawCharge(context, [at[0], at[1] + radius + 5], battery.charge, colour, colours);
     }
     const doing = mode === "retreating" ? MODES[mode] : battery?.duty === "ready" ? "" : dutyOf(robot);
-    const note = robot.driving?.activity === "stuck" ? "stuck" : doing || escortOf(robot);
+    const note = robot.driving?.activity === "stuck" ? "stuck" : closing || doing || escortOf(robot);
     const odd = [note, robot.place && view.sideOf(robot.place)].map((word) => (word ? ` · ${word}` : "")).join("");
-    const text = `${shortened(robot.name, 18)}${there ? odd : robot.lost ? " · not localised" : " · no contact"}`;
-    const colour = relay || chosen ? colours.ink : colours.soft;
-    labels.unshift({ text, at, gap: radius + 5, colour, weight: relay || chosen ? 600 : 450, needed: relay || chosen });
+    const text = `${shortened(robot.name, 18)}${there ? odd : ` · ${closing || absenceOf(robot)}`}`;
+    const needed = Boolean(mark) || chosen || (relay && robot.absence !== "cut_off");
+    const colour = mark === "silent" ? colours.broken : needed ? colours.ink : colours.soft;
+    labels.unshift({ text, at, gap: radius + (mark ? 8 : 5), colour, weight: needed ? 600 : 450, needed });
   }
   for (const base of moment.peers.values()) {
     const at = base.role === "base_station" && signs.get(base.name);
@@ -316,6 +326,17 @@ function drawPeers(context, view, colours, moment, extras, { signs, screen, radi
     labels.unshift(markPerson(context, colours, moment, person, at));
   }
   return labels;
+}
+
+/**
+ * @param {Moment} moment
+ * @param {Peer} robot
+ * @returns {GapMark | null}
+ */
+function markOf({ chain }, { name, absence }) {
+  if (absence === "silent") return "silent";
+  if (closingOf(chain, name)) return chain?.gap?.is_assumed ? "should close" : "closes";
+  return indispensableOf(chain).includes(name) ? "indispensable" : null;
 }
 
 /**
