@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 def check(scenario: ScenarioOrMap) -> None:
     """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size.
 
-    Also say which doors are too narrow for which robots.
+    Also say which doors are too narrow for which robots, and which robots drive on if the team splits.
     """
     with plainly():
         opened = open_and_tell(scenario)
@@ -25,6 +25,7 @@ def check(scenario: ScenarioOrMap) -> None:
         from launcher.live.admission import check_network_table, on_network
         from launcher.scenario_file.fleet_reach import describe_reach
         from launcher.scenario_file.preparation import prepare
+        from launcher.scenario_file.split_rule import describe_split_rule
 
         check_network_table(file, read[0])
         with busy("Checking ..."):
@@ -32,7 +33,8 @@ def check(scenario: ScenarioOrMap) -> None:
         for warning in preparation.warnings:
             tell(f"Warning: {warning}", err, "yellow")
         on_network(file, preparation)
-        for line in (*describe_reach(preparation), _verdict(file, preparation)):
+        split_rule = describe_split_rule(preparation.mission)
+        for line in (*describe_reach(preparation), *split_rule, _verdict(file, preparation)):
             tell(line)
 
 

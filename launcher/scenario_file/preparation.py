@@ -112,7 +112,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     Args:
         file: the scenario.
         announce: is told what was taken for granted about the map, before anything that takes long, and how many votes
-            are a majority if the team can split into halves.
+            are a majority if the robots need one, and the team can split into halves.
         read: the scenario and its map, if they have been read.
 
     Raises:
@@ -150,7 +150,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         failure = rehearse_planning(mission, casting)
     if failure:
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot start from there: {failure}")
-    if len(mission.voters.voters) % 2 == 0:
+    if len(mission.voters.voters) % 2 == 0 and not brief(mission).drives_in_parts:
         announce(f"{mission.voters.describe_majority()}.")
     warnings += (
         *check_openings(ground, truth, casting.scenery.things),

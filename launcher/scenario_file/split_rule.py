@@ -1,0 +1,42 @@
+"""Says which rule holds for a team that splits, why, and what that rule costs."""
+
+from __future__ import annotations
+
+from agents.mission import Mission, brief
+from agents.wording import list_robots
+
+
+def describe_split_rule(mission: Mission) -> list[str]:
+    """A line on the rule and its reason, and a line on its cost; none for a team without robots."""
+    if not mission.robots:
+        return []
+    if brief(mission).drives_in_parts:
+        return [
+            "If the team splits, each part drives on, because all robots have scanners.",
+            "  Robots of different parts are then kept apart by their scanners alone, so each scanner must see the "
+            "other robots. If one does not, set needs_majority = true in [planning].",
+        ]
+    voters = mission.voters
+    count = len(voters.voters)
+    cost = "The robots stop whenever the leader loses its majority."
+    if count > 2:  # the side with the base station is the larger one, and no tie is broken in its favour
+        cost = (
+            f"The robots of a smaller part stop. All stop if a dead relay leaves {count // 2} on the base station's "
+            f"side and {(count - 1) // 2} on the other."
+        )
+    return [
+        f"If the team splits, only a part with a majority drives on, because {_why_majority(mission)}.",
+        f"  The base station and the robots are {count} voters, and a majority is {voters.describe_votes_needed()}. "
+        + cost,
+    ]
+
+
+def _why_majority(mission: Mission) -> str:
+    blind = [robot.name for robot in mission.robots if not mission.build_of(robot.name).scanner]
+    if mission.motion == "stages":
+        return "the robots drive in stages"
+    if not blind:
+        return "planning.needs_majority is true"
+    if len(blind) == len(mission.robots):
+        return "the robots have no scanners"
+    return f"{list_robots(blind)} {'have' if blind[1:] else 'has'} no scanner"
