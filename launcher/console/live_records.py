@@ -4,10 +4,26 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
+from typing import Final
+
+from msgspec import structs
 
 from agents.mission import Mission
 from agents.peer.recording.recorder import REFEREE
-from agents.records import Advance, AnyRecord, Charge, Connectivity, Decision, Estimate, LogLine, Ordered, Track
+from agents.records import (
+    Advance,
+    AnyRecord,
+    Charge,
+    Connectivity,
+    Decision,
+    Directed,
+    Estimate,
+    LogLine,
+    Ordered,
+    TermChange,
+    Told,
+    Track,
+)
 from protocol.messages import (
     Alarm,
     AlarmReport,
@@ -19,7 +35,13 @@ from protocol.messages import (
     Intent,
     Point,
     State,
+    Term,
 )
+
+REPORTS_S: Final = 1.2
+"""A peer that still reports the chain has done so within this time."""
+
+_FOLLOWS: Final = TermChange(incarnation=0, standing="", leads=None, obeys=None)
 
 
 class LiveRecords:
@@ -40,6 +62,8 @@ class LiveRecords:
         self._edges: tuple[tuple[str, str], ...] = ()
         self._motion: tuple[int, int, int] = (-1, -1, -1)
         self._alarms: dict[tuple[str, str | None], Alarm] = {}
+        self._directing: dict[str, tuple[float, tuple[TermChange, Directed]]] = {}
+        """Each peer that has lately reported the chain → when, and the records of whether it leads or acts."""
 
     def take(self, envelope: Envelope) -> Iterator[tuple[str, AnyRecord]]:
         """The records of a message, each with the peer under whose name it belongs."""
@@ -52,6 +76,8 @@ class LiveRecords:
                     yield speaker, record
             case ChainReport():
                 yield REFEREE, self._chain(body)
+                yield speaker, Told(body=body)
+                yield from self._direct(speaker, envelope.sent_at_s, body)
             case EstimateReport(center=center, agent=agent) if center is not None and agent in self._persons:
                 self._places[agent] = center
                 if not self._persons[agent].announces:
@@ -66,6 +92,17 @@ class LiveRecords:
                 for which in self._alarms.keys() - lasting.keys():
                     yield speaker, LogLine(level="info", text=f"over: {self._alarms[which].text}")
                 self._alarms = lasting
+
+    def _direct(self, speaker: str, sent_at_s: float, chain: ChainReport) -> Iterator[tuple[str, AnyRecord]]:
+        """Who leads or acts, and its gap. A peer that no longer reports does neither, as far as a listener knows."""
+        term = None if chain.leader is None else Term(epoch=chain.epoch, leader=speaker, incarnation=0)
+        records = structs.replace(_FOLLOWS, leads=term), Directed(acts=chain.acting is not None, gap=chain.gap)
+        if speaker not in self._directing or self._directing[speaker][1] != records:
+            yield from ((speaker, record) for record in records)
+        self._directing[speaker] = sent_at_s, records
+        for peer in [peer for peer, (at_s, _) in self._directing.items() if at_s < sent_at_s - REPORTS_S]:
+            del self._directing[peer]
+            yield from ((peer, _FOLLOWS), (peer, Directed(acts=False)))
 
     def _track(self, speaker: str, body: State | Intent) -> Track:
         self._places[speaker] = body.position

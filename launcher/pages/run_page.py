@@ -172,6 +172,8 @@ class RunPage:
             yield "Charge: each robot in its colour of the map below; a dotted line marks when it was sent home."
         if not self._metrics.reigns:
             yield "No leader was ever elected."
+        if self._metrics.acting:
+            yield "Acting: a voter directed a part of the team that had no elected leader."
 
     def _map(self) -> Iterator[str]:
         found = FoundMap.of(self._trace, self._run.environment, self._trace.duration_s)

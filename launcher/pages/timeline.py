@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from agents.records import Estimate, Mishap
     from launcher.review.report import Metrics
     from launcher.review.report_crew import PersonFigures
+    from launcher.trace.acting_leaders import ActingInterval
     from launcher.trace.mission_trace import MissionTrace
     from planning.arrays import Floats
     from planning.building import Building
@@ -75,7 +76,11 @@ class Timeline:
         if metrics.batteries:
             yield _row("charge", "".join(self._charges()), "tall")
         if self._metrics.reigns:
-            yield _row("leader", "".join(self._leaders()))
+            yield _row(
+                "leader", "".join(self._office(one.peer, "led", one.from_s, one.until_s) for one in metrics.reigns)
+            )
+        for lane in _in_lanes(metrics.acting):
+            yield _row("acting", "".join(self._office(one.peer, "acted", one.from_s, one.until_s) for one in lane))
         if mishaps := self._trace.leader_terms.mishaps:
             yield _row("faults", "".join(self._faults(mishaps)))
         yield _row("", "".join(self._ticks()), "ticks")
@@ -177,11 +182,10 @@ class Timeline:
             return f'<polyline points="{points}"/>'
         return f'<polyline points="{points}" style="--c:{self._colours[peer]}"><title>{escape(peer)}</title></polyline>'
 
-    def _leaders(self) -> Iterator[str]:
-        for one in self._metrics.reigns:
-            title = f"{one.peer} led from {one.from_s:.1f} to {one.until_s:.1f} s"
-            box = self._box("led", one.from_s, one.until_s, title, one.peer)
-            yield f'<b style="--c:{self._colours.get(one.peer, "var(--soft)")}">{box}</b>'
+    def _office(self, peer: str, did: str, from_s: float, until_s: float) -> str:
+        """A time in which a peer led or acted."""
+        box = self._box("led", from_s, until_s, f"{peer} {did} from {from_s:.1f} to {until_s:.1f} s", peer)
+        return f'<b style="--c:{self._colours.get(peer, "var(--soft)")}">{box}</b>'
 
     def _faults(self, mishaps: tuple[tuple[float, Mishap], ...]) -> Iterator[str]:
         """Each until it was over, as far as that was recorded, and what it was where there is room for the words."""
@@ -225,6 +229,16 @@ def listed_breaks(metrics: Metrics) -> tuple[ChainBreak, ...]:
     """The breaks that a page numbers, by time: those of all persons whose true tracks are known."""
     breaks = (one for person in metrics.persons.values() for one in person.chain_breaks or ())
     return metrics.chain_breaks or tuple(sorted(breaks, key=lambda one: one.at_s))
+
+
+def _in_lanes(intervals: Sequence[ActingInterval]) -> list[list[ActingInterval]]:
+    """Some intervals by time, in the fewest rows in which none overlap."""
+    lanes: list[list[ActingInterval]] = []
+    for one in intervals:
+        if (lane := next((lane for lane in lanes if lane[-1].until_s <= one.from_s), None)) is None:
+            lanes.append(lane := [])
+        lane.append(one)
+    return lanes
 
 
 def _plot(label: str, curves: str) -> str:

@@ -19,6 +19,7 @@ import numpy as np
 import shapely
 
 from launcher.review.beliefs import TeamBelief, describe_belief
+from launcher.review.break_response import BreakResponse, describe_response
 from launcher.review.contacts import STANDING_M_S
 from launcher.trace.mission_trace import MissionTrace, Trail, step_lengths_m
 from launcher.trace.robot_waits import RobotWait, describe_wait, main_hold_up
@@ -77,6 +78,12 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     held_up: tuple[RobotWait, ...] = ()
     """What held up ``late`` and the robots of ``link`` most, from 3 s before the break until its end; the longest
     first. Only robots that steer themselves record that."""
+    closed_by: tuple[str, ...] = ()
+    """Who moved so that contact came back; empty if it never did, or if no motion brought it back."""
+    response: BreakResponse | None = None
+    """What the team did about the gap; None if it recorded nothing of that."""
+    dead_radio: str = ""
+    """The end of the link whose radio a fault had made deaf and mute."""
 
 
 def find_breaks(
@@ -129,6 +136,12 @@ def find_breaks(
         if late is not None:
             stood_s = _stood_s(places[:now, late[0]], times_s[:now], lengths_s[:now])
         room = room_at(rooms, places[last, agent].tolist())
+        closers: tuple[int, ...] = ()
+        if after < len(joined):
+            way = ways_from(base, sights[after])[agent]
+            c, d = next((c, d) for c, d in pairwise(way) if not sights[after - 1, c, d])
+            if there[after - 1, [c, d]].all():
+                closers = _who_linked(places[after - 1], places[after], c, d, links.at(times_s[after]))
         yield ChainBreak(
             at_s=float(times_s[now] - 0.5 * lengths_s[now]),
             lasted_s=lasted_s,
@@ -144,6 +157,7 @@ def find_breaks(
             agent=trails[agent].peer,
             room="" if room is None else room.name,
             storey=storey_at(places[last, agent].tolist(), links.floor.building),
+            closed_by=tuple(trails[index].peer for index in closers),
         )
 
 
@@ -152,6 +166,13 @@ def find_held_up(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = (
     robots = (name for name in dict.fromkeys((one.late, *one.link)) if name in trace.steered)
     waits = (main_hold_up(trace, name, one.at_s - BEFORE_S, one.at_s + one.lasted_s, rooms) for name in robots)
     return tuple(sorted(filter(None, waits), key=lambda wait: -wait.lasted_s))
+
+
+def find_dead_radio(trace: MissionTrace, one: ChainBreak) -> str:
+    """The field ``dead_radio`` of a break."""
+    begun_s, mishaps = one.at_s + 1.0 / trace.control_hz, trace.leader_terms.mishaps
+    is_over = {mishap.who[0]: mishap.over for at_s, mishap in mishaps if mishap.kind == "radio" and at_s <= begun_s}
+    return next((name for name in one.link if not is_over.get(name, True)), "")
 
 
 def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
@@ -173,6 +194,11 @@ def _who_moved(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) ->
     """Who of two went out of the other's sight."""
     alone = [one for one, other in ((a, b), (b, a)) if not links.direct(now[[one]], before[[other]])[0]]
     return (alone[0],) if len(alone) == 1 else (a, b)
+
+
+def _who_linked(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) -> tuple[int, ...]:
+    """Who of two moved into a link with the other; nobody if a fault has ended, or a thing has gone."""
+    return () if links.direct(before[[a]], before[[b]])[0] else _who_moved(now, before, a, b, links)
 
 
 def _find_late(
@@ -242,6 +268,8 @@ def _describe_link(one: ChainBreak) -> str:
     a, b = map(in_prose, one.link)
     if one.gone:
         return f"{' and '.join(map(in_prose, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"
+    if one.dead_radio:
+        return f"the radio of {in_prose(one.dead_radio)} was dead"
     if not one.moved:  # stored outcomes may lack `gone`
         return f"{a} or {b} was down"
     if one.shut:
@@ -256,9 +284,20 @@ def _describe_link(one: ChainBreak) -> str:
     return f"{mover} went out of sight of {a if mover == b else b}"
 
 
+def describe_closers(one: ChainBreak) -> str:
+    """Who ended a break to which the team responded; empty for any other break."""
+    if one.response is None or not one.closed_by:
+        return ""
+    robots = [name for name in one.closed_by if name != one.agent]
+    return f"{' and '.join(robots)} closed the gap" if robots else f"{in_prose(one.agent)} walked back into contact"
+
+
 def describe_break(one: ChainBreak) -> str:
     """When and why the chain broke, which robot was late, what held robots up, and what the team believed."""
-    if one.by_radio:
+    closers = describe_closers(one)
+    if closers and one.short_m is None:
+        missing = ""
+    elif one.by_radio:
         missing = "no other link made up for it"
     elif one.short_m is None:
         missing = f"no single robot could have closed the gap{on_storey(one.storey)}"
@@ -267,8 +306,10 @@ def describe_break(one: ChainBreak) -> str:
         missing = f"{one.late} was {short} from a position that would have closed the gap"
         if one.stood_s is not None and one.stood_s >= 0.5:
             missing += f", and had stood still for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
+    parts = [describe_cause(one), "" if one.response is None else describe_response(one.response), closers, missing]
     if one.held_up:
-        missing += f"; before and during the break, {', and '.join(map(describe_wait, one.held_up))}"
-    believed = "" if one.believed is None else f"; {describe_belief(one.believed)}"
+        parts.append(f"before and during the break, {', and '.join(map(describe_wait, one.held_up))}")
+    if one.believed is not None:
+        parts.append(describe_belief(one.believed))
     who = f"{one.agent} at " if is_named(one.agent) else ""
-    return f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}; {missing}{believed}"
+    return f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {'; '.join(filter(None, parts))}"

@@ -16,6 +16,7 @@ from launcher.review.report_lateness import LatenessFigures
 from launcher.review.report_storeys import tell_storeys
 from launcher.review.report_trees import describe_trees
 from launcher.review.wall_contacts import WallContact
+from launcher.trace.acting_leaders import describe_acting
 from launcher.trace.charges import describe_battery
 from launcher.trace.deadlocks import describe_deadlock
 from launcher.trace.intervals import TermInterval
@@ -108,6 +109,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
         *((title.lower(), text) for title, text in tell_storeys([metrics])),
         ("leaders", _describe_leaders(metrics.reigns)),
+        *([("acting leaders", describe_acting(metrics.acting))] if metrics.acting else []),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
         *(("fault", describe_role_fault(fault)) for fault in metrics.role_faults),
         *(("driver", text) for text in metrics.driver_troubles),
@@ -143,9 +145,15 @@ def tell_changes(metrics: Metrics) -> list[tuple[str, str, str, str, str]]:
 def tell_succession(takeover: Takeover) -> str:
     """Who led after a leader's mishap, and how soon."""
     back = "" if takeover.back_after_s is None else f"; {takeover.before} was back after {takeover.back_after_s:.1f} s"
+    first = f"{tell_stand_in(takeover)}; " if takeover.acting else ""
     if takeover.took_s is None:
-        return f"the other peers did not agree on a leader again{back}"
-    return f"all other peers followed {takeover.after} after {takeover.took_s:.2f} s{back}"
+        return f"{first}the other peers did not agree on a leader again{back}"
+    return f"{first}all other peers followed {takeover.after} after {takeover.took_s:.2f} s{back}"
+
+
+def tell_stand_in(takeover: Takeover) -> str:
+    """Who acted as a leader after a leader's mishap, and how soon. Some voter must have."""
+    return f"{takeover.acting} acted as a leader after {takeover.acting_after_s:.1f} s"
 
 
 def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
@@ -267,8 +275,10 @@ def _describe_rules(metrics: Metrics) -> list[str]:
         return []
     if metrics.leading_faults:
         return [f"broken {counted(len(metrics.leading_faults), 'time')}: {metrics.leading_faults[0]}"]
+    leader = "elected leader" if metrics.acting else "leader"
+    gave = "deployments" if metrics.acting else "orders"
     return [
-        "kept: there was one leader at a time, and only the leader gave orders; orders were accepted in time and in "
+        f"kept: there was one {leader} at a time, and only the leader gave {gave}; orders were accepted in time and in "
         "sequence; each tree joined its members, and was committed only after both ends had confirmed each new link"
     ]
 

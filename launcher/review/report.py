@@ -18,13 +18,14 @@ from agents.mission import FIRST_RULES
 from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.beliefs import belief_at
+from launcher.review.break_response import find_response
 from launcher.review.bystander_contacts import (
     BystanderContact,
     bystander_failures,
     find_bystander_contacts,
     passer_by_failures,
 )
-from launcher.review.chain_breaks import ChainBreak, find_breaks, find_held_up
+from launcher.review.chain_breaks import ChainBreak, find_breaks, find_dead_radio, find_held_up
 from launcher.review.connection import ContactSeries, members_with
 from launcher.review.connection import Shares as Shares
 from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
@@ -46,6 +47,7 @@ from launcher.review.report_trees import SettledProposal, settled_proposals
 from launcher.review.stair_conduct import judge_stairs
 from launcher.review.true_links import TrueLinks
 from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts, reported_collisions
+from launcher.trace.acting_leaders import ActingInterval
 from launcher.trace.charges import BatteryFigures, measure_batteries
 from launcher.trace.deadlocks import Deadlock, describe_deadlock, find_deadlocks
 from launcher.trace.intervals import TermInterval
@@ -184,7 +186,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     reigns: tuple[TermInterval, ...]
     """Intervals in which peers led, by time."""
     takeovers: tuple[Takeover, ...]
-    """How long the team was without a leader after one was killed, paused or cut off."""
+    """How long the team was without an elected leader after one was killed, paused or cut off."""
     driver_troubles: tuple[str, ...]
     """What went wrong with robots' drivers, and when."""
     clock_steps: tuple[str, ...]
@@ -210,6 +212,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
     role_faults: tuple[RoleFault, ...] = ()
     """Which robots the faults of the relay or the escort have hit, and when."""
+    acting: tuple[ActingInterval, ...] = ()
+    """Intervals in which voters acted as the leaders of parts that had no elected one, by time."""
     quick: bool = False
     """Always false. Programs read this key."""
 
@@ -251,7 +255,11 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         )  # fmt: skip
         breaks[name] = [
             structs.replace(
-                one, believed=belief_at(view, one.at_s, building), held_up=find_held_up(view, one, environment.rooms)
+                one,
+                believed=belief_at(view, one.at_s, building),
+                held_up=find_held_up(view, one, environment.rooms),
+                response=find_response(view, one.at_s, one.at_s + one.lasted_s),
+                dead_radio=find_dead_radio(view, one),
             )
             for one in found
         ]
@@ -337,6 +345,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         estimate=measure_estimates(trace, environment),
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
+        acting=trace.leader_terms.acted,
         role_faults=list_role_faults(trace),
         driver_troubles=_mishaps(trace, "driver"),
         clock_steps=_mishaps(trace, "clock"),

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 from statistics import fmean
 from typing import Final, TypeAlias
 
-from launcher.review.chain_breaks import describe_cause
-from launcher.review.figures_in_words import OVERLOADED_S
+from launcher.review.chain_breaks import describe_cause, describe_closers
+from launcher.review.figures_in_words import OVERLOADED_S, tell_stand_in
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import describe_person
 from launcher.review.report_faults import describe_role_fault
@@ -109,7 +109,8 @@ def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         which = f"{len(breaks)}; the longest" if len(breaks) > 1 else "1; it"
         when = f"at {longest.at_s:.1f} s{_with_seed(missions, seed)}"
         whose = f" for {longest.agent}" if _crew(missions) else ""
-        why = "; ".join((describe_cause(longest), *map(describe_wait, longest.held_up[:1])))
+        waits = map(describe_wait, longest.held_up[:1])
+        why = "; ".join(filter(None, (describe_cause(longest), describe_closers(longest), *waits)))
         yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {why}"
     elif any(metrics.chain_made_s is not None for metrics in missions.values()):
         yield "Breaks", "none"
@@ -178,6 +179,8 @@ def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
             parts.append(f"all followed the next leader within {max(took_s):.1f} s")
         if failed := len(takeovers) - len(took_s):
             parts.append(f"{counted(failed, 'time')} the team did not agree on a leader again")
+        if acted := sum(takeover.acting is not None for takeover in takeovers):
+            parts.append(f"{counted(acted, 'time')} another voter acted as a leader meanwhile")
         yield "Leader", "; ".join(parts)
 
 
@@ -185,6 +188,7 @@ def _takeover(metrics: Metrics) -> str:
     """The only takeover of a mission. Peers that are cut off follow the new leader later than it is elected."""
     (one,) = metrics.takeovers
     lost = f"{one.before} was lost at {one.at_s:.1f} s"
+    lost += f"; {tell_stand_in(one)}" if one.acting else ""
     if one.took_s is None:
         return f"{lost}; the team did not agree on a leader again"
     begins_s = (term.from_s - one.at_s for term in metrics.reigns if term.peer == one.after and term.from_s >= one.at_s)

@@ -15,11 +15,15 @@ from typing import Final
 import msgspec
 
 from agents.records import AnyRecord, Mishap, TermChange
+from launcher.trace.acting_leaders import ActingInterval, PlannedGap, find_acting, list_planned_gaps
 from launcher.trace.intervals import SILENT_S, TermInterval, find_intervals
 from launcher.trace.recorded_rules import SLACK_S, RecordedRules
 
 _FELLED: Final = frozenset({"kill", "pause", "crash", "partition", "radio"})
 """Kinds of mishaps that can part the leader from the team."""
+
+STANDS_IN_S: Final = 10.0
+"""A voter that begins to act later than this after a leader's mishap does so for another reason."""
 
 
 class Takeover(msgspec.Struct, frozen=True, kw_only=True):
@@ -37,6 +41,10 @@ class Takeover(msgspec.Struct, frozen=True, kw_only=True):
     """Time until they did."""
     back_after_s: float | None = None
     """Time until the leader before recorded again; None if it never did, or was only cut off."""
+    acting: str | None = None
+    """The other voter that first acted as a leader meanwhile; None if none did."""
+    acting_after_s: float | None = None
+    """Time until it did."""
 
 
 @dataclass(frozen=True)
@@ -52,6 +60,10 @@ class LeaderTerms:
     """Faults of processes and links, by time."""
     broken: tuple[str, ...] = field(default=())
     """Rules that did not hold, a sentence each."""
+    acted: tuple[ActingInterval, ...] = ()
+    """Intervals in which voters acted as leaders, by time."""
+    gaps: tuple[PlannedGap, ...] = ()
+    """What leaders and acting leaders said of gaps, by time."""
 
 
 def find_leader_terms(
@@ -78,13 +90,25 @@ def find_leader_terms(
     mishaps = tuple((time_s, record) for time_s, _, record in records if isinstance(record, Mishap))
     voters = {peer for peer, entries in by_peer.items() if any(isinstance(record, TermChange) for _, record in entries)}
     times_s = {peer: [time_s for time_s, _ in by_peer[peer]] for peer in voters}
+    acted = find_acting(records)
     return LeaderTerms(
         led=tuple(led),
         obeyed=tuple(obeyed),
-        takeovers=tuple(_takeovers(led, obeyed, mishaps, times_s)),
+        takeovers=tuple(_with_acting(one, acted) for one in _takeovers(led, obeyed, mishaps, times_s)),
         mishaps=mishaps,
         broken=tuple(RecordedRules(led, obeyed, records, clocks_s).broken(epoch_unix_s)) if voters else (),
+        acted=acted,
+        gaps=list_planned_gaps(records),
     )
+
+
+def _with_acting(takeover: Takeover, acted: Sequence[ActingInterval]) -> Takeover:
+    """The takeover with the voter that first stood in for the leader."""
+    until_s = takeover.at_s + min(takeover.took_s or STANDS_IN_S, STANDS_IN_S)
+    first = next((one for one in acted if takeover.at_s <= one.from_s < until_s and one.peer != takeover.before), None)
+    if first is None:
+        return takeover
+    return msgspec.structs.replace(takeover, acting=first.peer, acting_after_s=first.from_s - takeover.at_s)
 
 
 def _lives(times_s: Sequence[float]) -> list[tuple[float, float]]:

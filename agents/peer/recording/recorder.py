@@ -13,6 +13,8 @@ entity                  what is there
 ``world/map/radio/...`` with links by radio: the ``covered`` floor, and ``lossy`` places
 ``world/sight``         all lines of sight between peers
 ``world/chain/...``     links of the current deployment tree: ``in_sight``, ``broken``
+``world/silent/...``    ``<robot>``: where a robot that the team reports as silent was last heard
+``world/gaps/...``      ``<peer>``: where the part that it leads or acts for needs a link, and who drives where for it
 ``world/radio/...``     ``links`` between peers that pass messages on; which way the words of the base station
                         (``from_base``) and of another leader (``from_leader``) travel
 ``world/motion/...``    a motion in stages: ``ways`` with the ends of their ``stages``, ``released`` ones again
@@ -34,6 +36,7 @@ entity                  what is there
 ``estimate_area/...``   of each peer's estimate, square metres
 ``estimate_age/...``    of the newest range in it, seconds
 ``mode/<peer>``         what the peer's body does
+``leading/<peer>``      whether a voter leads, acts as a leader, follows, or is down
 ``limit/<robot>``       what holds up a robot that steers itself, in words
 ``task/<robot>``        whom such a robot escorts, or whether it has a goal or holds
 ``log/<peer>``          log lines, and the leader's decisions with their reasons
@@ -74,6 +77,7 @@ from agents.peer.recording.recorder_crew import CrewDrawing
 from agents.peer.recording.recorder_driving import DrivingDrawing
 from agents.peer.recording.recorder_estimate import clear_estimates, draw_estimate, style_estimates
 from agents.peer.recording.recorder_file import RecordingFile, Served
+from agents.peer.recording.recorder_gaps import GapDrawing
 from agents.peer.recording.recorder_layout import MOVE_COSTS, STOREY, lay_out_views
 from agents.peer.recording.recorder_map import (
     FOUND,
@@ -98,11 +102,13 @@ from agents.records import (
     Charge,
     Connectivity,
     Decision,
+    Directed,
     Estimate,
     LogLine,
     Mishap,
     Ordered,
     Planned,
+    TermChange,
     Told,
     TopologyChange,
     Track,
@@ -176,6 +182,7 @@ class RerunRecorder:
         """The persons who have left, as far as this process has recorded it."""
         self._crew_drawing = CrewDrawing(self._file)
         self._driving_drawing = DrivingDrawing(self._file)
+        self._gap_drawing = GapDrawing(self._file)
         self._announces = self._has_stages = True
         self._has_referee = False
         self._motion: OrderedMotion | None = None
@@ -242,6 +249,7 @@ class RerunRecorder:
         self._robots = [entry.name for entry in mission.robots]
         self._colours, self._crew = colours_of(mission), tuple(mission.crew)
         self._announces, self._has_stages = mission.announces, mission.motion == "stages"
+        self._gap_drawing.know(mission)
 
     def know_truth(self, mission: Mission, true_floor: Environment | None, *, draws: bool) -> None:
         """Leave the drawing of links to the referee where peers cannot know them; draw the true walls if ``draws``."""
@@ -283,12 +291,20 @@ class RerunRecorder:
                 draw_coverage(self._file, self._plan, report)
             case Mishap():
                 self._log(f"log/{peer}", rr.TextLog(record.text, level=rr.TextLogLevel.WARN))
+                self._gap_drawing.mishap(record)
+            case TermChange():
+                self._gap_drawing.term(peer, record)
+            case Directed():
+                self._gap_drawing.directed(peer, record)
             case Estimate() if record.agent not in self._gone:
                 first = self._roles.get(peer) == "base_station"
                 draw_estimate(self._file, now_ns, peer, record, base_station=first, in_crew=bool(self._crew))
                 if first and record.storeys:
                     self._name_storey(f"shown/{self._label(record.agent)}", " or ".join(record.storeys))
-            case Attended() | Charge() | Told(body=ChainReport() | ReliefReport()):
+            case Told(body=ChainReport() as chain):
+                self._gap_drawing.report(time_s, peer, chain)
+                self._draw_crew(now_ns, peer, record)
+            case Attended() | Charge() | Told(body=ReliefReport()):
                 self._draw_crew(now_ns, peer, record)
             case TopologyChange():
                 what = "is in force" if record.committed else "was abandoned"
@@ -304,7 +320,7 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(f"{record.sender} on {record.channel}: {said}", level=level))
             case LogLine():
                 self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=_LEVELS[record.level]))
-        if isinstance(record, Decision | LogLine | Mishap | TopologyChange | TreeAnswer):
+        if isinstance(record, Decision | Directed | LogLine | Mishap | TopologyChange | TreeAnswer):
             self._file.write(f"{JOURNAL}/{peer}", journal_columns)  # not the drawings: a host in trouble logs much
         self._file.flush(now=isinstance(record, LogLine) and record.level == "error")
 

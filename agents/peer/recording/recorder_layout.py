@@ -31,6 +31,7 @@ STAGE_CURVES: Final = (
 
 LIMIT: Final = "limit"
 TASK: Final = "task"
+LEADING: Final = "leading"
 
 MOVE_COSTS: Final = "move_costs"
 
@@ -74,7 +75,7 @@ def lay_out_views(
 def _mission_tab(
     mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str], has_storeys: bool
 ) -> rrb.Container:
-    """The map, beside it contact, the estimate and the batteries, and below them the log and the robots' limits."""
+    """The map; beside it contact, the estimate, batteries and leaders; below them the log and the robots' limits."""
     recent = rrb.VisibleTimeRange(
         TIMELINE,
         start=rrb.TimeRangeBoundary.cursor_relative(seconds=-TRAIL_S),
@@ -100,6 +101,8 @@ def _mission_tab(
         beside.insert(1, rrb.StateTimelineView(origin=f"/{STOREY}", name="Storey"))
     if mission.battery_s is not None:
         beside.append(_charges())
+    if mission.motion == "steering" and mission.robots:
+        beside.append(rrb.StateTimelineView(origin=f"/{LEADING}", name="Who leads or acts"))
     log = rrb.TextLogView(origin="/log", name="Log", columns=rrb.TextLogColumns(text_log_columns=["loglevel", "body"]))
     above = rrb.Horizontal(plan, rrb.Vertical(*beside), column_shares=[2, 1])
     below: rrb.View | rrb.Container = log

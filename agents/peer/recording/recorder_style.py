@@ -30,6 +30,7 @@ AREA_COLOURS = {
 }
 COVERED, LOSSY = 0x35D3A890, 0xFF8455FF
 """Floor within the reach of the radios, and places that radio passes badly."""
+GAP = 0xFF9A2EFF
 IN_SIGHT, OUT_OF_SIGHT = 0x5BE08AFF, 0xFF4D4DFF
 MODES = {
     "waiting": 0x7A8290FF,

@@ -94,7 +94,7 @@ def test_the_layout_opens_on_what_a_user_wants_and_keeps_the_rest_in_another_tab
     tabs = lay_out_views(mission, None).root_container
     first, second = tabs.contents
     assert tabs.active_tab == 0
-    assert origins(first) == {"/", "/connected", "/estimate_area", "/estimate_age", "/log", "/limit"}
+    assert origins(first) == {"/", "/connected", "/estimate_area", "/estimate_age", "/log", "/limit", "/leading"}
     assert "/task" in origins(second) and not origins(second) & {"/certified", "/in_hand", "/in_sight_s"}
     assert origins(second) >= {"/tree", "/planning_ms", *(f"/move_costs/{robot.name}" for robot in mission.robots)}
 
