@@ -16,6 +16,7 @@ from launcher.live.person_view import (
     ContactView,
     PersonStatus,
     PersonView,
+    Report,
     replaces,
 )
 from launcher.wording import is_named
@@ -37,6 +38,7 @@ from protocol.messages import (
     State,
     VoteRequest,
     decode,
+    subject_of,
 )
 
 __all__ = [
@@ -116,6 +118,8 @@ class _Known:
     obeying: bool = False
     driving: DrivingReport | None = None
     order: tuple[int, int] = (-1, -1)
+    reports: dict[tuple[str, str], tuple[int, int]] = field(default_factory=dict)
+    """Kind of report, and the person whom it is about → the order of the last one."""
 
 
 @dataclass
@@ -172,9 +176,14 @@ class TeamView:
     def _hear(self, envelope: Envelope, now_s: float) -> None:
         known = self._known[envelope.sender]
         order = (envelope.incarnation, envelope.sequence)
-        if order <= known.order:
+        if isinstance(envelope.body, Report):  # more urgent messages overtake these
+            subject = envelope.kind, subject_of(envelope.body)
+            if order <= known.reports.get(subject, (known.order[0], -1)):
+                return
+            known.reports[subject] = order
+        elif order <= known.order:
             return  # late or twice
-        known.order, known.heard_at_s, known.spoke, known.token = order, now_s, True, True
+        known.order, known.heard_at_s, known.spoke, known.token = max(order, known.order), now_s, True, True
         match envelope.body:
             case Heartbeat(mode=mode):
                 known.mode = mode
@@ -192,7 +201,8 @@ class TeamView:
             case VoteRequest(epoch=epoch, warrant=warrant) if warrant is not None:
                 self._note_leader(epoch, envelope.sender, now_s)
             case EstimateReport() as estimate if estimate.agent in self._persons:
-                self._persons[estimate.agent].hear(estimate, now_s)
+                if self._contact.speaking_leader(now_s) in (None, envelope.sender):
+                    self._persons[estimate.agent].hear(estimate, now_s)
             case ChainReport() as chain:
                 self._contact.hear(chain, now_s)
                 for person in self._persons.values():

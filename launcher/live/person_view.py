@@ -71,11 +71,12 @@ class ContactView:
 
     def _is_second_voice(self, chain: ChainReport, now_s: float) -> bool:
         """Whether a report comes from a side without the leader, which is heard too. News of a break always counts."""
-        if self.chain is None or chain.leader is not None:
-            return False
-        last, heard_s = self.chain
-        is_news = bool(last.holds) and not chain.holds
-        return last.leader is not None and now_s < heard_s + LEADER_FIRST_S and not is_news
+        is_news = self.chain is not None and bool(self.chain[0].holds) and not chain.holds
+        return chain.leader is None and self.speaking_leader(now_s) is not None and not is_news
+
+    def speaking_leader(self, now_s: float) -> str | None:
+        """The leader whose report is the latest, unless its next one is overdue."""
+        return self.chain[0].leader if self.chain is not None and now_s < self.chain[1] + LEADER_FIRST_S else None
 
     def at(self, now_s: float, *, base_is_lost: bool) -> Contact | None:
         """The contact now; None before the first report."""

@@ -10,8 +10,9 @@ from rich.console import Console
 from launcher.live.observer import Status, TeamView
 from launcher.live.person_view import ContactView
 from launcher.live.status import describe, draw
-from protocol.buses.bus import BusEvent
-from protocol.messages import ChainReport
+from protocol.buses.bus import BusEvent, Received
+from protocol.keys import Address
+from protocol.messages import ChainReport, Envelope, Heartbeat, encode
 from tests.split_team import DIES_S, MISSION, split_mission
 
 
@@ -45,3 +46,14 @@ def test_a_listener_that_hears_both_sides_keeps_to_the_leader_until_that_is_sile
         view.hear(chain, now_s)
         kept.append(view.chain and view.chain[0])
     assert kept == [led, led, led, led, alone]
+
+
+def test_a_report_counts_although_a_later_message_of_another_kind_has_overtaken_it() -> None:
+    held, broken = (
+        ChainReport(epoch=1, leader="base", holds=one, since_s=0.0, links=(), text="") for one in (True, False)
+    )
+    view = TeamView(MISSION)
+    for sequence, body in ((5, Heartbeat(role="base_station", mode="holding")), (4, broken), (3, held)):
+        envelope = Envelope(sender="base", incarnation=0, sequence=sequence, sent_at_s=1.0, body=body)
+        view.handle(Received(Address("team", "base", envelope.kind).key, encode(envelope)), 1.0)
+    assert view.status(1.0).chain == broken
