@@ -55,7 +55,7 @@ class GapDrawing:
         if (gap := record.gap) is None:
             self._file.log(f"{GAPS}/{peer}", rr.Clear(recursive=False))
             return
-        marks = [(gap.position, f"gap: {peer} needs a link to here")]
+        marks = [(gap.position, f"gap for {peer}")]
         marks += [(post, f"{robot} closes the gap") for robot, post in record.posts.items() if robot == gap.closers[0]]
         self._mark(f"{GAPS}/{peer}", marks, GAP)
 
@@ -94,7 +94,8 @@ class GapDrawing:
             self._file.log(f"{LEADING}/{peer}", rr.StateChange(state=state))
 
     def _mark(self, entity: str, marks: list[tuple[Point, str]], colour: int) -> None:
-        points, labels = [self._file.panels.point(at) for at, _ in marks], [label for _, label in marks]
+        """The labels begin with an empty line, which leaves room for the name of a peer at the same position."""
+        points, labels = [self._file.panels.point(at) for at, _ in marks], [f"\n{label}" for _, label in marks]
         self._file.log(
             entity, rr.Points2D(points, colors=colour, radii=-9.0, labels=labels, show_labels=True, draw_order=25.0)
         )

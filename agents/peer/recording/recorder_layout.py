@@ -101,10 +101,12 @@ def _mission_tab(
         beside.insert(1, rrb.StateTimelineView(origin=f"/{STOREY}", name="Storey"))
     if mission.battery_s is not None:
         beside.append(_charges())
+    shares = [1.0] * len(beside)
     if mission.motion == "steering" and mission.robots:
         beside.append(rrb.StateTimelineView(origin=f"/{LEADING}", name="Who leads or acts"))
+        shares.append(1.4)
     log = rrb.TextLogView(origin="/log", name="Log", columns=rrb.TextLogColumns(text_log_columns=["loglevel", "body"]))
-    above = rrb.Horizontal(plan, rrb.Vertical(*beside), column_shares=[2, 1])
+    above = rrb.Horizontal(plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[2, 1])
     below: rrb.View | rrb.Container = log
     if mission.motion == "steering" and mission.robots:
         below = rrb.Horizontal(log, rrb.StateTimelineView(origin=f"/{LIMIT}", name="What holds robots up"))

@@ -72,9 +72,9 @@ def test_the_recording_marks_the_dead_relay_alone_and_the_gap_of_each_side(tmp_p
     for chunk in RrdReader(tmp_path / "run.rrd").stream():
         batch = chunk.to_record_batch()
         for column in {"Points2D:labels", "StateChange:state"} & {*batch.schema.names}:
-            texts = (text for row in batch.column(column).to_pylist() for text in row or ())
+            texts = (text.strip() for row in batch.column(column).to_pylist() for text in row or ())
             shown.setdefault(chunk.entity_path, set()).update(texts)
-    assert {*shown["/world/silent/robot2"]} == {"robot2 is silent"}
+    assert shown["/world/silent/robot2"] == {"robot2 is silent"}
     assert [entity for entity in shown if entity.startswith("/world/silent")] == ["/world/silent/robot2"]
     assert "robot3 closes the gap" in shown["/world/gaps/robot3"] and shown["/world/gaps/base"]
     assert (shown["/leading/base"], shown["/leading/robot2"]) == ({"leads", "acts", "follows"}, {"down"})
