@@ -228,3 +228,22 @@ def test_a_robot_that_is_blocked_by_a_teammate_is_a_concern_and_one_that_minds_t
     (concern,) = blocked_concerns({name: structs.replace(state, driving=one) for name, one in reports.items()})
     assert concern.text == "robot3 waits for robot5 in the door, and does not get on; position: (1.0, 2.0) m"
     assert (concern.cause, concern.remedy) == ("robot_stuck", "order robot3 or robot5 to go elsewhere")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("base_returns", [False, True])
+def test_the_acting_leader_of_the_base_stations_part_speaks_alone_and_raises_what_a_leader_does(
+    base_returns: bool,
+) -> None:
+    """If the base station comes back to a robot that has led, it follows that robot."""
+    starts = [(1.5, 5.0), (2.3, 11.0), (0.7, 9.9), (2.3, 9.9)]
+    mission = make_mission(
+        BASE, (1.5, 8.0), starts, seed=1, scanner=True, battery_s=5.0, agent_speed_m_s=2.0,
+        behaviour=Scripted(goals=((6.0, 1.5),), start_after_s=6.0),
+    )  # fmt: skip
+    faults = [Stuck(who="robot1", at_s=0.0), *(Kill(who=f"robot{number}", at_s=5.0) for number in (2, 3, 4))]
+    listener = listen(mission, 24.0, faults + [Kill(who="base", at_s=1.0, for_s=5.0)] * base_returns)
+    acting, chains = "robot1" if base_returns else "base", listener.all_said(ChainReport)
+    assert {(who, one.leader, one.acting) for at_s, who, one, _ in chains if at_s > 12.0} == {(acting, None, acting)}
+    raised = {subject for _, _, report, _ in listener.all_said(AlarmReport) for subject in causes(report)}
+    assert raised >= {("nobody_leads", None), ("robot_stuck", "robot1"), ("battery_empty", "robot1")}

@@ -30,7 +30,8 @@ class Replay(Broken):
 
     def greeting(self) -> list[ConsoleFrame]:
         mission = MissionFrame(mission=describe_mission(MISSION), source="simulation", orders=())
-        return [mission, MapFrame(map=describe_map(WINDING))]
+        so_far = MessagesFrame(time_s=self._now_s, messages=tuple(self._feed.latest.values()))
+        return [mission, MapFrame(map=describe_map(WINDING)), so_far]
 
     def look(self) -> list[ConsoleFrame]:
         before_s, self._now_s = self._now_s, min(self._now_s + 0.5, self.until_s)
