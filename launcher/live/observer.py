@@ -16,6 +16,7 @@ from launcher.live.person_view import (
     ContactView,
     PersonStatus,
     PersonView,
+    Report,
     replaces,
 )
 from launcher.wording import is_named
@@ -37,6 +38,7 @@ from protocol.messages import (
     State,
     VoteRequest,
     decode,
+    subject_of,
 )
 
 __all__ = [
@@ -86,6 +88,8 @@ class Status:
     """Each person of a crew; ``goal`` and ``whereabouts`` above are those of the first. Empty without a crew."""
     relief: ReliefReport | None = None
     """What the leader has lately said of the batteries."""
+    chain: ChainReport | None = None
+    """What the team has lately said of the chain: also who acts as a leader, and who closes a gap."""
 
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
@@ -114,6 +118,8 @@ class _Known:
     obeying: bool = False
     driving: DrivingReport | None = None
     order: tuple[int, int] = (-1, -1)
+    reports: dict[tuple[str, str], tuple[int, int]] = field(default_factory=dict)
+    """Kind of report, and the person whom it is about → the order of the last one."""
 
 
 @dataclass
@@ -170,9 +176,14 @@ class TeamView:
     def _hear(self, envelope: Envelope, now_s: float) -> None:
         known = self._known[envelope.sender]
         order = (envelope.incarnation, envelope.sequence)
-        if order <= known.order:
+        if isinstance(envelope.body, Report):  # more urgent messages overtake these
+            subject = envelope.kind, subject_of(envelope.body)
+            if order <= known.reports.get(subject, (known.order[0], -1)):
+                return
+            known.reports[subject] = order
+        elif order <= known.order:
             return  # late or twice
-        known.order, known.heard_at_s, known.spoke, known.token = order, now_s, True, True
+        known.order, known.heard_at_s, known.spoke, known.token = max(order, known.order), now_s, True, True
         match envelope.body:
             case Heartbeat(mode=mode):
                 known.mode = mode
@@ -190,7 +201,8 @@ class TeamView:
             case VoteRequest(epoch=epoch, warrant=warrant) if warrant is not None:
                 self._note_leader(epoch, envelope.sender, now_s)
             case EstimateReport() as estimate if estimate.agent in self._persons:
-                self._persons[estimate.agent].hear(estimate, now_s)
+                if self._contact.speaking_leader(now_s) in (None, envelope.sender):
+                    self._persons[estimate.agent].hear(estimate, now_s)
             case ChainReport() as chain:
                 self._contact.hear(chain, now_s)
                 for person in self._persons.values():
@@ -218,9 +230,11 @@ class TeamView:
         persons = tuple(person.at(now_s, base_is_lost=is_lost) for person in self._persons.values())
         crew = tuple(person for person in persons if is_named(person.name))
         relief = self._relief[0] if self._relief is not None and now_s < self._relief[1] + REPORT_LASTS_S else None
+        told = self._contact.chain
+        chain = told[0] if told is not None and now_s < told[1] + REPORT_LASTS_S else None
         return Status(
             peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
-            self._contact.at(now_s, base_is_lost=is_lost), crew, relief,
+            self._contact.at(now_s, base_is_lost=is_lost), crew, relief, chain,
         )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:
