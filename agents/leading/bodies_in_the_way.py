@@ -35,12 +35,15 @@ def find_by_ground(
 
 
 def find_by_sight(
-    team: Team, standing: Mapping[str, Point], unheard: Mapping[str, Unheard], excused: Collection[str]
+    team: Team, standing: Mapping[str, Point], unheard: Mapping[str, Unheard], counted: Collection[str]
 ) -> InTheWay:
-    """For a team that may drive in parts. An unheard robot may have driven on, so it blocks only where it is seen."""
+    """For a team that may drive in parts. An unheard robot may have driven on, so it blocks only where it is seen.
+
+    The robots in ``counted`` are left out: they still take part, or an operator has taken them away.
+    """
     robots = {name: one for name, one in unheard.items() if name in team.robots}
     seen = {name: one.sighting.position for name, one in robots.items() if one.sighting and one.sighting.position}
-    unseen = {name: one.position for name, one in robots.items() if one.sighting is None and name not in excused}
+    unseen = {name: one.position for name, one in robots.items() if one.sighting is None and name not in counted}
     lost = {name: np.array([at]) for name, at in {**unseen, **seen, **standing}.items()}
     return InTheWay(lost, _discs(team, {**seen, **standing}))
 

@@ -111,7 +111,6 @@ class SteeredTerm(TermOfOffice):
             return []
         grants = self._held.latest
         out = {*self._desk.excused, *(one.robot for one in (grants.holdings if grants else ()) if one.silent)}
-        out.update(self._silences.names(now_s))
         robots = (name for name in self._team.robots if name in self._states)
         return [name for name in robots if name not in out and now_s > self._stuck_s.get(name, -math.inf)]
 
@@ -147,7 +146,7 @@ class SteeredTerm(TermOfOffice):
         unheard, grants = self._silences.unheard(now_s), self._held.latest
         standing = {name: one.position for name, one in self._states.items() if name not in (*available, *unheard)}
         if self._direction.drives_in_parts:
-            lost, blocked = find_by_sight(team, standing, unheard, self._desk.excused)
+            lost, blocked = find_by_sight(team, standing, unheard, (*available, *self._desk.excused))
         else:
             lost, blocked = find_by_ground(team, standing, grants.holdings if grants else (), available)
         return replace(

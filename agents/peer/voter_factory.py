@@ -239,7 +239,7 @@ class VoterBuilder:
         team, rates, radio, own = briefing.team, briefing.rates, briefing.radio, briefing.team.robots[name]
         seat = DriverSeat(
             briefing, name, self.tables, held, watched,
-            needs_scans=own.steers_by_walls or (own.scanner and not has_plan(self.tables().world.free)),
+            needs_scans=briefing.drives_in_parts or own.steers_by_walls or (own.scanner and not has_plan(self.tables().world.free)),
             measure=lambda links, at_s: self.link_watch.measure(links, radio.known_routers(orders.latest), at_s),
         )  # fmt: skip
         robot = SteeredRobot(own, rates, name, seat, self.direction, orders, lambda: self.team_map.revision, self.now_s)

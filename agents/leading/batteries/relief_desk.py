@@ -166,7 +166,7 @@ class ReliefDesk:
         )
         self._rota.update(roll)
         self._were = positions
-        before, self._duties, self._epoch = self._duties, {}, term.epoch
+        before, self._duties, self._epoch = self._duties, {}, max(term.epoch, self._epoch)
         places = self._choose_places(found.positions, before, positions)
         for name, (report, _) in heard.items():
             duty: Duty = "empty" if name in empty else self._rota.duties.get(name, "in_use")

@@ -83,7 +83,8 @@ class _Side(NamedTuple):
 
 def mend(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> Mending | None:
     """The tasks of some robots, which are at these positions; None if there is no gap that could be closed."""
-    return _Mender(roadmap, request, robots).mend() if request.unheard else None
+    heard = {name: position for name, position in robots.items() if name not in request.unheard}
+    return _Mender(roadmap, request, heard).mend() if request.unheard else None
 
 
 class _Mender:
