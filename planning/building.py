@@ -111,6 +111,22 @@ class Gate(NamedTuple):
         x, y = position[0] - layer * PITCH_M - self.middle[0], position[1] - self.middle[1]
         return x * self.inward[0] + y * self.inward[1], y * self.inward[0] - x * self.inward[1]
 
+    def other(self, layer: int) -> int:
+        """The layer on its other side."""
+        return self.flight if layer == self.storey else self.storey
+
+    def leaving_m(self, layer: int, starts: Floats, angles_rad: Floats) -> Floats:
+        """After how many metres each of n rays leaves a layer over this gate: (n,), infinite if it does not.
+
+        The rays begin at (n, 2) or (2,), metres, in that layer. A pose just beyond the gate counts as being on it.
+        """
+        (u, v), sign = self.inward, 1.0 if layer == self.storey else -1.0
+        arms, turns_rad = starts - self.at(layer), angles_rad - math.atan2(v, u)
+        before_m, outward = -sign * (arms @ (u, v)), sign * np.cos(turns_rad)
+        after_m = np.maximum(before_m, 0.0) / np.maximum(outward, 1e-9)
+        is_through = np.abs(arms @ (-v, u) + after_m * np.sin(turns_rad)) <= 0.5 * self.width_m
+        return np.where((before_m >= -ASTRAY_M) & (outward > 1e-9) & is_through, after_m, math.inf)
+
 
 @dataclass(frozen=True)
 class Building:

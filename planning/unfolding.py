@@ -12,7 +12,7 @@ from functools import cached_property, lru_cache
 
 import numpy as np
 
-from planning.arrays import Floats
+from planning.arrays import Floats, Ints
 from planning.building import Building, Gate, Position
 from planning.plane import PITCH_M, all_beside
 
@@ -67,6 +67,20 @@ class Unfolding:
             return points[:0]
         others = points[self.building.layers_of(points) != self.layer]
         return self.bring(others[self.walks_m(others) <= reach_m])
+
+    def follow_rays(self, starts: Floats, angles_rad: Floats, lengths_m: Floats) -> Ints:
+        """The layer (n,) in which each of n rays ends. They begin at (n, 2), around the position and in its layer."""
+        layers, passed_m = np.full(len(starts), self.layer), np.full(len(starts), -math.inf)
+        waiting = [self.layer]
+        while waiting:
+            layer = waiting.pop()
+            there = starts + np.array([(layer - self.layer) * PITCH_M, 0.0])
+            for gate in self.building.gates_of[layer]:
+                gate_m = gate.leaving_m(layer, there, angles_rad)
+                if (leaves := (layers == layer) & (passed_m < gate_m) & (gate_m < lengths_m)).any():
+                    layers[leaves], passed_m[leaves] = gate.other(layer), gate_m[leaves]
+                    waiting.append(gate.other(layer))
+        return layers
 
     def met(self, ground: Floats, reach_m: float) -> Floats:
         """The capsules (g, 5) of one robot's ground as they are met within a walk of this length from the position.

@@ -13,6 +13,7 @@ from agents.hardware.scanned import Scanned
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
+from planning.plane import all_beside
 from protocol.messages import Point
 
 RAYS: Final = 360
@@ -78,5 +79,6 @@ class SimulatedScanner:
         ranges_m = np.maximum(sweep[:, 3] + self._chance.normal(0.0, NOISE_M, RAYS), NOISE_M)
         ranges_m[ranges_m > REACH_M] = np.inf
         ranges_m[self._chance.random(RAYS) < FAILS] = np.nan
-        x, y = sweep[:, :2].mean(axis=0).tolist()
-        return Scanned((x, y), sweep[:, 2].copy(), ranges_m, sweep[:, :2].copy())
+        starts = all_beside(sweep[:, :2], measured[0, :2])  # the robot may have crossed a gate meanwhile
+        x, y = starts.mean(axis=0).tolist()
+        return Scanned((x, y), sweep[:, 2].copy(), ranges_m, starts)

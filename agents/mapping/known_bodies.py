@@ -79,6 +79,8 @@ class KnownBodies:
         self._robot, self._reports, self._persons = team.envelope, reports, persons
         self._patience_s = patience_s(rates.control_hz)
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
+        self.radii_m = np.array([team.robots[robot].radius_m for robot in self._starts])
+        """(t,): of the bodies within the discs of :meth:`teammates`."""
         self._fixed = [(x, y, x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
 
     def teammates(self) -> Floats:

@@ -19,10 +19,15 @@ from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
 from agents.role import Effect, Event, Publish, Scanned, Woken
+from agents.scene.passers_by import TeamBodies
 from agents.scene.scan_view import ScanView
+from planning.arrays import Floats
+from planning.mapping.expectation import PLAN_GATE_M
+from planning.mapping.moved_hits import find_clear
 from planning.mapping.raster import Index
-from planning.mapping.scan_grid import REACH_M, ScanGrid
+from planning.mapping.scan_grid import REACH_M, HitKinds, ScanGrid
 from planning.mapping.scan_matching import match_scan, walls_near
+from planning.plane import PITCH_M
 from planning.unfolding import Unfolding
 from protocol.messages import MOST_TILES, MapObservation, Point, State
 
@@ -111,23 +116,42 @@ class Surveyor:
         grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
-        team = self._bodies.teammates()
+        team, kinds, ranges_m = self._bodies.teammates(), grid.classify(scan.hits), scan.ranges_m
         if (building := self._tables.world.free.building) is not None:
             around = Unfolding(building, scan.origin)
             team = np.concatenate([team[:0], *(around.met(one[None], REACH_M) for one in team)])
-        kinds, on_team = grid.classify(scan.hits), self._bodies.on_team(scan.hits, team)
+            kinds, ranges_m = self._across_gates(scan, kinds, around)
+        on_team = self._bodies.on_team(scan.hits, team)
         known = on_team | self._bodies.on_person(scan.hits, now_s)
-        self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=self._tables.plan_walls, team=team)
+        walls, others = self._tables.plan_walls, TeamBodies(team, self._bodies.radii_m)
+        self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
         if now_s < self._added_s + SCAN_S:
             return
         self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
         marks[marks] = ~known
-        grid.add(scan.starts, scan.angles_rad, scan.ranges_m, marks)
+        grid.add(scan.starts, scan.angles_rad, ranges_m, marks)
         if now_s >= self._told_s + TELL_S:
             self._told_s = now_s
             if tiles := tuple(pack_tile(index, grid.tile(index)) for index in self._due(grid, now_s)):
                 yield self._tell(MapObservation(revision=self._tables.corrections.revision, tiles=tiles), now_s)
+
+    def _across_gates(self, scan: Scanned, kinds: HitKinds, around: Unfolding) -> tuple[HitKinds, Floats]:
+        """What the hits are, also by the walls beyond gates, and the ranges (n,) that belong into this layer's grid.
+
+        The map of a layer ends in a wall just behind each gate. A ray that gets so far would refute that wall.
+        """
+        layers = around.follow_rays(scan.starts, scan.angles_rad, np.minimum(scan.ranges_m, REACH_M))
+        is_hit = np.isfinite(scan.ranges_m)
+        if not (is_beyond := layers != around.layer).any():
+            return kinds, scan.ranges_m
+        there = scan.hits + np.outer(layers[is_hit] - around.layer, (PITCH_M, 0.0))
+        rows = around.building.layers_of(around.building.mirror(there, around.layer)) != around.layer
+        explained, on_open_floor = kinds.explained.copy(), kinds.on_open_floor.copy()
+        on_open_floor[rows] = find_clear(there[rows], self._tables.plan_walls, PLAN_GATE_M)
+        explained[rows] = ~on_open_floor[rows]
+        is_beyond[is_hit] = rows
+        return HitKinds(explained, on_open_floor), np.where(is_beyond, np.nan, scan.ranges_m)
 
     def _matched(self, scan: Scanned) -> Scanned:
         """The scan laid onto the walls."""

@@ -15,7 +15,7 @@ import numpy as np
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_have_walked_onto
 from agents.scene.hazards import AROUND, LOST_M, HazardFinder, PersonHazards
-from agents.scene.passers_by import Mover
+from agents.scene.passers_by import Mover, is_one_body
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.announced_place import AnnouncedPlace
@@ -24,8 +24,11 @@ from planning.guard.body import Body
 from planning.guard.scene import Hazard
 from protocol.messages import Point
 
-SAME_M: Final = 0.5
-"""A body in a scan that is so near to the announced position is the person."""
+SAME_M: Final = 0.35
+"""A body in a scan that is so near to the announced position is the person. The centre of anybody else is farther."""
+
+SWEPT_S: Final = 0.05
+"""A body in a scan is about so much older than the scan."""
 
 
 class AnnouncedHazards(HazardFinder):
@@ -41,6 +44,9 @@ class AnnouncedHazards(HazardFinder):
     ) -> None:
         super().__init__(robot, person, ranging)
         self._source, self._has_shadows = source, has_shadows
+        self._body: Mover | None = None
+        self._scanned_s = -math.inf
+        """The person in the scan of that time."""
 
     def find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None = None) -> PersonHazards:
         """As :meth:`HazardFinder.find`."""
@@ -60,7 +66,7 @@ class AnnouncedHazards(HazardFinder):
                 hazards = (self._walking(places, age_s, away_m_s=-math.inf if receding is None else receding.away_m_s),)
             else:
                 hazards = (self._round_corners(near, places, reach_m, age_s),)
-        return PersonHazards(hazards, None if scans is None else _nearest(scans.watch.movers, place))
+        return PersonHazards(hazards, None if scans is None else self._find_body(scans, place, latest[1]))
 
     def may_be_within(self, distance_m: float, near: Vicinity, now_s: float) -> bool:  # noqa: ARG002 - no more is known
         """As :meth:`HazardFinder.may_be_within`."""
@@ -74,13 +80,19 @@ class AnnouncedHazards(HazardFinder):
         said = self._source.latest
         return said is not None and may_have_walked_onto(building, gate, said[0], now_s - said[1], self._speed_m_s)
 
+    def _find_body(self, scans: ScanView, place: Point, time_s: float) -> Mover | None:
+        """The person in the last scan, given where they were at a time. Two who walk side by side are not the person.
+
+        This is decided once for each scan. Later, the person may have walked to where somebody else was.
+        """
+        if (sweep := scans.watch.latest) is not None and sweep.time_s != self._scanned_s:
+            near = (one for one in scans.watch.movers if math.dist(one.expected(time_s + SWEPT_S), place) < SAME_M)
+            self._body = next((one for one in near if is_one_body(one.hits, self._person.radius_m)), None)
+            self._scanned_s = sweep.time_s
+        return self._body
+
     def _unheard(self, position: Point, now_s: float) -> tuple[Hazard, ...]:
         latest, anywhere = self._source.latest, self._walking(position + AROUND, 0.0, creep_m_s=self._creep_m_s)
         if latest is None or (receding := self._source.receding(position, now_s)) is None or receding.away_m_s:
             return (anywhere,)
         return anywhere, self._walking(np.array([latest[0]]), 0.0, away_m_s=0.0)
-
-
-def _nearest(movers: list[Mover], place: Point) -> Mover | None:
-    mover = min(movers, key=lambda one: math.dist(one.centre, place), default=None)
-    return mover if mover is not None and math.dist(mover.centre, place) < SAME_M else None

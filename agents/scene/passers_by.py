@@ -2,7 +2,7 @@
 
 A body has *moved* if it is where an earlier scan saw free floor, or beside a place that it has just left. A body of a
 person's size that neither the map nor an earlier scan has may be walking, too: it counts as moving until it has been
-seen to stay. Teammates that are heard are left out, since ground keeps the robot from those.
+seen to stay. Each teammate accounts for one body, which is left out, since ground keeps the robot from it.
 
 Positions are metres in the map frame.
 """
@@ -61,7 +61,19 @@ STAYS_S: Final = 0.7
 """A body that has not moved for so long stands."""
 
 COASTS_S: Final = 1.0
-"""A body beside a teammate cannot be told from it. It is assumed to be there for so long."""
+"""A body that touches a teammate cannot be told from it. It is assumed to be there for so long."""
+
+JOINED_M, SMEAR_M = 0.12, 0.25
+"""The hits on a teammate have no larger gap. Noise and its motion during a sweep make a body seem so much wider."""
+
+
+class TeamBodies(NamedTuple):
+    """Where the other t robots may be in a scan."""
+
+    discs: Floats
+    """(t, 5): each contains one of them."""
+    radii_m: Floats
+    """(t,): of their bodies."""
 
 
 class Sweep(NamedTuple):
@@ -167,14 +179,14 @@ class MoverWatch:
         """The last scan; None before the first."""
         return self._sweeps[-1] if self._sweeps else None
 
-    def see(self, scan: Scanned, walls: Floats, mapped: Bools, team: Floats, now_s: float) -> None:
+    def see(self, scan: Scanned, walls: Floats, mapped: Bools, team: TeamBodies, now_s: float) -> None:
         """Take a scan.
 
         Args:
             scan: with h hits.
             walls: (w, 5): those of the plan, as capsules.
             mapped: (h,): which hits the present map explains.
-            team: (t, 5): discs that contain the teammates.
+            team: the other robots.
             now_s: the present time.
         """
         sweep, mapped = self._read(scan, walls, mapped, team, now_s)
@@ -185,7 +197,15 @@ class MoverWatch:
         while len(self._sweeps) > 1 and self._sweeps[1].time_s <= now_s - AGES_S[-1]:
             self._sweeps.popleft()
 
-    def _read(self, scan: Scanned, walls: Floats, mapped: Bools, team: Floats, now_s: float) -> tuple[Sweep, Bools]:
+    def shift(self, by_m: float) -> None:
+        """Move all that it remembers along x, into another layer of a building."""
+        by = np.array([by_m, 0.0])
+        self._sweeps = deque(Sweep(one.time_s, *(points + by for points in one[1:])) for one in self._sweeps)
+        for mover in self.movers:
+            mover.hits, mover.first = mover.hits + by, (mover.first[0] + by_m, mover.first[1])
+            mover.centres = deque((time_s, (x + by_m, y)) for time_s, (x, y) in mover.centres)
+
+    def _read(self, scan: Scanned, walls: Floats, mapped: Bools, team: TeamBodies, now_s: float) -> tuple[Sweep, Bools]:
         """The sweep of a scan, and which of its loose hits the map explains."""
         every = math.ceil(len(scan.ranges_m) / MOST_RAYS)
         hits, mapped, ranges_m = scan.hits[::every], mapped[::every], scan.ranges_m[::every]
@@ -196,7 +216,11 @@ class MoverWatch:
         ends = starts + lengths_m * np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
         near = walls[gaps_to_capsules(*scan.origin, *scan.origin, walls) < REACH_M + ON_WALL_M]
         is_loose = np.hypot(*(hits - scan.origin).T) < REACH_M
-        is_loose[is_loose] = find_clear(hits[is_loose], np.vstack([near, team - (0, 0, 0, 0, ON_WALL_M)]), ON_WALL_M)
+        is_loose[is_loose] = find_clear(hits[is_loose], near, ON_WALL_M)
+        walkers = [one.expected(now_s) for one in self.movers if one.has_walked]
+        for disc, radius_m in zip(team.discs, team.radii_m.tolist(), strict=True):
+            if (rows := is_loose & ~find_clear(hits, disc[None], 0.0)).any():
+                is_loose[rows] = ~_find_teammate(hits[rows], scan.origin, disc, radius_m, walkers)
         return Sweep(now_s, starts, ends, np.ascontiguousarray(hits), hits[is_loose]), mapped[is_loose]
 
     def _as_old_as(self, time_s: float) -> Sweep | None:
@@ -222,14 +246,12 @@ class MoverWatch:
                 rows &= find_near(loose, loose[rows & has_come], 0.5 * WIDEST_M)
             if (count := np.count_nonzero(rows)) < FEWEST_HITS:
                 continue
-            arm = loose[rows].mean(axis=0) - origin
-            x, y = (origin + arm * (1.0 + DEPTH_M / max(math.hypot(*arm.tolist()), DEPTH_M))).tolist()
             has_moved = np.count_nonzero(has_come[rows]) >= FEWEST_HITS or 2 * np.count_nonzero(has_gone[rows]) > count
             is_unknown = is_slim and 2 * np.count_nonzero(is_new[rows]) > count
-            bodies.append(_Body(loose[rows], (x, y), bool(has_moved), bool(is_unknown)))
+            bodies.append(_Body(loose[rows], _centre_of(loose[rows], origin), bool(has_moved), bool(is_unknown)))
         return bodies
 
-    def _follow(self, bodies: list[_Body], team: Floats, now_s: float) -> None:
+    def _follow(self, bodies: list[_Body], team: TeamBodies, now_s: float) -> None:
         """Give each mover the nearest body. The other bodies begin movers if they have moved or are new."""
         pairs = sorted(
             (math.dist(mover.expected(now_s), body.centre), number, row)
@@ -251,9 +273,38 @@ class MoverWatch:
         self.movers = kept
 
     @staticmethod
-    def _may_be_hidden(mover: Mover, team: Floats, now_s: float) -> bool:
+    def _may_be_hidden(mover: Mover, team: TeamBodies, now_s: float) -> bool:
         """Whether somebody who is missing from a scan may be beside a teammate, or behind a few failed rays."""
         if not mover.has_walked or now_s > mover.seen_s + COASTS_S:
             return False
-        is_at_team = not find_clear(np.array([mover.expected(now_s)]), team, DEPTH_M)[0]
+        is_at_team = not find_clear(np.array([mover.expected(now_s)]), team.discs, DEPTH_M)[0]
         return is_at_team or now_s < mover.seen_s + AGES_S[1]
+
+
+def is_one_body(hits: Floats, radius_m: float) -> bool:
+    """Whether some hits (h, 2), h ≥ 1, can all lie on one disc of a radius; metres."""
+    return math.hypot(*np.ptp(hits, axis=0).tolist()) <= 2.0 * radius_m + SMEAR_M
+
+
+def _centre_of(hits: Floats, origin: Point) -> Point:
+    """The centre of the body that a scanner at the origin has hit at (h, 2)."""
+    arm = hits.mean(axis=0) - origin
+    x, y = (origin + arm * (1.0 + DEPTH_M / max(math.hypot(*arm.tolist()), DEPTH_M))).tolist()
+    return x, y
+
+
+def _find_teammate(hits: Floats, origin: Point, disc: Floats, radius_m: float, walkers: list[Point]) -> Bools:
+    """Which of the hits (h, 2) within a teammate's disc (5,) lie on it: the nearest runs, as far as they fit its body.
+
+    A run is left out if it is nearer to where one of some walkers is expected.
+    """
+    groups, said, is_teammate = group(hits, JOINED_M), disc[:2].tolist(), np.zeros(len(hits), np.bool_)
+    centres = {first: _centre_of(hits[groups == first], origin) for first in {*groups.tolist()}}
+    for first, centre in sorted(centres.items(), key=lambda one: math.dist(one[1], said)):
+        if all(math.dist(centre, said) <= math.dist(centre, walker) for walker in walkers):
+            with_it = is_teammate | (groups == first)
+            if is_one_body(hits[with_it], radius_m):
+                is_teammate = with_it
+            elif not is_teammate.any():  # it touches somebody, or a thing
+                return np.asarray(np.hypot(*(hits - said).T) <= radius_m + 0.5 * SMEAR_M)
+    return is_teammate

@@ -12,11 +12,12 @@ from agents.briefing import MATCHED_M, RobotTraits
 from agents.hardware.scanned import Scanned
 from agents.scene.body import SteeredBody
 from agents.scene.doorway import DEEP_M, DoorOpening, find_doorway
-from agents.scene.passers_by import Mover, MoverWatch
+from agents.scene.passers_by import Mover, MoverWatch, TeamBodies
 from planning.arrays import Bools, Floats
 from planning.guard.limits import SILENT_S
 from planning.guard.scene import Hazard, ScanScene
 from planning.mapping.moved_hits import find_near
+from planning.plane import all_beside, beside, shift_m
 from planning.segments import NO_CAPSULES
 from planning.world.door_radii import OUTLINE_M
 from protocol.messages import Point
@@ -74,6 +75,8 @@ class _Scan(NamedTuple):
     hits: Floats
     mapped: Bools
     known: Bools
+    earlier: Floats
+    """(e, 2): the things of the scan before. A thin thing fits into the gap in the sweep of a robot that turns."""
 
 
 class _Door(NamedTuple):
@@ -104,7 +107,7 @@ class ScanView:
         self._read: tuple[_Scan, Floats, ScanReading] | None = None
         """A scan, the walls of a map, and what follows from them."""
 
-    def see(self, scan: Scanned, now_s: float, *, mapped: Bools, known: Bools, walls: Floats, team: Floats) -> None:
+    def see(self, scan: Scanned, now_s: float, *, mapped: Bools, known: Bools, walls: Floats, team: TeamBodies) -> None:
         """Take a scan that has been matched with the walls.
 
         Args:
@@ -113,11 +116,20 @@ class ScanView:
             mapped: (h,): which hits the map explains.
             known: (h,): which are on teammates or persons.
             walls: (w, 5): those of the plan, without any things.
-            team: (t, 5): discs that contain the teammates.
+            team: the other robots.
         """
+        self.follow_into(scan.origin)
         self._sweep_s, self._scanned_s = min(now_s - self._scanned_s, SWEEP_S), now_s
-        self._scan = _Scan(scan.origin, scan.hits, mapped, known)
+        earlier = scan.hits[:0] if self._scan is None else _find_things(self._scan, self.watch.movers)
+        self._scan = _Scan(scan.origin, scan.hits, mapped, known, earlier)
         self.watch.see(scan, walls, mapped, team, now_s)
+
+    def follow_into(self, position: Point) -> None:
+        """Keep all that the scans have shown in the layer of a position. The robot may have crossed a gate."""
+        if (scan := self._scan) is not None and (by_m := shift_m(scan.origin[0], position[0])):
+            hits, earlier = all_beside(scan.hits, position), all_beside(scan.earlier, position)
+            self._scan = scan._replace(origin=beside(scan.origin, position), hits=hits, earlier=earlier)
+            self.watch.shift(by_m)
 
     def read(self, walls: Floats, body: SteeredBody) -> ScanReading:
         """What the last scan adds to the walls (w, 5) of the map. Equal arguments give the same arrays."""
@@ -179,11 +191,21 @@ class ScanView:
 def _discs(scan: _Scan, movers: Collection[Mover], body: SteeredBody) -> tuple[Floats, Floats]:
     """The ``hits`` and ``things`` of a reading."""
     # Noise brings hits nearer than the wall is. The limit of the walls keeps the margin from those of the map.
-    radii_m = np.where(scan.mapped, min(body.radius_m, body.door_m - SCATTER_M), body.radius_m + 0.5 * SCATTER_M)
-    discs, ranges_m = np.column_stack([scan.hits, scan.hits, radii_m]), np.hypot(*(scan.hits - scan.origin).T)
-    is_thing = ~scan.mapped & ~scan.known & (ranges_m < NEAR_M)
-    if walking := [one.hits for one in movers if not one.stands]:
-        is_thing &= ~find_near(scan.hits, np.concatenate(walking), SCATTER_M)
-    things = discs[is_thing] * (1.0, 1.0, 1.0, 1.0, 0.0)
-    hits = discs[ranges_m < body.stopping_m(body.top_m_s) + body.top_m_s * SILENT_S + radii_m]
-    return hits, things if len(things) else NO_CAPSULES
+    # A thing has only this margin. The robot strays, and the error of its pose may have changed since the scan.
+    unsure_m = 0.5 * SCATTER_M + body.pose_error_m + 0.5 * body.tracking_m
+    thing_m = min(body.radius_m + unsure_m, body.wall_m - 0.5 * SCATTER_M)
+    radii_m = np.where(scan.mapped, min(body.radius_m, body.door_m - SCATTER_M), thing_m)
+    points, radii_m = np.vstack([scan.hits, scan.earlier]), np.append(radii_m, np.full(len(scan.earlier), thing_m))
+    is_near = np.hypot(*(points - scan.origin).T) < body.stopping_m(body.top_m_s) + body.top_m_s * SILENT_S + radii_m
+    things = _find_things(scan, movers)
+    hits = np.column_stack([points, points, radii_m])[is_near]
+    return hits, np.column_stack([things, things, np.zeros(len(things))]) if len(things) else NO_CAPSULES
+
+
+def _find_things(scan: _Scan, movers: Collection[Mover]) -> Floats:
+    """The hits (t, 2) nearby that are neither on the map nor on a known or moving body."""
+    things = scan.hits[~scan.mapped & ~scan.known]
+    things = things[np.hypot(*(things - scan.origin).T) < NEAR_M]
+    if len(things) and (walking := [one.hits for one in movers if not one.stands]):
+        things = things[~find_near(things, np.concatenate(walking), SCATTER_M)]
+    return np.asarray(things)

@@ -11,7 +11,7 @@ from agents.briefing import Briefing, Person, Team
 from agents.driver import CLEARANCE_M, DiscDriver
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.localisation import Localisation
-from agents.hardware.simulated_scanner import RAYS, REACH_M, SimulatedScanner
+from agents.hardware.simulated_scanner import SimulatedScanner
 from agents.hardware.simulator_body import SimulatorBody
 from agents.mind import Part
 from agents.mission import Mission, PersonTraits, Replay, brief
@@ -30,6 +30,7 @@ from agents.simulated.person.replayed_agent import ReplayedAgent
 from agents.simulated.person.tracked_agent import TrackedAgent
 from agents.simulated.person_ranges import PersonRanges
 from agents.simulated.physics import Physics
+from agents.simulated.scanner_ranges import find_ranges
 from agents.simulated.scenery import BYSTANDER_RADIUS_M, NO_SCENERY, Scenery
 from agents.simulated.signal_strengths import SignalStrengths
 from agents.simulated.stage import Stage
@@ -44,7 +45,6 @@ from agents.situation.advice.advice_words import Counsel
 from agents.team.link_meter import LinkMeter
 from planning.arrays import Floats
 from planning.environment import Environment
-from planning.environment.ray_cast import cast_rays
 from planning.radio.coverage import Coverage
 from planning.world.world import World
 from protocol.messages import Point, State
@@ -157,7 +157,7 @@ class GroundTruth:
         bodies += [(person, one.radius_m) for person, one in team.persons.items() if one.simulated]
         discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._place_of(team, body)) is not None]
         discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(briefing.seed)]
-        return cast_rays(origin, first_rad, RAYS, REACH_M, self.changing.walls(now_s), discs)
+        return find_ranges(origin, first_rad, self.changing.walls(now_s), discs, self.floor.building)
 
     def transponder(self, mission: Mission, person: str, owner: str = "", *, asker: str = "") -> Transponder:
         """A simulated radio that answers on the true floor; the arguments are those of its class."""

@@ -74,6 +74,22 @@ def in_space_m(one: Point, other: Point, building: Building | None) -> float:
     return math.dist(one, other) if building is None else building.distance_m(one, other)
 
 
+def layers_along(start: Point, end: Point, building: Building) -> list[tuple[float, int]]:
+    """The layers that a walk along a straight line passes, as seen from above, each with the share at which it begins.
+
+    The walk begins in the layer of ``start``. Both ends are metres in the plane.
+    """
+    first, last = building.in_frame(start), building.in_frame(end)
+    crossings = ((_crossing(gate, first, last), gate) for gate in building.gates)
+    passed = [(0.0, building.layer_of(start))]
+    for share, gate in sorted((share, gate) for share, gate in crossings if share is not None):
+        onto_flight = (last[0] - first[0]) * gate.inward[0] + (last[1] - first[1]) * gate.inward[1] > 0.0
+        before, after = (gate.storey, gate.flight) if onto_flight else (gate.flight, gate.storey)
+        if passed[-1][1] == before:
+            passed.append((share, after))
+    return passed
+
+
 def _locate(position: Point, near: Point, building: Building) -> Point:
     """The same point in the layer whose floor or steps are under it, for a body that has come from ``near``."""
     layer, point = building.layer_of(position), building.in_frame(position)
@@ -103,15 +119,7 @@ def _is_on_steps(point: Point, flight: int, building: Building) -> bool:
 
 def _leads_to(start: Point, end: Point, building: Building) -> bool:
     """Whether a walk along the straight line from one position, as seen from above, arrives in the layer of another."""
-    layer, goal = building.layer_of(start), building.layer_of(end)
-    first, last = building.in_frame(start), building.in_frame(end)
-    crossings = ((_crossing(gate, first, last), gate) for gate in building.gates)
-    for _, gate in sorted((share, gate) for share, gate in crossings if share is not None):
-        onto_flight = (last[0] - first[0]) * gate.inward[0] + (last[1] - first[1]) * gate.inward[1] > 0.0
-        before, after = (gate.storey, gate.flight) if onto_flight else (gate.flight, gate.storey)
-        if layer == before and (layer := after) == goal:
-            return True
-    return False
+    return any(layer == building.layer_of(end) for _, layer in layers_along(start, end, building))
 
 
 def _crossing(gate: Gate, first: Point, last: Point) -> float | None:

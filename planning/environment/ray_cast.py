@@ -12,8 +12,9 @@ from planning.kernel import kernel
 
 
 def cast_rays(
-    origin: tuple[float, float], first_rad: float, count: int, reach_m: float, walls: ArrayLike, discs: ArrayLike
-) -> Floats:
+    origin: tuple[float, float], first_rad: float, count: int, reach_m: float, walls: ArrayLike, discs: ArrayLike,
+    after_m: Floats | None = None,
+) -> Floats:  # fmt: skip
     """The distance along each ray to the first wall or disc: (count,) float, metres; infinite beyond the reach.
 
     A wall is seen only from its left, where free space is. So rays leave an obstacle that holds the origin.
@@ -25,6 +26,7 @@ def cast_rays(
         reach_m: the greatest distance.
         walls: (w, 2, 2) metres, map frame.
         discs: (d, 3): x, y and radius, metres.
+        after_m: (count,): each ray passes whatever is nearer than this; None: nothing is passed.
 
     Complexity: O(w + d + h) for h pairs of a ray and a wall or disc within reach that it meets.
     """
@@ -36,12 +38,15 @@ def cast_rays(
         float(reach_m),
         np.array(walls, dtype=np.float64, order="C").reshape(-1, 4),
         np.array(discs, dtype=np.float64, order="C").reshape(-1, 3),
+        np.zeros(count) if after_m is None else after_m,
     )
     return ranges_m
 
 
 @kernel
-def _cast(x: float, y: float, first: float, count: int, reach: float, walls: Floats, discs: Floats) -> Floats:
+def _cast(
+    x: float, y: float, first: float, count: int, reach: float, walls: Floats, discs: Floats, after: Floats
+) -> Floats:
     step = 2.0 * math.pi / count
     ranges, us, vs = np.empty(count), np.empty(count), np.empty(count)
     for ray in range(count):
@@ -57,7 +62,7 @@ def _cast(x: float, y: float, first: float, count: int, reach: float, walls: Flo
         for turn in range(math.ceil(begins - 1e-9), math.floor(ends + 1e-9) + 1):
             ray = turn % count
             across = us[ray] * (by - ay) - vs[ray] * (bx - ax)
-            if across > 0.0 and area <= reach * across:
+            if across > 0.0 and after[ray] * across <= area <= reach * across:
                 ranges[ray] = min(ranges[ray], area / across)
     for disc in range(len(discs)):
         cx, cy, radius = discs[disc, 0] - x, discs[disc, 1] - y, discs[disc, 2]
@@ -68,6 +73,6 @@ def _cast(x: float, y: float, first: float, count: int, reach: float, walls: Flo
                 ray = turn % count
                 beside = us[ray] * cy - vs[ray] * cx
                 hit = us[ray] * cx + vs[ray] * cy - math.sqrt(max(radius * radius - beside * beside, 0.0))
-                if hit <= reach:
+                if after[ray] <= hit <= reach:
                     ranges[ray] = min(ranges[ray], hit)
     return ranges

@@ -8,7 +8,7 @@ import shapely
 
 from agents.hardware.localisation import Localisation
 from agents.hardware.simulated_scanner import RAYS, REACH_M, SimulatedScanner
-from agents.scene.passers_by import MoverWatch
+from agents.scene.passers_by import MoverWatch, TeamBodies
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.segments import NO_CAPSULES
@@ -30,7 +30,7 @@ def follow(walker, seed=0, *, speed_m_s=1.0, until_s=6.0, team=NO_CAPSULES):
     for now_s in np.arange(0.0, until_s, 0.1).tolist():
         place = speed_m_s * now_s, 0.0
         if (scan := scanner.scan(place, lambda at=place, at_s=now_s: noise.pose(at, at_s), now_s)) is not None:
-            watch.see(scan, PLAN, np.zeros(len(scan.hits), np.bool_), team, now_s)
+            watch.see(scan, PLAN, np.zeros(len(scan.hits), np.bool_), TeamBodies(team, np.full(len(team), 0.2)), now_s)
             yield now_s, watch.movers
 
 

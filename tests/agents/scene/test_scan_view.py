@@ -1,0 +1,78 @@
+"""What one robot makes of its scans: nobody is lost beside a teammate or the person, in a gap, or at a gate."""
+
+import math
+from types import SimpleNamespace
+from unittest.mock import Mock
+
+import numpy as np
+import pytest
+
+from agents.hardware.scanned import Scanned
+from agents.mission import brief
+from agents.scene.passers_by import TeamBodies
+from agents.scene.scan_view import ScanView
+from agents.scene.vicinity import Vicinity
+from agents.sensing.announced_place import AnnouncedPlace
+from planning.environment import Environment
+from planning.environment.ray_cast import cast_rays
+from planning.paths.corner_paths import list_corners
+from planning.plane import PITCH_M
+from planning.segments import NO_CAPSULES
+from tests.missions import hazard_finder
+from tests.planning.guard.scenes import BODY, MISSION
+
+ROOM = Environment([(-4, -4), (4, -4), (4, 4), (-4, 4)])
+WALLS = np.column_stack([ROOM.walls.reshape(-1, 4), np.zeros(4)])
+ALONE = TeamBodies(NO_CAPSULES, np.zeros(0))
+
+
+@pytest.fixture
+def view():
+    return ScanView(brief(MISSION).team.robots["robot1"], needs_scans=True)
+
+
+def show(view, now_s, discs, team=ALONE, gap_rad=0.0):
+    """A scan from the origin, which leaves out a sector around the x axis."""
+    ranges_m, angles_rad = (
+        cast_rays((0.0, 0.0), -math.pi, 360, 8.0, ROOM.walls, discs),
+        np.radians(np.arange(-180, 180)),
+    )
+    rays = np.abs(angles_rad) >= 0.5 * gap_rad
+    scan = Scanned((0.0, 0.0), angles_rad[rays], ranges_m[rays])
+    mapped = np.abs(scan.hits).max(axis=1) > 3.9
+    view.see(scan, now_s, mapped=mapped, known=np.zeros_like(mapped), walls=WALLS, team=team)
+
+
+@pytest.mark.parametrize("beside_m", [0.4, 0.6])
+def test_somebody_beside_a_teammate_is_a_passer_by_and_the_teammate_is_none(view, beside_m):
+    team = TeamBodies(np.array([(2.0, 0.0, 2.0, 0.0, 0.85)]), np.array([0.17]))
+    for step in range(12):
+        show(view, 0.2 * step, [(2.0, 0.0, 0.17), (2.3 - 0.05 * step, beside_m, 0.2)], team)
+        (mover,) = view.passers_by((), 0.2 * step)
+        assert mover.hits[:, 1].min() > 0.17
+
+
+@pytest.mark.parametrize(("other", "is_found"), [((2.0, 3.0), True), ((2.0, 0.41), False)])
+def test_two_who_walk_side_by_side_are_not_taken_for_the_person(view, other, is_found):
+    show(view, 0.0, [(2.0, 0.0, 0.2), (*other, 0.2)])
+    finder = hazard_finder(MISSION, Mock(AnnouncedPlace, latest=((2.0, 0.0), 0.0), receding=lambda *_: None))
+    near = Vicinity(SimpleNamespace(possible=ROOM, corners=list_corners(ROOM)), (0.0, 0.0))
+    assert view.watch.movers and (finder.find(near, BODY, 0.0, view).body is not None) == is_found
+
+
+def test_a_thin_thing_in_the_gap_of_one_sweep_is_remembered(view):
+    counts = []
+    for step, gap_rad in enumerate((0.0, 0.0, 0.3, 0.3)):
+        show(view, 0.2 * step, [(0.7, 0.0, 0.03)], gap_rad=gap_rad)
+        counts.append(len(view.read(WALLS, BODY).hits))
+    assert min(counts[:3]) > 0 == counts[3]
+
+
+def test_hits_and_passers_by_follow_a_robot_across_a_gate(view):
+    for step in range(4):
+        show(view, 0.2 * step, [(1.0, 0.2 * step, 0.2)])
+    (mover,), hits = view.passers_by((), 0.6), view.read(WALLS, BODY).hits
+    (x, y), velocity = mover.centre, mover.velocity
+    view.follow_into((PITCH_M, 0.0))
+    assert len(hits) and view.read(WALLS, BODY).hits == pytest.approx(hits + PITCH_M * np.array([1, 0, 1, 0, 0]))
+    assert (*mover.centre, *mover.velocity) == pytest.approx((x + PITCH_M, y, *velocity))
