@@ -46,6 +46,8 @@ class SteeredBody(Body):
     """The distance from walls that routes keep."""
     door_m: float
     """The distance from walls at a crawl; ``wall_m`` for a robot without a door margin."""
+    unsure_s: float = 0.0
+    """By how much sooner or later than usual its driver may obey a velocity. A built-in body is always on time."""
 
     @classmethod
     def of(
@@ -59,9 +61,10 @@ class SteeredBody(Body):
             brakes_s = max(2.0 * (robot.braking_s - robot.braking_m / top_m_s), 1e-3)
             takes, gain_m_s2 = "velocities" if wheels else "paths", top_m_s / brakes_s
             late_s = max(robot.braking_s - brakes_s, 0.0)
-        usual_s = USUAL_DELAY * late_s
+        usual_s, unsure_s = USUAL_DELAY * late_s, 0.0
         if takes == "velocities":
             gain_m_s2, usual_s = min(gain_m_s2, limits.gain_m_s2), limits.latency_s or usual_s
+            unsure_s = robot.has_driver * (max(late_s - usual_s, 0.0) if limits.latency_s else usual_s)
         # A velocity begins at the robot's pose, so only half of the tracking error can build up until it stands.
         slack_m = 0.5 * robot.tracking_error_m
         wall_m = robot.clear_radius_m - (min(slack_m, PATH_SLACK_M) if takes == "paths" else slack_m)
@@ -81,6 +84,7 @@ class SteeredBody(Body):
             axle_m=float(limits.axle_m or 0.0),
             late_s=max(late_s, usual_s),
             usual_s=usual_s,
+            unsure_s=unsure_s,
             lasts_s=(PATH_PERIODS if takes == "paths" else LASTS_PERIODS) * period_s,
             radius_m=robot.radius_m,
             pose_error_m=robot.pose_error_m,

@@ -71,8 +71,7 @@ class BrakeCheck:
             seen.clear()
         allowed_m = 0.0
         if seen:
-            before_m_s = log.fastest_m_s(seen[-1].time_s, brake_m_s2, body.late_s)
-            allowed_m = seen[-1].allowed_m + 0.5 * (before_m_s + fastest_m_s) * (now_s - seen[-1].time_s)
+            allowed_m = seen[-1].allowed_m + log.farthest_m(seen[-1].time_s, now_s)
         x, y = position
         overrun_m = max((math.hypot(x - u, y - v) + then_m for _, (u, v), then_m in seen), default=0.0) - allowed_m
         if overrun_m > body.top_m_s * WATCHED_S:  # it has crossed a gate

@@ -66,6 +66,11 @@ class CommandLog:
             return 0.0, 0.0
         return last.turning_rad_s, last.until_s - now_s
 
+    def turnings_rad_s(self, since_s: float) -> float:
+        """By how much the turning rates differ that have been told since a time, standing included."""
+        rates_rad_s = [0.0, *(one.turning_rad_s for one in self._told if one.until_s > since_s)]
+        return max(rates_rad_s) - min(rates_rad_s)
+
     def fastest_m_s(self, time_s: float, brake_m_s2: float, late_s: float) -> float:
         """The greatest speed at a time of a body that gains speed at once, and loses it so fast and so late."""
         fastest_m_s = 0.0
@@ -76,6 +81,15 @@ class CommandLog:
             if lost_m_s > self._top_m_s:
                 break
         return fastest_m_s
+
+    def farthest_m(self, from_s: float, until_s: float) -> float:
+        """How far such a body gets between two recent times, if it brakes as believed and as late as it may."""
+        body, steps = self.body, max(round((until_s - from_s) / self.body.period_s), 1)
+        step_s = (until_s - from_s) / steps
+        speeds_m_s = [
+            self.fastest_m_s(from_s + k * step_s, body.dynamics.brake_m_s2, body.late_s) for k in range(steps + 1)
+        ]
+        return step_s * (sum(speeds_m_s) - 0.5 * (speeds_m_s[0] + speeds_m_s[-1]))
 
     def driven_m(self, from_s: float, until_s: float) -> float:
         """How far along its heading a body on wheels gets between two recent times; below 0 in reverse."""

@@ -32,6 +32,9 @@ LOST_M: Final = 2.5
 CREEP_M: Final = 0.2
 """A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
 
+SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
+"""From a corner to the points that stand for the edge of its shadow."""
+
 AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
 """From a robot to where somebody is who may be on any side of it."""
 
@@ -90,9 +93,16 @@ class HazardFinder(ABC):
         return self._walking(places, 0.0, behind_m, creep_m_s, 0.0)._replace(top_m_s=0.0)
 
     def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:
-        """A person who walks at the robot from any of some hidden places (n, 2)."""
+        """A person who walks at the robot from any of some hidden places (n, 2).
+
+        They come into sight on the edge of a corner's shadow. That is at the corner only for a robot that stays in
+        front of it.
+        """
         corners = near.blind_corners(reach_m)
-        return self._walking(corners, age_s, gaps_m(corners, hidden))
+        arms = corners - near.position
+        onward = arms / np.maximum(np.hypot(*arms.T), 1e-9)[:, None]
+        edges = (corners + SHADOW_M[:, None, None] * onward).reshape(-1, 2)
+        return self._walking(edges, age_s, gaps_m(edges, hidden))
 
 
 def gaps_m(points: Floats, others: Floats) -> Floats:

@@ -65,13 +65,17 @@ class MotionWatch:
         speed_m_s = self._fastest_m_s(now_s - self.body.period_s)
         return Motion(BodyState(*position, 0.0, speed_m_s, 0.0), speed_m_s)
 
-    def see(self, position: Point, heading_rad: float, now_s: float) -> Motion:
-        """Take the pose of a control period: metres and radians, map frame."""
+    def see(self, pose: Point, heading_rad: float, now_s: float, shift: Point = (0.0, 0.0)) -> Motion:
+        """Take the pose of a control period: metres and radians, map frame.
+
+        ``shift`` is what matching a scan adds to the position. It changes from scan to scan, and that is no motion.
+        """
+        position = pose[0] + shift[0], pose[1] + shift[1]
         if self.body.takes == "steps":  # an ideal disc has no inertia
             return Motion(BodyState(*position, heading_rad, 0.0, 0.0))
-        if (brake_m_s2 := self._brakes.see(position, now_s)) is not None:
+        if (brake_m_s2 := self._brakes.see(pose, now_s)) is not None:
             self.body = self.log.body = self._stated.braking_at(brake_m_s2)
-        self._note_step(position, heading_rad, now_s)
+        self._note_step(pose, heading_rad, now_s)
         forth_m, left_m, told_m = (sum(step[part] for step in self._steps) for part in (1, 2, 3))
         over_s = now_s - self._steps[0].from_s if self._steps else math.inf
         error_m = self.body.pose_error_m + ROUNDING_M
@@ -88,7 +92,15 @@ class MotionWatch:
             slid = self.body.usual_s * complex(more_m_s, sideways_m_s) * complex(*_unit(heading_rad))
             x, y, speed_m_s = state.x_m + slid.real, state.y_m + slid.imag, state.speed_m_s + more_m_s
             state = state._replace(x_m=x, y_m=y, speed_m_s=speed_m_s)
-        return Motion(state, abs(state.speed_m_s), sideways_m_s)
+        return Motion(state, abs(state.speed_m_s), sideways_m_s, self._astray_m(state, now_s))
+
+    def _astray_m(self, state: BodyState, now_s: float) -> float:
+        """A turn that ends at another time than usual leaves another heading for the whole stopping track."""
+        if not (body := self.body).unsure_s:
+            return 0.0
+        off_rad = body.unsure_s * self.log.turnings_rad_s(now_s - body.late_s - body.lasts_s)
+        speed_m_s = min(abs(state.speed_m_s) + body.dynamics.gain_m_s2 * body.lasts_s, body.top_m_s)
+        return max(off_rad * body.stopping_m(speed_m_s) - 0.5 * body.tracking_m, 0.0)
 
     def _on_path(self, position: Point, heading_rad: float, more_m_s: float, now_s: float) -> Motion:
         body = self.body
@@ -104,7 +116,7 @@ class MotionWatch:
             return
         (x, y), from_s = beside(last[0], position), last[2]
         if self.body.takes == "paths":  # its heading may be unknown
-            (u, v), told_m = (1.0, 0.0), 0.5 * (self._fastest_m_s(from_s) + self._fastest_m_s(now_s)) * (now_s - from_s)
+            (u, v), told_m = (1.0, 0.0), self.log.farthest_m(from_s, now_s)
         else:
             u, v = _unit(last[1] + 0.5 * math.remainder(heading_rad - last[1], math.tau))
             told_m = self.log.driven_m(from_s, now_s)

@@ -114,7 +114,7 @@ class Commander:
         return stand._replace(drive=drive, track=verdict.track_of(stand.row))
 
     def _step(self, scene: Scene, options: Options, now_s: float) -> Command:
-        body, headings_rad = scene.body, options.headings_rad
+        body, headings_rad = scene.body, np.where(np.isinf(options.headings_rad), np.nan, options.headings_rad)
         paths = np.full((len(headings_rad), 2, 2), scene.motion.state[:2])
         paths[:, 1] += body.top_m_s * body.lasts_s * np.column_stack([np.cos(headings_rad), np.sin(headings_rad)])
         verdict = judge(scene, Commands(options.speeds_m_s, np.zeros(len(paths)), paths))
@@ -131,8 +131,8 @@ class Commander:
         kept, position = len(options.costs), scene.motion.state[:2]
         paths = [*map(handed.continued, options.paths), handed.rest]
         held = [head(path, held_m) if (held_m := length_on_ground(scene, path)) else path[:1] for path in paths]
-        wished_m_s = np.append(options.speeds_m_s, options.speeds_m_s[0]) * [*map(handed.is_worth_driving, paths)]
-        serves = handed.serves(held[0], wished_m_s[0])
+        wished_m_s = np.where([*map(handed.is_worth_driving, paths)], [*options.speeds_m_s, options.speeds_m_s[0]], 0.0)
+        serves = handed.serves(held[0], float(np.nan_to_num(wished_m_s[0], posinf=0.0, neginf=0.0)))
         costs = np.append(options.costs, options.costs[0] - KEEPING if serves else options.costs.max() + KEEPING)
         if not handed.may_change(now_s):
             costs[:kept] = math.inf

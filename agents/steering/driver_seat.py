@@ -121,10 +121,10 @@ class DriverSeat:
         """
         if woken.wheels != self._wheels:
             self._fit(woken.wheels)
-        (dx, dy), held, motions = self.scans.shift, self._held, self._motions
+        (dx, dy), held, motions = (shift := self.scans.shift), self._held, self._motions
         position = woken.position[0] + dx, woken.position[1] + dy
         heading_rad = self._commander.heading_rad if woken.heading_rad is None else woken.heading_rad
-        motion = motions.miss(position, now_s) if woken.lost else motions.see(position, heading_rad, now_s)
+        motion = motions.miss(position, now_s) if woken.lost else motions.see(woken.position, heading_rad, now_s, shift)
         body, floor = motions.body, self._find_floor(now_s)
         task = None if woken.lost or is_held else next((one for one in tasks if one.robot == self._name), None)
         is_led, retreats = lease_s > 0.0 and not woken.lost, False

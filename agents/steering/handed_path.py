@@ -38,6 +38,9 @@ WAYPOINT_M: Final = 0.3
 STRAIGHT_M: Final = 0.015
 """A waypoint is left out if the path changes by no more."""
 
+FARTHEST_M: Final = 30.0
+"""A rollout that gets farther along an axis is nonsense."""
+
 ARRIVED_M: Final = 0.06
 """No driver is expected to come nearer than this to the end of its path, nor nearer than its tracking error."""
 
@@ -81,7 +84,7 @@ class HandedPath:
 
     def continued(self, track: Floats) -> Floats:
         """The path (m, 2) of a rollout (k, 2) that begins in the state that :meth:`follow` has returned."""
-        if not np.isfinite(track).all() or length(track) < STRAIGHT_M:
+        if not np.abs(track - self._shared[-1]).max() < FARTHEST_M or length(track) < STRAIGHT_M:
             return self._shared
         line = shapely.simplify(shapely.linestrings(track), STRAIGHT_M, preserve_topology=False)
         return np.vstack([self._shared, shapely.get_coordinates(shapely.segmentize(line, WAYPOINT_M))[1:]])

@@ -27,6 +27,9 @@ from protocol.messages import Authority, Capsule, Grants, GroundReport, Point, T
 MOST_BEHIND: Final = 24
 """A robot keeps at most so many capsules for its trail, so that its report fits a message."""
 
+MOST_CLAIMED, FARTHEST_M = 32, 30.0
+"""A report has room for so many points of a claim. A claim that leads so far along an axis is nonsense."""
+
 TRAIL_PITCH_M: Final = 0.04
 """Between the positions of the trail for which it keeps ground."""
 
@@ -149,12 +152,14 @@ class HeldGround:
         self._began_s = min(self._began_s, now_s)
         if position is None or (self._is_restarted and now_s < self._began_s + body.stands_after_s):
             return self.acknowledge()
+        if claim is not None and not np.abs(claim - position).max() < FARTHEST_M:
+            claim = None
         # Rounding outwards keeps all that the robot holds.
         held = np.vstack([(*position, *position, body.ground_m), self._kept]) + np.array([0.0, 0.0, 0.0, 0.0, 0.0013])
         return structs.replace(
             self.acknowledge(),
             holds=tuple(map(tuple, held.round(3).tolist())),
-            claim=() if claim is None else tuple(map(tuple, claim.round(2).tolist())),
+            claim=() if claim is None else tuple(map(tuple, claim[:MOST_CLAIMED].round(2).tolist())),
         )
 
     def holder_near(self, claim: Floats, body: SteeredBody) -> str | None:

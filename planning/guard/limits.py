@@ -51,9 +51,8 @@ def operator(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
 
 def walls(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot keeps its margin from the walls of the map. In a narrow door, it may come nearer at a crawl."""
-    yield Permit(
-        keep_clear(tracks.places, tracks.speeds_m_s, scene.walls, scene.body.wall_m, scene.door_slack_m, CRAWL_M_S)
-    )
+    margin_m = scene.body.wall_m + scene.motion.astray_m
+    yield Permit(keep_clear(tracks.places, tracks.speeds_m_s, scene.walls, margin_m, scene.door_slack_m, CRAWL_M_S))
 
 
 def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
@@ -64,7 +63,7 @@ def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         yield Permit(None)
         return
     if len(seen.hits):
-        yield Permit(keep_clear(tracks.places, tracks.speeds_m_s, seen.hits, 0.0, 0.0, 0.0))
+        yield Permit(keep_clear(tracks.places, tracks.speeds_m_s, seen.hits, scene.motion.astray_m, 0.0, 0.0))
     for hazard in seen.passers_by:
         yield Permit(yield_to(hazard, tracks), hazard)
 
@@ -79,13 +78,15 @@ def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot takes a flight at its pace for stairs, and enters none on which a person may be."""
     if scene.pace_m_s < math.inf:
         yield Permit(np.abs(tracks.told_m_s) <= scene.pace_m_s + 1e-9)
-    front_m = scene.body.radius_m + scene.body.pose_error_m
+    body = scene.body
+    front_m = body.radius_m + body.pose_error_m
     for flight in scene.flights:
         arms, (u, v) = tracks.places - flight.middle, flight.inward
         inside_m = arms @ (u, v)
         is_in_line = (np.abs(arms @ (-v, u)) <= 0.5 * flight.width_m) & (inside_m <= ON_STEPS_M)
         if flight.barred_by is None:
-            breaks = (inside_m > 0.0) & (tracks.speeds_m_s > flight.pace_m_s + 1e-9)
+            unsure_m = body.pose_error_m + flight.pace_m_s * body.late_s  # of where the body changes its speed
+            breaks = (inside_m > -unsure_m) & (tracks.speeds_m_s > flight.pace_m_s + 1e-9)
         else:
             breaks = inside_m > np.maximum(inside_m[..., :1], -front_m - BEFORE_STEPS_M) + 1e-9
         yield Permit(np.asarray(~(is_in_line & breaks).any(axis=2)), flight)

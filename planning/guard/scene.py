@@ -26,6 +26,8 @@ class Motion(NamedTuple):
     """Its greatest speed until then."""
     sideways_m_s: float = 0.0
     """How fast it slides to the left of its heading."""
+    astray_m: float = 0.0
+    """How much farther than its margins allow it may stray from a track, since it turns sooner or later than usual."""
 
 
 class Hazard(NamedTuple):

@@ -33,7 +33,7 @@ class StoppingTracks(NamedTuple):
     places: Floats
     """(n, SPEEDS, POINTS, 2), metres."""
     times_s: Floats
-    """(n, SPEEDS, POINTS): from now until the body is there."""
+    """(n, SPEEDS, POINTS): from now until the body is there, at the latest."""
     speeds_m_s: Floats
     """(n, SPEEDS, POINTS): its speed there, which is never below 0."""
 
@@ -100,7 +100,9 @@ def stop_along(
     paths: Floats, before_m_s: float, then_m_s: float, brake_m_s2: float, told_m_s: Floats, late_s: float,
     obeys_s: float,
 ) -> tuple[Floats, Floats, Floats]:  # fmt: skip
-    """The places, times and speeds of a body that keeps to a path. It may gain speed at once.
+    """The places, times and speeds of a body that keeps to a path.
+
+    Its driver may gain speed at once, or dawdle. So the body may be at any of the places until it has to stand.
 
     Args:
         paths: (n, m, 2), m ≥ 2, from the body's position on.
@@ -120,8 +122,9 @@ def stop_along(
             first = max(told, then_m_s) if is_inert else told
             slows_s = min((first - told) / brake_m_s2, obeys_s)
             kept = first - slows_s * brake_m_s2 if is_inert else told
+            stands_s = late_s + obeys_s + kept / brake_m_s2
             for point in range(POINTS):
-                time_s = (late_s + obeys_s + kept / brake_m_s2) * point / (POINTS - 1)
+                time_s = stands_s * point / (POINTS - 1)
                 obeyed_s, speed = max(time_s - late_s, 0.0), told
                 gone_m = min(time_s, late_s) * max(before_m_s, told) + obeyed_s * first
                 if is_inert:
@@ -137,5 +140,5 @@ def stop_along(
                 share = min((gone_m - passed_m) / max(length_m, 1e-12), 1.0)
                 places[i, k, point, 0] = paths[i, piece, 0] + share * u
                 places[i, k, point, 1] = paths[i, piece, 1] + share * v
-                times_s[i, k, point], speeds_m_s[i, k, point] = time_s, max(speed, 0.0)
+                times_s[i, k, point], speeds_m_s[i, k, point] = stands_s if is_inert else time_s, max(speed, 0.0)
     return places, times_s, speeds_m_s

@@ -96,13 +96,15 @@ def give_way(
             for point in range(1, 0 if is_exempt else POINTS):
                 u, v = track[point, 0] - track[point - 1, 0], track[point, 1] - track[point - 1, 1]
                 step_m, time_s = math.sqrt(u * u + v * v), times_s[i, k, point]
-                if step_m <= STANDS_M_S * (time_s - times_s[i, k, point - 1]) or not permitted[i, k]:
+                if step_m <= STANDS_M_S * (time_s - times_s[i, k, point - 1]) + 1e-9 or not permitted[i, k]:
                     continue
                 for h in range(len(sources)):
-                    dx, dy = sources[h, 0] - track[point, 0], sources[h, 1] - track[point, 1]
-                    gap_m, ahead_m = math.sqrt(dx * dx + dy * dy), (dx * u + dy * v) / step_m
+                    dx, dy = sources[h, 0] - track[point - 1, 0], sources[h, 1] - track[point - 1, 1]
+                    ahead_m, aside_m = (dx * u + dy * v) / step_m, abs(dx * v - dy * u) / step_m
+                    ahead_m -= min(max(ahead_m, 0.0), step_m)  # from the nearest point of the step
+                    gap_m = math.sqrt(ahead_m * ahead_m + aside_m * aside_m)
                     if overtakes and ahead_m < 0.0:  # the nearest part of the front is beside the robot
-                        left_m = math.hypot(ahead_m, abs(dx * v - dy * u) / step_m - touch_m[h])
+                        left_m = math.hypot(ahead_m, aside_m - touch_m[h])
                     else:
                         left_m = math.inf if ahead_m < AWAY * gap_m else gap_m - touch_m[h]
                     if left_m < approach_m(away_m_s[h], top_m_s, age_s + time_s):

@@ -89,3 +89,12 @@ def test_a_person_on_the_landing_is_a_hazard_on_both_sides_of_the_last_step(anno
     heading_rad = math.atan2(person[1] - robot[1], person[0] - robot[0])
     assert permitted(scene_of(1.5, position, heading_rad, persons=hazards))[::2] == (0.0, "person")
     assert not hazards_of(hazard_finder(MISSION, source), house_floor(), person, MISSION, 0.1), "a storey below"
+
+
+def test_a_robot_that_rushes_past_a_corner_minds_a_hidden_person_on_the_straight_line():
+    tee = Environment([(0, 0), (8, 0), (8, 1.6), (4.8, 1.6), (4.8, 5), (3.5, 5), (3.5, 1.6), (0, 1.6)])
+    source, position = Mock(AnnouncedPlace, latest=((4.3, 2.4), 0.0), receding=lambda *_: None), (5.3, 1.25)
+    (hazard,) = hazards_of(hazard_finder(MISSION, source), tee, position, MISSION, 0.0)
+    for place in (4.3, 1.25), (4.6, 1.0):
+        left_m = (np.hypot(*(hazard.places - place).T) - hazard.touch_m).min()
+        assert left_m == pytest.approx(math.dist(place, (4.3, 2.4)) - 0.43, abs=0.02)

@@ -8,6 +8,7 @@ from msgspec import structs
 
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.localisation import Localisation
+from agents.plug_ins import DriverChoice
 from agents.scene.measured_motion import MotionWatch
 from planning.guard.stopping import track_velocities
 from planning.plane import PITCH_M
@@ -77,3 +78,32 @@ def test_a_body_that_is_held_back_keeps_the_braking_distance_of_its_commands():
         motion = watch.see((0.0, 0.0), 0.0, 0.1 * period)
         watch.log.tell(1.5, 0.0, BODY.lasts_s, 0.1 * period)
     assert math.isclose(motion.state.speed_m_s, 1.5)
+
+
+def test_a_peer_that_misses_some_periods_during_a_stop_does_not_blame_the_brakes():
+    body = steered_body(structs.replace(MISSION, pose_error_m=0.0), DifferentialDriver.wheel_limits)
+    driver, watch = DifferentialDriver((0.0, 0.0), 1.5), MotionWatch(body)
+    for period in (*range(15), *range(22, 30)):
+        driver.advance(now_s := 0.1 * period)
+        watch.see(driver.pose(), driver.heading_rad, now_s)
+        watch.log.tell(1.5 * (period < 15), 0.0, body.lasts_s, now_s)
+        driver.turn_wheels(1.5 * (period < 15), 0.0, body.lasts_s)
+    assert driver.place[0] > 2.0 and not watch.brakes_badly
+
+
+def test_the_shift_of_a_matched_scan_moves_the_robot_and_is_no_motion():
+    watch = MotionWatch(BODY)
+    motions = [watch.see((0.0, 0.0), 0.0, 0.1 * period, (0.1 * period, 0.0)) for period in range(6)]
+    assert motions[-1].state == pytest.approx((0.5, 0.0, 0.0, 0.0, 0.0))
+
+
+@pytest.mark.parametrize(
+    ("has_driver", "turning_rad_s", "strays"), [(True, 3.0, True), (True, 0.3, False), (False, 3.0, False)]
+)
+def test_only_a_driver_that_turns_hard_may_stray_beyond_the_margins(has_driver, turning_rad_s, strays):
+    mission = structs.replace(MISSION, drivers={"robot1": DriverChoice(driver="any")} if has_driver else {})
+    watch = MotionWatch(steered_body(mission, DifferentialDriver.wheel_limits))
+    for period in range(8):
+        motion = watch.see((0.0, 0.0), 0.0, 0.1 * period)
+        watch.log.tell(1.5, turning_rad_s, BODY.lasts_s, 0.1 * period)
+    assert (motion.astray_m > 0.1) if strays else motion.astray_m == 0.0

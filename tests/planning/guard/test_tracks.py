@@ -62,7 +62,7 @@ def test_a_body_on_a_path_is_never_ahead_of_its_track(before_m_s, told_m_s):
     x_m = driver.place_at(2.0)[0]
     driver.follow([(20.0, 0.0)], told_m_s, 0.2)
     tracks = along(np.array([[(x_m, 0.0), (20.0, 0.0)]]), np.full((1, SPEEDS), told_m_s), before_m_s, late_s=LATE_S)
-    ahead_m, times_s = tracks.places[0, 0, :, 0], tracks.times_s[0, 0]
+    ahead_m, times_s = tracks.places[0, 0, :, 0], np.linspace(0.0, tracks.times_s[0, 0, -1], POINTS)
     assert all(driver.place_at(2.0 + time_s)[0] <= m + 1e-9 for m, time_s in zip(ahead_m, times_s, strict=True))
     spare_m = ahead_m[-1] - driver.place_at(9.0)[0]
     assert spare_m >= 0.0 and tracks.speeds_m_s[0, 0, -1] < 1e-9
@@ -105,6 +105,16 @@ def test_a_long_step_of_a_track_does_not_pass_over_a_thin_post():
     tracks = along(STRAIGHT, np.full((1, SPEEDS), 2.0), 2.0, brake_m_s2=0.3)
     x_m = tracks.places[0, 0, 1:3, 0].mean()
     assert not keep_clear(tracks.places, tracks.speeds_m_s, np.array([(x_m, 0.1, x_m, 0.1, 0.2)]), 0.0, 0.0, 0.0).any()
+
+
+def test_a_long_step_of_a_track_does_not_pass_over_a_person():
+    tracks = along(STRAIGHT, np.full((1, SPEEDS), 2.0), 2.0)
+    assert tracks.places[0, 0, 1, 0] > 0.1 and not yield_to(hazard_at(0.05, 0.0), tracks).any()
+
+
+def test_a_driver_may_still_be_at_the_tip_of_a_hairpin_when_a_person_gets_there():
+    hairpin = np.array([[(0.0, 0.0), (0.3, 0.0), (-3.0, 0.1)]])
+    assert not yield_to(hazard_at(1.7, 0.0), along(hairpin, np.full((1, SPEEDS), 1.5))).any()
 
 
 def test_only_a_slow_body_gets_the_slack():

@@ -89,3 +89,19 @@ def test_a_robot_may_always_drive_away_from_a_barred_flight():
     barred = [STEPS._replace(middle=(0.1, 0.0), barred_by="agent")]
     assert permitted(scene_of(flights=barred))[0] == 0.0
     assert permitted(scene_of(1.2, heading_rad=math.pi, flights=barred))[0] == 1.5
+
+
+def test_a_robot_has_its_pace_before_the_error_of_its_pose_can_put_it_onto_a_flight():
+    def permitted_m_s(before_m):
+        return permitted(scene_of(0.5, flights=[STEPS._replace(middle=(before_m, 0.0))]))[0]
+
+    assert permitted_m_s(0.2) <= STEPS.pace_m_s < permitted_m_s(0.6)
+
+
+@pytest.mark.parametrize("part", ["walls", "scan"])
+def test_a_body_that_may_stray_from_its_track_needs_more_room(part):
+    beside = np.array([(0.3, 0.4, 5.0, 0.4, 0.0 if part == "walls" else BODY.wall_m)])
+    parts = {part: beside if part == "walls" else ScanScene(0.1, beside)}
+    for astray_m, limit in ((0.0, ""), (0.2, part)):
+        motion = Motion(BodyState(0.0, 0.0, 0.0, 1.2, 0.0), 1.2, astray_m=astray_m)
+        assert permitted(scene_of(motion=motion, **parts))[2] == limit
