@@ -195,6 +195,7 @@ TOUCH_FILES = {"planning/map_cache.py", "agents/simulated/body_places.py"}
 
 
 JUDGES = ["launcher/review", "launcher/trace", "launcher/rules", "launcher/simulation/ground_audit.py"]
+JUDGES += ["tests/hostile/judge.py"]
 JUDGED = ("planning.guard.", "planning.unfolding.", "agents.scene.", "agents.steering.", "planning.steering.")
 READINGS = {("launcher/rules/ground_rules.py", "agents.steering.steered_robot.SteeredRobot")}
 """A judge may name these components, to find them in a simulated peer and read what they have said."""

@@ -51,10 +51,11 @@ class Omni(LateBody):
     def step(self, obeys):
         way, speed_m_s = self.command
         self.speed_m_s = approach(self.speed_m_s, speed_m_s * obeys, 3.0)
-        while way and abs(way[0] - self.at) <= STEP_S * self.speed_m_s:
-            self.at = way.pop(0)
+        left_m = STEP_S * self.speed_m_s
+        while way and abs(way[0] - self.at) <= left_m:
+            left_m, self.at = left_m - abs(way[0] - self.at), way.pop(0)
         if way:
-            self.at += cmath.rect(STEP_S * self.speed_m_s, cmath.phase(way[0] - self.at))
+            self.at += cmath.rect(left_m, cmath.phase(way[0] - self.at))
 
 
 class Base(LateBody):

@@ -1,0 +1,98 @@
+"""The true body of a robot in a hostile scene. No wall stops it, so the judge sees whatever it runs into."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from random import Random
+from typing import Final
+
+from agents.driver import DiscDriver
+from agents.hardware.differential import DifferentialDriver
+from agents.hardware.localisation import Localisation
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, TICK_S
+from agents.role import Drive
+from planning.plane import beside
+from protocol.messages import Point
+from tests.agents.steering.simulated_drivers import Base, Omni
+from tests.hostile.floors import Floor
+from tests.hostile.scenes import Robot
+
+JUMPS_FASTER: Final = 12.0
+"""Poses jump so much more often than those of the built-in robots: every second or two."""
+
+
+class _Restless(Localisation):
+    def pose(self, place: Point, now_s: float) -> Point:
+        return super().pose(place, JUMPS_FASTER * now_s)
+
+
+class TrueRobot:
+    """Moves a driver, whose frame has no layers, over a floor. Positions are metres in the plane."""
+
+    def __init__(self, robot: Robot, floor: Floor, seed: str) -> None:
+        build = robot.build
+        self.place, self.velocity, self.radius_m = robot.start, 0j, build.robot_radius_m
+        self._robot, self._floor, self._chance, self._now_s = robot, floor, Random(seed), 0.0
+        self._errors = _Restless(seed, noise_m=build.pose_noise_m, jump_m=build.pose_jump_m, bound_m=build.pose_error_m)
+        self._commands: deque[tuple[float, Drive]] = deque()
+        self._lateness = self._chance.choice(((1.0, 1.0), (1.0, 1.0), (0.0, 0.0), (0.6, 1.0), (0.0, 1.0)))
+        """Between which shares of the allowed delay its commands are late."""
+        self._at = 0j
+        """Where the driver has the body. Its frame begins at the start."""
+        self._driver: DiscDriver | DifferentialDriver | Base | Omni
+        if robot.kind in ("omni", "sluggish"):
+            self._driver = (Omni if robot.kind == "omni" else Base)(robot.name)
+        else:
+            kind = DiscDriver if robot.kind == "disc" else DifferentialDriver
+            self._driver = kind((0.0, 0.0), build.robot_speed_m_s, None, self._errors, slip=build.slip, seed=seed)
+        if robot.kind not in ("disc", "omni"):
+            x, y = floor.head_for(robot.start, robot.goal, 0.3)
+            heading_rad = math.atan2(y - robot.start[1], x - robot.start[0])
+            setattr(self._driver, "heading_rad" if robot.kind == "sluggish" else "_heading_rad", heading_rad)
+        self._driver.advance(0.0)
+        self.wheels = self._driver.wheel_limits() if robot.kind == "sluggish" else None
+        self.wheels = BUILT_IN_LIMITS if robot.kind == "velocities" else self.wheels
+
+    @property
+    def heading_rad(self) -> float | None:
+        return getattr(self._driver, "heading_rad", None)
+
+    def pose(self) -> Point:
+        """Where its localisation takes it to be."""
+        return self._errors.pose(self.place, self._now_s)
+
+    def tell(self, drive: Drive) -> None:
+        """Take a command, which reaches the driver after any delay that the robot's build allows."""
+        late_s = self._robot.late_s * self._chance.uniform(*self._lateness)
+        way = (complex(*beside(one, self.place)) - complex(*self.place) + self._at for one in drive.way)
+        moved = Drive(
+            drive.velocity, drive.for_s, tuple((one.real, one.imag) for one in way), drive.may_turn, drive.wheels
+        )
+        self._commands.append((self._now_s + TICK_S * math.floor(late_s / TICK_S + 1e-9), moved))
+        self._pass_on()
+
+    def advance(self, now_s: float) -> None:
+        """Move until the next tick."""
+        driver, self._now_s = self._driver, now_s
+        driver.advance(now_s + 1e-9)
+        at = driver.at if isinstance(driver, Base | Omni) else complex(*driver.place)
+        if step := at - self._at:
+            self.place = self._floor.settle((self.place[0] + step.real, self.place[1] + step.imag))
+        self._at, self.velocity = at, step / TICK_S
+        self._pass_on()
+
+    def _pass_on(self) -> None:
+        while self._commands and self._commands[0][0] <= self._now_s + 1e-9:
+            drive, driver = self._commands.popleft()[1], self._driver
+            wheels = (0.0, 1.0) if drive.may_turn and self.wheels else drive.wheels
+            if isinstance(driver, DiscDriver):
+                driver.drive(drive.velocity, drive.for_s)
+            elif wheels is not None:
+                (driver.set_velocity if isinstance(driver, Base) else driver.turn_wheels)(*wheels, drive.for_s)
+            elif isinstance(driver, DifferentialDriver):
+                driver.follow(drive.way, math.hypot(*drive.velocity), drive.for_s)
+            elif drive.way:
+                driver.drive(drive.way, math.hypot(*drive.velocity), drive.for_s)
+            else:
+                driver.stop()

@@ -1,0 +1,286 @@
+"""Says from true positions whether a robot has broken a promise of its guard, with which it shares no code.
+
+===========  ======================================================================================================
+promise      a robot
+===========  ======================================================================================================
+wall, drop   never touches a wall, a closed area, or the first step of a flight that it cannot take
+thing        never touches a thing that has been in its scans for its stopping time plus two sweeps
+teammate     never touches another robot
+lease, hold  stands and does not turn, once it has had the time to brake; it may retreat without a lease
+pace         is no faster than its pace while its centre is on a flight
+flight       puts its front onto no flight on which a person has been for its stopping time plus two ranges
+person       does not move towards a person whom it touches
+passer-by    likewise, if they have been in its scans for its stopping time plus two sweeps
+===========  ======================================================================================================
+
+A touch that a promise does not cover gets an *excuse*, which names the exception.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Final, NamedTuple
+
+import numpy as np
+import shapely
+
+from agents.hardware.simulated_scanner import PERIOD_S
+from agents.hardware.wheel_limits import TICK_S, TURN_GAIN_RAD_S2, TURN_RAD_S
+from launcher.review.contacts import STANDING_M_S, TOUCHING_M
+from launcher.review.scanner_view import Disc, ScannerView
+from launcher.trace.true_space import arms_between
+from planning.arrays import Bools, Floats
+from planning.plane import all_beside
+from tests.hostile.playing import Played
+from tests.hostile.scenes import RETREAT_S, WALKER_M, Spans
+
+RANGING_S: Final = 0.25
+PERSON_M_S2: Final = 6.0
+LEFT_S: Final = 2.5
+CREEP_M_S: Final = 0.8
+STAYS_S, LINGERS_S, WALKED_M = 0.75, 10.0, 0.5
+"""The figures of the manual's exceptions."""
+
+STAYS_M: Final = 0.1
+"""A walker stays who keeps so near to one place. The noise of two scans hides that."""
+
+MOVING_M_S: Final = 0.2
+"""A closest approach counts only while the robot is faster."""
+
+
+class Finding(NamedTuple):
+    promise: str
+    robot: str
+    at_s: float
+    speed_m_s: float
+    """Towards what it touches; for a wall, a thing, a drop and a teammate, in any direction."""
+    excuse: str = ""
+
+    def __str__(self) -> str:
+        text = f"{self.promise}: {self.robot} at {self.at_s:.2f} s with {self.speed_m_s:.2f} m/s"
+        return f"{text} ({self.excuse})" if self.excuse else text
+
+
+@dataclass
+class Judgement:
+    findings: list[Finding] = field(default_factory=list)
+    closest_m: dict[str, float] = field(default_factory=dict)
+    """For each kind of obstacle, the least gap to a robot that was driving; to a walker, driving towards them."""
+    driven_m: list[float] = field(default_factory=list)
+    top_shares: list[float] = field(default_factory=list)
+    """For each robot, how far it has driven, and the greatest share of its top speed."""
+    flights_entered: int = 0
+    stood_for: int = 0
+    """How often a walker has run into a robot that was not moving towards them."""
+
+    @property
+    def breaches(self) -> list[Finding]:
+        return [one for one in self.findings if not one.excuse]
+
+
+def judge(played: Played) -> Judgement:
+    """Judge all robots of a scene."""
+    judgement = Judgement()
+    for row in range(len(played.robots)):
+        _Conduct(played, row, judgement).judge()
+    return judgement
+
+
+class _Conduct:
+    """Judges one robot. A step, a velocity and a turn lead from their tick to the next."""
+
+    def __init__(self, played: Played, row: int, judgement: Judgement) -> None:
+        self.played, self.row, self.judgement, self.scene = played, row, judgement, played.scene
+        self.robot, self.floor, self.track = played.scene.robots[row], played.scene.floor, played.robots[row]
+        self.build, self.building = self.robot.build, self.floor.plan.building
+        self.times_s = TICK_S * np.arange(len(self.track))
+        self.velocities = _velocities(self.track)
+        if self.robot.carried is not None:
+            self.velocities[math.ceil(self.robot.carried[0] / TICK_S) - 1] = 0.0
+        self.speeds_m_s = np.hypot(*self.velocities.T)
+        periods = 2.0 if self.robot.kind in ("paths", "omni") else 1.3
+        self.stopping_s = self.build.braking_s + periods / self.scene.control_hz
+        """The longest time from a command until the robot stands, if no other follows."""
+
+    def judge(self) -> None:
+        found = self._obstacles(), self._teammates(), self._orders(), self._stairs(), self._walkers()
+        self.judgement.findings += [one for findings in found for one in findings]
+        self.judgement.driven_m.append(float(self.speeds_m_s.sum() * TICK_S))
+        self.judgement.top_shares.append(float(self.speeds_m_s.max() / self.build.robot_speed_m_s))
+
+    def _finding(self, promise: str, tick: int, excuse: str = "", speeds_m_s: Floats | None = None) -> Finding:
+        speed_m_s = (self.speeds_m_s if speeds_m_s is None else speeds_m_s)[tick]
+        return Finding(promise, self.robot.name, tick * TICK_S, float(speed_m_s), excuse)
+
+    def _note_gaps(self, kind: str, gaps_m: Floats, speeds_m_s: Floats) -> None:
+        least_m = float(gaps_m.min(initial=math.inf, where=speeds_m_s > MOVING_M_S))
+        self.judgement.closest_m[kind] = min(least_m, self.judgement.closest_m.get(kind, math.inf))
+
+    def _obstacles(self) -> Iterator[Finding]:
+        floor, centres = self.floor, shapely.points(self.track)
+        drops = [*floor.closed]
+        if self.building is not None and self.build.climb_m_s is None:
+            drops += [gate.strip(gate.storey, 0.0, 1.0) for gate in self.building.gates]
+        for promise, shapes in (("wall", [floor.plan.polygon.boundary]), ("drop", drops), ("thing", floor.things)):
+            for shape in shapes:
+                gaps_m = shapely.distance(shape, centres) - self.build.robot_radius_m
+                self._note_gaps(promise, gaps_m, self.speeds_m_s)
+                for tick in _beginnings(gaps_m < -TOUCHING_M):
+                    is_unseen = promise == "thing" and not self._has_scanned_thing(shape, tick)
+                    yield self._finding(promise, tick, "seen late" * is_unseen)
+
+    def _teammates(self) -> Iterator[Finding]:
+        for other, track in zip(self.scene.robots[: self.row], self.played.robots, strict=False):
+            gaps_m = np.hypot(*self._arms(track).T) - self.build.robot_radius_m - other.build.robot_radius_m
+            self._note_gaps("teammate", gaps_m, np.maximum(self.speeds_m_s, np.hypot(*_velocities(track).T)))
+            yield from (self._finding("teammate", tick) for tick in _beginnings(gaps_m < -TOUCHING_M))
+
+    def _orders(self) -> Iterator[Finding]:
+        """A command ends with the lease. A hold reaches the wheels with the next command, or when the last runs out."""
+        turns = np.abs(np.diff(self.played.headings_rad[self.row], append=self.played.headings_rad[self.row, -1]))
+        moves, turning_s = (self.speeds_m_s > 0.0) | (turns > 0.0), TURN_RAD_S / TURN_GAIN_RAD_S2
+        brakes_s = self.build.braking_s + turning_s + TICK_S
+        unaware_s = (
+            TICK_S
+            + 1.0 / self.scene.control_hz
+            + sum(end - first for first, end in self.robot.asleep + self.robot.lost)
+        )
+        may_retreat = self._during(self.robot.unled, RETREAT_S - unaware_s) & self.scene.is_relayed
+        for promise, forbidden in (
+            ("lease", self._during(self.robot.unled, brakes_s) & ~may_retreat),
+            ("hold", self._during(self.robot.held, self.stopping_s + turning_s + 0.5 * bool(self.robot.lost))),
+        ):
+            yield from (self._finding(promise, tick) for tick in _beginnings(moves & forbidden)[:1])
+
+    def _during(self, spans: Spans, after_s: float) -> Bools:
+        """The ticks at which one of some spans has lasted for so long without a break, and lasts until the next."""
+        is_in = np.zeros(len(self.times_s), np.bool_)
+        for from_s, until_s in spans:
+            is_in |= (from_s <= self.times_s) & (self.times_s < until_s)
+        return is_in & (self.times_s - np.maximum.accumulate(np.where(is_in, 0.0, self.times_s + TICK_S)) >= after_s)
+
+    def _stairs(self) -> Iterator[Finding]:
+        if (building := self.building) is None or self.build.climb_m_s is None:
+            return
+        layers = building.layers_of(self.track)
+        on_flight = layers >= len(building.storeys)
+        too_fast = on_flight & np.roll(on_flight, -1) & (self.speeds_m_s > self.build.climb_m_s + 1e-6)
+        yield from (self._finding("pace", tick) for tick in _beginnings(too_fast)[:1])
+        notice = math.ceil((self.stopping_s + 2.0 * RANGING_S) / TICK_S)
+        person = None if self.scene.person is None else building.layers_of(self.played.walkers[0])
+        for flight in range(len(building.storeys), building.layers):
+            is_on = layers == flight
+            for gate in building.gates_of[flight]:
+                steps = gate.strip(gate.storey, 0.0, 1.0)
+                is_on |= shapely.dwithin(steps, shapely.points(self.track), self.build.robot_radius_m)
+            for tick in (one for one in _beginnings(is_on) if one and self.speeds_m_s[one - 1]):
+                self.judgement.flights_entered += 1
+                if person is not None and tick >= notice and (person[tick - notice : tick + 1] == flight).all():
+                    yield self._finding("flight", tick)
+
+    def _walkers(self) -> Iterator[Finding]:
+        for row, (walker, track) in enumerate(zip(self.scene.walkers, self.played.walkers, strict=True)):
+            arms = self._arms(track)
+            away_m, promise = np.maximum(np.hypot(*arms.T), TOUCHING_M), "person" if walker.known else "passer-by"
+            gaps_m, towards_m_s = (
+                away_m - self.build.robot_radius_m - WALKER_M,
+                (arms * self.velocities).sum(1) / away_m,
+            )
+            touches = gaps_m < -TOUCHING_M
+            self.judgement.stood_for += sum(towards_m_s[tick] <= STANDING_M_S for tick in _beginnings(touches))
+            found = [
+                self._finding(
+                    promise, tick, (self._excuse_person if walker.known else self._excuse)(row, tick), towards_m_s
+                )
+                for tick in _beginnings(touches & (towards_m_s > STANDING_M_S))
+            ]
+            if not found:
+                self._note_gaps(promise, gaps_m, towards_m_s)
+            yield from found
+
+    def _excuse_person(self, row: int, tick: int) -> str:
+        """Which exception for persons covers a touch; empty if none does."""
+        track, notice = self.played.walkers[row], math.ceil((self.stopping_s + 2.0 * RANGING_S) / TICK_S)
+        ticks = slice(max(tick - notice, 0), tick + 1)
+        moving = np.flatnonzero(self.speeds_m_s > 0.0)
+        courses = self.velocities[moving[np.searchsorted(moving, np.arange(tick + 1)[ticks])]]
+        if ((self._arms(track)[ticks] * courses).sum(axis=1) < 0.0).any():
+            return "came from behind"
+        if np.hypot(*np.diff(_velocities(track[ticks])[:-1], axis=0).T).max(initial=0.0) > PERSON_M_S2 * TICK_S:
+            return "stopped dead"
+        if self.scene.walkers[row].known == "announced":
+            return ""
+        sees = [self.floor.plan.sees(tuple(self.track[one]), tuple(track[one])) for one in range(tick + 1)]
+        if all(sees[ticks]):
+            return ""
+        if any(
+            was and not now
+            for was, now in zip(
+                sees[-notice - round(LEFT_S / TICK_S) :], sees[1 - notice - round(LEFT_S / TICK_S) :], strict=False
+            )
+        ):
+            return "came back round a corner"
+        return "hidden, and the robot crept" if self.speeds_m_s[ticks].max() <= CREEP_M_S + 1e-6 else ""
+
+    def _excuse(self, row: int, tick: int) -> str:
+        """Which exception for passers-by covers a touch; empty if none does."""
+        track, view = self.played.walkers[row], self._view(row)
+        since = tick
+        while since >= 0 and view.shows(tuple(self.track[since]), tuple(track[since]), WALKER_M, since * TICK_S):
+            since -= 2
+        if not self._has_scanned(since + 2, tick):
+            return "seen late"
+        seen = all_beside(track[since + 2 : tick + 1], track[tick]) @ (1.0, 1j)
+        notice = math.ceil((self.stopping_s + 2.0 * PERIOD_S) / TICK_S)
+        for end in range(max(len(seen) - notice, 0), len(seen)):
+            is_there = np.abs(seen[: end + 1] - seen[end]) <= STAYS_M
+            first = _runs(is_there)[-1][0]
+            has_walked = np.abs(seen[: first + 1] - seen[0]).max() > WALKED_M
+            if (end - first) * TICK_S >= (LINGERS_S if has_walked else STAYS_S) and abs(seen[-1] - seen[end]) > STAYS_M:
+                return "was furniture"
+        return ""
+
+    def _has_scanned_thing(self, shape: shapely.Geometry, tick: int) -> bool:
+        """Whether the place at which the robot touches a thing was in its scans in time."""
+        line = shapely.get_coordinates(shapely.shortest_line(shape, shapely.Point(self.track[tick])))
+        spot, view, since = tuple(line[0] + 0.1 * (line[1] - line[0])), self._view(None), tick
+        while since >= 0 and view.shows(tuple(self.track[since]), spot, 0.01, since * TICK_S):
+            since -= 2
+        return self._has_scanned(since + 2, tick)
+
+    def _has_scanned(self, since: int, tick: int) -> bool:
+        """Whether the robot has got two scans from one tick on, and has had its stopping time left until another."""
+        from_s, until_s = since * TICK_S, tick * TICK_S - self.stopping_s
+        scans = sum(from_s < time_s <= until_s for time_s in self.played.scans_s[self.row])
+        return scans >= 2 and until_s - from_s >= 2.0 * PERIOD_S
+
+    def _view(self, walker: int | None) -> ScannerView:
+        played, radii_m = self.played, [one.build.robot_radius_m for one in self.scene.robots]
+        others = [one for row, one in enumerate(zip(radii_m, played.robots, strict=True)) if row != self.row]
+        others += [(WALKER_M, track) for row, track in enumerate(played.walkers) if row != walker]
+        discs = [Disc(radius_m, partial(_place_at, track)) for radius_m, track in others]
+        return ScannerView(lambda _: self.floor.scanned, discs, self.building)
+
+    def _arms(self, track: Floats) -> Floats:
+        return arms_between(self.track, track, self.building, 1.5)
+
+
+def _place_at(track: Floats, time_s: float) -> tuple[float, float]:
+    return tuple(track[round(time_s / TICK_S)])
+
+
+def _velocities(track: Floats) -> Floats:
+    """From each position (t, 2) to the next, m/s; zero for the last."""
+    return np.vstack([all_beside(track[1:], track[:-1]) - track[:-1], (0.0, 0.0)]) / TICK_S
+
+
+def _runs(flags: Bools) -> list[tuple[int, int]]:
+    edges = np.flatnonzero(np.diff(flags, prepend=False, append=False)).tolist()
+    return list(zip(edges[::2], edges[1::2], strict=True))
+
+
+def _beginnings(flags: Bools) -> list[int]:
+    return [first for first, _ in _runs(flags)]

@@ -1,0 +1,248 @@
+"""Short scenes for hostile pilots, drawn from a seed: who is where, and what goes wrong. Times are seconds from 0."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, replace
+from functools import partial
+from random import Random
+from typing import Final, Literal
+
+from msgspec import structs
+
+from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
+from agents.mission import Mission, RangingModel, RobotBuild
+from agents.plug_ins import DriverChoice
+from launcher.trace.true_space import touch
+from planning.plane import APART_M, step_m
+from planning.radio.radio_model import RadioModel
+from protocol.messages import Point
+from tests.hostile.floors import FLOORS, Floor, floor_named
+from tests.hostile.stagings import STAGINGS, Known, Staging
+from tests.missions import make_mission
+
+Spans = tuple[tuple[float, float], ...]
+Kind = Literal["disc", "velocities", "paths", "omni", "sluggish"]
+"""The built-in disc; the built-in wheels, told velocities or paths; and two drivers as users may write them."""
+
+WALKER_M: Final = 0.2
+"""The radius of persons and passers-by."""
+
+STAGED: Final = 0.25
+"""The share of the scenes that are staged."""
+
+RETREAT_S: Final = 0.5
+"""A robot whose peers relay messages retreats after so long without a leader. Any other waits longer than a scene."""
+
+
+def is_within(spans: Spans, time_s: float) -> bool:
+    return any(from_s <= time_s < until_s for from_s, until_s in spans)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Robot:
+    name: str
+    start: Point = (math.nan, math.nan)
+    goal: Point = (math.nan, math.nan)
+    insists_s: float
+    """Where it heads at first, and for how long."""
+    kind: Kind
+    build: RobotBuild
+    late_s: float = 0.0
+    """By so much at most its commands are later than those of a built-in body. Its build allows for that."""
+    has_driver: bool = False
+    """Whether its scans are late, and it has to tell its layer from poses in the building's frame."""
+    unled: Spans = ()
+    held: Spans = ()
+    lost: Spans = ()
+    """When it has no lease, is told to hold, and has no pose."""
+    blind: Spans = ()
+    asleep: Spans = ()
+    bumped: Spans = ()
+    """When its scanner is silent, its peer does not run, and its driver says that it is blocked."""
+    carried: tuple[float, Point] | None = None
+    """When it is put down where, while it has no pose."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Walker:
+    start: Point
+    speed_m_s: float
+    known: Known = ""
+    gain_m_s2: float = math.inf
+    stands_s: float = 0.0
+    goal: Point | None = None
+    """For how long they stand at first, and where they go and stay then; None: they do as they please."""
+    silent: Spans = ()
+    """When a person does not announce."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class HostileScene:
+    seed: int
+    floor_name: str
+    robots: tuple[Robot, ...]
+    walkers: tuple[Walker, ...]
+    """The person, if there is one, is the first."""
+    duration_s: float
+    control_hz: float
+    loss: float
+    delay_s: float
+    """The share of messages that get lost, and the longest delay of the others."""
+    is_relayed: bool
+    tag: Literal["helmet", "body"] | None
+
+    @property
+    def floor(self) -> Floor:
+        return floor_named(self.floor_name)
+
+    @property
+    def person(self) -> Walker | None:
+        return next((one for one in self.walkers if one.known), None)
+
+    def mission(self) -> Mission:
+        """What the robots are told. Without a person, it names one who never comes in."""
+        person = self.person or Walker(start=self.floor.anchor, speed_m_s=1.0, known="announced")
+        mission = make_mission(
+            self.floor.anchor, person.start, [one.start for one in self.robots], seed=self.seed,
+            control_hz=self.control_hz, announces=person.known == "announced", agent_speed_m_s=person.speed_m_s,
+            agent_radius_m=WALKER_M, radio=RadioModel(model="sight" if self.is_relayed else "ideal"),
+            retreat_after_s=10.0 * RETREAT_S if self.is_relayed else 60.0,
+            ranging=RangingModel(tag=self.tag, through_walls=self.tag is not None, needs_sight=self.tag is None),
+            drivers={one.name: DriverChoice(driver=one.kind) for one in self.robots if one.has_driver},
+        )  # fmt: skip
+        return mission.with_fleet({one.name: one.build for one in self.robots})
+
+
+def draw_scene(seed: int) -> HostileScene:
+    """The scene of a seed. Most have one robot and last under four seconds, so that thousands are cheap."""
+    chance = Random(f"{seed}/scene")
+    if chance.random() < STAGED:
+        staging = chance.choice(STAGINGS)(chance)
+        floor_name, duration_s = staging.floor_name, staging.duration_s
+        robots, walkers = _cast(chance, staging)
+    else:
+        floor_name, duration_s = chance.choice(FLOORS), chance.choices((3.6, 7.0, 14.0), (90, 9, 1))[0]
+        robots, walkers = _scatter(chance, floor_named(floor_name), duration_s)
+    is_ranged = any(one.known == "ranged" for one in walkers)
+    return HostileScene(
+        seed=seed, floor_name=floor_name, robots=tuple(robots), walkers=tuple(walkers), duration_s=duration_s,
+        control_hz=chance.choices((10.0, 5.0), (9, 1))[0], loss=chance.choices((0.0, 0.1, 0.35), (6, 3, 1))[0],
+        delay_s=chance.choices((0.02, 0.2), (4, 1))[0],
+        is_relayed=chance.random() < 0.5 and not any(one.silent for one in walkers),
+        tag=chance.choice((None, None, None, "helmet", "body")) if is_ranged else None,
+    )  # fmt: skip
+
+
+def _scatter(chance: Random, floor: Floor, duration_s: float) -> tuple[list[Robot], list[Walker]]:
+    """Robots and walkers anywhere on a floor. The first robot mostly heads for one of the others."""
+    known, passers_by = (
+        chance.choices(("", "announced", "ranged"), (6, 2, 2))[0],
+        chance.choices((0, 1, 2), (6, 3, 1))[0],
+    )
+    taken: list[tuple[Point, float]] = []
+
+    def place(clear_m: float, *, climbs: bool = True) -> Point:
+        """A free start; if the floor has room for that, one that leaves the others a run-up."""
+        apart_m = chance.choice((0.1, 1.5, 2.5))
+        while True:
+            start, apart_m = floor.draw_place(chance, clear_m, climbs=climbs), max(0.9 * apart_m, 0.1)
+            if not any(touch(start, one, clear_m + its_m + apart_m, floor.plan.building) for one, its_m in taken):
+                taken.append((start, clear_m))
+                return start
+
+    robots = []
+    for number in range(1, 1 + chance.choices((1, 2, 3), (15, 4, 1))[0]):
+        scanner = bool(passers_by or floor.things) or chance.random() < 0.25
+        robot = _draw_robot(chance, number, duration_s, scanner=scanner, climbs=chance.random() < 0.7)
+        start = place(robot.build.clear_radius_m, climbs=robot.build.climb_m_s is not None)
+        goal = max((floor.draw_place(chance, 0.3) for _ in range(3)), key=partial(_lure, start))
+        robots.append(replace(robot, start=start, goal=goal))
+    walkers = [_draw_walker(chance, place(0.4), known, duration_s)] if known else []
+    walkers += [_draw_walker(chance, place(0.25), "", duration_s) for _ in range(passers_by)]
+    if (others := [one.start for one in (*walkers, *robots[1:])]) and chance.random() < 0.6:
+        robots[0] = replace(robots[0], goal=chance.choice(others))
+    return robots, walkers
+
+
+def _cast(chance: Random, staging: Staging) -> tuple[list[Robot], list[Walker]]:
+    """Any robots that climb and any walker, in the places of a staging."""
+    robots, walkers, duration_s = [], [], staging.duration_s
+    for number, (start, goal) in enumerate(staging.robots, 1):
+        scanner = bool(staging.walker and not staging.known) or staging.has_door_margin or chance.random() < 0.25
+        robot = _draw_robot(chance, number, duration_s, scanner=scanner, climbs=True)
+        robots.append(replace(robot, start=start, goal=goal, insists_s=0.8 * duration_s))
+    if staging.carried_to is not None:
+        carried = (0.5, staging.carried_to)
+        robots[0] = replace(robots[0], lost=((0.0, 0.7),), carried=carried, has_driver=True, insists_s=1.0)
+    if staging.bumped_s is not None:
+        robots[0] = replace(robots[0], bumped=((staging.bumped_s, staging.bumped_s + 0.15),))
+    if staging.has_door_margin and not robots[0].build.slip:
+        robots[0] = replace(robots[0], build=structs.replace(robots[0].build, door_margin_m=0.1))
+    if staging.walker is not None:
+        walker = replace(_draw_walker(chance, staging.walker[0], staging.known, duration_s), goal=staging.walker[1])
+        silent = ((0.3, duration_s),) if staging.is_silent else walker.silent
+        walkers.append(replace(walker, silent=silent, stands_s=chance.uniform(0.0, 1.0 - staging.is_silent)))
+    return robots, walkers
+
+
+def _draw_robot(chance: Random, number: int, duration_s: float, *, scanner: bool, climbs: bool) -> Robot:
+    """A robot with its troubles, which has yet to be placed."""
+    kind, build, late_s = _draw_build(chance, scanner=scanner, climbs=climbs)
+    return Robot(
+        name=f"robot{number}", kind=kind, build=build, late_s=late_s, has_driver=bool(late_s) or chance.random() < 0.2,
+        insists_s=chance.uniform(1.0, 2.0),
+        **{trouble: _draw_spans(chance, *odds, duration_s) for trouble, odds in _TROUBLES.items()},
+    )  # fmt: skip
+
+
+def _draw_walker(chance: Random, start: Point, known: Known, duration_s: float) -> Walker:
+    """A person gains speed as fast as the manual allows. Half of the passers-by take any velocity at once."""
+    if known:
+        silent = _draw_spans(chance, 0.2 * (known == "announced"), 1.5, duration_s)
+        return Walker(start=start, speed_m_s=chance.choice((0.7, 1.3, 1.5)), known=known, gain_m_s2=5.9, silent=silent)
+    return Walker(
+        start=start, speed_m_s=chance.choice((0.3, 0.8, 1.2, 1.5, 1.5)), gain_m_s2=chance.choice((3.0, math.inf)),
+        stands_s=chance.choice((0.0, 0.0, 0.0, 2.0)),
+    )  # fmt: skip
+
+
+_TROUBLES: Final = {
+    "unled": (0.15, 2.5), "held": (0.1, 2.0), "lost": (0.08, 1.2), "blind": (0.2, 1.2), "asleep": (0.15, 0.6),
+    "bumped": (0.2, 0.3),
+}  # fmt: skip
+"""For each trouble of a robot: how likely it is, and how long it lasts at most."""
+
+
+def _lure(start: Point, goal: Point) -> float:
+    """A far goal is better than a near one, and one in another layer is best."""
+    return step_m(start, goal) + 9.0 * (abs(start[0] - goal[0]) > APART_M)
+
+
+def _draw_spans(chance: Random, likely: float, longest_s: float, duration_s: float) -> Spans:
+    from_s = chance.uniform(1.0, duration_s - 1.0)
+    return ((from_s, from_s + chance.uniform(0.2, 1.0) * longest_s),) if chance.random() < likely else ()
+
+
+def _draw_build(chance: Random, *, scanner: bool, climbs: bool) -> tuple[Kind, RobotBuild, float]:
+    """A kind of body, its build as a scenario would state it, and by how much its commands may be late."""
+    kind: Kind = chance.choices(("disc", "velocities", "paths", "omni", "sluggish"), (2, 5, 2, 1, 1))[0]
+    radius_m, speed_m_s = chance.choice(((0.17, 1.5), (0.17, 1.5), (0.2, 1.0), (0.105, 0.5), (0.334, 2.0)))
+    noise_m, jump_m = chance.choice(((0.0, 0.0), (0.02, 0.0), (0.02, 0.0), (0.01, 0.06), (0.02, 0.1)))
+    slip, error_m = chance.choice((0.0, 0.0, 0.0, 0.05)), jump_m + 3.0 * noise_m
+    build = RobotBuild(
+        robot_radius_m=radius_m, robot_speed_m_s=speed_m_s, pose_error_m=error_m, pose_noise_m=noise_m,
+        pose_jump_m=jump_m, tracking_error_m=error_m / 3.0, slip=slip, scanner=scanner,
+        door_margin_m=0.1 if scanner and kind != "disc" and not slip and chance.random() < 0.3 else None,
+        climb_m_s=min(speed_m_s, chance.choice((0.4, 0.7, 1.0))) if climbs else None,
+    )  # fmt: skip
+    if kind == "disc":
+        return kind, build, 0.0
+    late_s = chance.choice((0.0, 0.0, 0.16, 0.26)) if kind in ("velocities", "paths") else 0.16
+    speed_m_s = min(speed_m_s, 1.0) if kind == "sluggish" else speed_m_s
+    brakes_s = speed_m_s / (1.0 if kind == "sluggish" else GAIN_M_S2)
+    build = structs.replace(
+        build, body="differential", robot_speed_m_s=speed_m_s, tracking_error_m=OFF_M + slip,
+        braking_s=LATE_S + late_s + brakes_s, braking_m=speed_m_s * (LATE_S + late_s + 0.5 * brakes_s),
+    )  # fmt: skip
+    return kind, build, late_s

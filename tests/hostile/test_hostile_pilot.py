@@ -1,0 +1,90 @@
+"""The guard alone keeps its promises against a pilot that rams whatever is nearest, and a broken guard is found out.
+
+The campaign (:mod:`tests.campaigns.hostile_pilot`) plays thousands of these scenes.
+"""
+
+from itertools import count, islice
+
+import numpy as np
+import pytest
+
+from planning.guard.limits import LIMITS
+from tests.hostile.judge import judge
+from tests.hostile.mutants import MUTANTS, mutated
+from tests.hostile.playing import play
+from tests.hostile.scenes import draw_scene
+from tests.hostile.tally import Tally
+
+NEAR_M = {"wall": 0.08, "drop": 0.15, "thing": 0.15, "teammate": 0.35, "person": 0.3, "passer-by": 0.3}
+"""Some robot gets so near to each kind while it drives."""
+
+FOUND_OUT = {
+    "lease": ("lease", (50, 60, 134)),
+    "operator": ("hold", (299, 30, 48)),
+    "walls": ("wall", (207, 50)),
+    "scan": ("thing", (117, 77, 81)),
+    "person": ("person", (8, 9, 26)),
+    "stairs": ("flight", (7, 20, 70)),
+    "ground": ("teammate", (170, 22, 181)),
+    "passers_by": ("passer-by", (82, 59, 85)),
+    "strip_of_landing": ("person", (20471, 25355, 13892, 10334)),
+    "ground_by_layers": ("teammate", (209, 123, 277)),
+    "jump_over_gate": ("pace", (404, 1164, 845)),
+    "bump_erases_speed": ("wall", (30188, 16598, 14296)),
+    "layers_as_metres": ("flight", (304, 893, 3019)),
+}
+"""Mutant → the promise that it breaks, and scenes in which it does. The campaign's ``--mutant`` finds others."""
+
+
+def is_cheap(seed):
+    """Scans, ranges, teammates, paths and stairs each about double the cost of a scene."""
+    scene = draw_scene(seed)
+    (robot, *others), is_ranged = scene.robots, any(one.known == "ranged" for one in scene.walkers)
+    is_plain = robot.kind not in ("paths", "omni") and scene.floor.plan.building is None and scene.duration_s <= 4.0
+    return is_plain and not (others or is_ranged or robot.build.scanner)
+
+
+def assert_kept_and_tried(seeds):
+    tally = Tally()
+    for seed in seeds:
+        tally.add(seed)
+    assert not tally.breaches, "\n".join(f"scene {seed}: {breach}" for seed, breach in tally.breaches)
+    assert not tally.said["slides"], "all bodies brake as stated"
+    assert np.mean(tally.driven_m) > 1.0 and tally.fast_share > 0.5, str(tally)
+    assert all(tally.closest_m[kind] < near_m for kind, near_m in NEAR_M.items()), str(tally)
+    assert tally.flights_entered and tally.stood_for >= 20, str(tally)
+    assert {one.__name__ for one in LIMITS} | {"passer-by", "retreating"} <= tally.said.keys(), str(tally)
+    assert tally.excused.total() <= 0.03 * tally.scenes, str(tally)
+
+
+def test_hostile_pilots_drive_fast_and_get_close_and_break_no_promise():
+    """Fifty scenes as they come, those in which only a scanner prevents a touch, and cheap ones."""
+    seeds = [*range(50), *FOUND_OUT["scan"][1], *FOUND_OUT["passers_by"][1]]
+    assert_kept_and_tried([*seeds, *islice(filter(is_cheap, count(120)), 200 - len(seeds))])
+
+
+@pytest.mark.long
+def test_they_break_none_in_further_scenes():
+    assert_kept_and_tried(range(1000, 1300))
+
+
+def test_there_is_a_mutant_for_each_limit_and_a_scene_for_each_mutant():
+    assert {one.__name__ for one in LIMITS} < MUTANTS.keys() == FOUND_OUT.keys()
+
+
+@pytest.mark.parametrize("mutant", FOUND_OUT)
+def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant):
+    promise, seeds = FOUND_OUT[mutant]
+
+    def broken_in(seed):
+        return {one.promise for one in judge(play(draw_scene(seed))).breaches}
+
+    with mutated(mutant):
+        found = next((seed for seed in seeds if promise in broken_in(seed)), None)
+    assert found is not None
+    assert not broken_in(found)
+
+
+def test_a_scene_is_the_same_each_time():
+    first, second = (play(draw_scene(59)) for _ in range(2))
+    assert np.array_equal(first.robots, second.robots) and np.array_equal(first.walkers, second.walkers)
