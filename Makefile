@@ -64,12 +64,12 @@ takeover: $(DEVELOPED)
 
 # Ten thousand missions in virtual time in which much goes wrong, 300 in which ranges alone tell where the agent is, and
 # 200 each with the full planner on the packaged maps, with stuck robots, with radio that ends at walls, and with things
-# that come and go.
+# that come and go; and 200 with all features together.
 chaos: $(DEVELOPED)
-	$(BIN)/python -m tests.campaigns.chaos --missions 10000 --ranged 300 --real 200 --stuck 200 --walled 200 --changing 200 --steered 200 --storeys 100
+	$(BIN)/python -m tests.campaigns.chaos --missions 10000 --ranged 300 --real 200 --stuck 200 --walled 200 --changing 200 --steered 200 --storeys 100 --full 200
 
 chaos-short: $(DEVELOPED)
-	$(BIN)/python -m tests.campaigns.chaos --missions 300 --ranged 20 --real 10 --stuck 10 --walled 10 --changing 10 --steered 10 --storeys 5
+	$(BIN)/python -m tests.campaigns.chaos --missions 300 --ranged 20 --real 10 --stuck 10 --walled 10 --changing 10 --steered 10 --storeys 5 --full 5
 
 # A million inputs of our own, then as many of atheris, which is no dependency: without it the second half is left out.
 fuzz: $(DEVELOPED)

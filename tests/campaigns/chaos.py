@@ -4,7 +4,8 @@
     python -m tests.campaigns.chaos --case runs/chaos/light-17.toml
 
 Every mission is judged after every event (:mod:`launcher.rules.invariants`), and by how soon it recovers from its
-last fault. It ends with status 1 if a rule was broken, and leaves for each such mission the smallest one found that
+last fault. Robots that steer themselves are also judged by their whole tracks (:mod:`tests.faults.conduct`).
+The campaign ends with status 1 if a rule was broken, and leaves for each such mission the smallest one found that
 breaks the same rule, with the last lines of its history: ``--case`` runs that one again.
 """
 
@@ -33,7 +34,7 @@ from tests.faults.chaos_mission import (
     read_case,
     write_case,
 )
-from tests.faults.crew_team import draw_crew_case, draw_steered_case, draw_storeyed_case
+from tests.faults.crew_team import draw_crew_case, draw_full_case, draw_steered_case, draw_storeyed_case
 from tests.faults.real_team import draw_changing_case, draw_inexact_case, draw_real_case, draw_real_cut_case
 from tests.faults.shrinking import shrink
 
@@ -54,6 +55,7 @@ DRAW: Final = {
     "fleets": lambda seed: draw_crew_case(seed, persons=1),
     "steered": draw_steered_case,
     "storeys": draw_storeyed_case,
+    "full": draw_full_case,
     "stuck": lambda seed: hamper(draw_case(seed) if seed % 2 else draw_real_case(seed)),
 }
 
@@ -153,8 +155,10 @@ def main() -> int:
     parser.add_argument("--changing", type=int, default=0, help="as --real, with scanners; things come and go")
     parser.add_argument("--crews", type=int, default=0, help="as --real, with crews, mixed robots and batteries")
     parser.add_argument("--fleets", type=int, default=0, help="the same with one person")
-    parser.add_argument("--steered", type=int, default=0, help="robots steer themselves; all features drawn together")
+    parser.add_argument("--steered", type=int, default=0, help="robots steer themselves; crews, things and faults")
     parser.add_argument("--storeys", type=int, default=0, help="the same in a house with stairs and a lift")
+    parser.add_argument("--full", type=int, default=0, help="all features, storeys and worn tags too, drawn together")
+    parser.add_argument("--shrink", type=int, default=3, help="how many of the broken missions are made small")
     parser.add_argument("--seed", type=int, default=0, help="of the first mission")
     parser.add_argument("--processes", type=int, default=2)
     parser.add_argument("--case", type=Path, help="run the mission of this file, and print its history")
@@ -178,13 +182,14 @@ def main() -> int:
         ("fleets", options.fleets),
         ("steered", options.steered),
         ("storeys", options.storeys),
+        ("full", options.full),
     ):
         if count:
             results = run_all([(kind, seed) for seed in range(options.seed, options.seed + count)], options.processes)
             report(results)
             broken += [result for result in results if result.broken]
     print(f"in {(time.monotonic() - begun_s) / 60:.1f} minutes")
-    for result in broken[:3]:
+    for result in broken[: options.shrink]:
         explain(result.kind, result.seed)
     return int(bool(broken))
 

@@ -18,7 +18,9 @@ from launcher.rules.thing_rules import ThingRules
 from launcher.rules.violation import BrokenRule
 from launcher.scenario_file.fault_timetable import Disk
 from launcher.simulation import SimulatedTeam
+from launcher.trace.mission_trace import MissionTrace
 from tests.faults.chaos_mission import WAY_BACK_S, ChaosCase
+from tests.faults.conduct import judge_conduct
 from tests.faults.crew_team import crew_casting, crew_mission
 from tests.faults.light_team import LightCasting
 from tests.faults.real_team import changing_casting, real_casting, real_mission
@@ -34,7 +36,7 @@ class Verdict:
     """What came of a mission."""
 
     broken: BrokenRule | None
-    """The rule that was broken; the mission ended there."""
+    """The rule that was broken; the mission ended there, unless only its whole course shows that."""
     ended_s: float
     led_after_s: float = math.nan
     """From the last fault until all obeyed somebody."""
@@ -65,7 +67,7 @@ class Verdict:
 def _cast(case: ChaosCase) -> tuple[Mission, Casting]:
     if case.persons:
         mission = crew_mission(case)
-        return mission, changing_casting(mission, case) if case.things else crew_casting(mission)
+        return mission, changing_casting(mission, case) if case.things or case.bystanders else crew_casting(mission)
     mission = real_mission(case) if case.map else case.mission()
     if case.things:
         return mission, changing_casting(mission, case)
@@ -90,14 +92,14 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
             went_back.add(peer)
         if isinstance(what, LogLine) and what.level == "error" and case.steers:
             errors.append(f"{peer} after {time_s:.1f} s: {what.text}")
-        if keep:
+        if keep or case.steers:
             history.append((time_s, peer, what))
 
     team = SimulatedTeam(mission, casting, record, faults=timetable)
     Invariants(mission, team, timetable, casting.environment.building)
     if case.things:
         ThingRules(mission, team, casting.truth.changing)
-    if case.persons:
+    if case.steers:
         PersonRules(mission, team, casting.environment.building)
     full_disks = any(isinstance(fault, Disk) and fault.full for fault in case.faults)
     way_back_s = WAY_BACK_S if case.walls else 0.0
@@ -110,6 +112,9 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
     errors = [text for text in errors if not (full_disks and FULL_DISK in text)]
     if broken is None and errors:
         broken = BrokenRule("no peer logs an error", errors[0])
+    if broken is None and case.steers:
+        trace = MissionTrace.of(history, mission, team.time.now_s, casting.true_floor, casting.scenery)
+        broken = next(judge_conduct(trace, casting.environment), None)
     return Verdict(
         broken,
         team.time.now_s,
@@ -117,5 +122,5 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
         recovery.planned_after_s,
         team.network.published,
         len(went_back),
-        history,
+        history if keep else [],
     )

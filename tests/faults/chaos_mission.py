@@ -8,6 +8,7 @@ from typing import Final, Literal
 
 import msgspec
 
+from agents.briefing import Tag
 from agents.mission import Mission, RangingModel, RosterEntry, Scripted
 from agents.simulated.scenery import Thing
 from launcher.scenario_file.fault_timetable import (
@@ -98,13 +99,22 @@ class ChaosCase(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     """On a map: whether the robots steer themselves; otherwise they drive in stages."""
     things: tuple[Thing, ...] = ()
     """On a map: what comes and goes there. Robots then have scanners."""
+    scanners: bool = False
+    """On a map: whether robots have scanners even without things."""
     bystanders: int = 0
+    tag: Tag | None = None
+    """On a map: where the persons wear their tags, whose ranges are then as wrong as in a real building."""
     persons: int = 0
     """On a map: how many are drawn by :mod:`tests.faults.crew_team`; none: the next two do not count."""
     mixed: bool = False
     """Whether the robots differ."""
     batteries: bool = False
     faults: tuple[Fault, ...] = ()
+
+    @property
+    def has_scanners(self) -> bool:
+        """Whether the robots do."""
+        return self.scanners or bool(self.things)
 
     @property
     def timetable(self) -> Timetable:
@@ -359,6 +369,10 @@ def write_case(case: ChaosCase) -> str:
         lines.append("walls = true")
     if case.steers:
         lines.append("steers = true")
+    if case.scanners:
+        lines.append("scanners = true")
+    if case.tag:
+        lines.append(f'tag = "{case.tag}"')
     if case.bystanders:
         lines.append(f"bystanders = {case.bystanders}")
     if case.persons:

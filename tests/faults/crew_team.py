@@ -56,6 +56,24 @@ def draw_storeyed_case(seed: int) -> ChaosCase:
     return hamper(case) if chance.random() < 0.25 else case
 
 
+def draw_full_case(seed: int) -> ChaosCase:
+    """All features, each drawn by itself: storeys, a crew, mixed robots, batteries, tags, scanners, and so on.
+
+    Only teams with scanners get things and bystanders, since no other robot can see them.
+    """
+    chance = Random(f"{seed}/full")
+    has_storeys, persons = chance.random() < 0.4, chance.choices((1, 2, 3), (5, 3, 1))[0]
+    case = draw_crew_case(seed, (2, 4 if has_storeys else MOST_ROBOTS), (34, 42) if has_storeys else (26, 34), persons)
+    case = structs.replace(
+        case, map=HOUSE if has_storeys else case.map, walls=chance.random() < 0.4, scanners=chance.random() < 0.8,
+        tag=chance.choice((None, None, "helmet", "body")),
+    )  # fmt: skip
+    if case.scanners:
+        case = furnish(case, _starts(case)) if chance.random() < 0.5 else case
+        case = structs.replace(case, bystanders=chance.choice((0, 1, 3, 4)))
+    return hamper(case) if chance.random() < 0.25 else case
+
+
 def crew_mission(case: ChaosCase) -> Mission:
     """What all peers know in a case with persons."""
     return with_stairs(_on_one_floor(case), case) if case.map == HOUSE else _on_one_floor(case)
@@ -126,4 +144,4 @@ def _draw_build(chance: Random, case: ChaosCase) -> RobotBuild:
         )  # fmt: skip
     if case.batteries:
         build = structs.replace(build, battery_s=90.0, charge_s=15.0, charge=chance.choice((0.15, 0.4, 1.0)))
-    return structs.replace(build, scanner=bool(case.things))
+    return structs.replace(build, scanner=case.has_scanners)

@@ -12,8 +12,9 @@ from msgspec import structs
 from shapely import affinity
 
 import maps
+from agents.briefing import SHORTEST_M
 from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
-from agents.mission import SCANNED_M, Mission, RosterEntry, Wandering
+from agents.mission import SCANNED_M, Mission, RangingModel, RosterEntry, SimulatedFaults, Wandering
 from agents.peer.composition import Casting
 from agents.simulated.scenery import Scenery, Thing
 from agents.thesis.deployments.deployment_planner import DeploymentPlanner
@@ -30,6 +31,9 @@ MOST_ROBOTS: Final = 5
 
 POSES: Final = {"pose_error_m": 0.15, "pose_noise_m": 0.02, "pose_jump_m": 0.1}
 """How inexactly robots know their places."""
+
+WORN: Final = RangingModel(bound_m=SHORTEST_M, through_walls=True, simulated=SimulatedFaults(model="building"))
+"""The ranges to a worn tag."""
 
 INEXACT_M: Final = POSES["pose_error_m"] + OFF_M
 """How far they may be from their ways."""
@@ -98,7 +102,7 @@ def real_mission(case: ChaosCase) -> Mission:
 
 
 def _exact_mission(case: ChaosCase) -> Mission:
-    margin_m = INEXACT_M if case.inexact else SCANNED_M if case.things else 0.0
+    margin_m = INEXACT_M if case.inexact else SCANNED_M if case.has_scanners else 0.0
     base, agent, *starts = start_places(case.map, RADIUS_M + margin_m)
     return Mission(
         team="team",
@@ -124,10 +128,10 @@ def _exact_mission(case: ChaosCase) -> Mission:
         seed=case.seed,
         announces=case.announces,
         retreat_after_s=case.retreat_after_s,
-        ranging=RANGING,
+        ranging=RANGING if case.tag is None else structs.replace(WORN, tag=case.tag),
         epoch_unix_s=0.0,
         planning_delay_s=0.2,
-        scanner=bool(case.things),
+        scanner=case.has_scanners,
         motion="steering" if case.steers else "stages",
         radio=RadioModel(model="sight" if case.walls else "ideal"),
     )
@@ -141,7 +145,7 @@ def real_casting(mission: Mission) -> Casting:
 
 
 def changing_casting(mission: Mission, case: ChaosCase) -> Casting:
-    """Casts them in the world of a case that has things."""
+    """Casts them in the world of a case that has things or bystanders."""
     starts = tuple(entry.start for entry in mission.roster)
     scenery = Scenery(things=case.things, bystanders=case.bystanders, starts=starts)
     return Casting(mission, load_environment(case.map), scenery=scenery)

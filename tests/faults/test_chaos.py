@@ -5,6 +5,7 @@ The campaign (``make chaos``) runs ten thousand of them.
 
 from __future__ import annotations
 
+from functools import partial
 from types import SimpleNamespace
 
 import pytest
@@ -30,11 +31,18 @@ from tests.faults.chaos_mission import (
     read_case,
     write_case,
 )
-from tests.faults.crew_team import draw_crew_case, draw_steered_case, draw_storeyed_case
+from tests.faults.conduct import judge_conduct
+from tests.faults.crew_team import crew_mission, draw_crew_case, draw_full_case, draw_steered_case, draw_storeyed_case
 from tests.faults.mutant_cases import CASES, FURTHER
 from tests.faults.mutants import MUTANTS
-from tests.faults.real_team import draw_changing_case, draw_inexact_case
+from tests.faults.real_team import draw_changing_case, draw_inexact_case, load_environment, start_places
 from tests.faults.shrinking import shrink
+from tests.faults.storey_team import HOUSE
+from tests.hostile.floors import Floor
+from tests.hostile.mutants import mutated
+from tests.hostile.pilot import HostilePilot
+from tests.launcher.review import test_right_of_way
+from tests.launcher.trace import test_deadlocks
 from tests.missions import make_mission
 
 MISSIONS = 10
@@ -114,6 +122,43 @@ def test_robots_that_steer_themselves_retreat_and_break_no_rule(seed: int, ends_
     verdict = run_chaos(case)
     assert verdict.broken is None, verdict.trace()
     assert verdict.went_back
+
+
+def test_some_missions_have_all_features_at_once() -> None:
+    cases = [draw_full_case(seed) for seed in range(200)]
+    full = [
+        one
+        for one in cases
+        if one.map == HOUSE and one.persons > 1 and all((one.things, one.bystanders, one.tag, one.batteries, one.mixed))
+    ]
+    assert full and all(read_case(write_case(one)) == one for one in cases[:20])
+    mission = crew_mission(full[0])
+    assert all(
+        (mission.scanner, mission.ranging.tag, mission.battery_s, mission.climb_m_s, mission.crew, mission.fleet)
+    )
+
+
+def test_a_steered_mission_fails_on_a_touch_of_a_wall(monkeypatch: pytest.MonkeyPatch) -> None:
+    case = ChaosCase(seed=1, robots=1, duration_s=8.0, map="room3", steers=True)
+    floor = Floor(
+        load_environment(case.map), ((0, *load_environment(case.map).bounds),), anchor=start_places(case.map, 0.2)[0]
+    )
+    pilot = partial(HostilePilot, floor=floor, bodies=list, goal=floor.anchor, insists_s=0.0)
+    monkeypatch.setattr("agents.steering.driver_seat.Pilot", pilot)
+    assert run_chaos(case, keep=False).broken is None
+    with mutated("walls"):
+        assert run_chaos(case, keep=False).broken.rule == "no robot touches a wall"
+
+
+def test_a_ring_and_a_passer_by_who_is_driven_into_break_rules() -> None:
+    (ring,) = judge_conduct(
+        test_deadlocks.trace_of(test_deadlocks.behind(2), test_deadlocks.behind(1)), test_deadlocks.HALL
+    )
+    (touch,) = judge_conduct(test_right_of_way.ramming_trace(), test_right_of_way.HALL)
+    assert (ring.rule, touch.rule) == (
+        "robots do not wait for each other in a ring",
+        "no robot drives into a passer-by",
+    )
 
 
 def test_the_rule_on_persons_blames_a_robot_only_if_it_drives() -> None:
