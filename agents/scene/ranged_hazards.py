@@ -112,7 +112,7 @@ class RangedHazards(HazardFinder):
         self._has_tag, self._needs_sight = ranging.tag is not None, ranging.needs_sight
         self._is_asked = ranging.radios_at_once is None
         """Whether the tag ranges this robot whenever it ranges others."""
-        self._scanned = ScannedPerson(person, estimate)
+        self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
         self._outlined: tuple[WalkedRegion, Floats] | None = None
         self._ranged_s = self._left_s = -math.inf
         """The time of this robot's last range, and the same if the person was walking away then."""
@@ -133,7 +133,7 @@ class RangedHazards(HazardFinder):
         scans = scans if is_level else None  # on stairs a scanner looks at the steps, or over heads
         mover = None if scans is None else self._scanned.identify(scans, region, age_s, now_s)
         if scans is not None and mover is not None:
-            return PersonHazards((self._scanned.hazard_of(mover, scans, position, now_s),), mover)
+            return PersonHazards(self._scanned.hazards_of(mover, scans, position, now_s), mover)
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
         if not (len(beyond) or region.is_near(reach_m, position)) or self._is_on_other_storey(position, now_s):
             return PersonHazards()
@@ -228,8 +228,9 @@ class RangedHazards(HazardFinder):
         walking = self._walking(corners, self._period_s, behind_m, creep_m_s)
         if now_s < self._left_s + GONE_S or not body.late_s:
             return (walking,)
-        slowest_m_s = CREEP_M / (self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s))
-        return walking, self._standing(corners, behind_m, slowest_m_s)
+        # By now they may have turned round. A robot that merely creeps would not stand before they are at it.
+        stops_s = self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s)
+        return walking, self._standing(corners, behind_m - self._speed_m_s * stops_s, CREEP_M / stops_s)
 
     def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
         """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""
