@@ -11,7 +11,7 @@ from typing import Final
 
 import numpy as np
 
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.kernel import kernel
 
 NO_CAPSULES: Final[Floats] = np.empty((0, 5))
@@ -57,3 +57,12 @@ def gaps_to_capsules(ax: float, ay: float, bx: float, by: float, capsules: Float
         gaps[i] = gap_between(ax, ay, bx, by, capsules[i, 0], capsules[i, 1], capsules[i, 2], capsules[i, 3])
         gaps[i] -= capsules[i, 4]
     return gaps
+
+
+@kernel
+def find_clear(points: Floats, walls: Floats, by_m: float) -> Bools:
+    """Which points (p, 2) lie farther than a distance from all of some capsules (w, 5)."""
+    is_clear = np.empty(len(points), np.bool_)
+    for p in range(len(points)):
+        is_clear[p] = distance_to_capsules(points[p, 0], points[p, 1], walls) > by_m
+    return is_clear

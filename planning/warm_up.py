@@ -336,6 +336,7 @@ def map_scans() -> None:
     from planning.mapping.expectation import Expectation
     from planning.mapping.scan_grid import ScanGrid
     from planning.mapping.scan_matching import match_scan
+    from planning.segments import find_clear
 
     walls = np.array(_rooms().walls)
     cast_rays((1.0, 1.0), 0.0, 4, 8.0, walls, np.ones((1, 3)))
@@ -348,7 +349,7 @@ def map_scans() -> None:
     points = np.ones((2, 2))
     moved_hits.find_free(points, points, points, points, 0.1)
     moved_hits.find_near(points, points, 0.1)
-    moved_hits.find_clear(points, np.ones((1, 5)), 0.1)
+    find_clear(points, np.ones((1, 5)), 0.1)
     moved_hits.group(points, 0.1)
 
 

@@ -77,7 +77,7 @@ MAY_USE = {
     " protocol/election protocol/messages protocol/orders protocol/tree",
     "agents/leading": "agents agents/hardware agents/policies agents/situation agents/steering agents/team"
     " agents/thesis agents/tracking planning/environment planning/links planning/paths"
-    " planning/placements planning/radio planning/world protocol/election protocol/messages"
+    " planning/placements planning/radio planning/trees planning/world protocol/election protocol/messages"
     " protocol/orders",
     "agents/policies": "agents agents/sensing agents/team agents/thesis agents/tracking planning/environment"
     " planning/links planning/paths planning/placements planning/radio planning/readiness"

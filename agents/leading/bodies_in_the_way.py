@@ -9,7 +9,7 @@ import numpy as np
 
 from agents.briefing import Team
 from agents.policies.detours import Blocked
-from agents.policies.request import Unheard
+from agents.team.silences import Unheard
 from planning.arrays import Floats
 from protocol.messages import Capsule, Holding, Point
 

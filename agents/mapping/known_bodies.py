@@ -19,7 +19,7 @@ from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.latest_reports import LatestReports
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats, Ints
-from planning.mapping.moved_hits import find_clear
+from planning.segments import find_clear
 from protocol.messages import Point
 
 SCATTER_M: Final = 0.2
@@ -79,8 +79,9 @@ class KnownBodies:
         self._robot, self._reports, self._persons = team.envelope, reports, persons
         self._patience_s = patience_s(rates.control_hz)
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
+        self.names = [*self._starts]
         self.radii_m = np.array([team.robots[robot].radius_m for robot in self._starts])
-        """(t,): of the bodies within the discs of :meth:`teammates`."""
+        """(t,) each: of the bodies within the discs of :meth:`teammates`."""
         self._fixed = [(x, y, x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
 
     def teammates(self) -> Floats:

@@ -8,7 +8,7 @@ scanner tells where it was blocked.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import Final, NamedTuple, Protocol
 
 import numpy as np
@@ -23,11 +23,11 @@ from agents.scene.passers_by import TeamBodies
 from agents.scene.scan_view import ScanView
 from planning.arrays import Floats
 from planning.mapping.expectation import PLAN_GATE_M
-from planning.mapping.moved_hits import find_clear
 from planning.mapping.raster import Index
 from planning.mapping.scan_grid import REACH_M, HitKinds, ScanGrid
 from planning.mapping.scan_matching import match_scan, walls_near
 from planning.plane import PITCH_M
+from planning.segments import find_clear
 from planning.unfolding import Unfolding
 from protocol.messages import MOST_TILES, MapObservation, Point, State
 
@@ -71,6 +71,7 @@ class Surveyor:
         view: gets each scan, and by how much the pose is off.
         robot: reports where the scanner sees the person.
         tell_own: takes each observation, too, as this robot may lead and does not hear itself.
+        strangers: returns the teammates that count as passers-by.
     """
 
     hears = frozenset[str]()
@@ -84,13 +85,14 @@ class Surveyor:
         view: ScanView,
         robot: ScanningRobot,
         tell_own: Callable[[MapObservation, float], None],
+        strangers: Callable[[], Collection[str]] = tuple,
     ) -> None:
         self._traits, self._present, self._bodies, self._view, self._robot = traits, tables, bodies, view, robot
         self._tables = tables()
         """The tables that the grid compares with."""
         # The headings of real robots are not exact.
         self._matches = traits.steers_by_walls or traits.pose_error_m > MATCHED_M or traits.has_driver
-        self._tell_own = tell_own
+        self._tell_own, self._strangers = tell_own, strangers
         self._grid: ScanGrid | None = None
         """None before the first scan."""
         self._added_s = self._told_s = -math.inf
@@ -123,7 +125,8 @@ class Surveyor:
             kinds, ranges_m = self._across_gates(scan, kinds, around)
         on_team = self._bodies.on_team(scan.hits, team)
         known = on_team | self._bodies.on_person(scan.hits, now_s)
-        walls, others = self._tables.plan_walls, TeamBodies(team, self._bodies.radii_m)
+        kept = [row for row, name in enumerate(self._bodies.names) if name not in self._strangers()]
+        walls, others = self._tables.plan_walls, TeamBodies(team[kept], self._bodies.radii_m[kept])
         self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
         if now_s < self._added_s + SCAN_S:

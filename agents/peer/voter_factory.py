@@ -237,14 +237,17 @@ class VoterBuilder:
     def _steered_robot(self, held: HeldGround, watched: dict[str, WatchedPerson]) -> tuple[SteeredRobot, Surveyor]:
         briefing, name, orders = self.briefing, self.allegiance.name, self.orders
         team, rates, radio, own = briefing.team, briefing.rates, briefing.radio, briefing.team.robots[name]
+        explores = own.scanner and not has_plan(self.tables().world.free)
         seat = DriverSeat(
             briefing, name, self.tables, held, watched,
-            needs_scans=briefing.drives_in_parts or own.steers_by_walls or (own.scanner and not has_plan(self.tables().world.free)),
+            needs_scans=briefing.drives_in_parts or own.steers_by_walls or explores,
             measure=lambda links, at_s: self.link_watch.measure(links, radio.known_routers(orders.latest), at_s),
         )  # fmt: skip
-        robot = SteeredRobot(own, rates, name, seat, self.direction, orders, lambda: self.team_map.revision, self.now_s)
+        robot = SteeredRobot(
+            own, rates, name, seat, self.direction, self.silences, orders, lambda: self.team_map.revision, self.now_s
+        )
         bodies = KnownBodies(team, rates, radio, name, self.reports, [one.located for one in self.senses.values()])
-        return robot, Surveyor(own, self.tables, bodies, seat.scans, robot, self._observe)
+        return robot, Surveyor(own, self.tables, bodies, seat.scans, robot, self._observe, lambda: seat.strangers.names)
 
     def _observe(self, observation: MapObservation, now_s: float) -> None:
         self.map_maker.observe(self.allegiance.name, observation, now_s)

@@ -4,36 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from agents.briefing import RobotTraits
 from agents.policies.onset import Onset
+from agents.team.silences import Unheard
 from agents.tracking.search_map import SearchMap
 from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
-from protocol.messages import Capsule, Gap, Plan, Point, RobotTask, Sighting
+from protocol.messages import Capsule, Gap, Plan, Point, RobotTask
 
 if TYPE_CHECKING:
     from agents.thesis.deployments.auction_lot import Bids
-
-
-class Unheard(NamedTuple):
-    """A voter that the leader does not hear. Positions are metres in the map frame."""
-
-    position: Point
-    heard_s: float
-    """Where and when it was last heard."""
-    post: Point | None
-    """Where it is likely to stay; None for an escort."""
-    escorts: str | None = None
-    missed_from: tuple[Point, ...] = ()
-    """Positions from which it should have been heard."""
-    sighting: Sighting | None = None
-    """What a scanner has last shown on its ground."""
-    may_escort: str | None = None
-    """The person with whom it probably still is, since it drives on without a leader."""
 
 
 @dataclass(frozen=True, eq=False)

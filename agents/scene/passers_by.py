@@ -2,7 +2,7 @@
 
 A body has *moved* if it is where an earlier scan saw free floor, or beside a place that it has just left. A body of a
 person's size that neither the map nor an earlier scan has may be walking, too: it counts as moving until it has been
-seen to stay. Each teammate accounts for one body, which is left out, since ground keeps the robot from it.
+seen to stay. Each teammate from which ground keeps the robot accounts for one body, which is left out.
 
 Positions are metres in the map frame.
 """
@@ -18,8 +18,8 @@ import numpy as np
 
 from agents.hardware.scanned import Scanned
 from planning.arrays import Bools, Floats
-from planning.mapping.moved_hits import find_clear, find_free, find_near, group
-from planning.segments import gaps_to_capsules
+from planning.mapping.moved_hits import find_free, find_near, group
+from planning.segments import find_clear, gaps_to_capsules
 from protocol.messages import Point
 
 REACH_M: Final = 5.0
@@ -91,9 +91,17 @@ class Sweep(NamedTuple):
     @property
     def is_all_round(self) -> bool:
         """Whether no sector is left out that is wide enough to hide a person nearby."""
+        return self.blind_rad is None
+
+    @property
+    def blind_rad(self) -> float | None:
+        """The direction of the middle of the widest such sector; None if there is none."""
         arms = self.ends - self.starts
-        angles_rad = np.sort(np.arctan2(arms[:, 1], arms[:, 0]))
-        return len(arms) > 0 and float(np.diff(angles_rad, append=angles_rad[0] + math.tau).max()) < BLIND_RAD
+        if not len(angles_rad := np.sort(np.arctan2(arms[:, 1], arms[:, 0]))):
+            return 0.0
+        widths_rad = np.diff(angles_rad, append=angles_rad[0] + math.tau)
+        widest = int(widths_rad.argmax())
+        return float(angles_rad[widest] + 0.5 * widths_rad[widest]) if widths_rad[widest] >= BLIND_RAD else None
 
     def shows_free(self, points: Floats, margin_m: float) -> Bools:
         """Which points (p, 2) it shows free, with a margin around each."""
@@ -196,6 +204,12 @@ class MoverWatch:
         self._sweeps.append(sweep)
         while len(self._sweeps) > 1 and self._sweeps[1].time_s <= now_s - AGES_S[-1]:
             self._sweeps.popleft()
+
+    def forget(self, position: Point, within_m: float) -> None:
+        """Follow the mover no longer that is nearest to a position, if it is so near: it is a teammate."""
+        nearest = min(self.movers, key=lambda one: math.dist(one.centre, position), default=None)
+        if nearest is not None and math.dist(nearest.centre, position) < within_m:
+            self.movers.remove(nearest)
 
     def shift(self, by_m: float) -> None:
         """Move all that it remembers along x, into another layer of a building."""

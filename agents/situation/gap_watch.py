@@ -6,11 +6,10 @@ from collections.abc import Mapping
 from typing import Final
 
 from agents.briefing import Team
-from agents.policies.request import Unheard
 from agents.team.allegiance import Allegiance
 from agents.team.direction import KEPT_S, Direction
 from agents.team.latest_reports import LatestReports
-from agents.team.silences import Silences
+from agents.team.silences import Silences, Unheard
 from agents.team.standing_orders import StandingOrders
 from protocol.election.membership import Presence
 from protocol.messages import Gap, Instruction, UnheardRobot

@@ -6,7 +6,7 @@ that the robot keeps from that command.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial
 from typing import Final, NamedTuple, Protocol
 
@@ -21,6 +21,7 @@ from agents.scene.hazards import HazardFinder
 from agents.scene.measured_motion import MotionWatch
 from agents.scene.scan_view import ScanView
 from agents.scene.scene_maker import MindedPerson, SceneMaker
+from agents.scene.strangers import Strangers
 from agents.scene.vicinity import Vicinity
 from agents.steering.activity import ActivityWatch
 from agents.steering.commander import Command, Commander, Options
@@ -33,6 +34,7 @@ from agents.steering.snapshot import SteeredFloor, Teammate
 from agents.steering.snapshot_maker import SnapshotMaker
 from agents.steering.teammates import Teammates
 from agents.steering.trail import RetreatTrail
+from planning.arrays import Floats
 from planning.guard.body import BodyState
 from planning.guard.scene import Scene
 from planning.links.link_model import LinkModel
@@ -63,6 +65,19 @@ class WatchedPerson(NamedTuple):
     hazards: HazardFinder
     is_near: Callable[[float], bool] = lambda _: True
     """Says whether the person may be in the building at a time."""
+
+
+class PartView(NamedTuple):
+    """How a robot's part of the team stands."""
+
+    unheard: Collection[str] = ()
+    is_wary: bool = False
+    """Whether an unheard teammate may come round any corner (:mod:`agents.scene.strangers`)."""
+    is_cut_off: bool = False
+    """Whether its leader closes a gap towards the base station."""
+
+
+WHOLE: Final = PartView()
 
 
 class DriverSeat:
@@ -98,18 +113,28 @@ class DriverSeat:
         bodies = {one: SteeredBody.of(its, team.door_radii, rates, BUILT_IN_LIMITS) for one, its in team.robots.items()}
         self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
         self.scans = ScanView(own, needs_scans=needs_scans)
+        others = {one: its for one, its in team.robots.items() if one != name and briefing.drives_in_parts}
+        self.strangers, self._drives_in_parts = (
+            Strangers(others, team.starts, self.scans.watch),
+            briefing.drives_in_parts,
+        )
+        self._path: Floats | None = None
+        """The path to its goal, as of the last period."""
         minded = {person: MindedPerson(one.hazards, one.is_near) for person, one in persons.items()}
         self._scenes = SceneMaker(self.scans, minded, own.climb_m_s)
         lookouts = {person: one.lookout for person, one in persons.items()}
-        self._snapshots = SnapshotMaker(team.base_position, own.climb_m_s, minded, lookouts, self.scans)
+        self._snapshots = SnapshotMaker(
+            team.base_position, own.climb_m_s, minded, lookouts, self.scans, drives_in_parts=briefing.drives_in_parts
+        )
         self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.speed_m_s)
-        self._trail = RetreatTrail(rates, briefing.radio)
+        self._trail = RetreatTrail(rates, briefing.radio, keeps_ground=not briefing.drives_in_parts)
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
         """The floor of the map in force, and the same as measured."""
 
     def drive(
-        self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float, *, is_held: bool = False
-    ) -> tuple[Drive, State]:
+        self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float, *, is_held: bool = False,
+        part: PartView = WHOLE,
+    ) -> tuple[Drive, State]:  # fmt: skip
         """The command for the body, and the robot's report without what only a peer knows.
 
         Args:
@@ -118,6 +143,7 @@ class DriverSeat:
             lease_s: for how much longer these are in force.
             now_s: the present time.
             is_held: whether an operator has told the robot to hold.
+            part: whom it does not hear, and what follows.
         """
         if woken.wheels != self._wheels:
             self._fit(woken.wheels)
@@ -130,17 +156,20 @@ class DriverSeat:
         is_led, retreats = lease_s > 0.0 and not woken.lost, False
         if not is_led:
             held.decline()
-            if not (is_held or woken.lost) and (goal := self._trail.lead_back(position, now_s)) is not None:
+            may_retreat = not (is_held or woken.lost or self._drives_in_parts)
+            if may_retreat and (goal := self._trail.lead_back(position, now_s)) is not None:
                 task, lease_s, retreats = RobotTask(robot=self._name, goal=goal, insists=True), body.lasts_s, True
         if floor.possible.building is not None:
             held.follow_into(position[0])
         scene = Scene(body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable)
         state, near = self._commander.foresee(scene, woken.heading_rad), Vicinity(floor, position)
         teammates = self.teammates.now(tasks, now_s)
+        if self._drives_in_parts:
+            self.strangers.look(part.unheard, None if held.heard is None else held.heard.leader, now_s)
         if task is None or lease_s <= 0.0:
             command, manoeuvre = self._commander.choose(scene, _STANDING, now_s), Manoeuvre()
         else:
-            command, manoeuvre = self._steer(scene, state, near, floor, task, teammates, now_s)
+            command, manoeuvre = self._steer(scene, state, near, floor, task, teammates, part, now_s)
         if woken.lost:
             turning = Scene(body=body, motion=motion, lease_s=lease_s, is_held=is_held)
             command = command._replace(drive=self._commander.let_turn(turning, TURNS_S, now_s))
@@ -156,6 +185,7 @@ class DriverSeat:
         report = structs.replace(
             report_driving(command, manoeuvre, self._watch.activity, near, task, teammates, holder),
             lost=woken.lost,
+            sightings=self.strangers.sightings,
             ground=held.report(None if woken.lost else position, body, claim, now_s),
             brakes_m_s2=round(body.dynamics.brake_m_s2, 2) if motions.brakes_badly else None,
         )
@@ -172,7 +202,7 @@ class DriverSeat:
 
     def _steer(
         self, bare: Scene, state: BodyState, near: Vicinity, floor: SteeredFloor, task: RobotTask,
-        teammates: Sequence[Teammate], now_s: float,
+        teammates: Sequence[Teammate], part: PartView, now_s: float,
     ) -> tuple[Command, Manoeuvre]:  # fmt: skip
         body = self._motions.body
         if self._pilot.body is not body:
@@ -180,11 +210,18 @@ class DriverSeat:
         if (rest := self._pilot.rest(task, now_s)) is not None:
             return rest[0]._replace(drive=self._commander.brake(now_s), track=None), rest[1]
         around = self._scenes.surround(bare, body, near, now_s)
+        silent = self._held.silent
+        if self._drives_in_parts:
+            scene = self.strangers.guard(around.scene, near, self._path, is_wary=part.is_wary)
+            around, silent = around._replace(scene=scene), self.strangers.ground
         snapshot = self._snapshots.make(
-            around, body, state, near, floor, task, teammates, self._held.silent, self._tables().destinations, now_s
-        )
+            around, body, state, near, floor, task, teammates, silent, self._tables().destinations, now_s,
+            is_cut_off=part.is_cut_off,
+        )  # fmt: skip
         command = self._commander.choose(around.scene, self._pilot.propose(snapshot, self._watch.haste(now_s)), now_s)
-        return command, self._pilot.conclude(snapshot, command)
+        manoeuvre = self._pilot.conclude(snapshot, command)
+        self._path = manoeuvre.path
+        return command, manoeuvre
 
     def _find_floor(self, now_s: float) -> SteeredFloor:
         """An equal floor is kept, with all that has been worked out for it."""

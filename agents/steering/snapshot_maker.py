@@ -38,22 +38,32 @@ class SnapshotMaker:
         persons: by name.
         lookouts: forecast them.
         scans: has the robot's last scan.
+        drives_in_parts: whether the team does.
     """
 
     def __init__(
         self, base: Point, climb_m_s: float | None, persons: Mapping[str, MindedPerson],
-        lookouts: Mapping[str, PersonLookout], scans: ScanView,
+        lookouts: Mapping[str, PersonLookout], scans: ScanView, *, drives_in_parts: bool = False,
     ) -> None:  # fmt: skip
         self._base, self._climb_m_s, self._scans = base, climb_m_s, scans
-        self._persons, self._lookouts = persons, lookouts
+        self._persons, self._lookouts, self._drives_in_parts = persons, lookouts, drives_in_parts
         self._silent: tuple[Floats, Floats] | None = None
         """The ground of silent robots, and the same as it was last met in a building."""
 
     def make(
         self, around: Surroundings, body: SteeredBody, state: BodyState, near: Vicinity, floor: SteeredFloor,
         task: RobotTask, teammates: Sequence[Teammate], silent: Floats, destinations: GeodesicTable, now_s: float,
+        *, is_cut_off: bool = False,
     ) -> Snapshot:  # fmt: skip
-        """The snapshot of a period. ``state`` is where rollouts begin, and ``silent`` the ground of silent robots."""
+        """The snapshot of a period. ``state`` is where rollouts begin, and ``silent`` the ground of silent robots.
+
+        Robots that are cut off from the base station, and need their leader, keep together round their first escort.
+        """
+        base = self._base
+        if is_cut_off and not self._drives_in_parts:
+            escorts = (one for one in teammates if one.task is not None and one.task.escorts and not one.task.behind)
+            x, y = next((one.intention[0] for one in escorts), near.position)
+            base = float(x), float(y)
         forecasts: dict[str, PersonForecast] = {}
         for name, person in self._persons.items():
             is_followed = task.escorts == name and task.behind < LEADING
@@ -70,9 +80,10 @@ class SnapshotMaker:
                     likely = np.hstack([building.mirror(one.likely[:, :2], layer), one.likely[:, 2:]])
                     forecasts[name] = one._replace(paths=building.mirror(one.paths, layer), likely=likely)
         return Snapshot(
-            time_s=now_s, position=near.position, state=state, scene=around.scene, floor=floor, base=self._base,
+            time_s=now_s, position=near.position, state=state, scene=around.scene, floor=floor, base=base,
             task=task, teammates=teammates, silent=silent, forecasts=forecasts, stairs=stairs, things=around.things,
             passers_by=[self._forecast(one, body, now_s) for one in around.passers_by],
+            may_part=self._drives_in_parts,
         )  # fmt: skip
 
     def _met(self, unfolding: Unfolding, silent: Floats) -> Floats:

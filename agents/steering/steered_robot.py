@@ -12,14 +12,19 @@ from agents.briefing import Rates, RobotTraits
 from agents.records import LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Effect, Event, Heard, Record, Woken
-from agents.steering.driver_seat import DriverSeat
+from agents.steering.driver_seat import WHOLE, DriverSeat, PartView
 from agents.team.direction import Direction
 from agents.team.self_report import SelfReport
+from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
 from agents.wording import describe_braking, describe_hold_up
-from protocol.messages import MapRevision, Point, State
+from planning.plane import step_m
+from protocol.messages import Gap, MapRevision, Point, State
 
 RETREATS: Final = "no leader: retreating to where one was last heard"
+
+WARY_M: Final = 5.0
+"""A robot that has a leader is wary only so near to a gap, or to where an unheard teammate was last."""
 
 
 class SteeredRobot:
@@ -31,6 +36,7 @@ class SteeredRobot:
         name: of this robot.
         seat: steers it.
         direction: has the tasks, and says for how long they count.
+        silences: knows who is unheard, and takes what this robot's scanner shows of them.
         orders: the leader's orders; the leader may be this robot.
         revision: returns that of the map in force.
         now_s: the present time.
@@ -45,6 +51,7 @@ class SteeredRobot:
         name: str,
         seat: DriverSeat,
         direction: Direction,
+        silences: Silences,
         orders: StandingOrders,
         revision: Callable[[], MapRevision],
         now_s: float,
@@ -58,7 +65,7 @@ class SteeredRobot:
         self._name, self._seat, self._direction, self._orders = name, seat, direction, orders
         self._revision, self._report = revision, SelfReport(rates, "robot", robot.radius_m, now_s)
         self._period_s, self._steered_s = 1.0 / rates.control_hz, -math.inf
-        self._complaint = ""
+        self._silences, self._complaint = silences, ""
 
     @property
     def next_s(self) -> float:
@@ -70,6 +77,7 @@ class SteeredRobot:
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
             intention = () if state.driving is None else state.driving.intention
             self._seat.teammates.hear(event.envelope.sender, state.position, intention, now_s)
+            self._seat.strangers.hear(event.envelope.sender, state, now_s)
         elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
             if self.said is not None and now_s < self._steered_s + 0.5 * self._period_s:
                 return self._report.due(now_s, self.said)  # only a heartbeat is due
@@ -79,7 +87,11 @@ class SteeredRobot:
     def _live(self, woken: Woken, now_s: float) -> list[Effect]:
         current, latest = self._direction.current(now_s), self._orders.latest
         tasks, lease_s = ((), 0.0) if current is None else (current[0].tasks, current[1])
-        command, state = self._seat.drive(woken, tasks, lease_s, now_s, is_held=self._orders.holds(self._name))
+        part = self._view_part(woken.position, None if current is None else current[0].gap, now_s)
+        command, state = self._seat.drive(
+            woken, tasks, lease_s, now_s, is_held=self._orders.holds(self._name), part=part
+        )
+        self._silences.note_sightings(state.sightings, now_s)
         turns_back = state.mode == "retreating" and (self.said is None or self.said.mode != "retreating")
         self._steered_s, has_braked_well = now_s, self.said is None or self.said.brakes_m_s2 is None
         has_begun = state.mode == "retreating" or tasks or (latest is not None and latest.decision)
@@ -95,6 +107,14 @@ class SteeredRobot:
         if has_braked_well and state.brakes_m_s2 is not None:
             lines.append(Record(LogLine(level="warning", text=describe_braking(self._name))))
         return [command, *lines, *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
+
+    def _view_part(self, position: Point, gap: Gap | None, now_s: float) -> PartView:
+        if not (unheard := self._silences.names(now_s)):
+            return WHOLE
+        last = self._silences.unaccounted(now_s)
+        is_near = any(step_m(position, one) < WARY_M for one in (*last, *(() if gap is None else (gap.position,))))
+        is_wary = bool(last) and (is_near or not self._direction.is_led(now_s))
+        return PartView(unheard, is_wary, gap is not None and self._silences.lacks_base(now_s))
 
     def _explain(self, state: State) -> list[Effect]:
         """Log once why the robot is blocked or stuck."""

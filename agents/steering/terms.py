@@ -265,7 +265,9 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     )
     task = snapshot.task
     each_mate = MATE_LEFT if task.escorts and not task.behind else MATE_CUT_OFF
-    weights = [0.0, *(OUT_OF_CONTACT if is_end else each_mate for is_end in ends), CUT_OFF]
+    # An escort that is cut off still ranges its person, and the others can find both.
+    own = 0.0 if snapshot.may_part and task.escorts and not task.behind else CUT_OFF
+    weights = [0.0, *(OUT_OF_CONTACT if is_end else each_mate for is_end in ends), own]
     paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
     chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])
     enough_m = rollouts.enough_m.tolist()

@@ -44,10 +44,11 @@ class RetreatTrail:
     Args:
         rates: says when a robot retreats.
         radio: says whether peers relay.
+        keeps_ground: whether the robot needs a trail at all. One that drives on without a leader does not.
     """
 
-    def __init__(self, rates: Rates, radio: Radio) -> None:
-        self._kept_s = KEPT_S if radio.is_relayed else 0.0
+    def __init__(self, rates: Rates, radio: Radio, *, keeps_ground: bool = True) -> None:
+        self._kept_s = KEPT_S if radio.is_relayed and keeps_ground else 0.0
         self._after_s = rates.retreat_after_s * (SOONER if radio.is_relayed else 1.0)
         self._points: deque[tuple[Point, float]] = deque(maxlen=MOST_POINTS)
         """Positions, the latest first, each with the last time at which the robot was there."""

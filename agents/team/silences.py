@@ -10,12 +10,11 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 
 from agents.briefing import Briefing
-from agents.policies.request import Unheard
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Woken
 from planning.environment.certain_sight import pulled_inside
@@ -38,6 +37,23 @@ WINDING: Final = 1.5
 
 APART_M, MOST_PLACES = 1.0, 8
 """The places from which a voter is missed are so far apart, and the latest so many are kept."""
+
+
+class Unheard(NamedTuple):
+    """A voter that another does not hear. Positions are metres in the map frame."""
+
+    position: Point
+    heard_s: float
+    """Where and when it was last heard."""
+    post: Point | None
+    """Where it is likely to stay; None for an escort."""
+    escorts: str | None = None
+    missed_from: tuple[Point, ...] = ()
+    """Positions from which it should have been heard."""
+    sighting: Sighting | None = None
+    """What a scanner has last shown on its ground."""
+    may_escort: str | None = None
+    """The person with whom it probably still is, since it drives on without a leader."""
 
 
 @dataclass(eq=False)
@@ -122,6 +138,15 @@ class Silences:
             goes_on = escorts if self._drives_in_parts and not stands and now_s < one.heard_s + ESCORTS_S else None
             found[name] = Unheard(one.position, one.heard_s, one.post, escorts, missed, one.sighting, goes_on)
         return found
+
+    def lacks_base(self, now_s: float) -> bool:
+        """Whether the base station is unheard."""
+        return self._team.base in self.names(now_s)
+
+    def unaccounted(self, now_s: float) -> list[Point]:
+        """Where the unheard robots were last, except those that a scanner has found standing."""
+        robots = (self._voters[name] for name in self.names(now_s) if name in self._team.robots)
+        return [one.position for one in robots if one.sighting is None or one.sighting.position is None]
 
     def news(self, now_s: float) -> object:
         """A value that changes when a voter falls silent, is heard again, is first missed, or is sighted."""

@@ -12,7 +12,6 @@ import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
 from planning.kernel import kernel
-from planning.segments import distance_to_capsules
 
 BESIDE_M: Final = (0.04, 0.3)
 """A place was free only if rays passed it on both sides, between these distances. One side would not do: a ray can pass
@@ -59,15 +58,6 @@ def find_near(points: Floats, others: Floats, within_m: float) -> Bools:
                 is_near[p] = True
                 break
     return is_near
-
-
-@kernel
-def find_clear(points: Floats, walls: Floats, by_m: float) -> Bools:
-    """Which points (p, 2) lie farther than a distance from all of some capsules (w, 5)."""
-    is_clear = np.empty(len(points), np.bool_)
-    for p in range(len(points)):
-        is_clear[p] = distance_to_capsules(points[p, 0], points[p, 1], walls) > by_m
-    return is_clear
 
 
 @kernel

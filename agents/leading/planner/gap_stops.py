@@ -15,9 +15,9 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from planning.arrays import Bools, Floats
 from planning.environment.certain_sight import pulled_inside
-from planning.mapping.moved_hits import find_clear
 from planning.placements.wider_placements import WiderPlacements
 from planning.plane import step_m
+from planning.segments import find_clear
 from planning.trees.quickest_chain import quickest_chain
 from planning.trees.relays import count_links
 from planning.world.doorways import find_doors

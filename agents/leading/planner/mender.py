@@ -224,7 +224,7 @@ class _Mender:
         return gap
 
     def _choose_chain(self, stops: GapStops, person: Target, begins: Sequence[Point], other: _Side) -> GapChain | None:
-        """This side's chain. One that is begun is finished, also if the person has meanwhile walked out of its reach."""
+        """The part's chain. One that is begun is finished, also if the person has since walked out of its reach."""
         own = self._chain(stops, begins, other.ends, other.within_m)
         posts, end = self._request.memory.closing.get(person.name, ({}, None))
         if posts and end is not None and end in other.ends and posts.keys() <= self._free.keys():

@@ -17,7 +17,7 @@ import numpy as np
 import shapely
 from msgspec import structs
 
-from agents.leading.planner.mender import mend
+from agents.leading.planner.mender import Mending, mend
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
 from agents.leading.planner.tasks import make_tasks
@@ -88,14 +88,7 @@ class TeamPlanner:
         request, left_out, hemmed_in = self._make_plausible(request)
         situation, sent = self._situate(self._look(request))
         if (mending := mend(self.roadmap, request, situation.robots)) is not None:
-            ordered = (
-                RobotTask(robot=name, goal=goal, insists=name not in request.homeward) for name, goal in sent.items()
-            )
-            tasks = (*mending.tasks, *ordered)
-            return PlanResult(
-                request.previous or NO_PLAN, None, left_out=left_out, tasks=tasks,
-                memory=replace(situation.plan_request.memory, closing=mending.closing), paths=self._find_paths(tasks, request), gap=mending.gap,
-            )  # fmt: skip
+            return replace(self._close_gap(mending, situation.plan_request, sent), left_out=left_out)
         posts = self._ask(situation)
         return replace(
             self._move(situation, _without_last_link(posts.plan, situation.plan_request), sent, posts),
@@ -173,6 +166,12 @@ class TeamPlanner:
         speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
         tasks = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended)
         return PlanResult(plan, None, tasks=tasks, paths=self._find_paths(tasks, request))
+
+    def _close_gap(self, mending: Mending, request: PlanRequest, sent: Mapping[str, Point]) -> PlanResult:
+        ordered = (RobotTask(robot=name, goal=at, insists=name not in request.homeward) for name, at in sent.items())
+        tasks, memory = (*mending.tasks, *ordered), replace(request.memory, closing=mending.closing)
+        paths = self._find_paths(tasks, request)
+        return PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=tasks, paths=paths, gap=mending.gap)
 
     def _find_paths(self, tasks: Sequence[RobotTask], request: PlanRequest) -> dict[str, tuple[Point, ...]]:
         paths = {}

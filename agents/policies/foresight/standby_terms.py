@@ -9,7 +9,7 @@ from agents.policies.foresight.cost_term import CostTerm
 from agents.policies.foresight.moves import RobotMoves
 from agents.policies.foresight.scene import MoveScene
 from planning.arrays import Bools, Floats
-from planning.mapping.moved_hits import find_clear
+from planning.segments import find_clear
 from planning.world.doorways import find_doors
 
 

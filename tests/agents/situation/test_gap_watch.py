@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from agents.gap_words import describe_gap
-from agents.policies.request import Unheard
 from agents.records import Told
 from agents.situation.gap_watch import find_cut_off
+from agents.team.silences import Unheard
 from protocol.messages import AlarmReport, ChainReport, Gap, SilentRobot
 from tests.split_team import DIES_S, STARTS, split_mission
 

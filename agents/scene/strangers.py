@@ -1,0 +1,210 @@
+"""What a robot's guard knows of *strangers*: teammates from which no book of ground keeps it.
+
+In a team that drives in parts, a teammate is a stranger while it is unheard, has no pose, or follows another book. Its
+body then counts as a passer-by in the scans. The rest of the rule is here:
+
+- The last ground of an unheard teammate is an obstacle, until the scanner has seen it free or has found the robot.
+- A scanner may see only a mast. So a thin thing may be the middle of the widest teammate.
+- A *wary* robot creeps where a corner hides its path, and does not drive where its scanner does not look.
+
+Positions are metres in the map frame.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, replace
+from typing import Final
+
+import numpy as np
+
+from agents.briefing import RobotTraits
+from agents.scene.passers_by import GAP_M, REACH_M, MoverWatch, Sweep
+from agents.scene.vicinity import Vicinity
+from planning.arrays import Floats
+from planning.guard.scene import Hazard, Scene
+from planning.mapping.moved_hits import find_near, group
+from planning.paths.polyline import length, walk
+from planning.segments import NO_CAPSULES
+from protocol.messages import Point, Sighting, State
+
+SETTLES_S: Final = 0.5
+"""Two robots that follow one book hold no ground of another after so long."""
+
+PITCH_M: Final = 0.15
+"""Between the points that stand for a robot's last ground, or for a path."""
+
+MAST_M: Final = 0.2
+"""A run of hits that is no wider may be a mast."""
+
+CREEP_M_S: Final = 0.5
+NOTICES_S: Final = 0.3
+"""A wary robot's speed at a corner, and how long it needs to notice another that comes round it."""
+
+LOOKS_M: Final = 3.0
+"""It minds so much of its path."""
+
+BLIND_M: Final = 0.1
+
+
+@dataclass(eq=False)
+class _Teammate:
+    """What one other robot has last said, and what is left of its ground."""
+
+    traits: RobotTraits
+    holds: Floats
+    """(g, 5)."""
+    book: tuple[str | None, float] = (None, -math.inf)
+    """The voter whose grants it takes, and since when; None if it names no ground."""
+    left: Floats | None = None
+    """(n, 2): where its centre may still be; None while it is heard."""
+    is_found: bool = False
+
+
+class Strangers:
+    """Keeps the strangers of one robot.
+
+    Args:
+        robots: the traits of all others.
+        starts: where they begin.
+        watch: has this robot's scans.
+    """
+
+    def __init__(self, robots: Mapping[str, RobotTraits], starts: Mapping[str, Point], watch: MoverWatch) -> None:
+        self.names: frozenset[str] = frozenset()
+        self.ground: Floats = NO_CAPSULES
+        """(s, 5): discs in which the bodies of the unheard may be. The array stays while they do."""
+        self._mates = {
+            name: _Teammate(one, np.array([(*starts[name], *starts[name], 0.0)])) for name, one in robots.items()
+        }
+        self._watch, self._book = watch, _Teammate.book
+        self._widest_m = max((one.radius_m for one in robots.values()), default=0.0)
+        self._sweep: Sweep | None = None
+
+    @property
+    def sightings(self) -> tuple[Sighting, ...]:
+        """The unheard robots that the scanner has found, or has shown to be gone."""
+        return tuple(
+            Sighting(robot=name, position=_rounded(one.left[0]) if len(one.left) else None)
+            for name, one in self._mates.items()
+            if one.left is not None and (one.is_found or not len(one.left))
+        )
+
+    def hear(self, robot: str, state: State, now_s: float) -> None:
+        """Take a teammate's report."""
+        if (mate := self._mates.get(robot)) is None or (ground := state.ground) is None:
+            return
+        keeper = ground.heard.leader if ground.holds and ground.heard is not None else None
+        mate.book = mate.book if keeper == mate.book[0] else (keeper, now_s)
+        if ground.holds:
+            mate.holds = np.array(ground.holds, dtype=np.float64)
+
+    def look(self, unheard: Collection[str], keeper: str | None, now_s: float) -> None:
+        """Begin a control period, given the voter whose grants this robot takes."""
+        self._book = self._book if keeper == self._book[0] else (keeper, now_s)
+        before, has_changed = self.names, False
+        self.names = frozenset(
+            name
+            for name, one in self._mates.items()
+            if name in unheard or keeper is None or one.book[0] != keeper
+            or now_s < max(one.book[1], self._book[1]) + SETTLES_S
+        )  # fmt: skip
+        for name in before - self.names:
+            x, y, _, _, radius_m = self._mates[name].holds[0].tolist()
+            self._watch.forget((x, y), radius_m + self._mates[name].traits.speed_m_s * NOTICES_S)
+        sweep, self._sweep = self._watch.latest if self._watch.latest is not self._sweep else None, self._watch.latest
+        for name, one in self._mates.items():
+            left = one.left
+            if name not in unheard:
+                one.left, one.is_found = None, False
+            elif one.left is None:
+                one.left = np.concatenate([_sample(capsule[:4].reshape(2, 2), math.inf) for capsule in one.holds])
+            elif sweep is not None and len(one.left):
+                self._search(one, one.left, sweep)
+            has_changed |= one.left is not left
+        if has_changed:
+            mates = ((one.left, one.traits) for one in self._mates.values() if one.left is not None)
+            discs = [
+                np.column_stack([left, left, np.full(len(left), own.radius_m + own.pose_error_m)])
+                for left, own in mates
+            ]
+            self.ground = np.concatenate([NO_CAPSULES, *discs])
+
+    def guard(self, scene: Scene, near: Vicinity, path: Floats | None, *, is_wary: bool) -> Scene:
+        """A scene with what follows from the strangers. ``path`` (m, 2) is the last path to the robot's goal."""
+        if scene.scan is None or not (is_wary or len(self.ground)):
+            return scene
+        body, hazards, sweep = scene.body, [*scene.scan.passers_by], self._watch.latest
+        ground = self.ground
+        if near.unfolding is not None:
+            ground = np.concatenate([NO_CAPSULES, *(near.unfolding.met(one[None], LOOKS_M) for one in ground)])
+        if is_wary and sweep is not None:
+            masts = _find_masts(sweep.loose)
+            ground = np.vstack([ground, np.column_stack([masts, masts, np.full(len(masts), self._widest_m)])])
+            touch_m = body.radius_m + body.pose_error_m + self._widest_m
+            hazards = [_widened(one, self._widest_m) for one in hazards]
+            hazards += _behind_corner(near, path, touch_m) + _out_of_view(near.position, sweep)
+        hits = np.vstack([scene.scan.hits, ground + np.array([0.0, 0.0, 0.0, 0.0, body.radius_m + body.pose_error_m])])
+        return replace(scene, scan=scene.scan._replace(hits=hits, passers_by=hazards))
+
+    def _search(self, mate: _Teammate, left: Floats, sweep: Sweep) -> None:
+        origin, radius_m = sweep.starts[len(sweep.starts) // 2] if len(sweep.starts) else None, mate.traits.radius_m
+        if origin is None or np.hypot(*(left - origin).T).min() > REACH_M:
+            return
+        hits = sweep.loose[find_near(sweep.loose, left, radius_m + mate.traits.pose_error_m + PITCH_M)]
+        for mover in (one for one in self._watch.movers if one.is_new or not one.stands):
+            hits = hits[~find_near(hits, mover.hits, PITCH_M)]
+        if len(hits) > 1 and (width_m := math.hypot(*np.ptp(hits, axis=0).tolist())) < 2.0 * radius_m + MAST_M:
+            arm = hits.mean(axis=0) - origin  # the hits on a disc lie, on average, π/4 of its radius before its centre
+            centre = origin + arm * (
+                1.0 + 0.25 * math.pi * min(0.5 * width_m, radius_m) / max(math.hypot(*arm), radius_m)
+            )
+            if not mate.is_found or math.dist(centre, left[0]) > PITCH_M:
+                mate.left, mate.is_found = centre[None], True
+        elif (is_free := sweep.shows_free(left, 2.0 * PITCH_M if mate.is_found else PITCH_M)).any():
+            mate.left, mate.is_found = left[~is_free], False
+
+
+def _sample(path: Floats, longest_m: float) -> Floats:
+    length_m = min(length(path), longest_m)
+    return walk(path, np.linspace(0.0, length_m, math.ceil(length_m / PITCH_M) + 1))
+
+
+def _rounded(position: Floats) -> Point:
+    x, y = position.round(2).tolist()
+    return x, y
+
+
+def _find_masts(hits: Floats) -> Floats:
+    """The middles (m, 2) of the thin runs among some hits (h, 2)."""
+    groups = group(hits, GAP_M)
+    runs = (hits[groups == first] for first in np.unique(groups).tolist())
+    return np.reshape([run.mean(axis=0) for run in runs if len(run) > 1 and _is_thin(run)], (-1, 2))
+
+
+def _is_thin(hits: Floats) -> bool:
+    return math.hypot(*np.ptp(hits, axis=0).tolist()) <= MAST_M
+
+
+def _widened(hazard: Hazard, radius_m: float) -> Hazard:
+    return hazard._replace(touch_m=hazard.touch_m + radius_m) if _is_thin(hazard.places) else hazard
+
+
+def _behind_corner(near: Vicinity, path: Floats | None, touch_m: float) -> list[Hazard]:
+    """Another wary robot, at the first point of a path that a wall hides."""
+    if path is None or len(path) < 3:
+        return []
+    points = _sample(path, LOOKS_M + math.dist(path[0], near.position))
+    ahead = points[int(np.hypot(*(points - near.position).T).argmin()) :]
+    hidden = ahead[~near.sees(ahead)][:1]
+    each = np.ones(len(hidden))
+    return [Hazard(None, hidden, touch_m * each, -CREEP_M_S * each, NOTICES_S, CREEP_M_S, CREEP_M_S)] * len(hidden)
+
+
+def _out_of_view(position: Point, sweep: Sweep) -> list[Hazard]:
+    """Something that touches the robot in the middle of the sector which its scanner leaves out."""
+    if (angle_rad := sweep.blind_rad) is None:
+        return []
+    place = np.array([position]) + BLIND_M * np.array([math.cos(angle_rad), math.sin(angle_rad)])
+    return [Hazard(None, place, np.array([LOOKS_M]), np.zeros(1), 0.0, 0.0)]
