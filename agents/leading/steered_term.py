@@ -55,6 +55,8 @@ class SteeredTerm(TermOfOffice):
         """The latest report of each robot that is heard."""
         self._stuck_s: dict[str, float] = {}
         """Robot → until when it rests, because it was stuck."""
+        self._held_up_s: dict[str, float] = {}
+        """Robot → until when others go to a gap in its place."""
         self._facts: object = None
         """All whose change calls for a plan at once."""
 
@@ -100,6 +102,8 @@ class SteeredTerm(TermOfOffice):
             elif state is not self._states.get(name):
                 self._states[name] = state
                 activity = None if state.driving is None else state.driving.activity
+                if activity == "blocked" and self._gap is not None and state.driving and not state.driving.escorts:
+                    self._held_up_s[name] = now_s + RETRY_S
                 if activity == "stuck" and now_s > self._stuck_s.get(name, -math.inf):
                     self._stuck_s[name] = now_s + RETRY_S
                 elif name in self._stuck_s and now_s > self._stuck_s[name] + RETRY_S and activity != "blocked":
@@ -157,6 +161,7 @@ class SteeredTerm(TermOfOffice):
             blocked=blocked,
             unheard=unheard,
             gap=self._gap,
+            held_up=frozenset(name for name, until_s in self._held_up_s.items() if now_s < until_s),
             sent=self._desk.sent,
             memory=self._memory,
         )

@@ -84,6 +84,8 @@ class PlanRequest:
     """The voters that the leader does not hear; empty if the robots drive in stages."""
     gap: Gap | None = None
     """The gap that the present tasks are to close."""
+    held_up: frozenset[str] = frozenset()
+    """The robots that have lately not got on towards a gap."""
     blocked: tuple[Capsule, ...] = ()
     """The ground of the robots that are silent, lost or stuck. Nobody drives through it."""
 

@@ -26,6 +26,9 @@ from protocol.messages import Point
 SETS_OFF_S: Final = 0.8
 """What a robot loses by setting off."""
 
+HELD_UP_S: Final = 10.0
+"""A robot that does not get on counts as so much slower, so that another takes its post."""
+
 RELAY_S2, DOOR_S2 = 1.0, 9.0
 """One more robot in a chain costs so many square seconds, and a post in a door so many more."""
 
@@ -71,11 +74,10 @@ class GapStops:
 
     def __init__(self, roadmap: Roadmap, request: PlanRequest, heard: Sequence[Point], others: Sequence[Point]) -> None:
         self._roadmap, self._request, graph, links = roadmap, request, roadmap.graph, request.links
-        self._rows = {
-            place: row for row, place in enumerate(dict.fromkeys([*heard, *others, *_around_missed(roadmap, request)]))
-        }
-        self._own = own = pulled_inside(links.sight, [*self._rows])
-        self._places = [*self._rows, *((x, y) for x, y in graph.positions.tolist())]
+        points = [*dict.fromkeys([*heard, *others, *_around_missed(roadmap, request)])]
+        self._own = own = pulled_inside(links.sight, points)
+        self._places = [*points, *((x, y) for x, y in graph.positions.tolist())]
+        self._rows = {place: row for row, place in reversed([*enumerate(self._places)])}
         stops, count = np.vstack([own, graph.positions]), len(own)
         direct = np.empty((len(stops), len(stops)), np.bool_)
         direct[count:, count:] = links.restrict(graph.visible, graph.positions, graph.positions)
@@ -133,8 +135,11 @@ class GapStops:
             bool(reached),
         )
 
-    def resume(self, posts: Mapping[str, Point], end: Point, robots: Mapping[str, Point]) -> GapChain:
-        """A chain that was whole when it was planned, with the times that some robots at these positions still need."""
+    def resume(self, posts: Mapping[str, Point], end: Point, robots: Mapping[str, Point]) -> GapChain | None:
+        """An earlier chain, with the times that robots at some positions still need; None if its links are gone."""
+        rows = [self._rows[one] for one in (*posts.values(), end)]
+        if not self._linked[rows[:-1], rows[1:]].all():
+            return None
         drives_s = {name: self._drives_s(name, robots[name]).item(self._rows[post]) for name, post in posts.items()}
         drives_s = {name: time_s for name, time_s in drives_s.items() if step_m(robots[name], posts[name]) > THERE_M}
         return GapChain(dict(posts), drives_s, end, True)
@@ -150,7 +155,7 @@ class GapStops:
 
     def _linked_with(self, places: Sequence[Point], within_m: float = math.inf) -> Bools:
         rows = [self._rows[one] for one in places]
-        return np.asarray((self._linked[rows] & (cdist(self._own[rows], self._stops) < within_m)).any(axis=0))
+        return np.asarray((self._linked[rows] & (cdist(self._stops[rows], self._stops) < within_m)).any(axis=0))
 
     def nearest(self, place: Point, others: Sequence[Point]) -> Point:
         """That of some positions to which the shortest path leads from another."""
@@ -187,6 +192,7 @@ class GapStops:
         for path in self._request.lost.values():
             lengths_m[_within(self._stops, np.array([[*path[0], *path[-1], 0.0]]), self._roadmap.apart_m)] = math.inf
         drives_s = lengths_m / kind.speed_m_s + SETS_OFF_S
+        drives_s += HELD_UP_S * (robot in self._request.held_up)
         drives_s[self._rows[position]] = 0.0
         return drives_s
 

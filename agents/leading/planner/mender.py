@@ -53,7 +53,7 @@ RESUMES_S: Final = 3.0
 """Robots that are on their way go on, if a chain that also reaches the person would take so much longer."""
 
 NEAR_M: Final = 6.0
-"""A robot on its way to the gap becomes an escort only if the person is so near."""
+"""A robot that is so near to a person is with them."""
 
 AT_BASE_M: Final = 3.0
 """A base station that is missed from so near has failed. Until then a door may have shut on the link."""
@@ -141,12 +141,12 @@ class _Mender:
         """The unheard robot that was last with a person; None if the person was not lost with any."""
         lost_s, position = None if person.region is None else person.region.newest_s, person.position
         assert position is not None
-        ranks = {
-            name: (one.escorts != person.name, math.dist(one.position, position))
-            for name, one in self._unheard.items()
-            if lost_s is None
-            or (one.heard_s > lost_s - TOGETHER_S and (one.escorts == person.name or one.heard_s < lost_s + TOGETHER_S))
-        }
+        ranks = {}
+        for name, one in self._unheard.items():
+            away_m = step_m(one.position, position)
+            went_with = lost_s is None or abs(one.heard_s - lost_s) < TOGETHER_S
+            if went_with or one.escorts == person.name or (away_m < NEAR_M and not one.missed_from):
+                ranks[name] = one.escorts != person.name, away_m
         return min(ranks, key=ranks.__getitem__, default=None)
 
     def _is_standing(self, robot: str) -> bool:
@@ -155,9 +155,13 @@ class _Mender:
     def _escort(self, person: Target) -> Point:
         """Give a person of this side an escort. Returns where their chain begins."""
         assert person.position is not None
-        posted = {name for name, one in self._before.items() if one.insists}
-        robots = [name for name, at in self._free.items() if name not in posted or step_m(at, person.position) < NEAR_M]
-        task = choose_escort(person, robots, self._request, self._roadmap)
+        posted = {name for name, one in self._before.items() if one.insists} - self._request.held_up
+        near = [name for name, at in self._free.items() if step_m(at, person.position) < NEAR_M]
+        # A robot that cannot get past the person changes places with the escort, which then stays a closer.
+        robots = [name for name in near if name in self._request.held_up] or [
+            name for name in self._free if name not in posted
+        ]
+        task = choose_escort(person, robots or near, self._request, self._roadmap)
         if task is None:
             return person.position
         self._escorts[task.robot] = task
@@ -229,7 +233,8 @@ class _Mender:
         posts, end = self._request.memory.closing.get(person.name, ({}, None))
         if posts and end is not None and end in other.ends and posts.keys() <= self._free.keys():
             begun = stops.resume(posts, end, self._free)
-            if begun.takes_s < (own.takes_s - RESUMES_S if own is not None and own.is_whole else math.inf):
+            longest_s = own.takes_s - RESUMES_S if own is not None and own.is_whole else math.inf
+            if begun is not None and begun.takes_s < longest_s:
                 return begun
         if own is None or own.is_whole or self._base is None or other.within_m < math.inf:
             return own
