@@ -50,7 +50,7 @@ class Case(NamedTuple):
     spares: tuple[tuple[float, float], ...] = ((4.0, 11.3),)
     robots: str = f"{WHEELS}scanner = true\n"
     persons: str = STANDS
-    floor: dict[str, object] | None = RING  # noqa: RUF012 - never changed
+    floor: dict[str, object] | None = RING
     """None: :data:`STOREYS`."""
     chain: Sequence[Sequence[float]] = CHAIN
     """Where the other robots start."""
