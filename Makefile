@@ -52,7 +52,7 @@ bench: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m $(if $(ONLY),tests.figures --print $(FIGURES),tests.benchmarks)
 
-# Measures and writes the tables of docs/measurements.md: up to an hour on two cores that have nothing else to do.
+# Measures and writes the tables of docs/measurements.md: some hours on two cores that have nothing else to do.
 # `make figures ONLY=takeover SCALE=3` makes one table, with three times as many trials.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
@@ -64,12 +64,12 @@ takeover: $(DEVELOPED)
 
 # Ten thousand missions in virtual time in which much goes wrong, 300 in which ranges alone tell where the agent is, and
 # 200 each with the full planner on the packaged maps, with stuck robots, with radio that ends at walls, and with things
-# that come and go; and 200 with all features together.
+# that come and go; 200 with all features together, and 200 in which a split team has to heal its chain.
 chaos: $(DEVELOPED)
-	$(BIN)/python -m tests.campaigns.chaos --missions 10000 --ranged 300 --real 200 --stuck 200 --walled 200 --changing 200 --steered 200 --storeys 100 --full 200
+	$(BIN)/python -m tests.campaigns.chaos --missions 10000 --ranged 300 --real 200 --stuck 200 --walled 200 --changing 200 --steered 200 --storeys 100 --full 200 --split 200
 
 chaos-short: $(DEVELOPED)
-	$(BIN)/python -m tests.campaigns.chaos --missions 300 --ranged 20 --real 10 --stuck 10 --walled 10 --changing 10 --steered 10 --storeys 5 --full 5
+	$(BIN)/python -m tests.campaigns.chaos --missions 300 --ranged 20 --real 10 --stuck 10 --walled 10 --changing 10 --steered 10 --storeys 5 --full 5 --split 5
 
 # A million inputs of our own, then as many of atheris, which is no dependency: without it the second half is left out.
 fuzz: $(DEVELOPED)

@@ -42,7 +42,7 @@ def demo(
     live: WithViewer = False,
     verbose: Verbose = False,
 ) -> None:
-    """Run the demo: six simulated robots find a person in an office, follow, and survive the loss of their leader."""
+    """Run the demo: six simulated robots find a person in an office, follow, and close the gap when a relay dies."""
     with plainly():
         _run(DEMO, name, duration_s, console=console, live=live, verbose=verbose)
 

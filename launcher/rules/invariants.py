@@ -6,7 +6,7 @@ own: leases and obedience here, orders and motion in :mod:`launcher.rules.order_
 :mod:`launcher.rules.tree_rules`, bodies in :mod:`launcher.rules.body_rules`, lost robots in
 :mod:`launcher.rules.lost_rules`, robots that steer themselves in :mod:`launcher.rules.ground_rules`,
 what peers know of the person in :mod:`launcher.rules.set_rules`; how soon a team
-recovers is for :mod:`launcher.rules.recovery_rules`.
+recovers is for :mod:`launcher.rules.recovery_rules` and :mod:`launcher.rules.contact_rules`.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ import math
 from collections.abc import Mapping, Sequence
 from typing import Final, Protocol
 
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.peer.shell import PeerShell
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.allegiance import Allegiance
@@ -48,7 +48,17 @@ MOST_KEPT: Final[Mapping[type[object], int]] = {
 times what healthy teams keep. A peer has one estimate for each person."""
 
 JUDGED_KINDS: Final = frozenset(
-    {"deployment", "topology", "auction", "confirmation", "state", "grants", "vote_request"}
+    {
+        "deployment",
+        "topology",
+        "auction",
+        "confirmation",
+        "state",
+        "grants",
+        "acting_tasks",
+        "acting_grants",
+        "vote_request",
+    }
 )
 
 
@@ -84,7 +94,7 @@ class Invariants:
         if keeps_disks:
             self._rules += (TreeRules(mission.voters.voters),)
         if mission.motion == "steering":
-            self._rules += (GroundRules(team, keeps_disks),)
+            self._rules += (GroundRules(team, keeps_disks, brief(mission).drives_in_parts),)
         elif keeps_disks:
             from launcher.rules.lost_rules import LostRules  # it loads the thesis' motion in stages
 

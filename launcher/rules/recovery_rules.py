@@ -124,5 +124,5 @@ class RecoveryRules:
         return bool(orders.tasks)
 
     def _voters(self) -> list[SimulatedPeer]:
-        """Those that are there."""
-        return [peer for peer in self._team.peers.values() if peer.allegiance is not None]
+        """Those that are there, and have a radio."""
+        return [peer for peer in self._team.peers.values() if peer.allegiance is not None and peer.has_radio]

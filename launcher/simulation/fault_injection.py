@@ -44,7 +44,7 @@ from launcher.simulation.simulated_radio import LEASE_S
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 from protocol.buses.simulated_links import Delays, LinkFaults
 
-LASTING: Final = (Kill, Clock, Stuck, Slow)
+LASTING: Final = (Kill, DeadRadio, Clock, Stuck, Slow)
 """Kinds of faults with which a team goes on, if they last for good."""
 
 OfPeer = TypeVar("OfPeer", bound=PeerFault)
@@ -80,7 +80,7 @@ class FaultInjection:
         self._leader, self._roles, self._note = leader, roles, note
         self._active: list[Fault] = []
         self._to_come = len(timetable.faults)
-        """Number of faults that are not over. Kills for good, clocks and bodies do not count once they have begun."""
+        """Number of faults that are not over. Those of :data:`LASTING` that last for good do not count once begun."""
         self._changed_s = 0.0
         for fault in sorted(timetable.faults, key=lambda fault: fault.at_s):
             time.call_at(fault.at_s, self._begin, fault)

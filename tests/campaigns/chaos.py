@@ -37,6 +37,7 @@ from tests.faults.chaos_mission import (
 from tests.faults.crew_team import draw_crew_case, draw_full_case, draw_steered_case, draw_storeyed_case
 from tests.faults.real_team import draw_changing_case, draw_inexact_case, draw_real_case, draw_real_cut_case
 from tests.faults.shrinking import shrink
+from tests.faults.split_missions import draw_split_case
 
 FOLDER: Final = Path("runs/chaos")
 
@@ -56,6 +57,7 @@ DRAW: Final = {
     "steered": draw_steered_case,
     "storeys": draw_storeyed_case,
     "full": draw_full_case,
+    "split": draw_split_case,
     "stuck": lambda seed: hamper(draw_case(seed) if seed % 2 else draw_real_case(seed)),
 }
 
@@ -74,6 +76,7 @@ class Result:
     faults: tuple[str, ...]
     led_after_s: float
     planned_after_s: float
+    healed_after_s: float
     went_back: int
 
 
@@ -86,7 +89,7 @@ def run_one(what: tuple[str, int]) -> Result:
     return Result(
         kind, seed, "" if verdict.broken is None else str(verdict.broken), case.robots + 1 + max(case.persons, 1),
         verdict.ended_s, time.process_time() - begun_s, verdict.published, tuple(fault.kind for fault in case.faults),
-        verdict.led_after_s, verdict.planned_after_s, verdict.went_back,
+        verdict.led_after_s, verdict.planned_after_s, verdict.healed_after_s, verdict.went_back,
     )  # fmt: skip
 
 
@@ -133,6 +136,7 @@ def report(results: Sequence[Result]) -> None:
     for what, times in (
         ("led", [result.led_after_s for result in results]),
         ("planned", [result.planned_after_s for result in results]),
+        ("in contact", [result.healed_after_s for result in results]),
     ):
         known = sorted(time_s for time_s in times if math.isfinite(time_s))
         if known:
@@ -158,6 +162,7 @@ def main() -> int:
     parser.add_argument("--steered", type=int, default=0, help="robots steer themselves; crews, things and faults")
     parser.add_argument("--storeys", type=int, default=0, help="the same in a house with stairs and a lift")
     parser.add_argument("--full", type=int, default=0, help="all features, storeys and worn tags too, drawn together")
+    parser.add_argument("--split", type=int, default=0, help="scanners, splits in plain sight, deaths; contact returns")
     parser.add_argument("--shrink", type=int, default=3, help="how many of the broken missions are made small")
     parser.add_argument("--seed", type=int, default=0, help="of the first mission")
     parser.add_argument("--processes", type=int, default=2)
@@ -183,6 +188,7 @@ def main() -> int:
         ("steered", options.steered),
         ("storeys", options.storeys),
         ("full", options.full),
+        ("split", options.split),
     ):
         if count:
             results = run_all([(kind, seed) for seed in range(options.seed, options.seed + count)], options.processes)

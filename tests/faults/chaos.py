@@ -11,6 +11,7 @@ import msgspec
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.records import AnyRecord, LogLine, Mishap, Track
+from launcher.rules.contact_rules import ContactRules
 from launcher.rules.invariants import Invariants
 from launcher.rules.person_rules import PersonRules
 from launcher.rules.recovery_rules import RecoveryRules
@@ -46,6 +47,8 @@ class Verdict:
     went_back: int = 0
     """How many robots that nobody led went back."""
     history: list[Record] = field(default_factory=list, repr=False)
+    healed_after_s: float = math.nan
+    """From the last fault or the person's last step until contact returned; infinite if no chain was left."""
 
     def digest(self) -> str:
         """Of the whole history."""
@@ -104,9 +107,11 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
     full_disks = any(isinstance(fault, Disk) and fault.full for fault in case.faults)
     way_back_s = WAY_BACK_S if case.walls else 0.0
     recovery = RecoveryRules(mission, team, full_disks=full_disks, way_back_s=way_back_s)
-    broken = None
+    contact = None if case.goal is None else ContactRules(mission, team, casting.environment.polygon)
+    broken, ends_s = None, case.ends_s or case.duration_s
     try:
-        team.time.run_until(case.ends_s or case.duration_s)
+        while team.time.now_s < ends_s and (contact is None or math.isnan(contact.healed_after_s)):
+            team.time.run_until(ends_s if contact is None else min(team.time.now_s + 1.0, ends_s))
     except BrokenRule as violation:
         broken = violation
     errors = [text for text in errors if not (full_disks and FULL_DISK in text)]
@@ -123,4 +128,5 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
         team.network.published,
         len(went_back),
         history if keep else [],
+        math.nan if contact is None else contact.healed_after_s,
     )

@@ -102,6 +102,8 @@ class ChaosCase(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     scanners: bool = False
     """On a map: whether robots have scanners even without things."""
     bystanders: int = 0
+    goal: tuple[float, float] | None = None
+    """On a map: the person walks there and stands. The mission then ends once contact has returned."""
     tag: Tag | None = None
     """On a map: where the persons wear their tags, whose ranges are then as wrong as in a real building."""
     persons: int = 0
@@ -373,6 +375,8 @@ def write_case(case: ChaosCase) -> str:
         lines.append("scanners = true")
     if case.tag:
         lines.append(f'tag = "{case.tag}"')
+    if case.goal:
+        lines.append(f"goal = {list(case.goal)}")
     if case.bystanders:
         lines.append(f"bystanders = {case.bystanders}")
     if case.persons:

@@ -14,7 +14,7 @@ from shapely import affinity
 import maps
 from agents.briefing import SHORTEST_M
 from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
-from agents.mission import SCANNED_M, Mission, RangingModel, RosterEntry, SimulatedFaults, Wandering
+from agents.mission import SCANNED_M, Mission, RangingModel, RosterEntry, Scripted, SimulatedFaults, Wandering
 from agents.peer.composition import Casting
 from agents.simulated.scenery import Scenery, Thing
 from agents.thesis.deployments.deployment_planner import DeploymentPlanner
@@ -115,11 +115,11 @@ def _exact_mission(case: ChaosCase) -> Mission:
                 for name, start in zip(robot_names(case.robots), starts, strict=False)
             ),
         ),
-        behaviour=Wandering(start_after_s=2.0),
+        behaviour=Wandering(start_after_s=2.0) if case.goal is None else Scripted(goals=(case.goal,)),
         robot_radius_m=RADIUS_M,
         agent_radius_m=RADIUS_M,
         robot_speed_m_s=1.2,
-        agent_speed_m_s=0.5,
+        agent_speed_m_s=0.5 if case.goal is None else 1.0,
         control_hz=10.0 if case.steers and case.seed % 4 else 5.0,
         heartbeat_hz=2.0,
         planning_period_s=case.planning_period_s,

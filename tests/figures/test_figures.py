@@ -62,7 +62,13 @@ def test_the_page_has_every_table_with_its_origin_and_no_other_table():
         assert f"Measured by `make figures ONLY={name}" in text
         page = page.replace(text, "")
     assert "|---" not in page
-    assert set(blocks((ROOT / "README.md").read_text(encoding="utf-8"))) == {"contact", "radio", "demo", "takeover"}
+    assert set(blocks((ROOT / "README.md").read_text(encoding="utf-8"))) == {
+        "contact",
+        "radio",
+        "healing",
+        "demo",
+        "takeover",
+    }
 
 
 def test_aims_are_printed_but_stay_out_of_the_manual():
