@@ -67,8 +67,9 @@ class PartMap:
                 self._tiles = found.tiles
                 self._use([one for one in found.things if one not in self._map.revised.areas][-MOST_PART_AREAS:])
         if not direction.acts:
-            self._tiles = None
-            if last is not None and not last.term.epoch:
+            self._tiles, self._seen = None, []
+            # One that has just been elected has given no order yet, and its own last tasks have no obstacles.
+            if last is not None and not last.term.epoch and direction.term is None:
                 self._use(last.areas)
             elif self._areas and now_s > self._unled_s + OUTLASTS_S:
                 self._use(())
