@@ -9,7 +9,7 @@
   thread costs more than receiving a message, and zenoh must not be called from its own threads. Frames have a thread
   that sleeps until one comes, as every hop waits for them.
 - *Sending* uses congestion control DROP: blocking would stall the sender for 5 s when one listener is stuck, and every
-  important message is repeated anyway. Deployments have priority.
+  important message is repeated anyway. Deployments and an acting leader's tasks have priority.
 - *Late joiners ask*: a peer that sees another's token queries that peer's keys. The answer is the other's last message
   of each standing kind, byte for byte. Answers are delivered like publications, so that old and duplicate ones are
   dropped as usual. No message is missed in between: zenoh announces our subscriptions to the other side before it
@@ -63,6 +63,8 @@ MOST_ROUTES: Final = 1024
 
 MOST_REFUSALS: Final = 256
 """Most speakers and reasons whose refused publications are counted."""
+
+_TASK_KINDS: Final = frozenset({"deployment", "acting_tasks"})
 
 _FRAME: Final = zenoh.Encoding.APPLICATION_OCTET_STREAM
 
@@ -218,7 +220,7 @@ class ZenohBus:
                     encoding=_FRAME if kind == keys.HOP else zenoh.Encoding.APPLICATION_JSON,
                     attachment=attachment,
                     congestion_control=zenoh.CongestionControl.DROP,
-                    priority=zenoh.Priority.INTERACTIVE_HIGH if kind == "deployment" else zenoh.Priority.DATA,
+                    priority=zenoh.Priority.INTERACTIVE_HIGH if kind in _TASK_KINDS else zenoh.Priority.DATA,
                 )
         except zenoh.ZError:  # the session is closed
             self.dropped += 1

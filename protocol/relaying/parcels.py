@@ -20,6 +20,9 @@ from protocol.messages.wire_types import Seconds
 URGENT_KINDS: Final = frozenset({"vote_request", "vote", "topology", "confirmation", "goal", "order", "advice"})
 """Votes, short orders and advice: without them nobody leads, all stand, and the person walks out of contact."""
 
+DIRECTING_KINDS: Final = frozenset({"deployment", "grants", "acting_tasks", "acting_grants", "ledger"})
+"""Tasks and ground, of a leader or an acting one, and the operators' standing orders."""
+
 RANGING_KINDS: Final = frozenset(
     {"range_request", "range_reply", "ranges", "range_digest", "range_base", "tag_ranges", "tag_radios"}
 )
@@ -131,7 +134,7 @@ def handling_of(key: str) -> Handling | None:
     kind, origin = address.kind, f"{keys.OPERATOR}/{address.speaker}" if address.operator else address.speaker
     if kind in URGENT_KINDS:
         urgency = URGENT
-    elif kind in ("deployment", "grants", "ledger"):
+    elif kind in DIRECTING_KINDS:
         urgency = DEPLOYMENTS
     elif kind in RANGING_KINDS:
         urgency = RANGING
