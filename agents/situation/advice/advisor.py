@@ -77,6 +77,9 @@ STRIDES: Final = 0.8
 SETTLED_S: Final = 2.0
 """After so long the estimate shows whether the person has followed an advice."""
 
+UNEXPLAINED_S: Final = 5.0
+"""A gap that nobody can close may close by itself while no robot is missed. A person waits so long for that."""
+
 
 _SCARCE: Final[dict[str, tuple[Counsel, str]]] = {"at_risk": ("wait", NEEDED_ELSEWHERE), "given_up": ("back", GIVEN_UP)}
 """The state of a person's branch → the mildest advice for it."""
@@ -161,6 +164,8 @@ class Advisor:
         self._course: Point | None = None
         """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
         self._lost = LostPlace()
+        self._hopeless_s: float | None = None
+        """Since when nobody has been able to close the person's gap."""
 
     @property
     def _breaks(self) -> BreaksAhead:
@@ -185,6 +190,7 @@ class Advisor:
         last = None if self._direction is None else self._direction.last
         if last is not None and last.gap is not None and self._person.name in last.gap.agents:
             return self._advise_at_gap(last.gap, person, now_s)
+        self._hopeless_s = None
         if person is None or (self._allegiance.name != base and self._reports.state(base) is None):
             return ()  # the person's device then says to wait, and why
         members, pace = [MemberCourse((self._team.base_position,)), *self._courses(now_s)], self._measure_pace(person)
@@ -291,7 +297,8 @@ class Advisor:
 
     def _advise_at_gap(self, gap: Gap, person: Target | None, now_s: float) -> Iterable[Effect]:
         """To wait while the gap is closed; else to walk towards it, so that fewer robots suffice."""
-        if gap.closes_in_s is None and not gap.silent:
+        self._hopeless_s = None if gap.closes_in_s is not None else self._hopeless_s or now_s
+        if self._hopeless_s is not None and not gap.silent and now_s < self._hopeless_s + UNEXPLAINED_S:
             return ()  # the person's device says to wait
         counsel: Counsel = "back" if gap.closes_in_s is None else "wait"
         position = None if person is None or counsel == "wait" else person.position
