@@ -202,16 +202,16 @@ def _price_nearness(
 
 def near_blind_corner(rollouts: Rollouts) -> Floats | None:
     """Passing close to a corner that a lost person may come round. The guard only makes the robot creep there."""
-    costs = [
-        measure_nearness(
-            rollouts.tracks,
-            np.repeat(one.places[:, None], MOMENTS, axis=1),
-            one.touch_m + BLIND_M,
-            np.full((len(one.places), MOMENTS), BLIND),
-        )
-        for one in rollouts.snapshot.scene.persons
-        if one.top_m_s and one.creep_m_s
-    ]
+    snapshot, costs = rollouts.snapshot, []
+    for one in snapshot.scene.persons:
+        if one.top_m_s and one.creep_m_s:
+            # The outline of a set that has grown past the robot is no corner, and would bar its way like a wall.
+            rows = np.isin(one.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
+            standing, weights = (
+                np.repeat(one.places[rows, None], MOMENTS, axis=1),
+                np.full((rows.sum(), MOMENTS), BLIND),
+            )
+            costs.append(measure_nearness(rollouts.tracks, standing, one.touch_m[rows] + BLIND_M, weights))
     return add_up(costs) if costs else None
 
 

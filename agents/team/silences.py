@@ -95,7 +95,8 @@ class Silences:
         team, rates, self._drives_in_parts = briefing.team, briefing.rates, briefing.drives_in_parts
         self.silent_s = max(SILENT_S, SILENT_REPORTS / max(rates.control_hz, rates.heartbeat_hz))
         self._voters = {one: _Voter(team.starts[one], now_s) for one in team.voters.voters if one != name}
-        self._team = team
+        self._team, self._hears_all = team, not briefing.radio.is_relayed
+        """Where every peer hears every other, no gap explains a silence."""
         self._links, self._position, self._looking = links, team.starts[name], Rhythm(LOOK_S, now_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -132,9 +133,10 @@ class Silences:
         for name in self.names(now_s):
             one, links = self._voters[name], self._links()
             # A revision of the map may explain the silence, as by a door that has shut.
-            missed = tuple(at for at in one.missed_from if _joins(links, [at], one.post or one.position) is not None)
+            post, stands = one.post or one.position, one.sighting is not None and one.sighting.position is not None
+            missed = tuple(at for at in one.missed_from if stands or _joins(links, [at], post) is not None)
+            missed = (post,) if self._hears_all else missed
             escorts = None if one.state is None or one.state.driving is None else one.state.driving.escorts
-            stands = one.sighting is not None and one.sighting.position is not None
             goes_on = escorts if self._drives_in_parts and not stands and now_s < one.heard_s + ESCORTS_S else None
             found[name] = Unheard(one.position, one.heard_s, one.post, escorts, missed, one.sighting, goes_on)
         return found

@@ -46,6 +46,9 @@ PLANNED: Final = Caution(PLANNED_SHARE, 1.645)
 KEPT: Final = Caution(LIVE_SHARE, 1.0)
 """Of the links that the team still counts on. The gap to :data:`PLANNED` is the time that robots have to move."""
 
+MOST_CELLS: Final = 10_000_000
+"""Of the grid of places. The largest building has fewer, so only a peer that lies can name places so far apart."""
+
 _ALLOWED, _WALL, _DEVIATIONS, _A, _B, _C, _FLOOR, _FLOOR_DOUBT, _X, _Y, _COLUMNS, _ROWS, _HEAD = range(13)
 
 
@@ -67,6 +70,7 @@ class RadioLinks:
         known, places = self.known, np.array(self.known.places).reshape(-1, 3)
         is_inside = (places[:, :2] > np.subtract(bounds[:2], PLACE_M)) & (places[:, :2] < np.add(bounds[2:], PLACE_M))
         places = places[is_inside.all(axis=1)]
+        places = _within_most_cells(places)
         cells = np.floor(places[:, :2] / PLACE_M).astype(np.int64)
         low = cells.min(axis=0) if len(cells) else np.zeros(2, dtype=np.int64)
         losses_db = np.zeros((cells - low).max(axis=0, initial=-1)[::-1] + 1)
@@ -79,6 +83,15 @@ class RadioLinks:
     @property
     def _allowed_db(self) -> float:
         return self.radio.budget_db - fading_margin_db(self.caution.share) - self.known.offset_db
+
+
+def _within_most_cells(places: Floats) -> Floats:
+    """Places (n, 3) without those that lie so far from the others that their grid would be too large."""
+    if not len(places):
+        return places
+    places = places[np.abs(places[:, :2] - np.median(places[:, :2], axis=0)).sum(axis=1).argsort(kind="stable")]
+    sides_m = np.maximum.accumulate(places[:, :2]) - np.minimum.accumulate(places[:, :2])
+    return np.asarray(places[(sides_m / PLACE_M + 2.0).prod(axis=1) <= MOST_CELLS])
 
 
 @callee

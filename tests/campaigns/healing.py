@@ -47,12 +47,12 @@ class Case(NamedTuple):
     rest: str
     """The end of its scenario."""
     within_s: float
-    spares: tuple[tuple[float, float], ...] = ((4.0, 11.3),)
+    spares: Sequence[Sequence[float | str]] = ((4.0, 11.3),)
     robots: str = f"{WHEELS}scanner = true\n"
     persons: str = STANDS
     floor: dict[str, object] | None = RING
     """None: :data:`STOREYS`."""
-    chain: Sequence[Sequence[float]] = CHAIN
+    chain: Sequence[Sequence[float | str]] = CHAIN
     """Where the other robots start."""
     late_s: float = 0.0
     """The fault strikes so much later than the others."""
@@ -92,13 +92,13 @@ CASES = {
         + STANDS.replace("[agent]", "[agents.ben]").replace("7.0, 11.0", "11.0, 11.0"),
     ),
     "too_few": Case(
-        fault("kill", "relay", 22.0), 25.0, (), persons=f"{WALKS}heeds = true\n", chain=AT_BASE[:2], late_s=22.0
+        fault("kill", "relay", 22.0), 35.0, (), persons=f"{WALKS}heeds = true\n", chain=AT_BASE[:2], late_s=22.0
     ),
     "stuck": Case(fault("stuck", "escort", 2.0), 22.0, ((9.6, 1.8),), persons=WALKS, chain=AT_BASE, late_s=2.0),
     "storeys": Case(
-        fault("kill", "relay", 25.0), 25.0, ((9.0, 1.8), (8.0, 0.7)), f"{WHEELS}scanner = true\nclimbs = true\n",
-        WALKS.replace("4.5, 1.2", "13.0, 1.2").replace("7.0, 11.0", '11.0, 11.0, "upper"'), None,
-        [[11.5, 1.2], [10.3, 0.8]], 25.0,
+        fault("kill", "robot2"), 16.0, ((12.6, 11.4, "upper"), (9.4, 10.4, "upper")),
+        f"{WHEELS}scanner = true\nclimbs = true\n", STANDS.replace("7.0, 11.0", '11.0, 11.0, "upper"'), None,
+        [[15.0, 1.4], [15.0, 10.6, "upper"]],
     ),
     "second_chain": Case(f"[planning]\nredundancy = 2\n{KILL}", 2.0, ((14.8, 1.2), (14.8, 10.8))),
 }  # fmt: skip

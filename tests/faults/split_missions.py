@@ -34,12 +34,12 @@ def draw_split_case(seed: int) -> ChaosCase:
             Partition(at_s=round(at_s, 2), for_s=round(for_s, 2), group=group, noticed_after_s=noticed_after_s)
         )
         at_s += for_s + chance.uniform(-1.0, 3.0)
-    for _ in range(chance.randint(0, 3)):
-        faults.append(draw_fault(chance, voters, round(chance.uniform(2.0, FAULTS_UNTIL_S - 3.0), 2), 3.0))
-    for who in chance.sample(robots, chance.choice((1, 1, 2)) if count > 3 else 1):
-        faults.append(
-            chance.choice((Kill, Kill, DeadRadio))(at_s=round(chance.uniform(8.0, FAULTS_UNTIL_S), 2), who=who)
-        )
+    begins_s = [round(chance.uniform(2.0, FAULTS_UNTIL_S - 3.0), 2) for _ in range(chance.randint(0, 3))]
+    faults += [draw_fault(chance, voters, at_s, 3.0) for at_s in begins_s]
+    faults += [
+        chance.choice((Kill, Kill, DeadRadio))(at_s=round(chance.uniform(8.0, FAULTS_UNTIL_S), 2), who=who)
+        for who in chance.sample(robots, chance.choice((1, 1, 2)) if count > 3 else 1)
+    ]
     case = ChaosCase(
         seed=seed, robots=count, duration_s=120.0, map=name, steers=True, scanners=True, walls=chance.random() < 0.6,
         inexact=chance.random() < 0.3, announces=chance.random() < 0.3, planning_period_s=0.5,

@@ -34,8 +34,8 @@ CAUSES_S = 1.0
 """A break that is under way so soon after a death is caused by it."""
 
 TITLES = (
-    "the tours", "missions", "in contact, %", "worst mission", "longest break, s", "break at the death, s: median (worst)",
-    "in contact in the last third, %", "aim",
+    "the tours", "missions", "in contact, %", "worst mission", "longest break, s",
+    "break at the death, s: median (worst)", "in contact in the last third, %", "aim",
 )  # fmt: skip
 
 
@@ -94,12 +94,13 @@ def list_rows(tours: list[Path], at_s: float) -> list[Row]:
     texts = [read_tour(tour) for tour in tours]
     dying = [with_death(text, "relay", at_s) for text in texts]
     fewer = [re.sub(r"count = (\d+)", lambda found: f"count = {int(found[1]) - 1}", text) for text in texts[::2]]
+    heeding = [text.replace("[agent]", "[agent]\nheeds = true") for text in dying[::2]]
     return [
         Row("nobody dies", texts, 0.97),
         Row("**the relay dies**", dying, 0.88, 20.0),
         Row("one robot fewer from the start", fewer),
         Row("the relay dies, no scanners", [text.replace("scanner = true", "") for text in dying[::2]], 0.8),
-        Row("the relay dies, the person heeds", [one.replace("[agent]", "[agent]\nheeds = true") for one in dying[::2]], 0.9),
+        Row("the relay dies, the person heeds", heeding, 0.9),
         Row("the escort dies", [with_death(text, "escort", at_s) for text in texts[::2]], longest_s=25.0),
         Row("by radio, the relay dies", [with_death(by_radio(tour), "relay", at_s) for tour in tours[::2]], 0.98, 8.0),
     ]  # fmt: skip

@@ -19,7 +19,8 @@ from agents.mission import brief
 from agents.rhythm import EARLY_S
 from agents.role import Heard, Scanned, Woken
 from agents.simulated.scanner_ranges import find_ranges
-from agents.steering.ground_book import GroundBook, ground_needs
+from agents.steering.ground_accounts import ground_needs
+from agents.steering.ground_book import GroundBook
 from planning.arrays import Floats
 from planning.plane import beside
 from protocol.keys import Address

@@ -104,13 +104,6 @@ class ForesightConstants:
     the middle of a link of some 55 m, which loses a packet in twelve."""
     second_chain: float = 1.0
     """Cost of each second that the spares need to make a second chain. Chosen: well below that of lateness."""
-    standby: float = 0.4
-    """Cost of each second that the nearest spare would need to close the worst gap. Chosen: so low that a spare waits
-    there only while the person does not need it."""
-    longest_gap_s: float = 60.0
-    """A longer gap costs no more."""
-    in_door: float = 2.0
-    """Cost of a goal in a door. Chosen: more than a step aside, and far less than a link."""
     router: float = 0.1
     """Cost of a router in the named chain, in relays. Chosen: low, so that a router sets a robot free."""
     borrowed: float = 2.0
@@ -126,6 +119,13 @@ class ForesightConstants:
     """Cost, in links, if the end of the named chain does not see the person's likely positions. Chosen."""
     new_link: float = 0.6
     """Extra cost, in links, of a link that still has to be negotiated. Chosen."""
+    standby: float = 0.4
+    """Cost of each second that the nearest spare would need to close the worst gap. Chosen: so low that a spare waits
+    there only while the person does not need it."""
+    longest_gap_s: float = 60.0
+    """A longer gap costs no more."""
+    in_door: float = 2.0
+    """Cost of a goal in a door. Chosen: more than a step aside, and far less than a link."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.steering import ground_book
+from agents.steering import ground_accounts
 from agents.steering.ground_accounts import GroundNeed
 from agents.steering.ground_book import GroundBook
 from agents.steering.held_ground import HeldGround
@@ -36,15 +36,15 @@ def test_no_two_robots_hold_the_same_ground(seeds):
 
 def _forget_open_grants(monkeypatch):
     ground = property(lambda account: np.concatenate([account.holds, account.unasked]))
-    monkeypatch.setattr(ground_book._Account, "ground", ground)
+    monkeypatch.setattr(ground_accounts.Account, "ground", ground)
 
 
 def _ignore_the_others(monkeypatch):
-    monkeypatch.setattr(ground_book, "grant_claim", lambda a, b, taken, d: grant_claim(a, b, taken[:0], d))
+    monkeypatch.setattr(ground_accounts, "grant_claim", lambda a, b, taken, d: grant_claim(a, b, taken[:0], d))
 
 
 def _ignore_the_bounds(monkeypatch):
-    monkeypatch.setattr(ground_book, "grant_claim", lambda a, b, c, bounds: grant_claim(a, b, c, bounds[:0]))
+    monkeypatch.setattr(ground_accounts, "grant_claim", lambda a, b, c, bounds: grant_claim(a, b, c, bounds[:0]))
 
 
 def _trust_the_restarted(monkeypatch):

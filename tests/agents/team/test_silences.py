@@ -12,12 +12,14 @@ from agents.role import Woken
 from agents.team.silences import MOST_PLACES, Silences
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
+from planning.radio.radio_model import RadioModel
 from protocol.messages import DrivingReport, Sighting, State
 from tests.agents.team.parted_team import BEAT, heard
 from tests.missions import make_mission
 
 FLOOR = Environment([(0, 0), (20, 0), (20, 12), (17, 12), (17, 3), (0, 3)])
 WEST, CORNER, NORTH = (1.0, 1.5), (18.5, 1.5), (18.5, 10.0)
+SETTINGS = {"scanner": True, "radio": RadioModel(model="sight")}
 
 
 def state(position, target=None, escorts=None, sightings=()):
@@ -31,7 +33,7 @@ class Listener:
     """The account of robot1. The others have last spoken at the time 0, and robot2 has said ``last``."""
 
     def __init__(self, last, **settings):
-        mission = make_mission(WEST, (3.0, 1.0), [WEST, (2.0, 1.0), WEST], **{"scanner": True} | settings)
+        mission = make_mission(WEST, (3.0, 1.0), [WEST, (2.0, 1.0), WEST], **SETTINGS | settings)
         self.links, self.steps = LinkModel(FLOOR), 0
         self.silences = Silences(brief(mission), "robot1", lambda: self.links, 0.0)
         self.silences.handle(heard("robot2", last), 0.0)
@@ -160,3 +162,8 @@ def test_an_unheard_escort_stays_with_its_person_for_a_while_if_it_can_drive(sca
     silences.note_sightings([Sighting(robot="robot2", position=NORTH)] * is_found, after_s)
     found = silences.unheard(after_s)["robot2"]
     assert (found.post, found.escorts, found.may_escort) == (None, "agent", person)
+
+
+def test_where_every_peer_hears_every_other_a_silent_robot_is_missed_at_once():
+    assert not Listener(state(NORTH)).stand(WEST, 1.0).missed_from
+    assert Listener(state(NORTH), radio=RadioModel()).stand(WEST, 1.0).missed_from == (NORTH,)

@@ -130,25 +130,27 @@ def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room(motion
 
 
 @pytest.mark.long
-def test_the_demo_finds_the_agent_follows_it_loses_its_leader_and_holds():
+def test_the_demo_finds_the_agent_follows_it_loses_a_relay_and_its_leader_and_holds():
     ready = prepare(find_scenario("rescue"), lambda _: None)
-    (kill,) = faults = ready.scenario.faults
+    death, kill = faults = ready.scenario.faults
     trace = simulate(
         ready.mission, ready.environment, duration_s=ready.scenario.duration_s, seed=ready.scenario.seed,
         casting=ready.casting, faults=Timetable(faults=faults),
     )  # fmt: skip
     figures = measure(trace, ready.environment)
-    assert figures.duration_s == 60.0 and not figures.failures
+    assert figures.duration_s == 75.0 and not figures.failures
     assert 3.0 < figures.found_s <= figures.chain_made_s < ready.scenario.agent.start_after_s < kill.at_s
     assert figures.agent_distance_m > 45.0 and ready.scenario.agent.speed_m_s == 1.3
     (takeover,) = figures.takeovers
     assert takeover.after not in (None, takeover.before)
     elected = next(term for term in figures.reigns if term.peer == takeover.after)
     assert kill.at_s < elected.from_s < kill.at_s + kill.for_s, "a robot leads while the base station is still down"
-    assert all(one.lasted_s < 3.0 and one.at_s + one.lasted_s < 59.0 for one in figures.chain_breaks)
+    (gap,) = (one for one in figures.chain_breaks if abs(one.at_s - death.at_s) < 1.0)
+    assert gap.closed_by and gap.response.missed == figures.role_faults[0].robot and 2.0 < gap.lasted_s < 12.0
+    assert all(one.lasted_s < 3.0 and one.at_s + one.lasted_s < 74.0 for one in figures.chain_breaks if one is not gap)
     lost_s = figures.chain_made_s - figures.found_s + sum(one.lasted_s for one in figures.chain_breaks)
     said = re.search(r"connected for ([\d.]+) ?% of the time since", dict(tell_figures(figures))["person found"])
-    assert float(said[1]) == pytest.approx(100.0 * (1.0 - lost_s / (60.0 - figures.found_s)), abs=0.3)
+    assert float(said[1]) == pytest.approx(100.0 * (1.0 - lost_s / (75.0 - figures.found_s)), abs=0.3)
 
 
 def test_an_agent_that_is_joined_over_a_router_has_been_found():
