@@ -25,7 +25,7 @@ from agents.plug_ins import FORESIGHT, DriverChoice, PolicyChoice, UnfitPlugIn
 from agents.policies.blame import FailedPolicy, locate
 from agents.policies.checked_posts import UnfitPosts
 from agents.policies.loading import check_policy, stated_abilities
-from launcher.scenario_file.robot_tables import ROS_2, drivers_of
+from launcher.scenario_file.robot_tables import drivers_of
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from protocol.keys import AGENT
 
@@ -34,8 +34,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
     """Robot, base station or person → its driver, which can be built.
 
     Raises:
-        ScenarioFault: a driver cannot be loaded, or does not take its options; a ROS 2 robot's scanner has no topic;
-            or nobody could range a real person.
+        ScenarioFault: a driver cannot be loaded, or does not take its options; or nobody could range a real person.
     """
     choices: dict[str, DriverChoice] = {}
     drivers, radio = drivers_of(scenario.robots, scenario.own), scenario.base
@@ -55,12 +54,6 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         except UnfitPlugIn as problem:
             place = "base.driver" if peer == BASE else place
             raise ScenarioFault(f"{file}: {place} '{driver}' {problem}") from problem
-        if driver in ROS_2 and peer != BASE and not options.get("scan") and scenario.by_robot[peer].robots.scanner:
-            raise ScenarioFault(
-                f"{file}: {peer} has a scanner, by its profile or by scanner = true, and no topic of scans, so it "
-                "would never drive; name the topic by the option scan, or set scanner = false in "
-                f"[{'robots' if own is None else f'robots.{peer}'}]"
-            )
         targets = range_targets(made, choice, peer)
         if targets is None:
             somebody_ranges = somebody_ranges or can_range(made)
