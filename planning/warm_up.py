@@ -116,7 +116,9 @@ def weigh_moves() -> None:
     from planning.readiness.lateness import square_times, weigh_lateness
     from planning.readiness.moves import drive, drive_apart, measure_crowding, measure_hold_ups, price_breaks
     from planning.readiness.reserves import follow_chain
+    from planning.segments import find_clear
 
+    find_clear(POINTS, np.ones((1, 5)), 0.1)
     rooms, ones = _rooms(), np.ones((len(POINTS), len(POINTS)))
     visible, costs = visible_places(POINTS, POINTS, rooms.triangles), ones.astype(np.float32)
     efforts = ChainEfforts(visible, visible, costs)
@@ -336,7 +338,6 @@ def map_scans() -> None:
     from planning.mapping.expectation import Expectation
     from planning.mapping.scan_grid import ScanGrid
     from planning.mapping.scan_matching import match_scan
-    from planning.segments import find_clear
 
     walls = np.array(_rooms().walls)
     cast_rays((1.0, 1.0), 0.0, 4, 8.0, walls, np.ones((1, 3)))
@@ -349,7 +350,6 @@ def map_scans() -> None:
     points = np.ones((2, 2))
     moved_hits.find_free(points, points, points, points, 0.1)
     moved_hits.find_near(points, points, 0.1)
-    find_clear(points, np.ones((1, 5)), 0.1)
     moved_hits.group(points, 0.1)
 
 

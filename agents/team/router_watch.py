@@ -2,8 +2,9 @@
 
 Every voter looks at the chain's links over routers, so that a new leader knows what was found. A router is *silent*
 
-- when two members that it joins have not heard each other for :data:`PATIENCE_S`, though it sees both, or
-- when a robot is gone that the others hear over it alone: the next plan sends another one there.
+- when two members that it joins have not heard each other for :data:`PATIENCE_S`, though it sees both,
+- when a robot is gone that the others hear over it alone: the next plan sends another one there, or
+- when the member before it is heard again after the robot behind it has moved: the next plan would send that back.
 
 A member that is gone may have failed instead; the others cannot tell.
 
@@ -12,6 +13,7 @@ Of several routers in a row all count as silent, since nobody knows which it is.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
@@ -20,6 +22,9 @@ from protocol.messages import NamedEdge, Point
 
 PATIENCE_S: Final = 2.5
 """As for links without routers (:mod:`agents.team.link_watch`)."""
+
+MOVED_M: Final = 0.1
+"""A robot that is so far from where it was has moved."""
 
 TRIED_AGAIN_S: Final = 120.0
 """Plans do without a silent router for so long, if they can. By then it may have been mended."""
@@ -58,6 +63,8 @@ class RouterWatch:
         """Person → the chain to them at the last look."""
         self._found_s: dict[str, float] = {}
         """Silent router → when it was found so last."""
+        self._left_from: dict[_Run, Point] = {}
+        """Run whose near end is gone → where its far end was then."""
 
     def look(
         self,
@@ -80,6 +87,11 @@ class RouterWatch:
         for run in before.runs:
             if run.far in before.there and run.far not in places and run.near in places:
                 self._found_s |= dict.fromkeys(run.routers, now_s)
+            if run.near in before.there and run.near not in places and run.far in places:
+                self._left_from[run] = places[run.far]
+            elif run.near in places and (left := self._left_from.pop(run, None)) is not None:
+                has_moved = math.dist(left, places.get(run.far, left)) > MOVED_M
+                self._found_s |= dict.fromkeys(run.routers if has_moved else (), now_s)
         # The person says nothing of whom they hear, so a run from the base station to them fails when that is gone.
         cut_off = {
             run for run in self._over_routers(edges) if (run.near, run.far) == (edges[0][0], edges[-1][1])

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from itertools import combinations
+from itertools import combinations, compress
 from typing import Final
 
 import networkx as nx
@@ -23,6 +23,9 @@ from protocol.messages import Point
 
 HEALS_S: Final = 30.0
 LOOK_S: Final = 0.5
+
+SEARCH_S, LOST_M = 60.0, 4.0
+"""The team gets so much more time to find a person who is so far from where any live member has last seen them."""
 
 HOLDS_S: Final = 4.0
 """Contact has returned once it has lasted for so long."""
@@ -95,6 +98,8 @@ class ContactRules:
         self._ends = team.peers[mission.base_station.name], team.peers[mission.persons[0].name]
         self._place, self._moved_s = self._ends[1].place, math.inf
         self._broken_s, self._drive_s = 0.0, math.nan
+        self._seen_at: dict[str, Point] = {}
+        """Voter → where the person was when it last had sight of them."""
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
@@ -102,10 +107,13 @@ class ContactRules:
         self._team.time.call_at(now_s + LOOK_S, self._look)
         if person.place != self._place:
             self._place, self._moved_s, self._drive_s, self.healed_after_s = person.place, now_s, math.nan, math.nan
+        voters = [base, *(self._team.peers[robot.name] for robot in self._mission.robots)]
+        lines = shapely.linestrings([(one.place, person.place) for one in voters])
+        self._seen_at |= {one.name: person.place for one in compress(voters, shapely.covers(self._floor, lines))}
         since_s = max(self._moved_s, self._team.faults.quiet_since_s)
         if now_s <= since_s or not math.isnan(self.healed_after_s):
             return
-        robots = [self._team.peers[robot.name] for robot in self._mission.robots]
+        robots = voters[1:]
         live = [one for one in robots if one.runs and one.has_radio]
         ends = base.place, person.place
         if not base.runs or not nx.has_path(_join([*ends, *(one.place for one in live)], self._floor), *ends):
@@ -118,8 +126,10 @@ class ContactRules:
                 speeds_m_s = {place: build.robot_speed_m_s for place, build in builds.items()}
                 dead = [one.place for one in robots if one not in live]
                 self._drive_s = find_drive_s(self._floor, ends, speeds_m_s, dead, self._mission.robot_radius_m)
+                seen_at = (self._seen_at[one.name] for one in (base, *live) if one.name in self._seen_at)
+                self._drive_s += SEARCH_S * all(math.dist(at, person.place) > LOST_M for at in seen_at)
             if math.isinf(self._drive_s) or not base.runs:
                 self.healed_after_s = math.inf
             elif now_s > since_s + HEALS_S + self._drive_s:
-                text = f"there is none after {now_s - since_s:.0f} s, with a drive of {self._drive_s:.0f} s to a chain"
+                text = f"there is none after {now_s - since_s:.0f} s, of which {self._drive_s:.0f} s are for search and drive"
                 raise BrokenRule("contact returns once the person stands", text)

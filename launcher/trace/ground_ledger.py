@@ -47,6 +47,8 @@ class _Entry:
     """Where it has last been on granted ground, or has been put; None while it is off the floor."""
     stands_on_m: float = 0.0
     """The radius of the ground that it holds around its position, by its last report."""
+    stood_on: tuple[Capsule, ...] = ()
+    """That ground by its last two reports. A claim begins there, and the later report may still be on its way."""
     kept: tuple[Capsule, ...] = ()
     unanswered: dict[Authority, tuple[Capsule, ...]] = field(default_factory=dict)
     """The grants that no report names yet."""
@@ -105,7 +107,7 @@ class GroundLedger:
         if (heard := report.heard) is not None:
             entry.unanswered = {one: grant for one, grant in entry.unanswered.items() if self._may_come(one, heard)}
             entry.book = entry.book if entry.book[0] == heard.leader else (heard.leader, now_s)
-        entry.kept, entry.stands_on_m = tuple(kept), disc[4]
+        entry.kept, entry.stands_on_m, entry.stood_on = tuple(kept), disc[4], (*entry.stood_on[-1:], disc)
 
     def _may_come(self, grant: Authority, heard: Authority) -> bool:
         """Whether a robot that has heard one message may still take another."""
@@ -147,7 +149,8 @@ class GroundLedger:
                 # The leader knows the robot's position only as its pose has it.
                 x, y = positions[holding.robot]
                 reach_m = entry.stands_on_m + entry.pose_error_m + math.dist((x, y), granted[0][:2])
-                if depth_m > self._overlap([(x, y, x, y, reach_m), *entry.ground], ground, holders) + ROUNDING_M:
+                own = [(x, y, x, y, reach_m), *self._as_held(entry.stood_on, (x, y)), *entry.ground]
+                if depth_m > self._overlap(own, ground, holders) + ROUNDING_M:
                     text = f"was granted ground that reaches {depth_m:.2f} m into that of {other}"
                     self._note(holding.robot, "no two robots are granted the same ground", text, now_s)
             entry.unanswered[grants.authority] = granted

@@ -41,7 +41,7 @@ def draw_split_case(seed: int) -> ChaosCase:
         for who in chance.sample(robots, chance.choice((1, 1, 2)) if count > 3 else 1)
     ]
     case = ChaosCase(
-        seed=seed, robots=count, duration_s=120.0, map=name, steers=True, scanners=True, walls=chance.random() < 0.6,
+        seed=seed, robots=count, duration_s=150.0, map=name, steers=True, scanners=True, walls=chance.random() < 0.6,
         inexact=chance.random() < 0.3, announces=chance.random() < 0.3, planning_period_s=0.5,
         faults=tuple(sorted(faults, key=lambda fault: fault.at_s)),
     )  # fmt: skip

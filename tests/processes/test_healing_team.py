@@ -59,7 +59,6 @@ def test_both_sides_act_and_the_gap_closes(run):
     run.launcher.wait(4.0 * PATIENCE_S)
 
     live = json.loads(run.sightline_here("review", "trial", "--json").stdout)
-    print(run.output, live["acting"], live["chain_breaks"])
     assert not live["failures"]
     assert any(one["closed_by"] and one["response"] for one in live["chain_breaks"])
-    assert len({one["voter"] for one in live["acting"]}) >= 2
+    assert len({one["peer"] for one in live["acting"]}) >= 2

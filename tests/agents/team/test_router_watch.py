@@ -86,3 +86,12 @@ def test_an_agent_that_should_be_heard_over_a_router_and_is_not_makes_it_silent(
     looks = Looks(base={"robot2"})
     edges: tuple[NamedEdge, ...] = (("base", "router1"), ("router1", "agent"))
     assert looks.look(PATIENCE_S + 0.25, edges=edges, sees=None) == {"router1"}
+
+
+def test_a_base_station_that_is_heard_again_only_from_elsewhere_was_lost_by_the_routers() -> None:
+    without = {name: place for name, place in PLACES.items() if name != "base"}
+    for places, expected in (PLACES, set()), (PLACES | {"robot1": (2.5, 0.5)}, {"router1", "router2"}):
+        looks = Looks(base={"robot1"}, robot1={"base"})
+        assert not looks.look(1.0)
+        assert not looks.look(0.5, without)
+        assert looks.look(0.25, places) == expected

@@ -27,7 +27,7 @@ def status_at(events: list[tuple[float, BusEvent]], now_s: float) -> Status:
 @pytest.mark.long
 def test_line_and_table_name_the_silent_robot_its_closers_and_who_acts() -> None:
     run, now_s = split_mission(), DIES_S + 4.0
-    assert "cannot do without robot1, robot2, robot3" in describe(status_at(run.events, 5.0), MISSION, 5.0)
+    assert "cannot do without robot1, robot2 and robot3" in describe(status_at(run.events, 5.0), MISSION, 5.0)
     at_base = status_at(run.events_at_base(), now_s)
     line = describe(at_base, MISSION, now_s)
     for words in ("base acts as leader", "robot2 is silent, last heard: (8.", "beyond the gap: robot3", "should be"):

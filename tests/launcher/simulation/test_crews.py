@@ -92,8 +92,11 @@ def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_lea
     crew = {"anna": walker(WEST, announces=announces, **anna), "ben": walker(EAST, announces=announces, **ben)}
     trace = run(crew, 2, 20.0)
     assert states(trace, kept) == ["kept"]
-    is_warned = announces or "at_risk" in states(trace, left)  # without a route, the warning rests on a guess
-    assert states(trace, left) == ["kept", *["at_risk"] * is_warned, "given_up"]
+    first, *between, last = states(trace, left)
+    assert (first, last) == ("kept", "given_up")
+    # Without a route, the warning rests on a guess, which may be missing or be withdrawn.
+    assert between == ["at_risk"] if announces else between in ([], ["at_risk"], ["at_risk", "kept"])
+    is_warned = bool(between)
     figures = measure(trace, FORK).persons
     assert figures[kept].counted.chain_connected > 0.9
     told = [advice.text for _, advice in trace.persons[left].advised if "too few" in advice.text]
@@ -104,7 +107,7 @@ def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_lea
 @pytest.mark.long
 def test_a_person_comes_in_stays_with_another_and_leaves_without_an_alarm():
     ben = walker(behaviour=Accompanying(person="anna"), enters_s=3.0, leaves_s=11.0)
-    trace = run({"anna": walker((4.0, 1.5)), "ben": ben}, 2, 22.0)
+    trace = run({"anna": walker((4.0, 1.5)), "ben": ben}, 3, 22.0)  # two in line cannot tell that ben is at the door
     came_s, left_s = trace.persons["ben"].inside_s
     assert 3.0 <= came_s < 4.0  # he waits until anna has passed the door
     assert 11.0 < left_s < 19.0

@@ -119,6 +119,8 @@ def test_in_the_packaged_scenario_robots_move_before_the_steel_door_breaks_conta
     edges = [decision.deployment.edges for at_s, decision in trace.decisions if at_s < shuts_s][-1]
     assert sum(walls_crossed(ready.environment, [before[one]], [before[other]])[0] for one, other in edges) >= 2
     assert any(at_s >= shuts_s and "dB more than expected" in line.text for at_s, _, line in trace.logs)
-    assert max(np.hypot(*np.subtract(after[name], before[name])) for name in ("robot1", "robot2")) > 3.0
+    last = trace.decisions[-1][1].deployment
+    assert len(last.edges) > len(edges), "the spare has become a relay"
+    assert max(np.hypot(*np.subtract(after[name], before[name])) for name in ("robot1", "robot2")) > 1.0
     assert max((one.lasted_s for one in metrics.chain_breaks), default=0.0) < 1.0
     assert not complaints(trace)

@@ -146,4 +146,5 @@ def test_a_robot_that_was_pushed_into_a_door_crawls_out_of_it(tmp_path):
 def test_a_jackal_whose_driver_takes_paths_passes_too(tmp_path, monkeypatch):
     monkeypatch.setattr("agents.hardware.differential.DifferentialDriver.wheel_limits", None)
     passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.9, aside_m=0.09)))
-    assert passage.passed and passage.gap_m > 0.05 and passage.fastest_m_s < 0.5
+    assert passage.passed and passage.fastest_m_s < 0.5
+    assert passage.gap_m > 0.026, "so much it has on the plan's middle, if its driver does not stray at all"

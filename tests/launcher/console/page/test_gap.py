@@ -45,7 +45,7 @@ def test_the_base_station_s_console_names_the_dead_relay_its_closers_and_who_act
     team = Replay(split_mission().events_at_base(), DIES_S - 0.5)
     with serving(team, tmp_path / "address") as door:
         page.goto(door.address)
-        expect(page.locator("[data-fact$=without] span")).to_contain_text("robot1, robot2, robot3")
+        expect(page.locator("[data-fact$=without] span")).to_contain_text("robot1, robot2 and robot3")
         team.until_s = DIES_S + 4.5
         expect(page.locator("#alarms")).to_contain_text("The team has split")
         expect(page.locator("#detail")).to_contain_text("robot2 is silent; robot3")

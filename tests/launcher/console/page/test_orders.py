@@ -21,6 +21,7 @@ def test_the_page_says_who_has_confirmed_an_order_without_a_leader(page: Page, t
     with serving(Player(SimulatedFilm(team.mission, CORNER, team.team, 600.0)), tmp_path / "address") as door:
         page.goto(door.address)
         note, listed = page.locator("#notes li").last, page.locator("#instructions li")
+        expect(page.locator("main")).to_contain_text("1 of 4 available", timeout=PATIENCE_MS)
         page.locator("#hold").click()
         who = "Confirmed by base, robot1. Not confirmed by robot2, robot3, robot4."
         expect(note).to_contain_text(who, timeout=PATIENCE_MS)
