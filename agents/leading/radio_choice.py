@@ -67,13 +67,13 @@ def choose_radios(
 
 
 class RadioChoice:
-    """Chooses the radios of one person's tag while this voter leads.
+    """Chooses the radios of one person's tag while this voter leads or acts.
 
     Args:
         team: names the radios.
         ranging: says how many the tag ranges at a time.
         person: who wears the tag.
-        allegiance: says whether this voter leads.
+        direction: says whether this voter leads or acts.
         tracker: knows where the person may be, and who ranges them.
         position_of: returns where a robot is; None if it is absent or lost.
         floor: returns the present map.

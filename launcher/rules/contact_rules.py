@@ -131,5 +131,5 @@ class ContactRules:
             if math.isinf(self._drive_s) or not base.runs:
                 self.healed_after_s = math.inf
             elif now_s > since_s + HEALS_S + self._drive_s:
-                text = f"there is none after {now_s - since_s:.0f} s, of which {self._drive_s:.0f} s are for search and drive"
+                text = f"none after {now_s - since_s:.0f} s, with {self._drive_s:.0f} s for search and drive"
                 raise BrokenRule("contact returns once the person stands", text)

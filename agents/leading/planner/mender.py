@@ -52,6 +52,9 @@ EARLY_S: Final = 2.5
 RESUMES_S: Final = 3.0
 """Robots that are on their way go on, if a chain that also reaches the person would take so much longer."""
 
+GIVES_UP_S: Final = 60.0
+"""Robots without the base station, a person or a majority go home after they have found nobody for so long."""
+
 NEAR_M: Final = 6.0
 """A robot that is so near to a person is with them."""
 
@@ -114,7 +117,9 @@ class _Mender:
         anchors = {one.name: self._escort(one) for one in own}
         stops = self._list_stops([*anchors.values()])
         if self._base is not None and not own:
-            return self._rejoin(stops)
+            silent_s = self._request.time_s - max(one.heard_s for one in self._request.unheard.values())
+            gives_up = silent_s > GIVES_UP_S and not self._team.voters.is_majority(self._robots)
+            return self._go_home() if gives_up else self._rejoin(stops)
         gaps = []
         for person in persons:
             if person in own:
