@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 from pathlib import Path
 from statistics import mean, median
 from typing import NamedTuple
@@ -115,7 +116,9 @@ def measure(size: Size, folder: Path) -> Table:
 
     def run(number: int) -> Toured:
         (file := folder / f"tour{number}.toml").write_text(work[number][1], encoding="utf-8")
-        return run_tour(file, duration_s)
+        toured = run_tour(file, duration_s)
+        print(f"{number + 1} of {len(work)}, {work[number][0]}: {toured}", file=sys.stderr, flush=True)
+        return toured
 
     found = list(zip((name for name, _ in work), run_seeds(run, range(len(work))), strict=True))
     results = [[one for name, one in found if name == row.name] for row in rows]
