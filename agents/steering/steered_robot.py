@@ -13,13 +13,16 @@ from agents.records import LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Effect, Event, Heard, Record, Woken
 from agents.steering.driver_seat import WHOLE, DriverSeat, PartView
-from agents.team.direction import Direction
+from agents.team.direction import Direction, Directive
 from agents.team.self_report import SelfReport
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
 from agents.wording import describe_braking, describe_hold_up
 from planning.plane import step_m
-from protocol.messages import Gap, MapRevision, Point, State
+from protocol.messages import Gap, MapRevision, Point, RobotTask, State
+
+JOINS_S: Final = 1.5
+"""A leader needs up to so long to give a task to a robot that it hears again."""
 
 RETREATS: Final = "no leader: retreating to where one was last heard"
 
@@ -66,6 +69,8 @@ class SteeredRobot:
         self._revision, self._report = revision, SelfReport(rates, "robot", robot.radius_m, now_s)
         self._period_s, self._steered_s = 1.0 / rates.control_hz, -math.inf
         self._silences, self._complaint = silences, ""
+        self._given: tuple[RobotTask, str, float] | None = None
+        """The last task, who gave it, and when it was last in force."""
 
     @property
     def next_s(self) -> float:
@@ -86,7 +91,7 @@ class SteeredRobot:
 
     def _live(self, woken: Woken, now_s: float) -> list[Effect]:
         current, latest = self._direction.current(now_s), self._orders.latest
-        tasks, lease_s = ((), 0.0) if current is None else (current[0].tasks, current[1])
+        tasks, lease_s = ((), 0.0) if current is None else (self._tasks_by(current[0], now_s), current[1])
         part = self._view_part(woken.position, None if current is None else current[0].gap, now_s)
         command, state = self._seat.drive(
             woken, tasks, lease_s, now_s, is_held=self._orders.holds(self._name), part=part
@@ -107,6 +112,17 @@ class SteeredRobot:
         if has_braked_well and state.brakes_m_s2 is not None:
             lines.append(Record(LogLine(level="warning", text=describe_braking(self._name))))
         return [command, *lines, *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
+
+    def _tasks_by(self, directive: Directive, now_s: float) -> tuple[RobotTask, ...]:
+        """A robot that has just joined another part goes on with its task, until that part has planned with it."""
+        own = next((one for one in directive.tasks if one.robot == self._name), None)
+        if own is not None:
+            self._given = own, directive.term.leader, now_s
+        elif self._given is not None and self._direction.drives_in_parts:
+            task, leader, given_s = self._given
+            if leader != directive.term.leader and now_s < given_s + JOINS_S:
+                return (*directive.tasks, task)
+        return directive.tasks
 
     def _view_part(self, position: Point, gap: Gap | None, now_s: float) -> PartView:
         if not (unheard := self._silences.names(now_s)):

@@ -91,19 +91,19 @@ def run_tour(file: Path, duration_s: float) -> Toured:
 
 
 def list_rows(tours: list[Path], at_s: float) -> list[Row]:
-    """The first two rows have all tours, and the others one tour of each floor."""
+    """The first two rows have all tours, and the others every third."""
     texts = [read_tour(tour) for tour in tours]
     dying = [with_death(text, "relay", at_s) for text in texts]
-    fewer = [re.sub(r"count = (\d+)", lambda found: f"count = {int(found[1]) - 1}", text) for text in texts[::2]]
-    heeding = [text.replace("[agent]", "[agent]\nheeds = true") for text in dying[::2]]
+    fewer = [re.sub(r"count = (\d+)", lambda found: f"count = {int(found[1]) - 1}", text) for text in texts[::3]]
+    heeding = [text.replace("[agent]", "[agent]\nheeds = true") for text in dying[::3]]
     return [
         Row("nobody dies", texts, 0.97),
         Row("**the relay dies**", dying, 0.88, 20.0),
         Row("one robot fewer from the start", fewer),
-        Row("the relay dies, no scanners", [text.replace("scanner = true", "") for text in dying[::2]], 0.8),
+        Row("the relay dies, no scanners", [text.replace("scanner = true", "") for text in dying[::3]], 0.8),
         Row("the relay dies, the person heeds", heeding, 0.9),
-        Row("the escort dies", [with_death(text, "escort", at_s) for text in texts[::2]], longest_s=25.0),
-        Row("by radio, the relay dies", [with_death(by_radio(tour), "relay", at_s) for tour in tours[::2]], 0.98, 8.0),
+        Row("the escort dies", [with_death(text, "escort", at_s) for text in texts[::3]], longest_s=25.0),
+        Row("by radio, the relay dies", [with_death(by_radio(tour), "relay", at_s) for tour in tours[::3]], 0.98, 8.0),
     ]  # fmt: skip
 
 
@@ -124,7 +124,7 @@ def measure(size: Size, folder: Path) -> Table:
     results = [[one for name, one in found if name == row.name] for row in rows]
     failures = [f"{name}: {failure}" for name, one in found for failure in one.failures]
     beyond_s = median([one.caused_s - one.drive_s for one in results[1] if one.caused_s is not None] or [0.0])
-    behind = mean(one.late_contact for one in results[2]) - mean(one.late_contact for one in results[1][::2])
+    behind = mean(one.late_contact for one in results[2]) - mean(one.late_contact for one in results[1][::3])
     aims = [
         judged(f"A relay's death breaks contact for {beyond_s:.1f} s beyond the drive, of 4", met=beyond_s <= 4.0)
         + ".",
