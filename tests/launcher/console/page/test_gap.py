@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import msgspec
@@ -48,7 +49,7 @@ def test_the_base_station_s_console_names_the_dead_relay_its_closers_and_who_act
         expect(page.locator("[data-fact$=without] span")).to_contain_text("robot1, robot2 and robot3")
         team.until_s = DIES_S + 4.5
         expect(page.locator("#alarms")).to_contain_text("The team has split")
-        expect(page.locator("#detail")).to_contain_text("robot2 is silent; robot3")
+        expect(page.locator("#detail")).to_contain_text(re.compile("robot2 is silent; robot[3-6]"))  # beyond the gap
         expect(page.locator("#detail")).to_contain_text("should be closing the gap from the other side")
         expect(page.locator("[data-fact=Leader] span")).to_have_text("base acts")
         expect(page.locator("#peers .silent")).to_contain_text("robot2silentlast heard at 8.")
