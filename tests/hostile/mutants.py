@@ -15,7 +15,7 @@ from agents.hardware.own_layer import OwnLayer
 from agents.scene import announced_hazards, measured_motion
 from agents.scene.brake_check import BrakeCheck
 from agents.scene.vicinity import Vicinity
-from agents.steering import ground_book
+from agents.steering import ground_accounts
 from agents.steering.driver_seat import DriverSeat
 from planning.guard import limits
 
@@ -65,12 +65,12 @@ def _with_a_strip_of_the_landing(patch: pytest.MonkeyPatch) -> None:
 def _with_ground_by_layers(patch: pytest.MonkeyPatch) -> None:
     """The book compares grounds only across one gate, so it never compares those on two flights."""
 
-    class OneGate(ground_book.Unfolding):
+    class OneGate(ground_accounts.Unfolding):
         def met(self, ground, reach_m):
             layers = self.layer, int(self.building.layers_of(ground[0, :2]))
             return ground if all(map(self.building.flight_of, layers)) else super().met(ground, reach_m)
 
-    patch.setattr(ground_book, "Unfolding", OneGate)
+    patch.setattr(ground_accounts, "Unfolding", OneGate)
 
 
 def _with_gates_crossed_only_slowly(patch: pytest.MonkeyPatch) -> None:

@@ -58,8 +58,8 @@ def assert_kept_and_tried(seeds):
 
 
 def test_hostile_pilots_drive_fast_and_get_close_and_break_no_promise():
-    """Fifty scenes as they come, those in which only a scanner prevents a touch, and cheap ones."""
-    seeds = [*range(50), *FOUND_OUT["scan"][1], *FOUND_OUT["passers_by"][1]]
+    """Fifty scenes as they come, one close to a passer-by, some that need a scanner, and cheap ones."""
+    seeds = [*range(50), 71, *FOUND_OUT["scan"][1], *FOUND_OUT["passers_by"][1]]
     assert_kept_and_tried([*seeds, *islice(filter(is_cheap, count(120)), 200 - len(seeds))])
 
 
