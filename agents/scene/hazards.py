@@ -1,8 +1,8 @@
 """From where a person may come in front of a robot. The limit ``person`` keeps the robot able to stand before that.
 
 This is what the finders of both kinds of person have in common: :mod:`agents.scene.announced_hazards` and
-:mod:`agents.scene.ranged_hazards`. No hazard rests on particles. Some let a robot *creep*, which is no guarantee:
-without that, no robot could follow round a corner, or search.
+:mod:`agents.scene.ranged_hazards`. Some hazards let a robot *creep*, which is no guarantee: without that, no robot
+could follow round a corner, or search. No guarantee rests on particles. They only tell where to creep most slowly.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
@@ -31,6 +31,9 @@ LOST_M: Final = 2.5
 
 CREEP_M: Final = 0.2
 """A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
+
+EXPECTED_M, LEAVES_M_S = 6.0, 0.3
+"""A person who is nearer to a corner, and does not leave it at this speed, may come round it at any moment."""
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
 """From a corner to the points that stand for the edge of its shadow."""
@@ -103,6 +106,17 @@ class HazardFinder(ABC):
         onward = arms / np.maximum(np.hypot(*arms.T), 1e-9)[:, None]
         edges = (corners + SHADOW_M[:, None, None] * onward).reshape(-1, 2)
         return self._walking(edges, age_s, gaps_m(edges, hidden))
+
+
+def is_expected_at(corners: Floats, places: Floats, velocities: Floats) -> Bools:
+    """At which corners (c, 2) to expect a lost person, given equally likely positions and velocities (n, 2).
+
+    So a robot is wary at the door of a room that the person has entered, and hurries after one who walks on.
+    """
+    arms = places - corners[:, None]
+    lengths_m = np.hypot(arms[..., 0], arms[..., 1])
+    lingers = (lengths_m < EXPECTED_M) & ((arms * velocities).sum(axis=2) <= LEAVES_M_S * lengths_m)
+    return np.asarray(2 * lingers.sum(axis=1) >= len(places))
 
 
 def gaps_m(points: Floats, others: Floats) -> Floats:

@@ -23,6 +23,7 @@ In a building, no wall protects the robot from the part of the set that lies bey
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 from typing import Final, NamedTuple, Protocol
 
 import numpy as np
@@ -30,7 +31,17 @@ import shapely
 
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_be_ranged_on
-from agents.scene.hazards import AROUND, CREEP_M, LOST_M, PITCH_M, HazardFinder, PersonHazards, gaps_m
+from agents.scene.hazards import (
+    AROUND,
+    CREEP_M,
+    EXPECTED_M,
+    LOST_M,
+    PITCH_M,
+    HazardFinder,
+    PersonHazards,
+    gaps_m,
+    is_expected_at,
+)
 from agents.scene.scan_view import ScanView
 from agents.scene.scanned_person import ScannedPerson
 from agents.scene.vicinity import Vicinity
@@ -38,7 +49,8 @@ from agents.sensing.height import HeightWatch
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.walked_region import WalkedRegion
-from planning.arrays import Floats
+from agents.tracking.track import ParticleTrack
+from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
@@ -56,6 +68,12 @@ LEFT_S: Final = 2.5
 
 GONE_S: Final = 3.0
 """A person whom a robot has not seen for so long may stand right behind any corner."""
+
+TRACK_S, FOLLOWED_S = 1.0, 20.0
+"""A track does not tell where to expect a lost person if it is older, or if nobody has ranged them for longer."""
+
+PARTICLE_STEP: Final = 8
+"""One of so many particles is asked."""
 
 UNANSWERED: Final = (4.0, 12.0)
 """Nobody is near a radio that has had no answer for so many periods: without a worn tag, and with one."""
@@ -96,6 +114,7 @@ class RangedHazards(HazardFinder):
         estimate: has the set, and this robot's ranges.
         radio: the person's; None if its silence always counts.
         height: has what the barometers say; None on a single floor.
+        track: returns this robot's latest track of the person, if it has one.
     """
 
     def __init__(
@@ -106,8 +125,10 @@ class RangedHazards(HazardFinder):
         estimate: SharedEstimate,
         radio: PersonRadio | None,
         height: HeightWatch | None = None,
+        track: Callable[[], ParticleTrack | None] = lambda: None,
     ) -> None:
         super().__init__(robot, person, ranging)
+        self._track = track
         self._estimate, self._radio, self._height, self._has_radio = estimate, radio, height, robot.ranges
         self._has_tag, self._needs_sight = ranging.tag is not None, ranging.needs_sight
         self._is_asked = ranging.radios_at_once is None
@@ -125,7 +146,7 @@ class RangedHazards(HazardFinder):
             corners = near.blind_corners(self._reach_m(body, self._period_s))
             anywhere = (self._walking(position + AROUND, 0.0),)
             return PersonHazards(
-                self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
+                self._creeping(corners, np.zeros(len(corners)), near, body, now_s) if is_silent else anywhere
             )
         self._note_leaving(position, now_s)
         region, age_s = known[0], now_s - known[1]
@@ -220,9 +241,11 @@ class RangedHazards(HazardFinder):
         corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
-        return self._creeping(corners, behind_m - self._speed_m_s * case.age_s, case.body, case.now_s)
+        return self._creeping(corners, behind_m - self._speed_m_s * case.age_s, case.near, case.body, case.now_s)
 
-    def _creeping(self, corners: Floats, behind_m: Floats, body: Body, now_s: float) -> tuple[Hazard, ...]:
+    def _creeping(
+        self, corners: Floats, behind_m: Floats, near: Vicinity, body: Body, now_s: float
+    ) -> tuple[Hazard, ...]:
         """The hazards of a lost person, who is at least so far behind each of some corners (n, 2)."""
         behind_m, creep_m_s = np.maximum(behind_m, 0.0), self._creep_m_s
         walking = self._walking(corners, self._period_s, behind_m, creep_m_s)
@@ -230,7 +253,20 @@ class RangedHazards(HazardFinder):
             return (walking,)
         # By now they may have turned round. A robot that merely creeps would not stand before they are at it.
         stops_s = self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s)
-        return walking, self._standing(corners, behind_m - self._speed_m_s * stops_s, CREEP_M / stops_s)
+        walked_m = self._speed_m_s * stops_s * self._is_expected_at(corners, near, now_s)
+        return walking, self._standing(corners, behind_m - walked_m, CREEP_M / stops_s)
+
+    def _is_expected_at(self, corners: Floats, near: Vicinity, now_s: float) -> Bools:
+        """At which corners (c, 2) the track expects the person; at all of them if it cannot tell."""
+        track = self._track()
+        if (
+            track is None
+            or len(track.places) == 1  # the middle of the set
+            or now_s > min(track.time_s + TRACK_S, self._estimate.newest_s + FOLLOWED_S)
+            or not near.is_level(EXPECTED_M)
+        ):
+            return np.ones(len(corners), np.bool_)
+        return is_expected_at(corners, track.places[::PARTICLE_STEP], track.velocities[::PARTICLE_STEP])
 
     def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
         """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""

@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.scene.body import SteeredBody
+from agents.scene.hazards import is_expected_at
 from agents.steering.course import Course
 from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
 from planning.arrays import Floats, Ints
@@ -25,7 +26,7 @@ from planning.steering.costs import (
     measure_wall_nearness,
     measure_way_left,
 )
-from planning.steering.rollouts import MOMENTS
+from planning.steering.rollouts import MOMENT_S, MOMENTS
 
 PROGRESS_S: Final = 2.25
 """The cost of each second that the robot still has to drive."""
@@ -72,6 +73,9 @@ PASSER_BY: Final = ((0.35, 4.0),)
 BLIND_M, BLIND = 0.6, 1.0
 """Room and cost for a blind corner that a lost person may come round. It is low, because each door has two such
 corners."""
+
+PASSED_M: Final = 0.1
+"""That room for a corner at which the person is not expected. The guard lets a robot pass it without a crawl."""
 
 OUT_OF_CONTACT, OUT_OF_SIGHT = 3.0, 1.5
 """The cost of a moment at which a person is not joined to the base station, and at which nobody sees the person."""
@@ -207,11 +211,12 @@ def near_blind_corner(rollouts: Rollouts) -> Floats | None:
         if one.top_m_s and one.creep_m_s:
             # The outline of a set that has grown past the robot is no corner, and would bar its way like a wall.
             rows = np.isin(one.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
-            standing, weights = (
-                np.repeat(one.places[rows, None], MOMENTS, axis=1),
-                np.full((rows.sum(), MOMENTS), BLIND),
-            )
-            costs.append(measure_nearness(rollouts.tracks, standing, one.touch_m[rows] + BLIND_M, weights))
+            corners, room_m = one.places[rows], np.full(rows.sum(), BLIND_M)
+            if (forecast := snapshot.forecasts.get(one.who or "")) is not None:
+                first, second = forecast.paths[:, 0], forecast.paths[:, 1]
+                room_m[~is_expected_at(corners, first, (second - first) / MOMENT_S)] = PASSED_M
+            standing, weights = np.repeat(corners[:, None], MOMENTS, axis=1), np.full((len(corners), MOMENTS), BLIND)
+            costs.append(measure_nearness(rollouts.tracks, standing, one.touch_m[rows] + room_m, weights))
     return add_up(costs) if costs else None
 
 
