@@ -306,6 +306,10 @@ class SharedEstimate:
         """The peers that have not asked the person in vain twice."""
         return frozenset(name for name, time_s in self._batches.ranged_s.items() if now_s - time_s <= self._unseen_s)
 
+    def ranged_s(self, peer: str) -> float:
+        """The time of a peer's last range; minus infinity if it has had none."""
+        return self._batches.ranged_s.get(peer, -math.inf)
+
     def answered(self, peer: str, now_s: float) -> float:
         """The share of a peer's range requests that the person answered, in the last seconds with any answer."""
         times_s = [one.time_s for one in self._ranges.log if one.peer.rpartition(".")[0] == peer]

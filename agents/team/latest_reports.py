@@ -52,8 +52,8 @@ class LatestReports:
         self._allegiance, self._is_there = allegiance, allegiance.is_there
         self._agent, self._starts = agent, {agent: start, **(crew or {})}
         self._known: dict[str, Known] = {}
-        self._announced_s: dict[str, float] = {}
-        """When each person's last intent came."""
+        self._reported_s: dict[str, float] = {}
+        """When each peer's last report came."""
         self._lost: set[str] = set()
         """Robots that say that they do not know where they are: nothing else that they say of their bodies counts."""
         self._behind: dict[str, tuple[Point, ...]] = {}
@@ -77,9 +77,7 @@ class LatestReports:
                     if self._lost:
                         self._lost.discard(peer)
                     self._follow(peer, body)
-                else:
-                    self._announced_s[peer] = now_s
-                self._known[peer] = Known(body, event.envelope.incarnation)
+                self._known[peer], self._reported_s[peer] = Known(body, event.envelope.incarnation), now_s
         elif isinstance(event, Woken):
             self._own = None if event.hears is None else frozenset(event.hears)
         return ()
@@ -109,6 +107,10 @@ class LatestReports:
         body = self.body(robot)
         return body if isinstance(body, State) else None
 
+    def reported_s(self, peer: str) -> float:
+        """When a peer's last report came; minus infinity if none has."""
+        return self._reported_s.get(peer, -math.inf)
+
     def last_state(self, robot: str) -> State | None:
         """The last report of a robot, even if it is absent now; None if it was never heard."""
         known = self._known.get(robot)
@@ -137,7 +139,7 @@ class LatestReports:
         way = intent.path or (intent.position,)
         if self._is_there(person, known.incarnation):
             return way
-        return _ahead(way, math.hypot(*intent.velocity) * (now_s - self._announced_s[person]))
+        return _ahead(way, math.hypot(*intent.velocity) * (now_s - self._reported_s[person]))
 
     def neighbours(self, peer: str) -> frozenset[str] | None:
         """Whom a robot or the base station hears straight; None if it is absent, or has not said so."""

@@ -141,6 +141,7 @@ class RangedTracker:
         self._height = height
         self._person, self._name, self._reports, self._estimate = person, name, reports, estimate
         self._voters, self._chains = team.voters.voters, planning.redundancy
+        self._period_s = 1.0 / ranging.rate_hz
         self._finds_standing = planning.motion == "steering"
         self.hears = frozenset({"state"} if team.envelope.scanner or team.envelope.has_driver else ())
         self._job = f"{PREPARING} {person.name}"
@@ -156,7 +157,7 @@ class RangedTracker:
         """The latest track; None before the first range."""
         self._standby: TargetSet | None = None
         """The set in whose middle the track is; None while the filter makes the track."""
-        self._standing = StandingWatch(1.0 / ranging.rate_hz, has_tag=ranging.tag is not None)
+        self._standing = StandingWatch(self._period_s, has_tag=ranging.tag is not None)
         self._middles: deque[tuple[float, Point]] = deque()
         """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
 
@@ -277,7 +278,7 @@ class RangedTracker:
                 self._follow(self._filter.on_floor(seen), region)
                 return
         excused = estimate.seen_by(time_s) | estimate.deaf
-        asking = [name for name in self._voters if name not in excused]
+        asking = [name for name in self._voters if name not in excused and self._has_asked(name)]
         silent = [position for name in asking if (position := self._position_of(name)) is not None]
         before = self.track if self._standby is None else self._filter.begin(self._standby)
         self._standby = None
@@ -291,6 +292,11 @@ class RangedTracker:
         self._middles.append((time_s, region.center))
         while len(self._middles) > 1 and self._middles[1][0] <= time_s - DRIFT_OVER_S:
             self._middles.popleft()
+
+    def _has_asked(self, name: str) -> bool:
+        """Whether a peer has been heard since its next range was due. An escort that has died has lost no sight."""
+        due_s = self._estimate.ranged_s(name) + self._period_s
+        return name == self._name or self._reports.reported_s(name) > due_s
 
     def _position_of(self, name: str) -> Point | None:
         if name == self._name:

@@ -133,7 +133,8 @@ class TeamPlanner:
     def _search(self, request: PlanRequest, target: Target, known: SearchMap | None) -> SearchMap | None:
         if target.announced_path:
             return None
-        eyes = [position for name, position in request.onset.places.items() if name not in target.without_radio]
+        excused = {*target.without_radio, *request.unheard}
+        eyes = [position for name, position in request.onset.places.items() if name not in excused]
         return self.roadmap.search_maps.update(known, target.region, np.reshape(eyes, (-1, 2)), request.time_s)
 
     def _situate(self, request: PlanRequest) -> tuple[Situation, dict[str, Point]]:
