@@ -216,7 +216,8 @@ def near_blind_corner(rollouts: Rollouts) -> Floats | None:
                 first, second = forecast.paths[:, 0], forecast.paths[:, 1]
                 room_m[~is_expected_at(corners, first, (second - first) / MOMENT_S)] = PASSED_M
             standing, weights = np.repeat(corners[:, None], MOMENTS, axis=1), np.full((len(corners), MOMENTS), BLIND)
-            costs.append(measure_nearness(rollouts.tracks, standing, one.touch_m[rows] + room_m, weights))
+            wanted_m = np.maximum(one.touch_m[rows] + room_m, 0.0)  # none where the person is still far behind
+            costs.append(measure_nearness(rollouts.tracks, standing, wanted_m, weights))
     return add_up(costs) if costs else None
 
 
