@@ -79,7 +79,8 @@ class PersonLookout:
             (all_beside(paths[0, 1:], paths[0, :-1]) - paths[0, :-1]) / STEP_S,
         )
         likely[:, 4:] = body.radius_m + person.radius_m + unsure_m, unaware_s, person.speed_m_s, math.inf
-        return PersonForecast(paths[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, person.radius_m)
+        is_lost = isinstance(tracker, RangedTracker) and not tracker.recorded(now_s)[1]
+        return PersonForecast(paths[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, person.radius_m, is_lost)
 
 
 def _walk_particles(track: ParticleTrack, destinations: GeodesicTable, speed_m_s: float) -> Floats:

@@ -58,6 +58,9 @@ AIM_MOMENT: Final = 4
 INSISTENCE: Final = 12.0
 """The haste of a robot that insists on its goal: enough to break links."""
 
+PURSUIT: Final = 4.0
+"""The haste of an escort that has lost its person. Else it would linger wherever some forecast path is in its sight."""
+
 CLAIM_PERIODS: Final = 4.0
 """A claim has to last for so many control periods, until the answer to the next one has surely arrived."""
 
@@ -138,7 +141,7 @@ class Pilot:
         goal, enough_m = self._find_goal(snapshot, task)
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
         aims, tracks, commands, crashes = self._roll_out(snapshot, course)
-        haste = max(haste, INSISTENCE if task.insists else 1.0)
+        haste = max(haste, INSISTENCE if task.insists else PURSUIT if _pursues(snapshot) else 1.0)
         costs = price(Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste), len(self._kept), OPTIONS)
         totals = add_up(costs.values())
         totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
@@ -233,6 +236,13 @@ def _find_followed(snapshot: Snapshot, task: RobotTask) -> tuple[Floats, float] 
         if mate.task is not None and (mate.task.escorts, mate.task.behind) == (task.escorts, task.behind - 1):
             return mate.intention, FILE_M
     return None
+
+
+def _pursues(snapshot: Snapshot) -> bool:
+    """Whether a robot is the first escort of a lost person, and may break links to find them."""
+    task = snapshot.task
+    forecast = None if task.escorts is None else snapshot.forecasts.get(task.escorts)
+    return snapshot.may_part and not task.behind and forecast is not None and forecast.is_lost
 
 
 def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:

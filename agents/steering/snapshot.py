@@ -79,6 +79,8 @@ class PersonForecast(NamedTuple):
     likely: Floats
     """(STEPS, 8): the likeliest path, as :func:`planning.steering.rollouts.roll_out` takes it."""
     radius_m: float
+    is_lost: bool = False
+    """Whether no peer that this robot hears ranges the person."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
