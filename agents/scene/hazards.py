@@ -35,6 +35,9 @@ CREEP_M: Final = 0.2
 EXPECTED_M, LEAVES_M_S = 6.0, 0.3
 """A person who is nearer to a corner, and does not leave it at this speed, may come round it at any moment."""
 
+EXPECTED_SHARE: Final = 0.25
+"""A person is expected at a corner if that is so likely."""
+
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
 """From a corner to the points that stand for the edge of its shadow."""
 
@@ -116,7 +119,7 @@ def is_expected_at(corners: Floats, places: Floats, velocities: Floats) -> Bools
     arms = places - corners[:, None]
     lengths_m = np.hypot(arms[..., 0], arms[..., 1])
     lingers = (lengths_m < EXPECTED_M) & ((arms * velocities).sum(axis=2) <= LEAVES_M_S * lengths_m)
-    return np.asarray(2 * lingers.sum(axis=1) >= len(places))
+    return np.asarray(lingers.sum(axis=1) >= EXPECTED_SHARE * len(places))
 
 
 def gaps_m(points: Floats, others: Floats) -> Floats:

@@ -8,7 +8,8 @@ has just ranged the person            to be anywhere in the set, but no nearer t
                                       turn round likewise from the speed that these show
 does not range them, but others do    to walk at it at full speed, from the set round the corners that hide them
 has just seen them walk out of sight  to stand behind the corner; it may always creep
-ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep
+ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep. If its
+                                      scanner has shown them, only round the corners where its track expects them
 cannot trust its radio's silence      to walk at it from anywhere in the set, also in plain sight
 ====================================  ============================================================================
 
@@ -104,6 +105,8 @@ class _Case(NamedTuple):
     """(k, 2): the points of its outline that lie beyond a gate and within reach, where they truly are."""
     is_silent: bool
     """Whether this robot would range the person if it saw them."""
+    has_scans: bool
+    """Whether its scanner would show them."""
     now_s: float
 
 
@@ -146,7 +149,7 @@ class RangedHazards(HazardFinder):
             corners = near.blind_corners(self._reach_m(body, self._period_s))
             anywhere = (self._walking(position + AROUND, 0.0),)
             return PersonHazards(
-                self._creeping(corners, np.zeros(len(corners)), near, body, now_s) if is_silent else anywhere
+                self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
             )
         self._note_leaving(position, now_s)
         region, age_s = known[0], now_s - known[1]
@@ -158,7 +161,8 @@ class RangedHazards(HazardFinder):
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
         if not (len(beyond) or region.is_near(reach_m, position)) or self._is_on_other_storey(position, now_s):
             return PersonHazards()
-        case = _Case(near, body, region, age_s, reach_m, beyond, is_silent, now_s)
+        has_scans = scans is not None and self._scanned.is_visible
+        case = _Case(near, body, region, age_s, reach_m, beyond, is_silent, has_scans, now_s)
         found = self._of_tag(case, scans) if self._has_tag else self._of_sight(case)
         return PersonHazards(tuple(one for one in found if len(one.places)))
 
@@ -241,10 +245,15 @@ class RangedHazards(HazardFinder):
         corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
-        return self._creeping(corners, behind_m - self._speed_m_s * case.age_s, case.near, case.body, case.now_s)
+        is_expected = self._is_expected_at(corners, case.near, case.now_s)
+        # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
+        rows = is_expected | (not case.has_scans)
+        nearest_m = behind_m[rows] - self._speed_m_s * case.age_s
+        elsewhere = self._standing(corners[~rows], behind_m[~rows], self._creep_m_s)
+        return elsewhere, *self._creeping(corners[rows], nearest_m, case.body, case.now_s, is_expected[rows])
 
     def _creeping(
-        self, corners: Floats, behind_m: Floats, near: Vicinity, body: Body, now_s: float
+        self, corners: Floats, behind_m: Floats, body: Body, now_s: float, is_expected: Bools | bool = True
     ) -> tuple[Hazard, ...]:
         """The hazards of a lost person, who is at least so far behind each of some corners (n, 2)."""
         behind_m, creep_m_s = np.maximum(behind_m, 0.0), self._creep_m_s
@@ -253,8 +262,7 @@ class RangedHazards(HazardFinder):
             return (walking,)
         # By now they may have turned round. A robot that merely creeps would not stand before they are at it.
         stops_s = self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s)
-        walked_m = self._speed_m_s * stops_s * self._is_expected_at(corners, near, now_s)
-        return walking, self._standing(corners, behind_m - walked_m, CREEP_M / stops_s)
+        return walking, self._standing(corners, behind_m - self._speed_m_s * stops_s * is_expected, CREEP_M / stops_s)
 
     def _is_expected_at(self, corners: Floats, near: Vicinity, now_s: float) -> Bools:
         """At which corners (c, 2) the track expects the person; at all of them if it cannot tell."""
