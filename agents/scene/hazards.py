@@ -2,7 +2,8 @@
 
 This is what the finders of both kinds of person have in common: :mod:`agents.scene.announced_hazards` and
 :mod:`agents.scene.ranged_hazards`. Some hazards let a robot *creep*, which is no guarantee: without that, no robot
-could follow round a corner, or search. No guarantee rests on particles. They only tell where to creep most slowly.
+could follow round a corner, or search. No guarantee rests on particles. They tell at which corners to creep, and how
+slowly.
 """
 
 from __future__ import annotations

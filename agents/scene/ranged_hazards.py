@@ -8,8 +8,8 @@ has just ranged the person            to be anywhere in the set, but no nearer t
                                       turn round likewise from the speed that these show
 does not range them, but others do    to walk at it at full speed, from the set round the corners that hide them
 has just seen them walk out of sight  to stand behind the corner; it may always creep
-ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep. If its
-                                      scanner has shown them, only round the corners where its track expects them
+ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep. A robot
+                                      with a scanner minds only the corners at which its track expects them
 cannot trust its radio's silence      to walk at it from anywhere in the set, also in plain sight
 ====================================  ============================================================================
 
@@ -161,7 +161,7 @@ class RangedHazards(HazardFinder):
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
         if not (len(beyond) or region.is_near(reach_m, position)) or self._is_on_other_storey(position, now_s):
             return PersonHazards()
-        has_scans = scans is not None and self._scanned.is_visible
+        has_scans = scans is not None and scans.watch.latest is not None
         case = _Case(near, body, region, age_s, reach_m, beyond, is_silent, has_scans, now_s)
         found = self._of_tag(case, scans) if self._has_tag else self._of_sight(case)
         return PersonHazards(tuple(one for one in found if len(one.places)))
@@ -245,9 +245,12 @@ class RangedHazards(HazardFinder):
         corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
-        is_expected = self._is_expected_at(corners, case.near, case.now_s)
-        # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
-        rows = is_expected | (not case.has_scans)
+        if case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
+            rows, is_expected = np.ones(len(corners), np.bool_), np.zeros(len(corners), np.bool_)
+        else:
+            is_expected = self._is_expected_at(corners, case.near, case.now_s)
+            # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
+            rows = is_expected | (not case.has_scans)
         nearest_m = behind_m[rows] - self._speed_m_s * case.age_s
         elsewhere = self._standing(corners[~rows], behind_m[~rows], self._creep_m_s)
         return elsewhere, *self._creeping(corners[rows], nearest_m, case.body, case.now_s, is_expected[rows])
@@ -267,12 +270,7 @@ class RangedHazards(HazardFinder):
     def _is_expected_at(self, corners: Floats, near: Vicinity, now_s: float) -> Bools:
         """At which corners (c, 2) the track expects the person; at all of them if it cannot tell."""
         track = self._track()
-        if (
-            track is None
-            or len(track.places) == 1  # the middle of the set
-            or now_s > min(track.time_s + TRACK_S, self._estimate.newest_s + FOLLOWED_S)
-            or not near.is_level(EXPECTED_M)
-        ):
+        if track is None or len(track.places) == 1 or now_s > track.time_s + TRACK_S or not near.is_level(EXPECTED_M):
             return np.ones(len(corners), np.bool_)
         return is_expected_at(corners, track.places[::PARTICLE_STEP], track.velocities[::PARTICLE_STEP])
 

@@ -53,7 +53,7 @@ class ScannedPerson:
         self._mover: Mover | None = None
         self._checked_s = -math.inf
         """The time of the scan that the guess is from."""
-        self.is_visible = False
+        self._is_visible = False
         """Whether the scanner has ever shown the person. It shows none who is simulated among real robots."""
 
     def identify(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> Mover | None:
@@ -73,7 +73,7 @@ class ScannedPerson:
             ]
             if self._mover not in fitting:
                 self._mover = fitting[0] if len(fitting) == 1 else None
-            self.is_visible |= self._mover is not None
+            self._is_visible |= self._mover is not None
         return self._mover
 
     def hazards_of(self, mover: Mover, scans: ScanView, position: Point, now_s: float) -> tuple[Hazard, ...]:
@@ -95,7 +95,7 @@ class ScannedPerson:
         These are the points of the set's outline in sight (n, 2) that the scan does not show free, and the places just
         behind its hits within the set.
         """
-        if not self.is_visible or (sweep := scans.watch.latest) is None or now_s > sweep.time_s + FRESH_S:
+        if not self._is_visible or (sweep := scans.watch.latest) is None or now_s > sweep.time_s + FRESH_S:
             return None
         if not sweep.is_all_round:
             return None
