@@ -67,6 +67,8 @@ class _Voter:
     """Since when a member has had a link to its post; None while none has."""
     missed_from: list[Point] = field(default_factory=list)
     sighting: Sighting | None = None
+    sightings: dict[str, Sighting] = field(default_factory=dict)
+    """What each member has last said of it."""
 
     @property
     def post(self) -> Point | None:
@@ -105,23 +107,27 @@ class Silences:
             voter.heard_s = now_s
             if isinstance(state := event.envelope.body, State):
                 voter.state, voter.position = state, state.position
-                self.note_sightings(state.sightings, now_s)
+                self.note_sightings(state.sightings, now_s, event.envelope.sender)
             if voter.linked_s is not None or voter.missed_from or voter.sighting is not None:
-                voter.linked_s, voter.missed_from, voter.sighting = None, [], None
+                voter.linked_s, voter.missed_from, voter.sighting, voter.sightings = None, [], None, {}
         elif isinstance(event, Woken):
             self._position = event.position
             if self._looking.due(now_s) and (names := self.names(now_s)):
                 self._look(names, now_s)
         return ()
 
-    def note_sightings(self, sightings: Iterable[Sighting], now_s: float) -> None:
-        """Take what the scanner of a member shows, which may be this voter."""
+    def note_sightings(self, sightings: Iterable[Sighting], now_s: float, member: str = "") -> None:
+        """Take what the scanner of a member shows; by default that is this voter.
+
+        A member repeats its sighting long after it has looked. So only a change counts, and the latest one wins.
+        """
         for sighting in sightings:
-            if (voter := self._voters.get(sighting.robot)) is not None and now_s > voter.heard_s + self.silent_s:
-                before, position = None if voter.sighting is None else voter.sighting.position, sighting.position
-                # Noise must not move an obstacle, or all paths round it are worked out again.
-                if before is None or position is None or math.dist(before, position) > MOVED_M:
-                    voter.sighting = sighting
+            voter = self._voters.get(sighting.robot)
+            if voter is None or now_s <= voter.heard_s + self.silent_s:
+                continue
+            if _is_news(sighting, voter.sightings.get(member)):
+                voter.sightings[member] = sighting
+                voter.sighting = sighting if _is_news(sighting, voter.sighting) else voter.sighting
 
     def names(self, now_s: float) -> list[str]:
         """The voters that are unheard."""
@@ -175,6 +181,13 @@ class Silences:
             place = _joins(links, witnesses, post)
             if place is not None and all(math.dist(place, before) > APART_M for before in one.missed_from):
                 one.missed_from = [*one.missed_from[1 - MOST_PLACES :], place]
+
+
+def _is_news(sighting: Sighting, before: Sighting | None) -> bool:
+    """Noise must not move an obstacle, or all paths round it are worked out again."""
+    if before is None or before.position is None or sighting.position is None:
+        return sighting != before
+    return math.dist(before.position, sighting.position) > MOVED_M
 
 
 def _joins(links: LinkModel, members: list[Point], post: Point) -> Point | None:
