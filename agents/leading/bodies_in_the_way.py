@@ -39,7 +39,7 @@ def find_by_sight(
 ) -> InTheWay:
     """For a team that may drive in parts. An unheard robot may have driven on, so it blocks only where it is seen.
 
-    The robots in ``counted`` are left out: they still take part, or an operator has taken them away.
+    The robots in ``counted`` are not lost unless they are seen: they still take part, or an operator has excused them.
     """
     robots = {name: one for name, one in unheard.items() if name in team.robots}
     seen = {name: one.sighting.position for name, one in robots.items() if one.sighting and one.sighting.position}

@@ -3,7 +3,8 @@
 In a team that drives in parts, a teammate is a stranger while it is unheard, has no pose, or follows another book. Its
 body then counts as a passer-by in the scans. The rest of the rule is here:
 
-- The last ground of an unheard teammate is an obstacle, until the scanner has seen it free or has found the robot.
+- The last ground of an unheard teammate is an obstacle, until the scanner has seen it free or has found the robot, or
+  an operator has freed it.
 - A scanner may see only a mast. So a thin thing may be the middle of the widest teammate.
 - A *wary* robot creeps where a corner hides its path, and does not drive where its scanner does not look.
 
@@ -46,6 +47,8 @@ LOOKS_M: Final = 3.0
 """It minds so much of its path."""
 
 BLIND_M: Final = 0.1
+
+_NOWHERE: Final = np.empty((0, 2))
 
 
 @dataclass(eq=False)
@@ -100,8 +103,8 @@ class Strangers:
         if ground.holds:
             mate.holds = np.array(ground.holds, dtype=np.float64)
 
-    def look(self, unheard: Collection[str], keeper: str | None, now_s: float) -> None:
-        """Begin a control period, given the voter whose grants this robot takes."""
+    def look(self, unheard: Collection[str], keeper: str | None, now_s: float, freed: Collection[str] = ()) -> None:
+        """Begin a control period, given the voter whose grants this robot takes. ``freed`` robots leave no ground."""
         self._book = self._book if keeper == self._book[0] else (keeper, now_s)
         before, has_changed = self.names, False
         self.names = frozenset(
@@ -118,6 +121,8 @@ class Strangers:
             left = one.left
             if name not in unheard:
                 one.left, one.is_found = None, False
+            elif name in freed:
+                one.left, one.is_found = _NOWHERE, False
             elif one.left is None:
                 one.left = np.concatenate([_sample(capsule[:4].reshape(2, 2), math.inf) for capsule in one.holds])
             elif sweep is not None and len(one.left):

@@ -75,6 +75,8 @@ class PartView(NamedTuple):
     """Whether an unheard teammate may come round any corner (:mod:`agents.scene.strangers`)."""
     is_cut_off: bool = False
     """Whether its leader closes a gap towards the base station."""
+    freed: Collection[str] = ()
+    """The robots that an operator has taken away."""
 
 
 WHOLE: Final = PartView()
@@ -165,7 +167,7 @@ class DriverSeat:
         state, near = self._commander.foresee(scene, woken.heading_rad), Vicinity(floor, position)
         teammates = self.teammates.now(tasks, now_s)
         if self._drives_in_parts:
-            self.strangers.look(part.unheard, None if held.heard is None else held.heard.leader, now_s)
+            self.strangers.look(part.unheard, None if held.heard is None else held.heard.leader, now_s, part.freed)
         if task is None or lease_s <= 0.0:
             command, manoeuvre = self._commander.choose(scene, _STANDING, now_s), Manoeuvre()
         else:

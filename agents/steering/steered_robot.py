@@ -127,10 +127,13 @@ class SteeredRobot:
     def _view_part(self, position: Point, gap: Gap | None, now_s: float) -> PartView:
         if not (unheard := self._silences.names(now_s)):
             return WHOLE
-        last = self._silences.unaccounted(now_s)
+        freed = [one.robot for one in self._orders.instructions if one.what == "free" and one.robot]
+        last = self._silences.unaccounted(now_s, freed)
         is_near = any(step_m(position, one) < WARY_M for one in (*last, *(() if gap is None else (gap.position,))))
-        is_wary = bool(last) and (is_near or not self._direction.is_led(now_s))
-        return PartView(unheard, is_wary, gap is not None and self._silences.lacks_base(now_s))
+        # A robot that a scanner has found may only have lost its radio, and may have driven on since.
+        is_unled = bool(self._silences.absent(now_s, freed)) and not self._direction.is_led(now_s)
+        is_cut_off = gap is not None and self._silences.lacks_base(now_s)
+        return PartView(unheard, is_unled or (bool(last) and is_near), is_cut_off, freed)
 
     def _explain(self, state: State) -> list[Effect]:
         """Log once why the robot is blocked or stuck."""

@@ -8,7 +8,7 @@ may have to close the gap.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
@@ -151,9 +151,13 @@ class Silences:
         """Whether the base station is unheard."""
         return self._team.base in self.names(now_s)
 
-    def unaccounted(self, now_s: float) -> list[Point]:
-        """Where the unheard robots were last, except those that a scanner has found standing."""
-        robots = (self._voters[name] for name in self.names(now_s) if name in self._team.robots)
+    def absent(self, now_s: float, freed: Collection[str] = ()) -> list[str]:
+        """The unheard robots, except those that an operator has ``freed``."""
+        return [name for name in self.names(now_s) if name in self._team.robots and name not in freed]
+
+    def unaccounted(self, now_s: float, freed: Collection[str] = ()) -> list[Point]:
+        """Where these robots were last, except those that a scanner has found standing."""
+        robots = (self._voters[name] for name in self.absent(now_s, freed))
         return [one.position for one in robots if one.sighting is None or one.sighting.position is None]
 
     def news(self, now_s: float) -> object:
