@@ -23,7 +23,7 @@ from planning.segments import find_clear, gaps_to_capsules
 from protocol.messages import Point
 
 REACH_M: Final = 5.0
-"""Bodies are followed from so near."""
+"""Bodies are followed from so near, unless the robot needs more to stop for one."""
 
 MOST_RAYS: Final = 500
 """A finer scan is thinned out."""
@@ -179,6 +179,8 @@ class MoverWatch:
         self.movers: list[Mover] = []
         self.margin_m = SCATTER_M + pose_error_m
         """Two hits on the same spot are no farther apart."""
+        self.reach_m = REACH_M
+        """Bodies are followed from so near."""
         self._sweeps: deque[Sweep] = deque()
         self._longest_m = 0.0
 
@@ -228,8 +230,8 @@ class MoverWatch:
         starts, angles_rad = scan.starts[::every][rays], scan.angles_rad[::every][rays]
         lengths_m = np.minimum(ranges_m[rays], self._longest_m - self.margin_m)[:, None]
         ends = starts + lengths_m * np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
-        near = walls[gaps_to_capsules(*scan.origin, *scan.origin, walls) < REACH_M + ON_WALL_M]
-        is_loose = np.hypot(*(hits - scan.origin).T) < REACH_M
+        near = walls[gaps_to_capsules(*scan.origin, *scan.origin, walls) < self.reach_m + ON_WALL_M]
+        is_loose = np.hypot(*(hits - scan.origin).T) < self.reach_m
         is_loose[is_loose] = find_clear(hits[is_loose], near, ON_WALL_M)
         walkers = [one.expected(now_s) for one in self.movers if one.has_walked]
         for disc, radius_m in zip(team.discs, team.radii_m.tolist(), strict=True):

@@ -12,7 +12,7 @@ from agents.briefing import MATCHED_M, RobotTraits
 from agents.hardware.scanned import Scanned
 from agents.scene.body import SteeredBody
 from agents.scene.doorway import DEEP_M, DoorOpening, find_doorway
-from agents.scene.passers_by import Mover, MoverWatch, TeamBodies
+from agents.scene.passers_by import REACH_M, Mover, MoverWatch, TeamBodies
 from planning.arrays import Bools, Floats
 from planning.guard.limits import SILENT_S
 from planning.guard.scene import Hazard, ScanScene
@@ -33,6 +33,9 @@ LINGERS_S: Final = 10.0
 
 SWEEP_S: Final = 0.25
 """A sweep lasts until the next scan, but no longer than this."""
+
+NOTICES_S: Final = 0.8
+"""A passer-by is followed for so long before the robot has to brake for them."""
 
 DRIVER_S: Final = 0.1
 """The scans of a driver may be so much older when they arrive."""
@@ -133,6 +136,8 @@ class ScanView:
 
     def read(self, walls: Floats, body: SteeredBody) -> ScanReading:
         """What the last scan adds to the walls (w, 5) of the map. Equal arguments give the same arrays."""
+        walks_m = WALKS_M_S * (body.stands_after_s + NOTICES_S)
+        self.watch.reach_m = max(REACH_M, body.stopping_m(body.top_m_s) + walks_m + self.touch_m())
         if (scan := self._scan) is None:
             return ScanReading(walls)
         if self._read is None or self._read[0] is not scan or self._read[1] is not walls:
