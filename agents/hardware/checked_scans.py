@@ -16,6 +16,9 @@ from protocol.messages import MOST_RAYS, Point
 FARTHEST_M: Final = 100.0
 """Hits that are farther away are left out."""
 
+MOST_FAILED: Final = 0.98
+"""A scanner is blind if a greater share of its rays fails."""
+
 MOST_POSES: Final = 100
 """Greatest number of poses in one sweep."""
 
@@ -55,6 +58,11 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
         if not math.dist((x, y), place) <= BESIDE_M:
             return Wrong(f"laser_scan() returned a scan taken at ({x:.1f}, {y:.1f}) m, far from the robot")
     ranges_m = np.select([ranges_m > FARTHEST_M, ranges_m > 0.0], [np.inf, ranges_m], np.nan)
+    if np.isnan(ranges_m).mean() > MOST_FAILED:
+        return Wrong(
+            "laser_scan() returned a scan whose rays have all failed: uncover the scanner, "
+            "and give an infinite range where nothing is within reach"
+        )
     return _swept(places, np.asarray(first_rad + step_rad * np.arange(len(ranges_m)), dtype=np.float64), ranges_m)
 
 

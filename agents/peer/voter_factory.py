@@ -237,10 +237,9 @@ class VoterBuilder:
     def _steered_robot(self, held: HeldGround, watched: dict[str, WatchedPerson]) -> tuple[SteeredRobot, Surveyor]:
         briefing, name, orders = self.briefing, self.allegiance.name, self.orders
         team, rates, radio, own = briefing.team, briefing.rates, briefing.radio, briefing.team.robots[name]
-        explores = own.scanner and not has_plan(self.tables().world.free)
         seat = DriverSeat(
             briefing, name, self.tables, held, watched,
-            needs_scans=briefing.drives_in_parts or own.steers_by_walls or explores,
+            needs_scans=own.scanner,
             measure=lambda links, at_s: self.link_watch.measure(links, radio.known_routers(orders.latest), at_s),
         )  # fmt: skip
         robot = SteeredRobot(
