@@ -169,7 +169,11 @@ class OrderClerk:
             given_ms = max(given_ms, ledger.latest_ms + 1)
         entries = enter(ledger, order, given_ms, reopened_by(order, ledger))
         late_ms = earliest_ms(ledger, entries) - entries[0].given_ms
-        if late_ms > 0 and not _is_urgent(order):
+        if any(one.given_ms <= ledger.forgotten_ms(one.subject) for one in entries) and _is_urgent(order):
+            if self._notary.has_keys:  # the time is signed
+                return f"the operator's clock is at least {late_ms / 1e3:.1f} s behind: set it, and try again"
+            entries = [structs.replace(one, given_ms=one.given_ms + late_ms) for one in entries]
+        elif late_ms > 0 and not _is_urgent(order):
             return (
                 f"the order that this one ends was given {late_ms / 1e3:.1f} s later by its operator's clock: "
                 "try again, and check the operators' clocks"

@@ -54,7 +54,6 @@ from agents.tracking.attendance import Attendance
 from agents.tracking.crew_tracker import CrewTracker
 from agents.tracking.tracker import RangedTracker
 from planning.links.link_model import LinkModel
-from planning.world.start_floor import has_plan
 from protocol.messages import GroundReport, Instruction, MapObservation, Point
 from protocol.orders.notary import NO_RUN, Notary
 

@@ -47,7 +47,7 @@ from planning.links.link_model import LinkModel
 from planning.paths.polyline import length
 from planning.plane import beside, find_jumps
 from planning.steering.rollouts import MOMENT_S
-from protocol.messages import Advice, DeploymentOrder, DrivingReport, Gap, Point, State
+from protocol.messages import Advice, DeploymentOrder, DrivingReport, Gap, Instruction, Point, State
 
 ADVISING: Final = "advising"
 """Name of the job beside the control loop."""
@@ -189,6 +189,9 @@ class Advisor:
         base, person = self._team.base, self._tracker.latest(now_s)
         last = None if self._direction is None else self._direction.last
         if last is not None and last.gap is not None and self._person.name in last.gap.agents:
+            if Instruction(what="hold") in self._orders.instructions:  # nobody closes the gap
+                self._given.give("wait", now_s)
+                return self._say(Advice(epoch=0, what="wait", valid_for_s=4.4 * LOOK_S, text=AT_THE_END), now_s)
             return self._advise_at_gap(last.gap, person, now_s)
         self._hopeless_s = None
         if person is None or (self._allegiance.name != base and self._reports.state(base) is None):
