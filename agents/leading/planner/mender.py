@@ -112,14 +112,14 @@ class _Mender:
         if self._base is not None and any(
             math.dist(at, self._base.position) < AT_BASE_M for at in self._base.missed_from
         ):
-            is_whole = own or self._team.voters.is_majority(self._robots)
-            return None if is_whole else self._go_home()
+            if own or self._team.voters.is_majority(self._robots):
+                return None
+            # They stand at first: where peers relay nothing, every short outage looks like this.
+            return self._go_home() if self._gives_up() else self._finish(Gap(position=self._team.base_position), ())
         anchors = {one.name: self._escort(one) for one in own}
         stops = self._list_stops([*anchors.values()])
         if self._base is not None and not own:
-            silent_s = self._request.time_s - max(one.heard_s for one in self._request.unheard.values())
-            gives_up = silent_s > GIVES_UP_S and not self._team.voters.is_majority(self._robots)
-            return self._go_home() if gives_up else self._rejoin(stops)
+            return self._go_home() if self._gives_up() else self._rejoin(stops)
         gaps = []
         for person in persons:
             if person in own:
@@ -129,6 +129,10 @@ class _Mender:
         if not (found := [one for one in gaps if one is not None]):
             return None
         return self._finish(found[0], [name for one in found for name in one.agents])
+
+    def _gives_up(self) -> bool:
+        silent_s = self._request.time_s - max(one.heard_s for one in self._request.unheard.values())
+        return silent_s > GIVES_UP_S and not self._team.voters.is_majority(self._robots)
 
     def _is_own(self, person: Target) -> bool:
         """Whether a person is on this side of any gap."""
