@@ -62,6 +62,7 @@ def _find_bridges(scene: MoveScene) -> list[Bools]:
     for place, stop in enumerate(chain[1:], 1):
         stops = sides[place - 1] & sides[place + 1]
         stops[stop] = False
-        if stops.any() and not sides[place + 1][chain[place - 1]]:
+        stops[stop] = not stops.any()  # where no other stop serves, as before a door, a spare waits by the relay
+        if not sides[place + 1][chain[place - 1]]:
             bridges.append(stops)
     return bridges
