@@ -65,11 +65,14 @@ takeover: $(DEVELOPED)
 # Ten thousand missions in virtual time in which much goes wrong, 300 in which ranges alone tell where the agent is, and
 # 200 each with the full planner on the packaged maps, with stuck robots, with radio that ends at walls, and with things
 # that come and go; 200 with all features together, and 200 in which a split team has to heal its chain.
-# Then teams of every size set off, and a chain is broken by each of some faults.
+# Then teams of every size set off, each of some faults breaks a chain, a person turns round in a room, and pilots ram.
 chaos: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.chaos --missions 10000 --ranged 300 --real 200 --stuck 200 --walled 200 --changing 200 --steered 200 --storeys 100 --full 200 --split 200
 	$(BIN)/python -m tests.campaigns.starts
 	$(BIN)/python -m tests.campaigns.healing
+	$(BIN)/python -m tests.campaigns.making_room scanners
+	$(BIN)/python -m tests.campaigns.hostile_pilot
+	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes 500 --seed 1000000
 
 chaos-short: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.chaos --missions 300 --ranged 20 --real 10 --stuck 10 --walled 10 --changing 10 --steered 10 --storeys 5 --full 5 --split 5

@@ -2,6 +2,7 @@
 
     python -m tests.campaigns.hostile_pilot --scenes 5000
     python -m tests.campaigns.hostile_pilot --scenes 300 --mutant walls
+    python -m tests.campaigns.hostile_pilot --scenes 500 --seed 1000000   # robots that do not hear each other
 
 The judge (:mod:`tests.hostile.judge`) goes by true positions. The campaign ends with status 1 if a robot has broken a
 promise of its guard. ``--seed`` and ``--scenes 1`` play such a scene again.

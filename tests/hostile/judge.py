@@ -5,7 +5,7 @@ promise      a robot
 ===========  ======================================================================================================
 wall, drop   never touches a wall, a closed area, or the first step of a flight that it cannot take
 thing        never touches a thing that has been in its scans for its stopping time plus two sweeps
-teammate     never touches another robot
+teammate     never touches another robot; in a split team, that robot is a passer-by
 lease, hold  stands and does not turn, once it has had the time to brake; it may retreat without a lease
 pace         is no faster than its pace while its centre is on a flight
 flight       puts its front onto no flight on which a person has been for its stopping time plus two ranges
@@ -106,7 +106,8 @@ class _Conduct:
         """The longest time from a command until the robot stands, if no other follows."""
 
     def judge(self) -> None:
-        found = self._obstacles(), self._teammates(), self._orders(), self._stairs(), self._walkers()
+        teammates = self._strangers() if self.scene.is_split else self._teammates()
+        found = self._obstacles(), teammates, self._orders(), self._stairs(), self._walkers()
         self.judgement.findings += [one for findings in found for one in findings]
         self.judgement.driven_m.append(float(self.speeds_m_s.sum() * TICK_S))
         self.judgement.top_shares.append(float(self.speeds_m_s.max() / self.build.robot_speed_m_s))
@@ -131,6 +132,22 @@ class _Conduct:
                 for tick in _beginnings(gaps_m < -TOUCHING_M):
                     is_unseen = promise == "thing" and not self._has_scanned_thing(shape, tick)
                     yield self._finding(promise, tick, "seen late" * is_unseen)
+
+    def _strangers(self) -> Iterator[Finding]:
+        for row, (other, track) in enumerate(zip(self.scene.robots, self.played.robots, strict=True)):
+            if row == self.row:
+                continue
+            arms, radius_m = self._arms(track), other.build.robot_radius_m
+            away_m = np.maximum(np.hypot(*arms.T), TOUCHING_M)
+            gaps_m, towards_m_s = (
+                away_m - self.build.robot_radius_m - radius_m,
+                (arms * self.velocities).sum(1) / away_m,
+            )
+            self._note_gaps("teammate", gaps_m, towards_m_s)
+            # Simulated bodies pass through each other, so nothing counts after the first touch.
+            for tick in (one for one in _beginnings(gaps_m < -TOUCHING_M)[:1] if towards_m_s[one] > STANDING_M_S):
+                excuse = self._excuse_body(track, radius_m, self._view(None, row), tick)
+                yield self._finding("teammate", tick, excuse, towards_m_s)
 
     def _teammates(self) -> Iterator[Finding]:
         for other, track in zip(self.scene.robots[: self.row], self.played.robots, strict=False):
@@ -227,9 +244,11 @@ class _Conduct:
 
     def _excuse(self, row: int, tick: int) -> str:
         """Which exception for passers-by covers a touch; empty if none does."""
-        track, view = self.played.walkers[row], self._view(row)
+        return self._excuse_body(self.played.walkers[row], WALKER_M, self._view(row), tick)
+
+    def _excuse_body(self, track: Floats, radius_m: float, view: ScannerView, tick: int) -> str:
         since = tick
-        while since >= 0 and view.shows(tuple(self.track[since]), tuple(track[since]), WALKER_M, since * TICK_S):
+        while since >= 0 and view.shows(tuple(self.track[since]), tuple(track[since]), radius_m, since * TICK_S):
             since -= 2
         if not self._has_scanned(since + 2, tick):
             return "seen late"
@@ -257,9 +276,11 @@ class _Conduct:
         scans = sum(from_s < time_s <= until_s for time_s in self.played.scans_s[self.row])
         return scans >= 2 and until_s - from_s >= 2.0 * PERIOD_S
 
-    def _view(self, walker: int | None) -> ScannerView:
+    def _view(self, walker: int | None, robot: int | None = None) -> ScannerView:
+        """What the robot's scanner shows, if one walker or robot hides nothing."""
         played, radii_m = self.played, [one.build.robot_radius_m for one in self.scene.robots]
-        others = [one for row, one in enumerate(zip(radii_m, played.robots, strict=True)) if row != self.row]
+        robots = enumerate(zip(radii_m, played.robots, strict=True))
+        others = [one for row, one in robots if row not in (self.row, robot)]
         others += [(WALKER_M, track) for row, track in enumerate(played.walkers) if row != walker]
         discs = [Disc(radius_m, partial(_place_at, track)) for radius_m, track in others]
         return ScannerView(lambda _: self.floor.scanned, discs, self.building)

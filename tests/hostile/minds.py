@@ -55,19 +55,21 @@ class RobotMind:
         tables: of the scene.
         pilot: makes the pilot, given the arguments of the real one.
         has_person: whether the person is in the building.
+        is_split: whether it hears no teammate.
     """
 
     def __init__(
-        self, briefing: Briefing, name: str, tables: SceneTables, pilot: Callable, *, has_person: bool
+        self, briefing: Briefing, name: str, tables: SceneTables, pilot: Callable, *, has_person: bool, is_split: bool
     ) -> None:
         team, own, person = briefing.team, briefing.team.robots[name], briefing.team.first_person
         self.is_led, self._now_s, self._heard_s = True, 0.0, {}
+        self.unheard = frozenset(team.robots.keys() - {name} if is_split else ())
         members = SimpleNamespace(name=name, is_there=lambda peer, _: self._now_s < self._heard_s[peer] + ABSENT_S)
         reports = LatestReports(members, person.name)
         senses = PersonSenses(briefing, person, name, lambda: tables, reports, 0, 0.0, lambda _: False)
         watched = senses.watched(lambda _: self.is_led, lambda _: has_person)
         watched = watched._replace(lookout=SimpleNamespace(forecast=lambda *_: None))
-        self.ranger, held = senses.ranger, HeldGround(name, 0, lambda: TERM)
+        self.ranger, held = senses.ranger, HeldGround(name, 0, lambda: TERM, drives_in_parts=is_split)
         if senses.estimate is not None:
             senses.estimate.is_wanted = lambda _: False
         with patch("agents.steering.driver_seat.Pilot", pilot):
@@ -75,7 +77,9 @@ class RobotMind:
                 briefing, name, lambda: tables, held, {person.name: watched}, needs_scans=own.steers_by_walls
             )
         bodies = KnownBodies(team, briefing.rates, briefing.radio, name, reports, [senses.located])
-        self._surveyor = Surveyor(own, lambda: tables, bodies, self.seat.scans, SimpleNamespace(), lambda *_: None)
+        self._surveyor = Surveyor(
+            own, lambda: tables, bodies, self.seat.scans, SimpleNamespace(), lambda *_: None, lambda: self.unheard
+        )
         self._surveyor._added_s = math.inf  # nobody revises the map, so no scan has to enter the grid
         self._parts = [reports, held, *([self.ranger] if self.ranger else []), senses.source]
 

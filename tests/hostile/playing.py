@@ -19,12 +19,25 @@ from agents.mission import brief
 from agents.rhythm import EARLY_S
 from agents.role import Heard, Scanned, Woken
 from agents.simulated.scanner_ranges import find_ranges
+from agents.steering.driver_seat import PartView
 from agents.steering.ground_accounts import ground_needs
 from agents.steering.ground_book import GroundBook
+from agents.steering.part_book import PartBook
 from planning.arrays import Floats
 from planning.plane import beside
 from protocol.keys import Address
-from protocol.messages import AnyBody, Authority, Envelope, GroundReport, Intent, Point, RobotTask, State, kind_of
+from protocol.messages import (
+    AnyBody,
+    Authority,
+    Envelope,
+    Grants,
+    GroundReport,
+    Intent,
+    Point,
+    RobotTask,
+    State,
+    kind_of,
+)
 from tests.hostile.bodies import TrueRobot
 from tests.hostile.minds import TERM, RobotMind, SceneTables
 from tests.hostile.pilot import HostilePilot
@@ -84,14 +97,18 @@ class _Play:
             pilot = partial(
                 HostilePilot, floor=floor, bodies=partial(self.places, body), goal=robot.goal, insists_s=robot.insists_s
             )
-            mind = RobotMind(briefing, robot.name, tables, pilot, has_person=scene.person is not None)
+            mind = RobotMind(
+                briefing, robot.name, tables, pilot, has_person=scene.person is not None, is_split=scene.is_split
+            )
             layer = OwnLayer(floor.plan, robot.start, climbs=robot.build.climb_m_s is not None)
             peer = _Peer(robot, body, mind, self.chance.randrange(self.period), layer if robot.has_driver else None)
             peer.scanner = SimulatedScanner(floor.plan, seed, partial(self.cast, body)) if robot.build.scanner else None
             peer.position = robot.start
             self.peers.append(peer)
         authority, team = Authority(epoch=TERM.epoch, leader=TERM.leader, sequence=0), briefing.team
-        self.book = GroundBook(authority, ground_needs(team, briefing.rates), team.voters, 0.0, floor.plan.building)
+        needs, building = ground_needs(team, briefing.rates), floor.plan.building
+        self.book = GroundBook(authority, needs, team.voters, 0.0, building)
+        self.part_books = {name: PartBook(TERM.leader, needs, 0.0, building) for name in needs if scene.is_split}
         self.tasks = [RobotTask(robot=one.name, goal=floor.anchor) for one in scene.robots]
         self.due: defaultdict[int, list[tuple[_Peer | None, Heard]]] = defaultdict(list)
         """Tick → the messages that arrive then, each with its receiver; None is the leader."""
@@ -135,11 +152,12 @@ class _Play:
     def cast(self, own: TrueRobot, origin: Point, first_rad: float, _now_s: float) -> Floats:
         return find_ranges(origin, first_rad, self.floor.scanned, self.discs(own), self.floor.plan.building)
 
-    def send(self, sender: str, body: AnyBody, *, to_leader: bool = False) -> None:
+    def send(self, sender: str, body: AnyBody, *, to_leader: bool = False, only: str | None = None) -> None:
         """Publish a message. Each receiver may miss it, and gets the messages of one sender in their order."""
         envelope = Envelope(sender=sender, incarnation=0, sequence=self.tick, sent_at_s=self.now_s, body=body)
         heard, is_troubled = Heard(Address("team", sender, kind_of(body)), envelope), self.now_s > CALM_S
-        for receiver in [peer for peer in self.peers if peer.robot.name != sender] + [None] * to_leader:
+        names = {only} if self.scene.is_split else {one.name for one in self.scene.robots} - {sender}
+        for receiver in [peer for peer in self.peers if peer.robot.name in names] + [None] * to_leader:
             if self.chance.random() >= self.scene.loss * is_troubled:
                 due = self.tick + 1 + int(self.chance.random() * self.scene.delay_s * is_troubled / TICK_S)
                 due = self.last_due[sender, receiver] = max(due, self.last_due[sender, receiver])
@@ -147,12 +165,19 @@ class _Play:
 
     def deliver(self, receiver: _Peer | None, heard: Heard) -> None:
         if receiver is None:
-            self.book.hear(heard.envelope.sender, 0, heard.envelope.body.ground, self.now_s)
+            book = self.part_books.get(heard.envelope.sender, self.book)
+            book.hear(heard.envelope.sender, 0, heard.envelope.body.ground, self.now_s)
         elif not (heard.address.kind == "grants" and is_within(receiver.robot.unled, self.now_s + LEASE_S / 4)):
             for body in receiver.mind.handle(heard, self.now_s):
                 self.send(receiver.robot.name, body)
 
     def lead(self) -> None:
+        for name, book in self.part_books.items():
+            holdings = book.grant([name], self.now_s)
+            authority = Authority(epoch=TERM.epoch, leader=TERM.leader, sequence=book.sequence)
+            self.send(TERM.leader, Grants(authority=authority, holdings=holdings), only=name)
+        if self.scene.is_split:
+            return
         grants = self.book.grant([task.robot for task in self.tasks], self.now_s)
         self.book.hear(TERM.leader, 0, GroundReport(heard=grants.authority), self.now_s)
         self.send(TERM.leader, grants)
@@ -208,7 +233,8 @@ class _Play:
         ends_s = min((from_s for from_s, until_s in robot.unled if now_s < until_s), default=math.inf)
         lease_s = max(min(ends_s - now_s, LEASE_S), 0.0)
         peer.mind.is_led, is_held = lease_s > 0.0, is_within(robot.held, now_s)
-        drive, state = peer.mind.seat.drive(woken, self.tasks if lease_s else (), lease_s, now_s, is_held=is_held)
+        tasks, part = self.tasks if lease_s else (), PartView(peer.mind.unheard, is_wary=self.scene.is_split)
+        drive, state = peer.mind.seat.drive(woken, tasks, lease_s, now_s, is_held=is_held, part=part)
         peer.body.tell(drive)
         self.send(robot.name, state, to_leader=True)
         self.said.update(_words_of(state))

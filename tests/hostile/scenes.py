@@ -31,6 +31,9 @@ WALKER_M: Final = 0.2
 STAGED: Final = 0.25
 """The share of the scenes that are staged."""
 
+FIRST_SPLIT: Final = 1_000_000
+"""From this seed on, the scenes are those of a split team."""
+
 RETREAT_S: Final = 0.5
 """A robot whose peers relay messages retreats after so long without a leader. Any other waits longer than a scene."""
 
@@ -91,6 +94,8 @@ class HostileScene:
     """The share of messages that get lost, and the longest delay of the others."""
     is_relayed: bool
     tag: Literal["helmet", "body"] | None
+    is_split: bool = False
+    """Whether no robot hears another, and each gets its ground from a book of its own."""
 
     @property
     def floor(self) -> Floor:
@@ -117,6 +122,8 @@ class HostileScene:
 def draw_scene(seed: int) -> HostileScene:
     """The scene of a seed. Most have one robot and last under four seconds, so that thousands are cheap."""
     chance = Random(f"{seed}/scene")
+    if seed >= FIRST_SPLIT:
+        return _draw_split_scene(seed, chance)
     if chance.random() < STAGED:
         staging = chance.choice(STAGINGS)(chance)
         floor_name, duration_s = staging.floor_name, staging.duration_s
@@ -131,6 +138,27 @@ def draw_scene(seed: int) -> HostileScene:
         delay_s=chance.choices((0.02, 0.2), (4, 1))[0],
         is_relayed=chance.random() < 0.5 and not any(one.silent for one in walkers),
         tag=chance.choice((None, None, None, "helmet", "body")) if is_ranged else None,
+    )  # fmt: skip
+
+
+def _draw_split_scene(seed: int, chance: Random) -> HostileScene:
+    """Two or three robots with scanners, each of which heads for another."""
+    floor, duration_s, robots = floor_named(name := chance.choice(FLOORS)), 6.0, []
+    for number in range(1, 1 + chance.choice((2, 2, 3))):
+        robot = _draw_robot(chance, number, duration_s, scanner=True, climbs=True)
+        start, apart_m = None, chance.choice((1.5, 3.0, 5.0))
+        while start is None or any(
+            touch(
+                start, one.start, robot.build.clear_radius_m + one.build.clear_radius_m + apart_m, floor.plan.building
+            )
+            for one in robots
+        ):
+            start, apart_m = floor.draw_place(chance, robot.build.clear_radius_m, climbs=True), 0.9 * apart_m + 0.01
+        robots.append(replace(robot, start=start, unled=(), insists_s=0.6 * duration_s))
+    robots = [replace(one, goal=robots[row - 1].start) for row, one in enumerate(robots)]
+    return HostileScene(
+        seed=seed, floor_name=name, robots=tuple(robots), walkers=(), duration_s=duration_s, control_hz=10.0, loss=0.0,
+        delay_s=0.02, is_relayed=True, tag=None, is_split=True,
     )  # fmt: skip
 
 

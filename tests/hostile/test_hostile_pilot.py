@@ -12,7 +12,7 @@ from planning.guard.limits import LIMITS
 from tests.hostile.judge import judge
 from tests.hostile.mutants import MUTANTS, mutated
 from tests.hostile.playing import play
-from tests.hostile.scenes import draw_scene
+from tests.hostile.scenes import FIRST_SPLIT, draw_scene
 from tests.hostile.tally import Tally
 
 NEAR_M = {"wall": 0.08, "drop": 0.15, "thing": 0.15, "teammate": 0.35, "person": 0.3, "passer-by": 0.3}
@@ -66,6 +66,15 @@ def test_hostile_pilots_drive_fast_and_get_close_and_break_no_promise():
 @pytest.mark.long
 def test_they_break_none_in_further_scenes():
     assert_kept_and_tried(range(1000, 1300))
+
+
+@pytest.mark.long
+def test_hostile_pilots_that_do_not_hear_each_other_give_way_as_to_passers_by():
+    tally = Tally()
+    for seed in range(FIRST_SPLIT, FIRST_SPLIT + 20):
+        tally.add(seed)
+    assert not tally.breaches and tally.excused.total() <= 1, str(tally)
+    assert tally.fast_share > 0.5 and tally.closest_m["teammate"] < NEAR_M["teammate"], str(tally)
 
 
 def test_there_is_a_mutant_for_each_limit_and_a_scene_for_each_mutant():
