@@ -68,6 +68,11 @@ UPPER = {"outer": [[0, 9.5], [14, 9.5], [14, 8.5], [16, 8.5], [16, 12], [0, 12]]
 
 WALKS = '[agent]\nstart = [4.5, 1.2]\nbehaviour = "script"\ngoals = [[7.0, 11.0]]\nannounces = false\nspeed_m_s = 1.0\n'
 AT_BASE = [[6.0, 1.2], [7.2, 1.8], [8.4, 1.2]]
+LOSES_POSE = """\
+[robots.robot2]
+driver = "tests.agents.hardware.bad_drivers:BadDriver"
+options = { what = "nothing", from_s = 2.0 }
+"""
 KILL, TWO = fault("kill", "robot1"), ((4.0, 11.3), (9.0, 10.5))
 CASES = {
     "dies": Case(KILL, 14.0),
@@ -95,6 +100,8 @@ CASES = {
         fault("kill", "relay", 22.0), 35.0, (), persons=f"{WALKS}heeds = true\n", chain=AT_BASE[:2], late_s=22.0
     ),
     "stuck": Case(fault("stuck", "escort", 2.0), 22.0, ((9.6, 1.8),), persons=WALKS, chain=AT_BASE, late_s=2.0),
+    "stuck_relay": Case(fault("stuck", "robot2", -3.0), 22.0, ((9.6, 1.8),), persons=WALKS, chain=AT_BASE),
+    "lost_pose": Case(LOSES_POSE, 22.0, ((9.6, 1.8),), "speed_m_s = 1.5\n", WALKS, chain=AT_BASE),
     "storeys": Case(
         fault("kill", "robot2"), 16.0, ((12.6, 11.4, "upper"), (9.4, 10.4, "upper")),
         f"{WHEELS}scanner = true\nclimbs = true\n", STANDS.replace("7.0, 11.0", '11.0, 11.0, "upper"'), None,

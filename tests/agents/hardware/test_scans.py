@@ -91,6 +91,7 @@ def test_a_drivers_scan_is_turned_into_the_frame_of_the_map():
         (Scan(Pose(1.0, 2.0, 0.0), 0.0, 0.1, [1.0], [(1.0, 2.0, 0.0)]), "no list of at most 100 poses"),
         (Scan(Pose(1.0, 2.0, 0.0), 0.0, 0.1, [1.0], [Pose(math.nan, 2.0, 0.0)]), "far from the robot"),
         (Scan(Pose(9.0, 2.0, 0.0), 0.0, 0.1, [1.0]), "far from the robot"),
+        (Scan(Pose(1.0, 2.0, 0.0), 0.0, 0.01, [0.0, math.nan] * 180 + [1.0]), "uncover the scanner"),
     ],
 )
 def test_a_scan_that_cannot_be_is_named(answer, says):

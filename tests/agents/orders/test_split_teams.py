@@ -15,7 +15,7 @@ from agents.orders.objections import MOST_AREA_ORDERS
 from planning.radio.radio_model import RadioModel
 from protocol.election.promises import add_instructions, encode_promise, read_instructions
 from protocol.messages import Authority, Instructed, Instruction, Term
-from protocol.orders.ledger import Ledger
+from protocol.orders.ledger import KEPT, Ledger
 from tests.agents.orders.split_team import ROBOTS, VOTERS, WALKS, SplitTeam
 
 CORRIDOR = (6.0, -1.0), (7.0, -1.0), (7.0, 4.0), (6.0, 4.0)
@@ -179,3 +179,12 @@ def test_orders_and_confirmations_pass_over_several_hops_and_then_cost_only_dige
     team.run(1.0).reports.clear()
     assert 0 < len(team.run(4.0).reports) <= 2 * len(VOTERS)
     assert not any(report.marks or report.entries for report in team.reports)
+
+
+def test_a_hold_from_a_clock_that_is_far_behind_stops_the_team_however_full_the_ledger_is():
+    team = SplitTeam(robots=ROBOTS[:1]).run(1.0)
+    for what in ("hold", "go_on") * (KEPT // 2):
+        team.order(what, for_s=0.25)
+    assert team.held() == []
+    team.order("hold", is_earlier_program=True, given_s=max(team.unix_s - 3600.0, 0.0))
+    assert team.held() == [*VOTERS[:2]]

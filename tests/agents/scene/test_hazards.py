@@ -8,12 +8,15 @@ import numpy as np
 import pytest
 import shapely
 
+from agents.mission import brief
+from agents.scene.ranged_hazards import RangedHazards
 from agents.scene.vicinity import Vicinity
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.latest_ranges import read_receding
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.walked_region import WalkedRegion
+from agents.tracking.track import ParticleTrack
 from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
 from launcher.scenario_file.preparation import prepare
@@ -21,7 +24,7 @@ from planning.environment import Environment
 from planning.paths.corner_paths import list_corners
 from tests.campaigns.manoeuvres import write_manoeuvre
 from tests.missions import hazard_finder, steered_body
-from tests.planning.guard.scenes import MISSION, permitted, scene_of
+from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
 from tests.small_building import HOUSE, house_floor
 
 OPEN = Environment([(-6, -6), (6, -6), (6, 6), (-6, 6)])
@@ -54,6 +57,7 @@ def test_a_robot_that_has_seen_the_person_leave_from_afar_does_not_creep_up_to_t
     estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
     room = Environment([(-1, -1), (6, -1), (6, 6), (4, 6), (4, 1), (-1, 1)])
     finder, behind = hazard_finder(mission, estimate), shapely.box(4.0, 1.0, 6.0, 6.0)
+    estimate.newest_s = 0.5
     estimate.where = lambda _: (SimpleNamespace(shape=behind, is_near=lambda _, at: at[0] > 2.0), 0.5)
     assert hazards_of(finder, room, (0.0, 0.0), mission, 0.5) == ()
     assert [one.top_m_s for one in hazards_of(finder, room, (2.5, 0.0), mission, 2.2)] == [0.0], "they stand there"
@@ -98,3 +102,31 @@ def test_a_robot_that_rushes_past_a_corner_minds_a_hidden_person_on_the_straight
     for place in (4.3, 1.25), (4.6, 1.0):
         left_m = (np.hypot(*(hazard.places - place).T) - hazard.touch_m).min()
         assert left_m == pytest.approx(math.dist(place, (4.3, 2.4)) - 0.43, abs=0.02)
+
+
+@pytest.mark.parametrize(
+    ("north_m_s", "lost_s", "has_scans", "least_m_s", "most_m_s"),
+    [
+        (0.0, 5.0, True, 0.1, 0.4),
+        (0.0, 5.0, False, 0.1, 0.4),
+        (1.3, 5.0, False, 0.6, 0.8),
+        (1.3, 5.0, True, 1.0, 1.5),
+        (0.0, 25.0, True, 0.6, 0.8),
+        (1.3, 25.0, True, 0.6, 0.8),
+    ],
+)
+def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_walks_on(
+    north_m_s, lost_s, has_scans, least_m_s, most_m_s
+):
+    room, told = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), brief(MISSION)
+    estimate = Mock(SharedEstimate, own_ranges=(), newest_s=0.0, own_range=lambda: None)
+    estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(4, 1, 6, 12), is_near=lambda *_: True), lost_s)
+    track = ParticleTrack(lost_s, np.tile((5.0, 4.0), (400, 1)), np.tile((0.0, north_m_s), (400, 1)))
+    robot, person = told.team.robots["robot1"], told.team.first_person
+    finder = RangedHazards(robot, person, told.ranging, estimate, None, track=lambda: track)
+    scans = SimpleNamespace(watch=SimpleNamespace(latest=SimpleNamespace(time_s=lost_s), movers=[]))
+    near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), (3.3, 0.42))
+    hazards = finder.find(near, BODY, lost_s, scans if has_scans else None).hazards
+    speeds_m_s = np.arange(0.1, 1.55, 0.1).tolist()
+    kept = (one for one in speeds_m_s if not permitted(scene_of(one, near.position, persons=hazards), one)[2])
+    assert least_m_s - 1e-9 <= max(kept) <= most_m_s + 1e-9

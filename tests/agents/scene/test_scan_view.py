@@ -1,6 +1,7 @@
 """What one robot makes of its scans: nobody is lost beside a teammate or the person, in a gap, or at a gate."""
 
 import math
+from dataclasses import replace
 from types import SimpleNamespace
 from unittest.mock import Mock
 
@@ -19,7 +20,7 @@ from planning.paths.corner_paths import list_corners
 from planning.plane import PITCH_M
 from planning.segments import NO_CAPSULES
 from tests.missions import hazard_finder
-from tests.planning.guard.scenes import BODY, MISSION
+from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
 
 ROOM = Environment([(-4, -4), (4, -4), (4, 4), (-4, 4)])
 WALLS = np.column_stack([ROOM.walls.reshape(-1, 4), np.zeros(4)])
@@ -76,3 +77,21 @@ def test_hits_and_passers_by_follow_a_robot_across_a_gate(view):
     view.follow_into((PITCH_M, 0.0))
     assert len(hits) and view.read(WALLS, BODY).hits == pytest.approx(hits + PITCH_M * np.array([1, 0, 1, 0, 0]))
     assert (*mover.centre, *mover.velocity) == pytest.approx((x + PITCH_M, y, *velocity))
+
+
+@pytest.mark.parametrize(("top_m_s", "brake_m_s2"), [(1.5, 3.0), (2.0, 1.0), (1.5, 0.7)])
+def test_a_robot_is_slowed_while_it_can_still_stop_for_a_passer_by_however_slowly_it_brakes(view, top_m_s, brake_m_s2):
+    body = replace(BODY, late_s=0.3, dynamics=BODY.dynamics._replace(top_m_s=top_m_s, brake_m_s2=brake_m_s2))
+    stands_s = body.late_s + top_m_s / brake_m_s2
+    needed_m = top_m_s * (body.late_s + 0.5 * top_m_s / brake_m_s2) + 1.5 * stands_s + body.radius_m + 0.2
+    hall, angles_rad = Environment([(-9, -9), (12, -9), (12, 9), (-9, 9)]), np.radians(np.arange(-180, 180))
+    for step in range(60):
+        now_s, apart_m, hits = 0.1 * step, 10.0 - 0.15 * step, view.read(NO_CAPSULES, body).hits
+        scan = Scanned(
+            (0.0, 0.0), angles_rad, cast_rays((0.0, 0.0), -math.pi, 360, 20.0, hall.walls, [(apart_m, 0, 0.2)])
+        )
+        mapped = np.abs(scan.hits[:, 1]) > 0.3
+        view.see(scan, now_s, mapped=mapped, known=np.zeros_like(mapped), walls=NO_CAPSULES, team=ALONE)
+        if permitted(scene_of(top_m_s, body=body, scan=view.scene(hits, (), now_s)), top_m_s)[2] == "scan":
+            break
+    assert needed_m < apart_m < needed_m + 2.0

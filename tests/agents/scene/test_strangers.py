@@ -174,3 +174,12 @@ def test_a_wary_robot_expects_something_right_where_its_scanner_does_not_look():
     ((x, y),) = hazard.places
     assert -hazard.touch_m[0] < x < 0.0 and abs(y) < 0.01 and hazard.creep_m_s == 0.0
     assert not robot.guard(is_wary=False).passers_by
+
+
+def test_a_teammate_that_an_operator_has_freed_leaves_no_obstacle_and_is_reported_gone():
+    robot = Observer()
+    robot.scan((3.0, 0.0, RADIUS_M))
+    assert len(robot.strangers.ground)
+    robot.strangers.look({"robot2"}, "base", robot.now_s, freed=["robot2"])
+    assert not len(robot.strangers.ground)
+    assert [one.position for one in robot.strangers.sightings] == [None]

@@ -4,17 +4,33 @@ from types import SimpleNamespace
 
 import numpy as np
 
-from agents.steering.terms import near_blind_corner
-from planning.steering.rollouts import STEPS
-from tests.planning.guard.scenes import hazard_at, scene_of
+from agents.steering.snapshot import PersonForecast
+from agents.steering.terms import in_doorway, near_blind_corner, near_passer_by
+from planning.environment import Environment
+from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S, STEPS
+from planning.world.doorways import find_doors
+from tests.campaigns.healing import DOOR
+from tests.planning.guard.scenes import BODY, hazard_at, scene_of
+
+TIMES_S = STEP_S * np.arange(STEPS)
 
 
-def passing(aside_m, hazard):
-    """The costs of rollouts along the x axis, so far beside a hazard at the origin."""
+def rollouts_along_x(aside_m, **snapshot):
     tracks = np.zeros((len(aside_m), STEPS + 1, 5))
     tracks[:, :, 0], tracks[:, :, 1] = np.linspace(-1.0, 1.0, STEPS + 1), np.array(aside_m)[:, None]
-    snapshot = SimpleNamespace(floor=SimpleNamespace(corners=np.zeros((1, 3, 2))), scene=scene_of(persons=[hazard]))
-    return near_blind_corner(SimpleNamespace(snapshot=snapshot, tracks=tracks))
+    return SimpleNamespace(snapshot=SimpleNamespace(**snapshot), tracks=tracks, body=BODY)
+
+
+def walking(start, velocity):
+    """The forecast of somebody who walks straight on."""
+    moments, steps = (start + np.outer(times_s, velocity) for times_s in (MOMENT_S * np.arange(MOMENTS), TIMES_S))
+    return PersonForecast(moments[None], np.hstack([steps, np.zeros((STEPS, 6))]), 0.2)
+
+
+def passing(aside_m, hazard, **forecasts):
+    """The costs of rollouts along the x axis, so far beside a hazard at the origin."""
+    floor, scene = SimpleNamespace(corners=np.zeros((1, 3, 2))), scene_of(persons=[hazard])
+    return near_blind_corner(rollouts_along_x(aside_m, floor=floor, scene=scene, forecasts=forecasts))
 
 
 def test_a_robot_gives_a_wide_berth_to_a_corner_that_a_lost_person_may_come_round():
@@ -28,3 +44,32 @@ def test_an_escort_may_cut_the_corner_round_which_the_person_has_just_left():
 
 def test_the_outline_of_a_set_is_no_corner_and_bars_no_way():
     assert not passing([0.4], hazard_at(0.0, 0.1, creep_m_s=0.8)).any()
+
+
+def test_the_berth_is_narrow_behind_a_person_who_walks_on():
+    hazard = hazard_at(0.0, 0.0, creep_m_s=0.8)
+    assert passing([0.7], hazard, agent=walking((0.0, -3.0), (0.0, 0.0))) > 0.0
+    assert passing([0.7], hazard, agent=walking((0.0, -3.0), (0.0, -1.3))) == 0.0
+
+
+def test_a_corner_behind_which_the_person_is_still_far_neither_costs_nor_draws():
+    assert not passing([0.4, 2.0], hazard_at(0.0, 0.0, creep_m_s=0.8, touch_m=np.array([-5.0]))).any()
+
+
+def test_a_robot_keeps_out_of_the_lane_of_a_passer_by():
+    meets, passes = near_passer_by(rollouts_along_x([0.0, 1.0], passers_by=[walking((2.0, 0.0), (-1.0, 0.0))]))
+    assert meets > passes == 0.0
+
+
+def test_a_robot_stays_out_of_a_door_at_which_the_person_stands_but_follows_them_through():
+    floor = SimpleNamespace(doors=find_doors(Environment(DOOR["outer"], DOOR["holes"])))
+
+    def costs(velocity):
+        person = {"agent": walking((1.25, 7.0), velocity)}
+        rollouts = rollouts_along_x([0.0, 0.0], floor=floor, forecasts=person, position=(1.25, 5.5))
+        rollouts.tracks[:, :, :2] = np.array([(1.25, 5.6), (2.2, 4.6)])[:, None]
+        return in_doorway(rollouts)
+
+    in_lane, aside = costs((0.0, 0.0))
+    assert in_lane > aside == 0.0
+    assert costs((0.0, 1.3)) is None

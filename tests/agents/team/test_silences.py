@@ -167,3 +167,20 @@ def test_an_unheard_escort_stays_with_its_person_for_a_while_if_it_can_drive(sca
 def test_where_every_peer_hears_every_other_a_silent_robot_is_missed_at_once():
     assert not Listener(state(NORTH)).stand(WEST, 1.0).missed_from
     assert Listener(state(NORTH), radio=RadioModel()).stand(WEST, 1.0).missed_from == (NORTH,)
+
+
+def test_members_that_repeat_different_sightings_make_no_news_and_the_latest_change_counts():
+    silences, news = Listener(state(CORNER)).silences, []
+    seen = {"base": CORNER, "robot3": (18.5, 2.2)}
+    for step in range(12):
+        seen |= {"robot3": None} if step == 6 else {}
+        for member, position in seen.items():
+            silences.note_sightings([Sighting(robot="robot2", position=position)], 1.0, member)
+            news += [silences.news(1.0)] * (silences.news(1.0) not in news[-1:])
+    assert [one.position for each in news for _, _, one in each if one] == [CORNER, (18.5, 2.2), None]
+
+
+def test_a_robot_that_an_operator_has_freed_is_accounted_for():
+    silences = Listener(state(CORNER)).silences
+    assert CORNER in silences.unaccounted(1.0)
+    assert CORNER not in silences.unaccounted(1.0, ["robot2"]) and silences.absent(1.0, ["robot2"]) == ["robot3"]

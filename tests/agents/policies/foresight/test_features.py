@@ -19,7 +19,9 @@ from launcher.scenario_file.fault_timetable import Partition, Timetable
 from launcher.simulation import SimulatedTeam, simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from planning.world.doorways import is_in_door
 from tests.agents.policies.foresight.test_foresight import BASE, BENDS, GOAL, MISSION, casting
+from tests.campaigns.healing import DOOR
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
@@ -125,3 +127,32 @@ def test_every_voter_follows_the_person_so_a_new_leader_has_a_track_at_its_first
         assert len(track.footprints) >= 3
         assert math.dist(np.median(track.places, axis=0), team.peers["agent"].place) < 0.6
         assert np.mean(track.velocities[:, 0]) > 0.3, "the person walks east"
+
+
+def test_the_track_stays_with_a_standing_person_when_the_only_robot_that_sees_them_dies():
+    person, stays = (8.5, 8.5), Scripted(goals=((8.5, 8.5),))
+    mission = make_mission(BASE, person, [(8.5, 1.5)], behaviour=stays, announces=False, robot_speed_m_s=0.01)
+    team = SimulatedTeam(mission, Casting(mission, BENDS), lambda *_: None)
+    team.time.run_until(4.0)
+    team.peers["robot1"].kill(noticed_after_s=3.0)
+    team.time.run_until(6.5)
+    places = team.peers["base"].part(RangedTracker).target(6.5).track.places
+    assert BENDS.line_of_sight(np.array([8.5, 1.5]), places).mean() > 0.5
+
+
+def test_a_spare_waits_by_the_relay_and_no_robot_is_posted_in_a_door():
+    floor, robots = Environment(DOOR["outer"], DOOR["holes"]), [(1.2, 1.2), (1.25, 6.0), (12.0, 1.2)]
+    mission = make_mission((7.0, 1.2), (1.2, 11.0), robots)
+    planner, places, previous = (
+        Casting(mission, floor),
+        dict(zip(("robot1", "robot2", "robot3"), robots, strict=True)),
+        None,
+    )
+    for step in range(8):
+        onset = Onset(0, 0, 0, {"base": (7.0, 1.2), **places})
+        request = make_request(planner, onset, [(1.2, 11.0)], previous=previous, time_s=2.0 * step)
+        previous = planner.team_planner().plan(request).plan
+        places = {one.robot: one.position for one in previous.placements}
+    assert not any(is_in_door(floor, one) for one in places.values())
+    (relay,) = previous.relays
+    assert sorted(math.dist(relay.position, one) for one in places.values())[1] < 2.5
