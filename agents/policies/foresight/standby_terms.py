@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 import numpy as np
 
 from agents.policies.foresight.constants import FORESIGHT_COSTS
@@ -12,6 +14,9 @@ from planning.arrays import Bools, Floats
 from planning.segments import find_clear
 from planning.world.doorways import find_doors
 
+BESIDE_M: Final = 1.5
+"""A spare that is so near to a relay can take its place at once."""
+
 
 class Standby(CostTerm):
     """For a spare: how long the worst gap would last, if one relay of the standing chain died after the move."""
@@ -21,7 +26,9 @@ class Standby(CostTerm):
 
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
-        spares = [scene.moves[row] for row in scene.rows if row not in scene.team.relays and row not in scene.homeward]
+        away_m = np.hypot(*(scene.team.positions - scene.soon.middle).T)
+        escort = min(scene.rows, key=away_m.item, default=None)
+        spares = [scene.moves[row] for row in scene.rows if row not in (escort, *scene.team.relays, *scene.homeward)]
         bridges = _find_bridges(scene) if spares else []
         self._needs_s = {
             spare.row: np.sqrt(np.column_stack([spare.efforts_s2[:, stops].min(axis=1) for stops in bridges]))
@@ -56,13 +63,15 @@ class InDoor(CostTerm):
 
 def _find_bridges(scene: MoveScene) -> list[Bools]:
     """For each relay that the standing chain cannot do without, the stops (n,) that join its neighbours."""
-    linked, chain = scene.network.linked, scene.standing_chain.tolist()
+    linked, positions, chain = scene.network.linked, scene.network.stops.positions, scene.standing_chain.tolist()
     sides = [*(linked[stop] for stop in chain), scene.network.reaching(scene.soon.middle[None])[:, 0]]
     bridges = []
     for place, stop in enumerate(chain[1:], 1):
         stops = sides[place - 1] & sides[place + 1]
         stops[stop] = False
-        stops[stop] = not stops.any()  # where no other stop serves, as before a door, a spare waits by the relay
-        if not sides[place + 1][chain[place - 1]]:
+        if not stops.any():  # as before a door; a spare then waits by the relay
+            stops = linked[stop] & (np.hypot(*(positions - positions[stop]).T) < BESIDE_M)
+            stops[stop] = False
+        if stops.any() and not sides[place + 1][chain[place - 1]]:
             bridges.append(stops)
     return bridges

@@ -26,6 +26,7 @@ from tests.missions import make_mission
 from tests.plan_requests import make_request
 
 TUNNEL = Environment([(0, 0), (60, 0), (60, 3), (0, 3)])
+RING, TERMS = Environment(DOOR["outer"], DOOR["holes"]), cost_terms.COST_TERMS
 
 EVERYTHING = {
     "weights": "radio",
@@ -140,19 +141,24 @@ def test_the_track_stays_with_a_standing_person_when_the_only_robot_that_sees_th
     assert BENDS.line_of_sight(np.array([8.5, 1.5]), places).mean() > 0.5
 
 
-def test_a_spare_waits_by_the_relay_and_no_robot_is_posted_in_a_door():
-    floor, robots = Environment(DOOR["outer"], DOOR["holes"]), [(1.2, 1.2), (1.25, 6.0), (12.0, 1.2)]
-    mission = make_mission((7.0, 1.2), (1.2, 11.0), robots)
-    planner, places, previous = (
-        Casting(mission, floor),
-        dict(zip(("robot1", "robot2", "robot3"), robots, strict=True)),
-        None,
-    )
-    for step in range(8):
+def settle(monkeypatch, robots, without=None):
+    """Where some robots end on a ring with a door, for a person who stands behind that door."""
+    monkeypatch.setattr(cost_terms, "COST_TERMS", tuple(one for one in TERMS if one.name != without))
+    team = Casting(make_mission((7.0, 1.2), (1.2, 11.0), robots), RING)
+    places, plan = {f"robot{number}": one for number, one in enumerate(robots, 1)}, None
+    for step in range(6):
         onset = Onset(0, 0, 0, {"base": (7.0, 1.2), **places})
-        request = make_request(planner, onset, [(1.2, 11.0)], previous=previous, time_s=2.0 * step)
-        previous = planner.team_planner().plan(request).plan
-        places = {one.robot: one.position for one in previous.placements}
-    assert not any(is_in_door(floor, one) for one in places.values())
-    (relay,) = previous.relays
-    assert sorted(math.dist(relay.position, one) for one in places.values())[1] < 2.5
+        plan = team.team_planner().plan(make_request(team, onset, [(1.2, 11.0)], previous=plan, time_s=2.0 * step)).plan
+        places = {one.robot: one.position for one in plan.placements}
+    return [*places.values()]
+
+
+def test_a_spare_that_the_person_does_not_need_waits_nearer_to_the_relay(monkeypatch):
+    robots = [(1.2, 1.2), (1.2, 9.5), (12.0, 1.2)]
+    ready, idle = (math.dist(*settle(monkeypatch, robots, without)[::2]) for without in (None, "standby"))
+    assert ready < idle - 2.0
+
+
+def test_a_robot_does_not_stay_in_a_door(monkeypatch):
+    robots = [(1.2, 1.2), (1.2, 9.5), (1.25, 6.0)]
+    assert not any(is_in_door(RING, one) for one in settle(monkeypatch, robots))
