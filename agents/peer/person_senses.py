@@ -119,7 +119,9 @@ class PersonSenses:
                 ranging, radio, self._name, lambda: self._tables().hidden[person.name], source,
                 self._reports.heard_at, is_led,
             )  # fmt: skip
-            hazards = RangedHazards(robot, person, ranging, source, silent, self.height, lambda: self.tracker.track)
+            tracker = self.tracker
+            assert isinstance(tracker, RangedTracker)
+            hazards = RangedHazards(robot, person, ranging, source, silent, self.height, lambda: tracker.track)
         return WatchedPerson(PersonLookout(robot, person, ranging, self.tracker), hazards, is_near)
 
     @property

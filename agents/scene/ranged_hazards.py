@@ -50,7 +50,6 @@ from agents.sensing.height import HeightWatch
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.walked_region import WalkedRegion
-from agents.tracking.track import ParticleTrack
 from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
@@ -93,6 +92,22 @@ class PersonRadio(Protocol):
         """Whether the radio fell silent in sight of the team, so that silence proves nothing."""
 
 
+class Particles(Protocol):
+    """A person's track."""
+
+    @property
+    def time_s(self) -> float:
+        """Its mission time."""
+
+    @property
+    def places(self) -> Floats:
+        """(n, 2): equally likely positions, metres in the map frame. A single one is only the middle of the set."""
+
+    @property
+    def velocities(self) -> Floats:
+        """(n, 2), m/s."""
+
+
 class _Case(NamedTuple):
     """The feasible set, as one robot meets it in one control period."""
 
@@ -128,7 +143,7 @@ class RangedHazards(HazardFinder):
         estimate: SharedEstimate,
         radio: PersonRadio | None,
         height: HeightWatch | None = None,
-        track: Callable[[], ParticleTrack | None] = lambda: None,
+        track: Callable[[], Particles | None] = lambda: None,
     ) -> None:
         super().__init__(robot, person, ranging)
         self._track = track
