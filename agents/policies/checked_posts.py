@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import reprlib
 from collections.abc import Iterable, Mapping
-from itertools import chain, pairwise
+from itertools import chain, islice, pairwise, takewhile
 
 import numpy as np
 
@@ -44,6 +44,10 @@ class _Check:
         site = self._site
         relays = {name: self._checked(name, place, situation) for name, place in posts.relays.items()}
         row = [site.base, *relays.values()]
+        if posts.relays == situation.relays:  # the last chain, which a death or a shut door may have broken
+            whole = [*takewhile(lambda pair: site.joins(*pair), pairwise(row))]
+            relays, row = dict(islice(relays.items(), len(whole))), row[: 1 + len(whole)]
+            posts = Posts(relays, posts.spares)
         for (before, place), name in zip(pairwise(row), relays, strict=True):
             if not site.joins(before, place):
                 lacks = "out of reach of" if site.environment.line_of_sight(before, place) else "out of sight of"
