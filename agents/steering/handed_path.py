@@ -58,7 +58,8 @@ class HandedPath:
         """(m, 2): what is left of the path, from its point that is nearest to the body."""
         self._shared: Floats = self.rest
         """The first part of that, with which each new path begins."""
-        self._handed_s = -math.inf
+        self._handed_s = self._told_s = -math.inf
+        """When the driver has last got a new path, and any path."""
         self._heading_rad = self._fastest_m_s = 0.0
 
     def follow(self, scene: Scene, heading_rad: float | None) -> BodyState:
@@ -116,9 +117,10 @@ class HandedPath:
 
     def hand(self, path: Floats, now_s: float) -> None:
         """Note that the driver gets a path (m, 2), which may be the rest of the one that it has."""
-        if distance(path[-1:], self.rest[-1:]) or len(path) != len(self.rest):
+        has_stood = now_s > self._told_s + 1.5 * self._body.period_s  # the driver has then dropped its path
+        if has_stood or distance(path[-1:], self.rest[-1:]) or len(path) != len(self.rest):
             self._handed_s = now_s
-        self.rest = path
+        self.rest, self._told_s = path, now_s
 
 
 def sampled(path: Floats) -> Floats:

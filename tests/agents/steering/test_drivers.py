@@ -63,19 +63,20 @@ def run(folder, monkeypatch, keys):
 )
 def test_a_driver_gets_paths_on_held_ground_and_keeps_them_for_a_while(tmp_path, monkeypatch, keys):
     for commands in run(tmp_path, monkeypatch, keys):
-        node, ticks = FakeNode(), 0
+        node, ticks, starts, stands = FakeNode(), 0, 0, True
         nav2 = WayCommands(node, "/way", "map")
         for _, command, state in commands:
             if not command.way:
                 nav2.stand()
+                stands = True
                 continue
             holds = [shapely.MultiPoint([one[:2], one[2:4]]).convex_hull.buffer(one[4]) for one in state.ground.holds]
             assert shapely.union_all(holds).covers(shapely.LineString([state.position, *command.way]).buffer(0.17))
             assert shapely.union_all(holds).covers(shapely.MultiPoint(command.way).buffer(0.26))
             nav2.tick(Pose(*state.position), (state.position, *command.way), float(np.hypot(*command.velocity)))
-            ticks += 1
+            ticks, starts, stands = ticks + 1, starts + stands, False
         goals = {id(path) for _, _, path in node.published if path.poses}
-        assert len(goals) <= 1 + ticks / 4
+        assert len(goals) <= starts + (ticks - starts) / 4, "one goal to set off, and then at most one in four periods"
 
 
 @pytest.mark.long
