@@ -27,7 +27,8 @@ class Standby(CostTerm):
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
         away_m = np.hypot(*(scene.team.positions - scene.soon.middle).T)
-        escort = min(scene.rows, key=away_m.item, default=None)
+        needs_escort = len(scene.target.announced_path) != 1  # not one who announces that they stand
+        escort = min(scene.rows, key=away_m.item, default=None) if needs_escort else None
         spares = [scene.moves[row] for row in scene.rows if row not in (escort, *scene.team.relays, *scene.homeward)]
         bridges = _find_bridges(scene) if spares else []
         self._needs_s = {

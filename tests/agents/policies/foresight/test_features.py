@@ -148,7 +148,11 @@ def settle(monkeypatch, robots, without=None):
     places, plan = {f"robot{number}": one for number, one in enumerate(robots, 1)}, None
     for step in range(6):
         onset = Onset(0, 0, 0, {"base": (7.0, 1.2), **places})
-        plan = team.team_planner().plan(make_request(team, onset, [(1.2, 11.0)], previous=plan, time_s=2.0 * step)).plan
+        plan = (
+            team.team_planner()
+            .plan(make_request(team, onset, [(1.2, 11.0), (1.2, 11.2)], previous=plan, time_s=2.0 * step))
+            .plan
+        )
         places = {one.robot: one.position for one in plan.placements}
     return [*places.values()]
 
