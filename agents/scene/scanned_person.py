@@ -84,6 +84,7 @@ class ScannedPerson:
         seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, self._top_m_s)
         if mover.stands:
             return (seen,)
+        seen = seen._replace(overtakes=_passes(mover, position, scans.touch_m() + DEPTH_M))
         # Somebody who walks round the robot is no longer behind it, where the scan has them.
         heading = mover.centre + np.outer(age_s + AHEAD_S, mover.velocity)
         touch_m = np.full(len(heading), scans.touch_m() + 2.0 * DEPTH_M)
@@ -112,3 +113,10 @@ class ScannedPerson:
         slack_m = SLACK_M + self._person.speed_m_s * (abs(own.time_s - mover.seen_s) + 0.5 * FRESH_S)
         least_m, most_m = read_least(own, self._estimate.radios), own.range_m + float(np.max(own.bound_m))
         return least_m - slack_m <= math.dist(mover.centre, own.anchor) <= most_m + slack_m
+
+
+def _passes(mover: Mover, position: Point, apart_m: float) -> bool:
+    """Whether somebody who walks on straight will pass a robot. One who walks at it must find it free to retreat."""
+    (x, y), (u, v) = mover.centre, mover.velocity
+    dx, dy = position[0] - x, position[1] - y
+    return dx * u + dy * v > 0.0 and abs(dx * v - dy * u) > apart_m * math.hypot(u, v)

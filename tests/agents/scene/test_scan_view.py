@@ -12,6 +12,7 @@ from agents.hardware.scanned import Scanned
 from agents.mission import brief
 from agents.scene.passers_by import TeamBodies
 from agents.scene.scan_view import ScanView
+from agents.scene.scanned_person import ScannedPerson
 from agents.scene.vicinity import Vicinity
 from agents.sensing.announced_place import AnnouncedPlace
 from planning.environment import Environment
@@ -95,3 +96,12 @@ def test_a_robot_is_slowed_while_it_can_still_stop_for_a_passer_by_however_slowl
         if permitted(scene_of(top_m_s, body=body, scan=view.scene(hits, (), now_s)), top_m_s)[2] == "scan":
             break
     assert needed_m < apart_m < needed_m + 2.0
+
+
+@pytest.mark.parametrize(("aside_m", "retreats"), [(0.0, True), (0.55, False)])
+def test_a_robot_retreats_from_a_person_who_walks_at_it_and_stands_for_one_who_overtakes_it(view, aside_m, retreats):
+    for step in range(6):
+        show(view, 0.2 * step, [(1.75 - 0.2 * step, aside_m, 0.2)])
+    (mover,), person = view.watch.movers, replace(brief(MISSION).team.first_person, speed_m_s=1.3)
+    seen, _ = ScannedPerson(person, None, has_tag=False).hazards_of(mover, view, (0.0, 0.0), 1.0)
+    assert (permitted(scene_of(-0.6, persons=[seen]), -0.6)[0] == -0.6) == retreats
