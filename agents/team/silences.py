@@ -183,8 +183,9 @@ class Silences:
             due_s = one.linked_s + self.silent_s
             witnesses = [self._position] * (now_s >= due_s) + [each.position for each in heard if each.heard_s >= due_s]
             place = _joins(links, witnesses, post)
-            if place is not None and all(math.dist(place, before) > APART_M for before in one.missed_from):
-                one.missed_from = [*one.missed_from[1 - MOST_PLACES :], place]
+            near = [] if place is None else [at for at in one.missed_from if math.dist(place, at) <= APART_M]
+            if place is not None and _joins(links, near, post) is None:  # a revision may have hidden those
+                one.missed_from = [*(at for at in one.missed_from if at not in near), place][-MOST_PLACES:]
 
 
 def _is_news(sighting: Sighting, before: Sighting | None) -> bool:

@@ -184,3 +184,11 @@ def test_a_robot_that_an_operator_has_freed_is_accounted_for():
     silences = Listener(state(CORNER)).silences
     assert CORNER in silences.unaccounted(1.0)
     assert CORNER not in silences.unaccounted(1.0, ["robot2"]) and silences.absent(1.0, ["robot2"]) == ["robot3"]
+
+
+def test_a_place_that_a_new_map_hides_does_not_keep_a_robot_from_being_missed_right_beside_it():
+    listener = Listener(state(CORNER))
+    assert listener.stand((10.0, 1.5), 2.0).missed_from == ((10.0, 1.5),)
+    listener.links = LinkModel(Environment(FLOOR.outer, [[(10.2, 1.3), (10.2, 1.7), (10.4, 1.7), (10.4, 1.3)]]))
+    assert listener.robot2.missed_from == ()
+    assert listener.stand((10.0, 2.2), 4.0).missed_from == ((10.0, 2.2),)

@@ -143,8 +143,8 @@ def test_the_demo_finds_the_agent_follows_it_loses_a_relay_and_its_leader_and_ho
     assert figures.agent_distance_m > 45.0 and ready.scenario.agent.speed_m_s == 1.3
     (takeover,) = figures.takeovers
     assert takeover.after not in (None, takeover.before)
-    elected = next(term for term in figures.reigns if term.peer == takeover.after)
-    assert kill.at_s < elected.from_s < kill.at_s + kill.for_s, "a robot leads while the base station is still down"
+    elected = next(term for term in figures.reigns if term.peer == takeover.after and term.until_s > kill.at_s)
+    assert kill.at_s < elected.from_s < kill.at_s + kill.for_s, "another leads while the killed one is still down"
     (gap,) = (one for one in figures.chain_breaks if abs(one.at_s - death.at_s) < 1.0)
     assert gap.closed_by and gap.response.missed == figures.role_faults[0].robot and 1.0 < gap.lasted_s < 12.0
     assert all(one.lasted_s < 3.0 and one.at_s + one.lasted_s < 74.0 for one in figures.chain_breaks if one is not gap)
