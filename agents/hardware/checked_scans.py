@@ -60,7 +60,7 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
     ranges_m = np.select([ranges_m > FARTHEST_M, ranges_m > 0.0], [np.inf, ranges_m], np.nan)
     if np.isnan(ranges_m).mean() > MOST_FAILED:
         return Wrong(
-            "laser_scan() returned a scan whose rays have all failed: uncover the scanner, "
+            "laser_scan() returned a scan in which nearly all rays have failed: uncover the scanner, "
             "and give an infinite range where nothing is within reach"
         )
     return _swept(places, np.asarray(first_rad + step_rad * np.arange(len(ranges_m)), dtype=np.float64), ranges_m)

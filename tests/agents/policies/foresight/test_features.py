@@ -2,6 +2,7 @@
 
 import math
 from itertools import pairwise
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -11,6 +12,7 @@ from agents.mission import Scripted, brief
 from agents.peer.composition import Casting
 from agents.policies.foresight import cost_terms
 from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.standby_terms import InDoor
 from agents.policies.loading import DEFAULT, policy_of
 from agents.thesis.stages.movement_authority import Onset
 from agents.tracking.tracker import RangedTracker
@@ -19,7 +21,6 @@ from launcher.scenario_file.fault_timetable import Partition, Timetable
 from launcher.simulation import SimulatedTeam, simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
-from planning.world.doorways import is_in_door
 from tests.agents.policies.foresight.test_foresight import BASE, BENDS, GOAL, MISSION, casting
 from tests.campaigns.healing import DOOR
 from tests.missions import make_mission
@@ -163,6 +164,8 @@ def test_a_spare_that_the_person_does_not_need_waits_nearer_to_the_relay(monkeyp
     assert ready < idle - 2.0
 
 
-def test_a_robot_does_not_stay_in_a_door(monkeypatch):
-    robots = [(1.2, 1.2), (1.2, 9.5), (1.25, 6.0)]
-    assert not any(is_in_door(RING, one) for one in settle(monkeypatch, robots))
+def test_a_goal_in_a_door_costs_more_than_one_before_or_behind_it():
+    network = SimpleNamespace(target_links=SimpleNamespace(sight=RING))
+    term = InDoor(SimpleNamespace(network=network, model=SimpleNamespace(apart_m=0.5)))
+    before, inside, behind = term.cost(SimpleNamespace(goals=np.array([(1.25, 4.5), (1.25, 6.0), (1.25, 7.5)])))
+    assert InDoor in TERMS and inside > before == behind == 0.0
