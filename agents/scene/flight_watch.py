@@ -32,7 +32,7 @@ def may_be_ranged_on(
     position: Point,
     own_m: Sequence[float] | None,
     *,
-    needs_sight: bool,
+    passes_walls: bool,
 ) -> bool:
     """Whether a person who is only ranged may be on the flight behind a gate.
 
@@ -43,7 +43,7 @@ def may_be_ranged_on(
         heights_m: the lowest and the highest elevation that the barometers allow.
         position: of the robot.
         own_m: the least distance that each of the robot's latest ranges allows; None if its silence proves nothing.
-        needs_sight: whether the radios end at walls.
+        passes_walls: whether the radios are known to answer through walls, and so from behind a turn of the flight.
     """
     flight, steps = building.flight_of(gate.flight), building.steps_of(gate.flight)
     assert flight is not None
@@ -62,7 +62,7 @@ def may_be_ranged_on(
         return (
             abs(gate.measure(position, building.layer_of(position))[1]) > 0.5 * gate.width_m or nearest_m <= farthest_m
         )
-    return needs_sight or nearest_m <= farthest_m + WALLS_M
+    return not passes_walls or nearest_m <= farthest_m + WALLS_M
 
 
 def may_have_walked_onto(building: Building, gate: Gate, said: Point, age_s: float, speed_m_s: float) -> bool:

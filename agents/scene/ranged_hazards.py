@@ -148,7 +148,8 @@ class RangedHazards(HazardFinder):
         super().__init__(robot, person, ranging)
         self._track = track
         self._estimate, self._radio, self._height, self._has_radio = estimate, radio, height, robot.ranges
-        self._has_tag, self._needs_sight = ranging.tag is not None, ranging.needs_sight
+        self._has_tag = ranging.tag is not None
+        self._passes_walls = ranging.through_walls or self._has_tag
         self._is_asked = ranging.radios_at_once is None
         """Whether the tag ranges this robot whenever it ranges others."""
         self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
@@ -194,7 +195,7 @@ class RangedHazards(HazardFinder):
         known = self._estimate.where(now_s)
         heights_m = (-math.inf, math.inf) if self._height is None else self._height.trusted_bounds_m(now_s)
         region, own_m = None if known is None else known[0].shape, self._read_own_m(position, now_s)
-        return may_be_ranged_on(building, gate, region, heights_m, position, own_m, needs_sight=self._needs_sight)
+        return may_be_ranged_on(building, gate, region, heights_m, position, own_m, passes_walls=self._passes_walls)
 
     def _of_sight(self, case: _Case) -> tuple[Hazard, ...]:
         """The hazards of a person whose ranges have a bound on both sides."""

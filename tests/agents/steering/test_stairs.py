@@ -2,12 +2,17 @@
 
 from dataclasses import replace
 from functools import partial
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
 import shapely
 
+from agents.briefing import Ranging
+from agents.mission import brief
 from agents.scene.flight_watch import may_be_ranged_on, may_have_walked_onto
+from agents.scene.ranged_hazards import RangedHazards
+from agents.sensing.shared_estimate import SharedEstimate
 from agents.situation.advice.stairs_advice import advise_at_stairs
 from agents.steering.ground_accounts import GroundNeed
 from agents.steering.ground_book import GroundBook
@@ -19,6 +24,7 @@ from planning.paths.geodesic import GeodesicMap
 from planning.unfolding import into_layer_of
 from protocol.election.roster import Roster
 from protocol.messages import Authority, GroundReport
+from tests.agents.scene.test_hazards import MISSION
 from tests.agents.steering.ground_model import overlap_m
 from tests.planning.buildings.test_unfolding import STOREYS, STRAIGHT
 from tests.small_building import HOUSE, house_floor
@@ -107,16 +113,26 @@ ANY_HEIGHT, ON_STEPS = (-np.inf, np.inf), shapely.Point(HOUSE.place((8.0, 3.5), 
     ],
 )
 def test_when_a_ranged_person_bars_a_straight_flight(region, heights_m, position, own_m, is_barred):
-    assert may_be_ranged_on(HOUSE, HOUSE.gates[0], region, heights_m, position, own_m, needs_sight=False) == is_barred
+    assert may_be_ranged_on(HOUSE, HOUSE.gates[0], region, heights_m, position, own_m, passes_walls=True) == is_barred
 
 
 def test_silence_frees_a_flight_that_turns_only_for_radios_that_pass_walls():
     turning = replace(HOUSE, flights=(Flight(((8.0, 2.0), (8.0, 6.0), (4.0, 6.0)), 0, 1),))
     ask = partial(may_be_ranged_on, turning, turning.gates[0], None, ANY_HEIGHT, (8.0, 0.7), [])
-    assert (ask(needs_sight=True), ask(needs_sight=False)) == (True, False)
+    assert (ask(passes_walls=False), ask(passes_walls=True)) == (True, False)
 
 
 def test_a_person_who_falls_silent_at_the_stairs_bars_them_until_a_slow_walker_has_passed():
     said = HOUSE.place((8.0, 7.3), 1)
     barred = [may_have_walked_onto(HOUSE, HOUSE.gates[0], said, age_s, 1.3) for age_s in (0.1, 1.1, 14.0, 15.0)]
     assert barred == [False, True, True, False]
+
+
+@pytest.mark.parametrize(
+    ("told", "is_barred"), [({}, True), ({"needs_sight": True}, True), ({"through_walls": True}, False)]
+)
+def test_a_radio_of_which_nothing_is_stated_may_not_hear_round_the_turn_of_a_flight(told, is_barred):
+    turning = replace(HOUSE, flights=(Flight(((8.0, 2.0), (8.0, 6.0), (4.0, 6.0)), 0, 1),))
+    team, estimate = brief(MISSION).team, Mock(SharedEstimate, own_ranges=(), where=lambda _: None, radios=None)
+    finder = RangedHazards(team.robots["robot1"], team.first_person, Ranging(**told), estimate, None)
+    assert finder.may_be_on(turning, turning.gates[0], (8.0, 0.7), 5.0) is is_barred
