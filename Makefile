@@ -21,7 +21,7 @@ PAGE_TOOLS := .venv/page
 # Whoever forbids Python to keep bytecode has each of dozens of processes compile all packages anew: 3 s of work.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test test-long lint lint-page bench figures takeover chaos chaos-short fuzz docs lock clean
+.PHONY: demo test test-long lint lint-page bench figures takeover air chaos chaos-short fuzz docs lock clean
 
 demo: $(READY)
 	$(BIN)/sightline demo
@@ -61,6 +61,11 @@ figures: $(DEVELOPED)
 # Real processes lose their leader, a robot, each other: about a quarter of an hour.
 takeover: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.takeover
+
+# Real peers in network namespaces, over ns-3's 802.11 and over a bridge that loses packets: about a quarter of an hour.
+# It needs root. What else it lacks, it says.
+air: $(DEVELOPED)
+	$(BIN)/python -m tests.campaigns.air
 
 # Ten thousand missions in virtual time in which much goes wrong, 300 in which ranges alone tell where the agent is, and
 # 200 each with the full planner on the packaged maps, with stuck robots, with radio that ends at walls, and with things

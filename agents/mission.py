@@ -118,6 +118,7 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     """Whether the person and the base station have barometers, which tell the storey."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
+    talks: bool = False
     priority: int = 0
     """If the robots are too few, the team keeps the persons with the higher numbers; among equals, the earlier ones."""
     enters_s: float = 0.0
@@ -281,7 +282,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     radio: RadioModel = RadioModel()
     """How messages pass from peer to peer: in simulation, and in runs on one machine."""
     dials: dict[str, tuple[str, ...]] = {}
-    """Peer → endpoints that it dials instead of those of the others, if something models the radios between them."""
+    """Always empty. In stored runs: the endpoints at which a process modelled each link as either up or down."""
     planning_delay_s: float = 0.02
     """In simulation: modelled duration of a planning job."""
     pose_error_m: float = 0.0
@@ -316,6 +317,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Whether the person and the base station have barometers, which tell the storey."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
+    talks: bool = False
+    """Whether the simulated person sends voice to the base station all the time; only in a simulation."""
     anchor: GeographicAnchor | None = None
     channels: dict[str, ChannelKind] = {}
     """The channels for users' data besides the built-in ones (:mod:`protocol.carrying.channels`)."""
@@ -325,6 +328,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Folder of the keys that protect the team (docs/keys.md); empty: nobody is authenticated."""
     meeting: str = ""
     """Endpoint at which the launcher of the run hears those of other hosts; empty: all peers run on one machine."""
+    network_kind: Literal["auto", "ad-hoc", "routed"] = "auto"
+    """Of the network between several hosts (:data:`protocol.relaying.relaying_bus.NetworkKind`)."""
     crew: dict[str, PersonTraits] = {}
     """Name → traits of each person, if the scenario names its persons. The fields above that describe the person then
     hold for all of them (:meth:`with_crew`), and :attr:`person_traits` has those of each."""
@@ -484,7 +489,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
                 behaviour=self.behaviour, radius_m=self.agent_radius_m, speed_m_s=self.agent_speed_m_s,
                 announces=self.announces, simulated=self.agent_simulated, device=self.agent_device, heeds=self.heeds,
                 barometer=self.barometer,
-                manners=self.manners, says=self.says,
+                manners=self.manners, says=self.says, talks=self.talks,
             )
             for person in self.persons
         }  # fmt: skip
@@ -510,6 +515,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             barometer=any(one.barometer for one in everybody),
             heeds=any(one.heeds for one in everybody),
             says=tuple(remark for one in everybody for remark in one.says),
+            talks=any(one.talks for one in everybody),
         )
 
     @property

@@ -249,6 +249,19 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     """Peer → the neighbour who brings its words; the peer itself if they come straight from it."""
 
 
+class ChannelUse(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="channel_use"):
+    """What was sent in about the second before: live by the recording peer, and in a simulation by all peers."""
+
+    frames: int = 0
+    length_bytes: int = 0
+    """With the heads of zenoh, UDP and IP."""
+    airtime_s: float | None = None
+    """For how long the frames took the shared channel; None: that is not known."""
+    voice_sent: int = 0
+    voice_arrived: int = 0
+    """Packets of simulated persons who talk, and those of them that reached the base station in time and in order."""
+
+
 class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="told"):
     """The recording peer has told operators how the mission stands, or has answered one."""
 
@@ -368,6 +381,7 @@ AnyRecord: TypeAlias = (
     | TreeAnswer
     | Taken
     | Hearing
+    | ChannelUse
     | Told
     | Advised
     | Heeded

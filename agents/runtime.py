@@ -1,6 +1,6 @@
 """One peer as a process: ``python -m agents.runtime MISSION.json NAME``. Started by the launcher's supervisor.
 
-One thread runs the role (:mod:`agents.peer.peer_loop`). A second thread runs
+One thread runs the role (:mod:`agents.peer.peer_loop`), and a relay has its own. A second thread runs
 computations and returns their results as events. A third waits for the signal to end, and then arms a watchdog that
 needs no Python lock. So even a process whose main thread hangs ends within two seconds. If the launcher dies, the
 kernel kills this process at once.
@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from agents.peer.composition import Casting
     from agents.peer.recording.recorder import Recorder
     from agents.role import Called, Compute, JobDone, Written
+    from protocol.buses.bus import BusEvent
     from protocol.buses.inbox import Inbox
 
 CLOSE_WITHIN_S: Final = 2.0
@@ -125,6 +126,7 @@ def import_all() -> None:
     """Import everything that a peer needs, so that forks have it already. The recorder alone takes half a second."""
     for module in (
         "agents.peer.composition",
+        "agents.peer.live_relay",
         "agents.peer.peer_loop",
         "agents.peer.recording.recorder",
         "agents.peer.shell",
@@ -149,8 +151,9 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     from agents.hardware.checked_driver import CheckedDriver
     from agents.hardware.simulated_battery import SimulatedBattery
     from agents.peer.composition import Casting
+    from agents.peer.live_relay import LiveRelay
     from agents.peer.mission_clock import MissionClock
-    from agents.peer.passing_on import heard_kinds, pass_on
+    from agents.peer.passing_on import heard_kinds
     from agents.peer.peer_loop import LaterRecords, PeerLoop
     from agents.peer.shell import PeerShell
     from agents.peer.team_identity import identity_of
@@ -159,9 +162,8 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     from agents.role import Called
     from agents.simulated.body_places import BODIES, BodyPlaces
     from protocol.buses.inbox import Inbox
-    from protocol.buses.link_faults import LINKS, LinkFilter, LinkTable
+    from protocol.buses.link_faults import LINKS, RADIO_LINKS, LinkFilter, LinkTable
     from protocol.buses.zenoh_bus import ZenohBus
-    from protocol.buses.zenoh_settings import ANSWERS_MS, RADIO_ANSWERS_MS
 
     # Imported modules stay for ever. To search them for garbage would stop everything for a fifth of a second, and copy
     # the memory that forks share.
@@ -192,25 +194,32 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     worker = Worker(inbox)
     voter_file.serve(inbox.put)
     ending.wakes(inbox)
+    relaying: LiveRelay | None = None
+
+    def arrive(event: BusEvent) -> None:
+        (inbox.put if relaying is None else relaying.take)(event)
+
     links = None
     if table is not None:
-        links = LinkFilter(table, name, inbox.put, mission.seed, is_remote=mission.entry(name).role == "robot")
-    dials = mission.dials.get(name, mission.endpoints)
+        radio = LinkTable(folder / RADIO_LINKS, peers) if (folder / RADIO_LINKS).exists() else None
+        is_remote = mission.entry(name).role == "robot"
+        links = LinkFilter(table, name, arrive, mission.seed, is_remote=is_remote, radio=radio)
     bus = ZenohBus.open(
-        mission.team, name, mission.entry(name).endpoint, dials, inbox.put if links is None else links.deliver,
-        kinds=heard_kinds(mission, role.hears), identity=identity,
-        answers_ms=RADIO_ANSWERS_MS if name in mission.dials else ANSWERS_MS, polls=False,
+        mission.team, name, mission.entry(name).endpoint, () if mission.is_relayed else mission.endpoints,
+        arrive if links is None else links.deliver, kinds=heard_kinds(mission, role.hears), identity=identity,
+        polls=False,
     )  # fmt: skip
     if links is not None:
         bus.may_send = links.reaches_operators
-    relaying = pass_on(
-        mission, name, incarnation, bus, kinds=role.hears, deliver=lambda event: shell.take(event), now=now,
-        record=records.record, seals=identity,
-    )  # fmt: skip
+    if mission.is_relayed:
+        relaying = LiveRelay(
+            mission, incarnation, bus, role, deliver=inbox.put, now=now, record=records.record, identity=identity,
+            passes=(lambda _: True) if links is None else links.passes,
+        )  # fmt: skip
 
     data = carry_data(
         mission, folder, role, bus, incarnation=incarnation, identity=identity, links=links, now=now,
-        record=records.record, called=lambda person: inbox.put(Called(person)),
+        record=records.record, called=lambda person: inbox.put(Called(person)), relay=relaying,
     )  # fmt: skip
 
     battery = SimulatedBattery.of(mission, name, None if bodies is None else bodies.charge(name))
@@ -246,7 +255,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             truth=lambda: driver.place,
             drop=lambda node: None if bodies is None else bodies.put(node, driver.place),
             hears=lambda: None if relaying is None else relaying.neighbours,
-            repeat=bus.repeat,
+            repeat=(relaying or bus).repeat,
             delivery=lambda: None if relaying is None else relaying.delivery,
             send_data=data.put,
             battery=battery,
@@ -260,6 +269,8 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     finally:
         if isinstance(driver, CheckedDriver):
             driver.close()
+        if relaying is not None:
+            relaying.close()
         bus.close()
         records.write()
         recorder.close()

@@ -4,11 +4,11 @@ Each speaker publishes under its own prefix, so that a certificate can be tied t
 that peer's name behind its kind, ``<team>/v1/<peer>/<kind>/<to>``; the other peers then need not receive it.
 A message about one person of a crew has that person's name there, so that it replaces no message about another.
 
-Everything under ``<team>/v1`` is JSON. The binary frames of relaying are under ``<team>/@relay1/<peer>/hop``. No
-wildcard of zenoh matches a chunk that begins with ``@``, so a program gets frames only if it asks for them by name.
+Everything under ``<team>/v1`` is JSON. The binary frames of relaying are under ``<team>/@relay2/<peer>/hop/<to>``.
+No wildcard of zenoh matches a chunk that begins with ``@``, so a program gets frames only if it asks for them by name.
 
-Users' data is under ``<team>/data/<sender>/<channel>``, and travels from peer to peer under
-``<team>/@carry1/<peer>/carry/<to>`` (:mod:`protocol.carrying`).
+Users' data is under ``<team>/data/<sender>/<channel>``, and travels in those frames. Where peers do not relay, it
+goes under ``<team>/@carry1/<peer>/carry/<to>`` (:mod:`protocol.carrying`).
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ ALIVE = "alive"
 HOP = "hop"
 """Kind of what neighbours send each other in a team whose peers pass on messages (:mod:`protocol.relaying`)."""
 
-RELAY = "@relay1"
+RELAY = "@relay2"
 """Stands in place of :data:`VERSION` in the keys of these frames."""
 
 CARRY = "carry"
@@ -77,7 +77,7 @@ class Address:
     def key(self) -> str:
         """The key expression."""
         if self.kind == HOP and not self.operator:
-            return f"{self.team}/{RELAY}/{self.speaker}/{HOP}"
+            return f"{self.team}/{RELAY}/{self.speaker}/{HOP}/{self.to}"
         if self.kind == CARRY:
             return f"{self.team}/{CARRYING}/{self.speaker}/{CARRY}/{self.to}"
         middle = f"{OPERATOR}/{self.speaker}" if self.operator else self.speaker
@@ -114,7 +114,7 @@ def tokens(team: str) -> str:
 def parse(key: str) -> Address | None:
     """Address of a key, or None if the key does not follow this scheme."""
     chunks = key.split("/")
-    if len(chunks) == 4 and chunks[1] == (RELAY if chunks[3] == HOP else VERSION) and chunks[2] != OPERATOR:
+    if len(chunks) == 4 and chunks[1] == VERSION and chunks[3] != HOP and chunks[2] != OPERATOR:
         return Address(chunks[0], chunks[2], chunks[3])
     if len(chunks) == 5 and chunks[1] == VERSION and chunks[2] == OPERATOR:
         return Address(chunks[0], chunks[3], chunks[4], operator=True)
@@ -122,8 +122,8 @@ def parse(key: str) -> Address | None:
         return Address(chunks[0], chunks[2], chunks[3], to=chunks[4])
     if len(chunks) == 5 and chunks[1] == VERSION and chunks[3] in PERSONAL_KINDS and chunks[4]:
         return Address(chunks[0], chunks[2], chunks[3], about=chunks[4])
-    if len(chunks) == 5 and (chunks[1], chunks[3]) == (CARRYING, CARRY) and chunks[4]:
-        return Address(chunks[0], chunks[2], CARRY, to=chunks[4])
+    if len(chunks) == 5 and (chunks[1], chunks[3]) in ((CARRYING, CARRY), (RELAY, HOP)) and chunks[4]:
+        return Address(chunks[0], chunks[2], chunks[3], to=chunks[4])
     return None
 
 
@@ -161,7 +161,9 @@ def route(key: str) -> tuple[str, str]:
     chunks = key.rsplit("/", 4)
     if len(chunks) >= 4 and chunks[1] == DATA:
         return DATA, ""
-    if len(chunks) == 5 and (chunks[1] == CARRYING or (chunks[3] in ADDRESSED_KINDS and chunks[2] != OPERATOR)):
+    if len(chunks) == 5 and chunks[1] in (CARRYING, RELAY):
+        return chunks[3], chunks[4]
+    if len(chunks) == 5 and chunks[3] in ADDRESSED_KINDS and chunks[2] != OPERATOR:
         return chunks[3], chunks[4]
     if len(chunks) == 5 and chunks[3] in PERSONAL_KINDS and chunks[2] != OPERATOR:
         return chunks[3], ""

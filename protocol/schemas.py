@@ -11,6 +11,7 @@ import ast
 import inspect
 import itertools
 import json
+import math
 import pkgutil
 import re
 import sys
@@ -32,6 +33,7 @@ from protocol.messages import (
     AlarmReport,
     Auction,
     ChainReport,
+    ContactProbe,
     CoverageReport,
     DeploymentOrder,
     Envelope,
@@ -43,6 +45,7 @@ from protocol.messages import (
     MessageBody,
     OperatorOrder,
     OrderReply,
+    ProbeReply,
     RangeReply,
     ReliefReport,
     TagRanges,
@@ -52,63 +55,12 @@ from protocol.messages import (
 )
 from protocol.messages.examples import BODY_EXAMPLES, EXAMPLES
 from protocol.messages.layers import marks_of
+from protocol.messages.traffic import PROGRAMS_S, TRAFFIC
 from protocol.messages.wire_types import InLayers
 
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
 _PERSON: Final = "[/<person>]"
-
-SPEAKERS: Final = {
-    "heartbeat": ("every peer", "at `heartbeat_hz`, unless it has sent `state` or `intent` since the last one was due"),
-    "state": ("base station, robots", "at `control_hz`, and with every change of progress"),
-    "intent": ("a person who announces a route", "at `control_hz`"),
-    "goal": ("an operator", "once, then repeated until the person replies"),
-    "goal_reply": ("a person", "for each goal"),
-    "deployment": ("the leader", "with every decision; repeated while it is in force"),
-    "grants": ("the leader", "at `control_hz` while a robot claims ground, else twice a second"),
-    "acting_tasks": ("an acting leader", "with every plan, and at least every 0.4 s"),
-    "acting_grants": ("an acting leader", "as `grants`"),
-    "vote_request": (
-        "candidates, and the leader",
-        "eight times per lease; the leader sends four if all voters reply, and sixteen if too few do",
-    ),
-    "vote": ("every peer, to the requester", "for each vote request"),
-    "topology": ("the leader", "four times a second, and with every change"),
-    "confirmation": (
-        "base station, robots",
-        "once a second, with each repetition of an open proposal, and with every change",
-    ),
-    "auction": ("the leader", "before a plan by auction; repeated until it closes"),
-    "bid": ("base station, robots", "for each auction"),
-    "range_request": ("base station, robots", "in a live run at `ranging.rate_hz`, if the person announces no route"),
-    "range_reply": ("a person, to the requester", "for each request from a position with line of sight"),
-    "ranges": ("base station, robots", "with each range measured, and when another peer lacks some"),
-    "range_digest": ("base station, robots", "once a second"),
-    "range_base": ("base station, robots", "when another peer lacks ranges that no peer stores any more"),
-    "tag_ranges": ("a person", "at `ranging.rate_hz`, if the tag measures the ranges"),
-    "pressure": ("a person with a barometer, and the base station", "twice a second, in a building"),
-    "tag_radios": ("the leader or an acting leader", "twice a second, if the tag cannot range all radios at a time"),
-    "estimate": ("the leader; without one, the base station or the acting leader of its part", "twice a second"),
-    "chain": ("as for `estimate`", "twice a second, and with every change"),
-    "alarm": ("as for `estimate`", "twice a second"),
-    "map": ("base station", "once; later it answers queries for this key"),
-    "map_observation": ("robots", "while their senses contradict the map, at most 2.5 times a second"),
-    "map_patch": ("the leader; any voter that has a later revision", "at most once a second, and when a peer lacks it"),
-    "map_corrections": ("base station, the leader", "with each revision; later they answer queries for this key"),
-    "order": ("an operator", "once, then repeated until the team replies"),
-    "order_reply": ("the leader; without one, any voter", "for each order, and with each further confirmation"),
-    "ledger": ("base station, robots", "once there is an order: with every change, and every 2 s"),
-    "links": ("base station, robots", "with every change and every 1.5 s, if it measures any link"),
-    "coverage": ("the leader; any voter that knows more", "every 2 s, if links are by radio"),
-    "advice": (
-        "the leader or an acting leader; the person's peer repeats it, or gives its own",
-        "with every change; four times a second while anybody moves, else once",
-    ),
-    "mayday": ("base station", "when a crew member calls for help"),
-    "battery": ("robots that know their charge", "once a second"),
-    "relief": ("the leader or an acting leader, if a robot knows its charge", "once a second"),
-}
-"""Kind → its publisher, and how often it is published."""
 
 PAGE: Final = """\
 # Messages
@@ -140,6 +92,17 @@ replaces the one before, so a slow reader may skip to the last. The mission file
 
 Among themselves, peers send `state`, `confirmation` and `range_digest` under `<team>/@peers1/`, and leave out most
 repetitions there. `<team>/**` does not match these keys, and programs do not need them.
+
+## Who gets what
+
+Where peers [relay messages](../radio.md#relaying), each kind goes only to the peers that need it. A link sends the rows
+from top to bottom, so a full channel silences them from the bottom up. Of users' data, maydays go with `emergency`,
+voice with `voice`, texts before `reports`, and bulk last.
+
+{audiences}
+
+A peer also asks for the kinds to which its programs subscribe. If such a kind is *latest only*, the peer gets it every
+{programs_s:g} s, and otherwise it gets every message.
 
 ## Queries
 
@@ -243,9 +206,9 @@ def _speaker(body: MessageBody) -> str:
     match body:
         case Goal() | OperatorOrder():
             return "ada"
-        case Intent() | GoalReply() | RangeReply() | TagRanges():
+        case Intent() | GoalReply() | RangeReply() | TagRanges() | ProbeReply():
             return "agent"
-        case DeploymentOrder() | Advice() | ReliefReport() | CoverageReport():
+        case DeploymentOrder() | Advice() | ReliefReport() | CoverageReport() | ContactProbe():
             return "base"
         case VoteRequest() | Topology() | Auction() | EstimateReport() | ChainReport() | AlarmReport() | OrderReply():
             return "robot2"
@@ -285,11 +248,21 @@ def _allow_layers(schema: dict[str, Any], hint: Any) -> None:
         _allow_layers(schema["items"], parts[0])
 
 
+def _audiences() -> str:
+    """The table of who gets each kind. Kinds that travel alike share a row."""
+    rows: dict[tuple[str, str, str], list[str]] = {}
+    for kind, one in sorted(TRAFFIC.items(), key=lambda entry: entry[1].urgency):
+        others = f"every {one.others_s:g} s" if math.isfinite(one.others_s) else ""
+        rows.setdefault((one.urgency.name.lower(), one.audience.value, others), []).append(f"`{kind}`")
+    lines = (f"| {urgency} | {', '.join(kinds)} | {who} | {others} |" for (urgency, who, others), kinds in rows.items())
+    return "\n".join(("| urgency | kinds | every message goes to | the others get one |", "|---|---|---|---|", *lines))
+
+
 def _page() -> str:
     payloads = example_payloads()
     rows: list[tuple[str, ...]] = []
     for kind, body in BODIES.items():
-        speaker, rate = SPEAKERS[kind]
+        speaker, rate = TRAFFIC[kind].speakers, TRAFFIC[kind].rate
         latest = "; latest only" if kind in PERIODIC_KINDS else ""
         rows.append((f"`{_key(kind)}`", speaker, f"{rate}{latest}", f"[{_first_sentence(body)}](#{kind})"))
     alive = keys.Address("<team>", "<peer>", keys.ALIVE).key
@@ -314,6 +287,8 @@ def _page() -> str:
         if _is_struct(part)
     ]
     return PAGE.format(
+        audiences=_audiences(),
+        programs_s=PROGRAMS_S,
         keys=_table(("key", "publisher", "rate", "content"), rows),
         operator=keys.OPERATOR,
         version=keys.VERSION,

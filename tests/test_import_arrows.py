@@ -51,7 +51,7 @@ MAY_USE = {
     "protocol/credentials": "protocol protocol/messages protocol/election",  # the roster says who is a majority
     "protocol/carrying": "protocol protocol/messages",
     "protocol/buses": "protocol protocol/messages protocol/credentials protocol/carrying",
-    "protocol/relaying": "protocol protocol/messages protocol/buses protocol/credentials",
+    "protocol/relaying": "protocol protocol/carrying protocol/messages protocol/buses protocol/credentials",
     "protocol/orders": "protocol protocol/messages protocol/credentials",
     "protocol/election": "protocol protocol/messages protocol/buses protocol/orders",  # one file has both
     "protocol/tree": "protocol protocol/messages",
@@ -110,7 +110,7 @@ MAY_USE = {
     " protocol/messages",
     "launcher/hosts": "agents/peer agents/simulated"
     " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
-    " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages",
+    " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",
     "launcher/live": "launcher launcher/faults launcher/scenario_file launcher/hosts agents agents/*"
     " planning/environment planning/radio protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
@@ -163,6 +163,7 @@ GATES = {
     "zenoh": [
         "protocol/buses/data_bus.py",
         "protocol/buses/data_client.py",
+        "protocol/buses/datagrams.py",
         "protocol/buses/questions.py",
         "protocol/buses/zenoh_bus.py",
         "protocol/buses/zenoh_settings.py",

@@ -21,6 +21,7 @@ from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats, Ints
 from planning.segments import find_clear
 from protocol.messages import Point
+from protocol.messages.traffic import TRAFFIC
 
 SCATTER_M: Final = 0.2
 """Error of a hit, and what a robot rolls on when it says that it stands."""
@@ -77,21 +78,24 @@ class KnownBodies:
         persons: Sequence[LocatedPerson],
     ) -> None:
         self._robot, self._reports, self._persons = team.envelope, reports, persons
-        self._patience_s = patience_s(rates.control_hz)
+        self._patience_s, self._is_relayed = patience_s(rates.control_hz), radio.is_relayed
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
         self.names = [*self._starts]
         self.radii_m = np.array([team.robots[robot].radius_m for robot in self._starts])
         """(t,) each: of the bodies within the discs of :meth:`teammates`."""
         self._fixed = [(x, y, x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
 
-    def teammates(self) -> Floats:
-        """Discs (t, 5), metres, that contain the other robots, as capsules."""
+    def teammates(self, now_s: float) -> Floats:
+        """Discs (t, 5), metres, that contain the other robots, as capsules. A far one reports seldom, and gets more."""
         robot, discs = self._robot, []
         for name, start in self._starts.items():
             state = self._reports.last_state(name)
             driven_m = OLD_S * robot.speed_m_s * (state is not None and state.velocity != (0.0, 0.0))
             if driven_m and self._reports.state(name) is None:  # it has driven on until its command ran out
                 driven_m += self._patience_s * robot.speed_m_s + robot.braking_m
+            elif driven_m and self._is_relayed:
+                late_s = now_s - self._reports.reported_s(name) - 0.5 * OLD_S
+                driven_m += min(max(late_s, 0.0), TRAFFIC["state"].others_s) * robot.speed_m_s
             position = start if state is None else state.position
             discs.append((*position, *position, robot.clear_radius_m + SCATTER_M + driven_m))
         return np.array(discs).reshape(-1, 5)

@@ -118,7 +118,7 @@ class Surveyor:
         grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
-        team, kinds, ranges_m = self._bodies.teammates(), grid.classify(scan.hits), scan.ranges_m
+        team, kinds, ranges_m = self._bodies.teammates(now_s), grid.classify(scan.hits), scan.ranges_m
         if (building := self._tables.world.free.building) is not None:
             around = Unfolding(building, scan.origin)
             team = np.concatenate([team[:0], *(around.met(one[None], REACH_M) for one in team)])

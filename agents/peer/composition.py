@@ -36,8 +36,7 @@ from agents.simulated.stage import Stage
 from agents.situation.advice.device import Device
 from agents.team.allegiance import Allegiance
 from agents.team.data_routes import DataRoutes
-from agents.team.link_meter import LinkMeter
-from agents.team.team_links import TeamLinks
+from agents.team.probes import Probes
 from planning.environment import Environment
 from planning.world.start_floor import has_plan
 from planning.world.world import World
@@ -140,10 +139,9 @@ class Casting:
         mission.entry(name)  # raises for a stranger
         team, radio = briefing.team, briefing.radio
         if (person := team.persons.get(name)) is not None:
-            meter = LinkMeter(team, briefing.ranging, name, lambda: False, speaks=False)
-            parts, team_links = self._person_parts(briefing, person, incarnation, now_s), TeamLinks(name, meter)
-            parts += (meter, team_links) if radio.is_relayed else ()
-            parts.append(DataRoutes(team, radio, briefing.channels, name, team_links, None))
+            parts = self._person_parts(briefing, person, incarnation, now_s)
+            parts += [Probes(team, name)] if radio.is_relayed else []
+            parts.append(DataRoutes(team, radio, briefing.channels, name))
         else:
             allegiance = Allegiance(
                 mission.voters,

@@ -1,4 +1,4 @@
-"""Joins a peer to a team whose radio does not reach everybody, and where all pass on what they hear."""
+"""Joins a peer to a team whose radio does not reach everybody, and where peers pass on what others need."""
 
 from __future__ import annotations
 
@@ -6,9 +6,12 @@ from collections.abc import Callable, Collection
 
 from agents.mission import Mission
 from agents.records import Hearing
+from agents.role import Role
+from agents.team.close_peers import ClosePeers
 from protocol.buses.bus import Deliver
-from protocol.relaying.flood import Flood, Seals
-from protocol.relaying.parcels import HopFrame, decode_frame
+from protocol.relaying.frames import Checksums
+from protocol.relaying.members import Members
+from protocol.relaying.relay import Relay, Seals
 from protocol.relaying.relaying_bus import HEARD_KINDS, Neighbours, RelayingBus
 
 
@@ -28,7 +31,8 @@ def pass_on(
     now: Callable[[], float],
     record: Callable[[float, Hearing], None],
     seals: Seals | None = None,
-    decode: Callable[[bytes], HopFrame] = decode_frame,
+    decode: Callable[[bytes], bytes | None] | None = None,
+    role: Role | None = None,
 ) -> RelayingBus | None:
     """The bus of a peer's role over the one that reaches its neighbours; None if that one reaches everybody.
 
@@ -42,14 +46,21 @@ def pass_on(
         now: the peer's own clock, seconds.
         record: puts a record of the peer into the recording.
         seals: of a team with keys.
-        decode: reads a frame; in simulation a cached version that all peers share.
+        decode: unpacks a message; in simulation a cached version that all peers share.
+        role: the peer's mind, which knows who needs all its states; None: everybody does.
     """
     if not mission.is_relayed:
         return None
-    passes_on = mission.entry(name).role != "tracked_agent"
-    is_pair = len(mission.processes) == 2
-    flood = Flood(mission.team, name, incarnation, now(), passes_on=passes_on, is_pair=is_pair, seals=seals)
+    team, names = mission.team, [entry.name for entry in mission.processes]
+    members = Members(team, names, name, mission.base_station.name, mission.person_traits)
+    link_keys = Checksums(team, name, incarnation) if seals is None else seals.frame_keys(team)
+    close = next((part for part in getattr(role, "parts", ()) if isinstance(part, ClosePeers)), None)
+    network = mission.network_kind if mission.meeting else "ad-hoc"
+    relay = Relay(
+        members, incarnation, link_keys, now(), close=None if close is None else lambda: close.names, seals=seals,
+        relays=network != "routed", unpack=decode,
+    )  # fmt: skip
     return RelayingBus(
-        below, flood, team=mission.team, name=name, kinds=kinds, deliver=deliver, now=now,
-        note=lambda last_hops: record(now(), Hearing(last_hops=last_hops)), decode=decode,
+        below, relay, kinds=kinds, deliver=deliver, now=now, network=network,
+        note=lambda last_hops: record(now(), Hearing(last_hops=last_hops)),
     )  # fmt: skip

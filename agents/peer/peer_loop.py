@@ -14,12 +14,13 @@ from typing import TYPE_CHECKING, Final
 from agents.peer.lateness import LatenessGauge
 from agents.records import AnyRecord, LogLine, Mishap
 from agents.role import Called, JobDone, Written
+from protocol.relaying.relaying_bus import RelayingBus
 
 if TYPE_CHECKING:
+    from agents.peer.live_relay import LiveRelay
     from agents.peer.recording.recorder import Recorder
     from agents.peer.shell import PeerShell
     from protocol.buses.inbox import Inbox
-    from protocol.relaying.relaying_bus import RelayingBus
 
 RECORDS_WAIT_S: Final = 0.5
 """Longest time that records wait on a host that is always behind."""
@@ -60,7 +61,8 @@ class PeerLoop:
 
     Args:
         shell: has been started.
-        relaying: passes messages on; None if the radio reaches everybody.
+        relaying: passes messages on; None if the radio reaches everybody. A live relay fills the inbox itself, and any
+            other takes the events of the bus from there.
         inbox: gets the events of the bus, and those of other threads.
         records: of the shell.
         now: mission time, seconds.
@@ -70,7 +72,7 @@ class PeerLoop:
     def __init__(
         self,
         shell: PeerShell,
-        relaying: RelayingBus | None,
+        relaying: RelayingBus | LiveRelay | None,
         inbox: Inbox[JobDone | Written | Called],
         records: LaterRecords,
         now: Callable[[], float],
@@ -95,8 +97,8 @@ class PeerLoop:
             elif isinstance(event, Called):
                 shell.called(event.person)
             else:
-                (relaying or shell).take(event)
-        self._relay()  # before the mind thinks: others wait for what is passed on
+                (relaying if isinstance(relaying, RelayingBus) else shell).take(event)
+        self._relay()  # before the mind thinks: others wait for its answers
         if (woke_s := now()) >= shell.wake_at_s:
             self._gauge.woke(min(asked_s, shell.wake_at_s), woke_s)
             self._wake()

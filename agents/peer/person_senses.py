@@ -24,6 +24,7 @@ from agents.steering.driver_seat import WatchedPerson
 from agents.steering.lookout import PersonLookout
 from agents.team.latest_reports import LatestReports
 from agents.tracking.tracker import AnnouncedTracker, RangedTracker
+from protocol.messages import Point
 
 
 class PersonSenses:
@@ -106,6 +107,11 @@ class PersonSenses:
     def heard_s(self) -> float:
         """When the person was last ranged or heard; -inf: never."""
         return self.in_view.heard_s
+
+    def may_be_within(self, distance_m: float, position: Point, now_s: float) -> bool:
+        """Whether the person may be so near to a position, metres."""
+        known = self.source.where(now_s)
+        return known is None or known[0].is_near(distance_m, position)
 
     def watched(self, is_led: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
         """Build the components with which this voter, a robot, minds the person."""

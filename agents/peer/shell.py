@@ -31,7 +31,6 @@ from agents.driver import (
 from agents.hardware.localising_turn import TurningBody
 from agents.hardware.simulated_battery import SimulatedBattery
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
-from agents.rhythm import EARLY_S
 from agents.role import (
     RETRY_S,
     Called,
@@ -85,9 +84,6 @@ MAXIMUM_OPERATORS: Final = 64
 
 MAXIMUM_KEYS: Final = 1024
 """Most keys remembered at a time: the number of operators' keys is unlimited."""
-
-TELLS_S: Final = 1.0
-"""How often a peer says whom it hears straight."""
 
 OPERATORS_HEAR: Final = (
     ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply, MapCorrections, ReliefReport, CoverageReport,
@@ -208,8 +204,6 @@ class PeerShell:
         self._drop, self._hears, self._read = drop, hears, read
         self._repeat = repeat or bus.publish
         self._sequence = 0
-        self._tells_s = now() + TELLS_S
-        """When to say next whom it hears straight."""
         self._listened: dict[str, Address] = {}
         """Addresses of the keys under which it has received messages."""
         self._heard: dict[tuple[str, str], tuple[int, int]] = {}
@@ -363,7 +357,7 @@ class PeerShell:
                 if type(body) is RangeRequest:
                     body = self._set_true(body)
                 elif type(body) is State:
-                    body = self._add_measured(body, now_s, repeats=effect.repeats)
+                    body = self._add_measured(body)
                 self._publish(body, repeats=effect.repeats)
                 if isinstance(body, OPERATORS_HEAR):
                     self._record(now_s, Told(body=body))
@@ -395,14 +389,11 @@ class PeerShell:
         else:
             self._follows.follow(command.way, math.hypot(*command.velocity), command.for_s)
 
-    def _add_measured(self, state: State, now_s: float, *, repeats: bool) -> State:
+    def _add_measured(self, state: State) -> State:
         """A report with what the mind does not know: where the body points, and whom the radio hears."""
         if self._fallible is not None and self._fallible.heading_rad is not None:
             state = structs.replace(state, heading_rad=self._fallible.heading_rad)
-        if repeats or now_s < self._tells_s - EARLY_S or (hears := self._hears()) is None:
-            return state
-        self._tells_s = now_s + TELLS_S
-        return structs.replace(state, hears=hears)
+        return state if (hears := self._hears()) is None else structs.replace(_shortened(state), hears=hears)
 
     def _set_true(self, what: Placed) -> Placed:
         """A track or a radio's question, with the true position of a simulated body, and the heading if it is known."""
@@ -413,7 +404,7 @@ class PeerShell:
     def _publish(self, body: AnyBody, *, repeats: bool) -> None:
         envelope = Envelope(
             sender=self._name, incarnation=self._incarnation, sequence=self._sequence,
-            sent_at_s=self._wall_clock(), body=body,
+            sent_at_s=round(self._wall_clock(), 4), body=body,
         )  # fmt: skip
         self._sequence += 1
         key = _key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body))
@@ -428,6 +419,14 @@ class PeerShell:
 @lru_cache(maxsize=1024)
 def _key(team: str, speaker: str, kind: str, to: str, about: str) -> str:
     return Address(team, speaker, kind, to=to, about=about).key
+
+
+def _shortened(state: State) -> State:
+    """The state of a robot that steers itself, in millimetres, for the radio. Its ground does not rest on these numbers."""
+    if state.driving is None:
+        return state
+    position, velocity, *path = [(round(x, 3), round(y, 3)) for x, y in (state.position, state.velocity, *state.path)]
+    return structs.replace(state, position=position, velocity=velocity, path=tuple(path))
 
 
 def _fault(payload: bytes) -> str:

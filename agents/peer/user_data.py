@@ -15,6 +15,7 @@ from protocol.buses.data_bus import DataBus
 from protocol.carrying.carrier import Arrival, MaydayTaken
 
 if TYPE_CHECKING:
+    from agents.peer.live_relay import LiveRelay
     from agents.role import Role
     from protocol.buses.link_faults import LinkFilter
     from protocol.buses.zenoh_bus import ZenohBus
@@ -36,6 +37,7 @@ def carry_data(
     now: Callable[[], float],
     record: Callable[[float, AnyRecord], None],
     called: Callable[[str], None] = lambda _: None,
+    relay: LiveRelay | None = None,
 ) -> DataBus:
     """Begin to carry data, until the bus is closed.
 
@@ -50,6 +52,7 @@ def carry_data(
         now: mission time, seconds.
         record: puts a record into the recording; any thread calls it.
         called: is told the name of a crew's person whose mayday has reached the base station; any thread calls it.
+        relay: takes the packets to their far ends; None: they go over the bus.
     """
     name, file, kept = bus.name, folder / TEXTS / f"{bus.name}.msgpack", b""
     with suppress(FileNotFoundError):
@@ -65,13 +68,17 @@ def carry_data(
         if passage.is_call_for_help:
             called(passage.agent)
 
-    return DataBus(
-        bus.session, mission.team, name, routes.carrier(incarnation, kept),
+    data = DataBus(
+        bus.session, mission.team, name, routes.carrier(incarnation, kept, None if relay is None else relay.reached),
         others=[entry.name for entry in mission.roster if entry.name != name],
         is_end=mission.entry(name).role != "robot", now=now, identity=identity,
         keep=lambda content: _keep(file, content), note=note,
         passes=(lambda _: True) if links is None else links.passes, has_restarted=incarnation > 0,
+        relay=None if relay is None else relay.carry,
     )  # fmt: skip
+    if relay is not None:
+        relay.give_data_to(data.arrive)
+    return data
 
 
 def _keep(file: Path, content: bytes) -> None:

@@ -38,6 +38,7 @@ from agents.steering.node_dropper import NodeDropper
 from agents.steering.steered_robot import SteeredRobot
 from agents.team.allegiance import Allegiance
 from agents.team.base_station import BaseStation
+from agents.team.close_peers import ClosePeers
 from agents.team.data_routes import DataRoutes
 from agents.team.direction import Direction
 from agents.team.direction_log import DirectionLog
@@ -45,6 +46,7 @@ from agents.team.known_radio import KnownRadio
 from agents.team.latest_reports import LatestReports
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
+from agents.team.probes import Probes
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import Surroundings
@@ -138,10 +140,8 @@ class VoterBuilder:
         self.link_watch = LinkWatch(
             [*team.starts], reports.neighbours, self.team_links.between, self.known_radio.inform
         )
-        routes = DataRoutes(
-            team, radio, briefing.channels, name, self.team_links,
-            lambda: () if orders.latest is None else orders.latest.edges,
-        )  # fmt: skip
+        routes = DataRoutes(team, radio, briefing.channels, name)
+        self.probes = Probes(team, name) if radio.is_relayed else None
         self.map_maker = MapMaker(
             team, briefing.ranging, factory.atlas, self.team_map, allegiance, self.position_of, self.link_watch,
             [*self.estimates.values()], orders.book,
@@ -157,6 +157,10 @@ class VoterBuilder:
         self.knowing += [self.team_map, self.silences, direction] if self.steers else []
         self.knowing += [part for one in senses.values() for part in one.parts]
         self.knowing += [self.attendance, self.meter, self.team_links, routes]
+        self.knowing += [] if self.probes is None else [self.probes]
+        if self.steers and radio.is_relayed:  # robots that drive in stages all wait for each other
+            is_near = {person: one.may_be_within for person, one in senses.items() if one.person.simulated}
+            self.knowing.append(ClosePeers(team, name, direction, orders, reports, is_near))
         self.knowing += [self.known_radio] if radio.links_by_radio else []
         if self.steers:
             self.held = HeldGround(
@@ -336,7 +340,7 @@ class VoterBuilder:
         situation = SituationReports(
             team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
-            gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform,
+            gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform, self.probes,
         )  # fmt: skip
         advisors = (
             Advisor(

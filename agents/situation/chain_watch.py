@@ -1,14 +1,15 @@
 """Whether the chain holds, which of its links do, and since when.
 
 What is measured of a link decides (:mod:`agents.team.link_meter`). The map decides only where nothing is measured.
+Where peers relay, the chain holds only while probes come back (:mod:`agents.team.probes`).
 Every voter watches, so that a new leader knows since when the chain is broken.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import combinations
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -21,6 +22,17 @@ from protocol.messages import ChainLink, NamedEdge, Point
 
 WHOLE: Final = frozenset[str]()
 """Key of the chain as a whole, among keys that are links."""
+
+
+class Probed(NamedTuple):
+    """What the probes show of the chain to one person."""
+
+    peers: Collection[str]
+    """The base station, and those from which a probe has lately come back."""
+    has_peer: bool
+    """Whether the person carries a peer, which would reply."""
+    is_routed: bool
+    """Whether the network may route by itself. A reply of the person then shows contact, whatever the map says."""
 
 
 class ChainWatch:
@@ -48,6 +60,8 @@ class ChainWatch:
         """Whether links join the person to a base station that is heard; None: nobody can tell."""
         self.by_map = True
         """Whether that depends on a link that nobody measures."""
+        self.lacks_probe = False
+        """Whether it is broken only because no probe comes back."""
         self.links: tuple[ChainLink, ...] = ()
         """The planned links."""
         self.joined: frozenset[str] = frozenset()
@@ -74,6 +88,7 @@ class ChainWatch:
         sees_agent: Callable[[str, Point], bool | None],
         now_s: float,
         agent_at: Point | None = None,
+        probed: Probed | None = None,
     ) -> bool:
         """Look at all links; whether anything has changed.
 
@@ -83,6 +98,7 @@ class ChainWatch:
             sees_agent: says whether a member that is somewhere sees the person.
             now_s: the present time.
             agent_at: the position that the person announces, if anybody receives it, metres; None: nobody knows.
+            probed: what the probes show; None: the team sends none.
 
         Complexity: O(k) lines of sight for k planned links that hold, else O(n²) for n members.
         """
@@ -101,10 +117,20 @@ class ChainWatch:
         found |= {frozenset(ends): False for ends, one in zip(edges, findings, strict=True) if one.holds is False}
         is_whole = bool(edges) and self._agent in edges[-1] and all(one.holds for one in findings)
         self.by_map = not findings or any(one.rests_on == "map" for one in findings)
+        if probed is not None and not probed.has_peer:  # the probe ends at the last robot
+            mute = {name for name in places if self._link_watch.is_peer(name) and name not in probed.peers}
+            is_whole = is_whole and mute.isdisjoint(near for near, _ in edges)
+            places = {name: place for name, place in places.items() if name not in mute}
         if is_whole:
             self.holds, self.joined = True, frozenset(end for ends in edges for end in ends if end != self._agent)
         else:
             self._search(places, known, sees_agent, now_s)
+        self.lacks_probe = False
+        if probed is not None and probed.has_peer and self.joined:
+            if self._agent not in probed.peers:
+                self.lacks_probe, self.holds, self.by_map = self.holds is not False, False, False
+            elif probed.is_routed:
+                self.holds, self.by_map = True, False
         found[WHOLE] = self.holds
         before = self._since
         self._since = {

@@ -27,7 +27,7 @@ from agents.wording import (
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
 from protocol.messages import DeploymentOrder, Gap, Instruction, MapArea, Plan, Point, State
-from protocol.relaying.neighbour_table import HOLDS_S
+from protocol.relaying.reception import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
 """A chain without evidence for so long is worth an alarm."""

@@ -29,6 +29,8 @@ def sum_up(persons: Sequence[PersonContact]) -> PersonContact:
     if worst.holds:
         who = inside[0].agent if len(inside) == 1 else f"all {len(inside)} persons"
         text = f"connected to {who} for {describe_time(worst.since_s)}{', by the map' if by_map else ''}"
+        if ranged := [person.agent for person in inside if person.is_only_ranged]:
+            text += f"; the last link to {', '.join(ranged)} is only ranged"
     return PersonContact(
         agent=worst.agent,
         state=worst.state,
@@ -40,6 +42,7 @@ def sum_up(persons: Sequence[PersonContact]) -> PersonContact:
         last_place_s=worst.last_place_s,
         last_within_m=worst.last_within_m,
         text=text[:LONGEST],
+        is_only_ranged=any(person.is_only_ranged for person in inside),
     )
 
 

@@ -10,12 +10,13 @@ from typing import Final
 from agents.briefing import Person, Team
 from agents.situation.agent_in_view import AgentInView, AgentRegion
 from agents.situation.alarm_book import Concern
-from agents.situation.chain_watch import ChainWatch
+from agents.situation.chain_watch import ChainWatch, Probed
 from agents.situation.concerns import chain_concerns, priority_concerns, way_concerns
 from agents.situation.indispensable import BelievedLinks
 from agents.situation.situation_words import describe_chain
 from agents.situation.whereabouts import reach_m, rooms_touched
 from agents.team.link_watch import LinkWatch
+from agents.team.probes import Probes
 from agents.team.team_links import LinkFinding, TeamLinks
 from agents.wording import PERSON
 from planning.links.link_model import LinkModel
@@ -38,6 +39,7 @@ class PersonWatch:
         in_view: what this peer can tell of the person.
         link_watch: takes what is measured of links.
         team_links: what the peers measure of their links; None: nothing.
+        probes: tell from whom probes come back; None: the team sends none.
     """
 
     def __init__(
@@ -48,7 +50,9 @@ class PersonWatch:
         in_view: AgentInView,
         link_watch: LinkWatch,
         team_links: TeamLinks | None,
+        probes: Probes | None = None,
     ) -> None:
+        self._probes, self._peers = probes, team.peers
         self.name, self._in_view, self._team_links = person.name, in_view, team_links
         self._base, self._voters = team.base, team.voters.voters
         self._rooms = links().sight.rooms
@@ -68,8 +72,14 @@ class PersonWatch:
         if order is not self._order:
             self._order, self._own = order, None if order is None else order.for_person(self.name)
         edges = () if self._own is None else self._own.edges
+        probed = None
+        if self._probes is not None:
+            peers = [peer for peer in self._peers if self._probes.came_back(peer, now_s)]
+            probed = Probed(
+                peers, self.name in self._peers, self._team_links is not None and self._team_links.is_routed
+            )
         return self.chain.look(
-            edges, places, lambda name, place: self._in_view.seen_from(name, place, now_s), now_s, at
+            edges, places, lambda name, place: self._in_view.seen_from(name, place, now_s), now_s, at, probed
         )
 
     def locate(self, now_s: float) -> AgentRegion | None:
@@ -90,14 +100,20 @@ class PersonWatch:
             rests_on="map" if chain.by_map else "measurements",
             since_s=since_s,
             links=chain.links,
+            is_only_ranged=self._is_only_ranged,
             last_place=None if last is None else _short(last.center),
             last_place_s=None if last is None else last.age_s,
             last_within_m=None if last is None else _reach_m(last),
             text=describe_chain(
                 chain.holds, since_s, chain.links, self.name, last, silent=None if chain.joined else self._base,
                 dead=chain.dead, by_map=chain.by_map, called=self._called, rooms=self._rooms,
+                lacks_probe=chain.lacks_probe, is_only_ranged=self._is_only_ranged,
             ),
         )  # fmt: skip
+
+    @property
+    def _is_only_ranged(self) -> bool:
+        return bool(self.chain.holds) and self.name not in self._peers
 
     def find_indispensable(self, believed: BelievedLinks, now_s: float) -> tuple[str, ...] | None:
         """The robots and routers without which the person would be out of contact; None: unknown."""

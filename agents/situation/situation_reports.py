@@ -38,6 +38,7 @@ from agents.situation.standstill import Standstill
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
+from agents.team.probes import Probes
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
 from agents.team.team_links import TeamLinks
@@ -123,6 +124,7 @@ class SituationReports:
         team_links: what the peers measure of their links; None: nothing.
         is_inside: says whether a person is in the building at a time.
         inform: gives a link model what the team has learned of its radio.
+        probes: tell from whom probes come back; None: the team sends none.
     """
 
     hears = frozenset[str]()
@@ -145,6 +147,7 @@ class SituationReports:
         team_links: TeamLinks | None = None,
         is_inside: Callable[[str, float], bool] = lambda *_: True,
         inform: Callable[[LinkModel], LinkModel] = lambda links: links,
+        probes: Probes | None = None,
     ) -> None:
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
         self._environment = tables().nominal_links.sight
@@ -152,11 +155,17 @@ class SituationReports:
         self._allegiance, self._orders, self._reports = allegiance, orders, reports
         self._is_inside, self._leading, self._body = is_inside, leading, body
         self._base, self._robots = team.base, tuple(team.robots)
-        self._team_links, self._changes = team_links, 0
+        self._team_links, self._probes, self._changes = team_links, probes, 0
         self._link_watch, self._inform, self._gaps = link_watch, inform, gaps
         self._watches = {
             name: PersonWatch(
-                team, team.persons[name], lambda: inform(tables().nominal_links), one, link_watch, team_links
+                team,
+                team.persons[name],
+                lambda: inform(tables().nominal_links),
+                one,
+                link_watch,
+                team_links,
+                probes,
             )
             for name, one in in_view.items()
         }
@@ -173,7 +182,11 @@ class SituationReports:
         """At once if a link has come or gone, or when an alarm is due. For all else its body wakes the mind often."""
         if self._allegiance.term is None and self._allegiance.name != self._base and not self._gaps.acts_for_base:
             return math.inf
-        return self._alarm_s if self._team_links is None or self._team_links.changes == self._changes else -math.inf
+        return self._alarm_s if self._count_changes() == self._changes else -math.inf
+
+    def _count_changes(self) -> int:
+        links, probes = self._team_links, self._probes
+        return (0 if links is None else links.changes) + (0 if probes is None else probes.changes)
 
     def holds(self, person: str) -> bool | None:
         """Whether the chain to a person held at the last look; None: unknown."""
@@ -183,7 +196,7 @@ class SituationReports:
         """Look at the chain when that is due, and speak if it is this peer's turn."""
         if not isinstance(event, Woken) or not (self._looking.due(now_s) or now_s >= self.next_s):
             return ()
-        self._changes = 0 if self._team_links is None else self._team_links.changes
+        self._changes = self._count_changes()
         effects: list[Effect] = []
         if not self._begun and self._allegiance.name == self._base:
             effects.append(Publish(describe_map(self._environment.walkable or self._environment)))
@@ -291,6 +304,7 @@ class SituationReports:
             gap=gap,
             unheard=unheard,
             indispensable=indispensable_to_any(persons),
+            is_only_ranged=whole.is_only_ranged,
         )
 
     def _watch_alarms(

@@ -23,6 +23,8 @@ def describe_chain(
     by_map: bool = False,
     called: str = PERSON,
     rooms: Sequence[Room] = (),
+    lacks_probe: bool = False,
+    is_only_ranged: bool = False,
 ) -> str:
     """Whether the chain holds, where it is broken, since when, and where the person was last.
 
@@ -37,6 +39,8 @@ def describe_chain(
         by_map: whether a link that matters is not measured.
         called: what the text calls the person.
         rooms: the named rooms of the map.
+        lacks_probe: whether it is broken only because no probe comes back.
+        is_only_ranged: whether no message crosses the last link.
     """
     where = ""
     if last is not None and not holds:
@@ -45,11 +49,13 @@ def describe_chain(
     if by_map and holds is not None and silent is None:
         since += ", by the map"
     if holds:
-        return f"connected {since}"
+        return f"connected {since}{'; the last link is only ranged' * is_only_ranged}"
     if holds is None:
         return f"uncertain {since}{where}"
     if silent is not None:
         return f"broken {since}, because {silent} is unreachable{where}"
+    if lacks_probe:
+        return f"broken {since}, because no probe comes back from {called}{where}"
     lacking = [link for link in links if not (link.sees or link.holds)]
     gaps = [
         " and ".join(called if end == agent else end for end in link.ends)

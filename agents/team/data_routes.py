@@ -1,101 +1,66 @@
-"""Gives a peer's :class:`~protocol.carrying.carrier.Carrier` the links to route over: those measured, those planned."""
+"""Gives a peer's :class:`~protocol.carrying.carrier.Carrier` the peers that it can hand a packet to."""
 
 from __future__ import annotations
 
 import math
 from collections.abc import Callable, Collection, Iterable, Mapping
-from itertools import combinations
 
 from agents.briefing import Team
 from agents.radio import Radio
 from agents.records import Carried, MaydaySent
-from agents.role import Effect, Event, Heard
-from agents.team.team_links import TeamLinks
+from agents.role import Effect, Event
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.carrying.carrier import Arrival, Carrier, MaydayTaken
 from protocol.carrying.channels import ChannelKind
 from protocol.carrying.routes import KnownLinks
-from protocol.messages import ChainReport, NamedEdge
 
 
 class DataRoutes:
-    """Tells the carrier of users' data which links it can route over.
+    """Makes the carrier of users' data, and tells it who is there.
 
     Args:
         team: names the peers.
         radio: says whether peers relay.
         channels: for users' data, besides the built-in ones.
         name: of this peer.
-        team_links: what the peers measure.
-        planned: returns the links of the plan in force; None: this peer takes no orders, and reads them off ``chain``.
     """
 
+    hears = frozenset[str]()
     next_s = math.inf
 
-    def __init__(
-        self,
-        team: Team,
-        radio: Radio,
-        channels: Mapping[str, ChannelKind],
-        name: str,
-        team_links: TeamLinks,
-        planned: Callable[[], Iterable[NamedEdge]] | None,
-    ) -> None:
-        self.hears = frozenset({"chain"} if planned is None and radio.is_relayed else ())
-        self._team, self._name, self._team_links = team, name, team_links
-        self._is_relayed, self._channels = radio.is_relayed, channels
-        self._peers = frozenset(team.peers)
+    def __init__(self, team: Team, radio: Radio, channels: Mapping[str, ChannelKind], name: str) -> None:
+        self._team, self._name, self._channels = team, name, channels
+        self._helpers = () if radio.is_relayed else tuple(team.robots)
         self._linked = frozenset[str]()
         """The peers whose tokens are there. Replaced whole, so that other threads may read it."""
-        self._reported: tuple[NamedEdge, ...] = ()
-        self._planned = planned or (lambda: self._reported)
 
-    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - an old plan is still the best guess
-        """Note the planned links, and who is there."""
-        if isinstance(event, Heard) and isinstance(chain := event.envelope.body, ChainReport):
-            self._reported = tuple(link.ends for link in chain.links)
-        elif isinstance(event, PeerAppeared):
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - tokens do not age
+        """Note who is there."""
+        if isinstance(event, PeerAppeared):
             self._linked |= {event.peer}
         elif isinstance(event, PeerVanished):
             self._linked -= {event.peer}
         return ()
 
-    def carrier(self, incarnation: int, kept: bytes) -> Carrier:
-        """The carrier of a process of this peer, given what the one before has kept."""
+    def carrier(self, incarnation: int, kept: bytes, reached: Callable[[], Collection[str]] | None = None) -> Carrier:
+        """The carrier of a process of this peer.
+
+        Args:
+            incarnation: of the process.
+            kept: by the process before.
+            reached: returns the peers that its relay reaches, which the mind may learn later; None: it has no relay.
+        """
         team = self._team
         to: str | list[str] | None = team.base
         if self._name == to:
-            persons = [person for person in team.persons if person in self._peers]
+            persons = [person for person in team.persons if person in team.peers]
             to = persons if team.named_persons else next(iter(persons), None)
+
+        def links() -> KnownLinks:
+            return KnownLinks(self._linked if reached is None else reached(), self._helpers)
+
         is_end = self._name not in team.robots
-        return Carrier(self._name, incarnation, to, self._channels, self._links, probes=is_end, kept=kept)
-
-    def _links(self) -> KnownLinks:
-        """What is known now. Any thread."""
-        if not self._is_relayed:  # nobody measures links then, and only a fault cuts one
-            robots = {robot: dict.fromkeys(self._peers, 1.0) for robot in self._team.robots}
-            return KnownLinks(robots | {self._name: {peer: float(peer in self._linked) for peer in self._peers}})
-        return KnownLinks(self._team_links.delivery(), links_between(self._peers, self._planned()))
-
-
-def links_between(peers: Collection[str], tree: Iterable[NamedEdge]) -> list[NamedEdge]:
-    """The pairs of peers that a tree joins directly or over routers alone: peers hear each other through routers.
-
-    Args:
-        peers: the names of all peers. Any other name in the tree is a router's, or that of a person without a peer.
-        tree: links from the base station outward; each comes after the one that leads to its first end.
-    """
-    groups: list[list[str]] = []
-    around: dict[str, list[str]] = {}
-    """Router → the peers that it joins, together with the routers next to it."""
-    for parent, child in tree:
-        if (group := around.get(parent)) is None:
-            groups.append(group := [parent] if parent in peers else [])
-        if child in peers:
-            group.append(child)
-        else:
-            around[child] = group
-    return [ends for group in groups for ends in combinations(group, 2)]
+        return Carrier(self._name, incarnation, to, self._channels, links, probes=is_end, kept=kept)
 
 
 def describe_taken(taken: MaydayTaken) -> MaydaySent:

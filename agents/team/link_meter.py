@@ -7,6 +7,7 @@ Each link is judged by the first of these that covers it:
 3. The messages that are heard directly, where peers relay.
 4. Ranges to that peer, if they need line of sight and the radio has measured them steadily.
 
+On a network that may route by itself, to hear a peer says nothing of the link, so the first and the third do not count.
 A link also has the strength of its signal, where the radio gives it.
 
 Ranges to the person need no report, because every peer has them (:mod:`agents.situation.agent_in_view`).
@@ -51,20 +52,19 @@ class LinkMeter:
         ranging: has the rate of ranges.
         name: of this peer.
         needs_sight: says whether walls are known to stop ranges.
-        speaks: whether it publishes what it measures. The person's peer does not, so that nobody routes over it.
     """
 
     hears = frozenset[str]()
     next_s = math.inf
 
-    def __init__(
-        self, team: Team, ranging: Ranging, name: str, needs_sight: Callable[[], bool], *, speaks: bool = True
-    ) -> None:
+    def __init__(self, team: Team, ranging: Ranging, name: str, needs_sight: Callable[[], bool]) -> None:
         self.links: Mapping[str, MeasuredLink] = {}
         """Other end → what is measured of the link. Replaced whole, so that other threads may read it."""
+        self.is_routed = False
+        """Whether peers relay on a network that may route by itself."""
         self._peers = tuple(peer for peer in team.peers if peer != name)
         self._persons = frozenset(team.persons)
-        self._needs_sight, self._speaks = needs_sight, speaks
+        self._needs_sight = needs_sight
         self._period_s = 1.0 / ranging.rate_hz
         self._silent_s = 2.5 * self._period_s
         self._ranged_s: dict[str, deque[float]] = {}
@@ -86,16 +86,20 @@ class LinkMeter:
             return ()
         ranged = self._ranged(now_s) if self._steady and event.delivery is None and self._needs_sight() else {}
         signals_dbm = event.signals_dbm or self.built_in_signals_dbm
-        if (inputs := (event.delivery, event.link_qualities, ranged, signals_dbm)) != self._inputs:
+        routed = event.hears if event.delivery is None else None
+        self.is_routed = routed is not None
+        if (inputs := (event.delivery, event.link_qualities, ranged, signals_dbm, routed)) != self._inputs:
             links = self._judge(event.delivery, event.link_qualities or {}, ranged)
+            for other in signals_dbm.keys() & set(routed or ()) - links.keys():  # the radio's own table of neighbours
+                links[other] = MeasuredLink(to=other, by="driver", delivery=1.0)
             for other in links.keys() & signals_dbm.keys():
                 links[other] = structs.replace(links[other], signal_dbm=float(round(signals_dbm[other])))
             self._inputs, self.links = inputs, links
             holding = self._holding()
-            if self.links and holding != self._told:
+            if (self.links or self._told) and holding != self._told:
                 is_lost = self._told is None or not self._told <= holding
                 self._tells_s = min(self._tells_s, now_s if is_lost else self._told_s + AGAIN_S)
-        if now_s < self._tells_s or not self._speaks:
+        if now_s < self._tells_s:
             return ()
         holding = self._holding()
         self._tells_s = now_s + (REPEAT_S if holding == self._told else AGAIN_S)

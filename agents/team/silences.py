@@ -25,6 +25,9 @@ from protocol.messages import Point, Sighting, State
 SILENT_S, SILENT_REPORTS = 0.7, 1.4
 """A voter is unheard after so long without a word, and after so many of its reports. Each speaks twice a second."""
 
+REROUTED_S: Final = 0.2
+"""Where peers relay, a word may come so much later, because a link has failed under it."""
+
 LOOK_S: Final = 0.2
 
 MOVED_M: Final = 0.3
@@ -96,6 +99,7 @@ class Silences:
     def __init__(self, briefing: Briefing, name: str, links: Callable[[], LinkModel], now_s: float) -> None:
         team, rates, self._drives_in_parts = briefing.team, briefing.rates, briefing.drives_in_parts
         self.silent_s = max(SILENT_S, SILENT_REPORTS / max(rates.control_hz, rates.heartbeat_hz))
+        self.silent_s += REROUTED_S * briefing.radio.is_relayed
         self._voters = {one: _Voter(team.starts[one], now_s) for one in team.voters.voters if one != name}
         self._team, self._hears_all = team, not briefing.radio.is_relayed
         """Where every peer hears every other, no gap explains a silence."""

@@ -41,6 +41,11 @@ class TeamLinks:
         self._reports: dict[str, tuple[Mapping[str, MeasuredLink], float]] = {}
         """Peer → its links, and when they were heard. Replaced whole, so that other threads may read it."""
 
+    @property
+    def is_routed(self) -> bool:
+        """Whether the network may route by itself, so that its links are not those of the team."""
+        return self._meter.is_routed
+
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note a report, and forget those of peers that are gone."""
         if isinstance(event, Heard):
@@ -48,7 +53,7 @@ class TeamLinks:
                 self._note(event.envelope.sender, {link.to: link for link in body.links}, now_s)
         elif isinstance(event, Woken):
             own = self._reports.get(self._name)
-            if self._meter.links and (own is None or own[0] is not self._meter.links):
+            if (self._meter.links or own) and (own is None or own[0] is not self._meter.links):
                 self._note(self._name, self._meter.links, math.inf)
         elif isinstance(event, PeerVanished) and event.peer in self._reports:
             self._reports = {peer: report for peer, report in self._reports.items() if peer != event.peer}
@@ -64,12 +69,6 @@ class TeamLinks:
             if link is not None and (worst is None or link.delivery < worst.delivery):
                 worst = link
         return None if worst is None else LinkFinding(worst.delivery > 0.0, worst.by, worst.delivery)
-
-    def delivery(self) -> dict[str, dict[str, float]]:
-        """Peer → other peer → the share of messages that get through, for routes. Any thread."""
-        return {
-            peer: {other: link.delivery for other, link in links.items()} for peer, (links, _) in self._reports.items()
-        }
 
     def _note(self, peer: str, links: Mapping[str, MeasuredLink], heard_s: float) -> None:
         before = self._reports.get(peer)

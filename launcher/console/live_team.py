@@ -41,10 +41,10 @@ from launcher.console.talk import Talk
 from launcher.live.fault_order import FaultOrder, give_order
 from launcher.live.observer import UNLINKED_S
 from launcher.live.order_words import why_no_goal
+from launcher.live.watching import watch_team
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from protocol.buses.inbox import Inbox
-from protocol.buses.zenoh_bus import ZenohBus
 from protocol.credentials.holders import LAUNCHER
 
 if TYPE_CHECKING:
@@ -103,9 +103,7 @@ class LiveTeam:
         """Since when nobody has been up, if pages have not been told; None: somebody is, or they have."""
         name = f"console_{secrets.token_hex(4)}" if identity is None else identity.name
         self._inbox: Inbox[None] = Inbox()
-        self._bus = ZenohBus.open(
-            mission.team, name, None, mission.endpoints, self._inbox.put, operator=True, kinds=KINDS, identity=identity
-        )
+        self._bus = watch_team(mission, name, self._inbox.put, KINDS, identity)
         self._requests = Requests(
             mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s(), mission.recording_id
         )

@@ -21,10 +21,10 @@ from agents.records import Told
 from launcher.console.companion import Companion
 from launcher.console.feed import KINDS, Feed
 from launcher.console.live_records import LiveRecords
+from launcher.live.watching import watch_team
 from launcher.scenario_file.run_folder import RunFolder
 from planning.environment import Environment
 from protocol.buses.inbox import Inbox
-from protocol.buses.zenoh_bus import ZenohBus
 from protocol.credentials.holders import LAUNCHER
 
 LOOK_S = 0.1
@@ -41,10 +41,8 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
     recorder.log_map(Environment.load(folder.path / mission.map_path))
     recorder.log_blueprint(mission, UNTOLD)
     feed, records, inbox = Feed([entry.name for entry in mission.roster]), LiveRecords(mission), Inbox[None]()
-    bus = ZenohBus.open(
-        mission.team, "live_viewer" if not mission.keys else LAUNCHER, None, mission.endpoints, inbox.put,
-        operator=True, kinds=KINDS - {"map", "advice"}, identity=identity_of(mission, LAUNCHER, clock.unix_s),
-    )  # fmt: skip
+    name, identity = LAUNCHER if mission.keys else "live_viewer", identity_of(mission, LAUNCHER, clock.unix_s)
+    bus = watch_team(mission, name, inbox.put, KINDS - {"map", "advice"}, identity)
     drawn = feed.corrections
     try:
         while not is_enough():

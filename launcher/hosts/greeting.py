@@ -70,7 +70,7 @@ def _over(relays: Sequence[str]) -> str:
 
 def _open_ports(mission: Mission) -> str:
     first, last = address_of(mission.endpoints[0])[1], address_of(mission.meeting)[1]
-    return f"let tcp ports {first} to {last} pass all firewalls, in both directions"
+    return f"let TCP and UDP ports {first} to {last} pass all firewalls, in both directions"
 
 
 def _describe_lead(ahead_s: float) -> str:

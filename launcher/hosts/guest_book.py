@@ -43,6 +43,8 @@ class GuestBook:
         """Set when the run begins."""
         self.over = False
         """Set when it ends."""
+        self.gauges = False
+        """Set while the hosts shall measure their links."""
         self.hampered: Callable[[], tuple[dict[str, dict[str, int]], dict[str, float]]] = lambda: ({}, {})
         """What is lost on links, and the paces of bodies."""
         self.refused: dict[str, str] = {}
@@ -91,7 +93,7 @@ class GuestBook:
             begins = structs.replace(begins, incarnations=incarnations)
         return structs.replace(
             word, missing=tuple(self.missing(now_s)), begins=begins, over=self.over, lost=lost, paces=paces,
-            awaited=tuple(self.awaited(now_s)) if self.over else (),
+            awaited=tuple(self.awaited(now_s)) if self.over else (), gauges=self.gauges,
             commands=tuple(sorted(commands, key=lambda command: command.number)),
         )  # fmt: skip
 

@@ -1,14 +1,15 @@
 """What the launchers of one team on several hosts say to each other.
 
-Those who join ask the one that runs, five times a second, and it answers. Both say what is so and what shall be, rather
-than what has changed. So a lost answer costs nothing, and one who comes late needs no history. Only commands are
-numbered, as each is to be carried out once. Each exchange also compares the clocks (:mod:`launcher.hosts.clock_match`).
+Those who join ask the one that runs, five times a second, and it answers. During a run they share the team's radio, so
+the answer waits until there is news. Both say what is so and what shall be, rather than what has changed. So a lost
+answer costs nothing, and one who comes late needs no history. Only commands are numbered, as each is to be carried out
+once. Each exchange also compares the clocks (:mod:`launcher.hosts.clock_match`).
 Hosts that are out of range ask over others (:mod:`launcher.hosts.uplink`).
 """
 
 from __future__ import annotations
 
-from typing import Final, Literal
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -18,6 +19,12 @@ ASK_EVERY_S: Final = 0.2
 ANSWER_WITHIN_S: Final = 1.0
 GONE_AFTER_S: Final = 2.5
 """Who has not asked for so long is out of reach."""
+
+CALM_S: Final = 5.0
+"""An answer without news is held back for so long during a run."""
+
+LEASE_MS: Final = 10_000
+"""Of the links between launchers. A short one would cost more packets than all that they say."""
 
 LONGEST_WAIT_S: Final = 10.0
 """No question waits longer for its answer."""
@@ -37,6 +44,17 @@ class PeerThere(msgspec.Struct, frozen=True, kw_only=True):
     incarnation: int = 0
     place: Point | None = None
     """Where its body is."""
+
+
+class GaugedLink(msgspec.Struct, frozen=True, kw_only=True):
+    """What the host of one peer has received over UDP from that of another (:mod:`launcher.hosts.link_gauge`)."""
+
+    speaker: Name
+    hearer: Name
+    delivery: float
+    """The share of the datagrams that arrived."""
+    bit_s: float | None
+    """The rate at which a burst arrived; None: no burst did."""
 
 
 class HostReport(msgspec.Struct, frozen=True, kw_only=True):
@@ -68,6 +86,10 @@ class HostReport(msgspec.Struct, frozen=True, kw_only=True):
     """:attr:`HostWord.meeting` of the last answer. A report counts only with the right one, …"""
     number: int = 0
     """… and only if this has risen. So a host that has passed a report on cannot use it again, in any run."""
+    waits_s: Annotated[float, msgspec.Meta(ge=0, le=CALM_S)] = 0.0
+    """For how long the answer may wait for news."""
+    links: tuple[GaugedLink, ...] | None = None
+    """None until it has measured them for ``doctor``."""
 
 
 class RunBegins(msgspec.Struct, frozen=True, kw_only=True):
@@ -118,6 +140,8 @@ class HostWord(msgspec.Struct, frozen=True, kw_only=True):
     """Speaker → hearer → percentage of messages that are lost on purpose."""
     paces: dict[Name, float] = {}
     """Bodies that drive another share of their speed than all of it."""
+    gauges: bool = False
+    """Whether the hosts shall measure their links."""
 
 
 def meeting_key(team: str) -> str:

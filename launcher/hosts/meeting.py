@@ -10,12 +10,13 @@ from pathlib import Path
 from typing import Final
 
 import msgspec
+from msgspec import structs
 
 from agents.mission import Mission
 from agents.peer.mission_clock import since_start_s
 from agents.peer.team_identity import identity_of
 from launcher.hosts.guest_book import GuestBook
-from launcher.hosts.host_messages import HostReport, HostWord, meeting_key, offer_key
+from launcher.hosts.host_messages import LEASE_MS, HostReport, HostWord, meeting_key, offer_key
 from launcher.hosts.parcels import parcel_key, take_into
 from launcher.hosts.places import hosts_of
 from protocol.buses.questions import QuestionBus
@@ -42,8 +43,11 @@ class Meeting:
         self._name = secrets.token_hex(8)
         self._numbers: dict[str, int] = {}
         """Launcher that has joined → the number of its last report."""
-        self._bus = QuestionBus(mission.meeting, [], identity_of(mission, LAUNCHER, time.time))
-        self._bus.answer(meeting_key(mission.team), self._answer)
+        self._told: dict[str, HostWord] = {}
+        """And what it was told last, without the times."""
+        self._ends = threading.Event()
+        self._bus = QuestionBus(mission.meeting, [], identity_of(mission, LAUNCHER, time.time), LEASE_MS)
+        self._bus.answer(meeting_key(mission.team), self._answer, waits=True)
         self._bus.answer(offer_key(mission.team, LAUNCHER), lambda *_: msgspec.json.encode(()))
 
     def take_parcels(self, run: Path) -> None:
@@ -69,6 +73,7 @@ class Meeting:
 
     def close(self) -> None:
         """Answer no more."""
+        self._ends.set()
         self._bus.close()
 
     def _represented(self, speaker: Speaker) -> Sequence[str]:
@@ -95,10 +100,29 @@ class Meeting:
             doubt = f"{speaker.name} signed the message, but may not publish as {false[0]}"
         if not doubt and report.meeting != self._name:  # its first report, or one that was meant for another run
             return msgspec.json.encode(HostWord(heard_s=heard_s, said_s=since_start_s(), meeting=self._name))
-        if not doubt:
-            if report.number <= self._numbers.get(report.joined, -1):
-                return None
-            self._numbers[report.joined] = report.number
         with self.lock:
+            if not doubt:
+                if report.number <= self._numbers.get(report.joined, -1):
+                    return None
+                self._numbers[report.joined] = report.number
             word = self.book.answer(report, heard_s, time.time(), doubt)
-        return msgspec.json.encode(msgspec.structs.replace(word, said_s=since_start_s(), meeting=self._name))
+        if not doubt:
+            word = self._await_news(report, word, heard_s + report.waits_s)
+        return msgspec.json.encode(structs.replace(word, heard_s=heard_s, said_s=since_start_s(), meeting=self._name))
+
+    def _await_news(self, report: HostReport, word: HostWord, until_s: float) -> HostWord:
+        """The answer to a report, as soon as it differs from the last one, or the time is over."""
+        while _content(word) == self._told.get(report.joined) and since_start_s() < until_s:
+            if self._ends.wait(LOOK_S):
+                break
+            with self.lock:
+                if self._numbers[report.joined] != report.number:
+                    return word  # a later report counts now
+                word = self.book.answer(report, since_start_s(), time.time())
+        self._told[report.joined] = _content(word)
+        return word
+
+
+def _content(word: HostWord) -> HostWord:
+    """What a running host acts on."""
+    return structs.replace(word, heard_s=0.0, said_s=0.0, missing=())

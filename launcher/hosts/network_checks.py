@@ -13,11 +13,13 @@ from launcher.hosts.finding import Finding
 from launcher.hosts.greeting import describe_deaf, describe_guest, describe_relays
 from launcher.hosts.guest_book import GuestBook
 from launcher.hosts.host_folder import digest_mission
-from launcher.hosts.host_messages import HostReport
+from launcher.hosts.host_messages import GaugedLink, HostReport
 from launcher.hosts.knocking import knock
+from launcher.hosts.link_gauge import GAUGED_S
 from launcher.hosts.meeting import Meeting
 from launcher.hosts.places import address_of, elsewhere, hosts_of
 from launcher.hosts.sounding import Sounding
+from launcher.hosts.team_fit import judge_links
 from launcher.hosts.team_reach import cut_off
 from planning.environment import Environment
 from protocol.buses.zenoh_settings import BusUnavailable
@@ -74,9 +76,36 @@ def check_network(mission: Mission, environment: Environment, within_s: float) -
         if meeting.wait_until(is_connected, within_s):
             meeting.wait_until(is_direct, min(SETTLE_S, until_s - time.monotonic()))
         yield from _judge(mission, meeting, sounding)
+        with meeting.lock:
+            is_whole, apart = is_connected(), unheard()
+            meeting.book.gauges = is_whole
+        if is_whole:
+            yield from _gauge(mission, meeting, sounding, apart)
     finally:
         sounding.close()
         meeting.close()
+
+
+def _gauge(mission: Mission, meeting: Meeting, sounding: Sounding, unheard: list[tuple[str, str]]) -> Iterator[Finding]:
+    """Let all hosts measure their links, and judge these."""
+    found: list[tuple[GaugedLink, ...] | None] = []
+
+    def has_all() -> bool:
+        guests = (meeting.book.guest(name, since_start_s()) for name in meeting.book.peers)
+        found[:] = [sounding.links(), *(None if guest is None else guest.report.links for guest in guests)]
+        return None not in found
+
+    sounding.rest(True)
+    try:
+        sounding.gauge(True)
+    except BusUnavailable as problem:
+        said, _, remedy = str(problem).partition(": ")
+        yield Finding("radio", said, remedy)
+        return
+    if meeting.wait_until(has_all, GAUGED_S + SETTLE_S):
+        yield from judge_links(mission, {link for links in found for link in links or ()}, unheard)
+    else:
+        yield Finding("radio", "not every host has reported its rate and loss in time", careful=True)
 
 
 def _judge(mission: Mission, meeting: Meeting, sounding: Sounding) -> Iterator[Finding]:

@@ -1,6 +1,6 @@
 """Where each peer of a team listens: at the address of its host, at a port that all know beforehand.
 
-A host is an address. Zenoh peers do not relay, so each dials all others, and no two share a port, whatever their hosts:
+A host is an address. Each peer listens at one port for TCP and UDP, and no two share a port, whatever their hosts:
 then one rule opens all firewalls. The launchers of all hosts listen at the port after those of the peers.
 """
 
@@ -44,7 +44,7 @@ def spread(mission: Mission, network: Network) -> Mission:
     if policy is not None:
         policy = structs.replace(policy, state=driver_state(Path(policy.folder)))
     mission = structs.replace(mission, roster=roster, drivers=drivers, policy=policy)
-    return structs.replace(mission, meeting=endpoint(here, port + len(names)))
+    return structs.replace(mission, meeting=endpoint(here, port + len(names)), network_kind=network.kind)
 
 
 def own_address(other: str) -> str:

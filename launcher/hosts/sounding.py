@@ -17,12 +17,13 @@ from typing import Final
 
 from agents.mission import Mission
 from agents.peer.team_identity import identity_of
-from launcher.hosts.host_messages import echo_key
+from launcher.hosts.host_messages import GaugedLink, echo_key
+from launcher.hosts.link_gauge import LinkGauge
 from launcher.hosts.places import hosts_of
 from protocol.buses.questions import QuestionBus
 
-LONG: Final = bytes(range(256)) * 64
-"""16 kB: longer than any packet of a network."""
+LONG: Final = bytes(range(256)) * 16
+"""4 kB: longer than any packet of a radio."""
 
 HEARD_FOR_S: Final = 3.0
 """An answer counts for so long."""
@@ -45,6 +46,7 @@ class Sounding:
     def __init__(self, mission: Mission, names: Sequence[str]) -> None:
         others = [name for there in hosts_of(mission).values() for name in there if name not in names]
         self._pairs = [(name, other) for name in names for other in others]
+        self._mission, self._names, self._gauges = mission, names, list[LinkGauge]()
         self._heard_s: dict[tuple[str, str], float] = {}
         self._ends, self._asks = threading.Event(), threading.Event()
         self._asks.set()
@@ -76,8 +78,21 @@ class Sounding:
         else:
             self._asks.set()
 
+    def gauge(self, gauging: bool) -> None:
+        """Begin to measure the links over UDP, or cease. Raises BusUnavailable if a port is taken."""
+        if gauging and not self._gauges:
+            self._gauges = [LinkGauge(self._mission, name) for name in self._names]
+        while self._gauges and not gauging:
+            self._gauges.pop().close()
+
+    def links(self) -> tuple[GaugedLink, ...] | None:
+        """What the peers here have received of those on other hosts; None until that has been measured."""
+        found = [gauge.links() for gauge in self._gauges]
+        return None if not found or None in found else tuple(link for links in found for link in links or ())
+
     def close(self) -> None:
         """Free the ports."""
+        self.gauge(False)
         self._ends.set()
         self._asks.set()
         for _, bus in self._diallers:

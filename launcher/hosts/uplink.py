@@ -16,7 +16,7 @@ import msgspec
 
 from agents.mission import Mission
 from agents.peer.team_identity import identity_of
-from launcher.hosts.host_messages import LONGEST_WAIT_S, errand_key, offer_key
+from launcher.hosts.host_messages import LEASE_MS, LONGEST_WAIT_S, errand_key, offer_key
 from launcher.hosts.places import launcher_endpoints
 from launcher.hosts.route_choice import HostRoute, RouteChoice
 from protocol.buses.questions import QuestionBus, SignedWords
@@ -56,7 +56,8 @@ class Uplink:
         self._team, self._name = mission.team, names[0]
         self._choice = RouteChoice(self._name)
         self._withdraw: Callable[[], None] | None = None
-        self._bus = QuestionBus(*launcher_endpoints(mission, names), identity_of(mission, self._name, time.time))
+        identity = identity_of(mission, self._name, time.time)
+        self._bus = QuestionBus(*launcher_endpoints(mission, names), identity, LEASE_MS)
         self._bus.answer(errand_key(self._team, self._name), self._pass_on, waits=True)
 
     def find_route(self) -> HostRoute:

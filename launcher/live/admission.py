@@ -50,11 +50,12 @@ def reserve_endpoints(file: Path, preparation: Preparation) -> list[str]:
     if base_port is None:
         return free_endpoints(count)
     for port in range(base_port, base_port + count):
-        with socket.socket() as probe:
+        with socket.socket() as probe, socket.socket(type=socket.SOCK_DGRAM) as for_frames:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # closed connections do not count
             try:
                 probe.bind(("127.0.0.1", port))
                 probe.listen()
+                for_frames.bind(("127.0.0.1", port))
             except OSError as problem:
                 raise ScenarioFault(
                     f"{file}: network.base_port: port {port} on 127.0.0.1 is taken; choose another base_port "

@@ -13,7 +13,7 @@ from protocol.messages import Point
 class AllPeers:
     """Implements :class:`launcher.live.supervisor.PeerProcesses` for a team on several hosts.
 
-    What a host is told it carries out within a fifth of a second, or as soon as it is in reach.
+    What a host is told it carries out within a third of a second, or as soon as it is in reach.
 
     Args:
         supervisor: of the processes here.

@@ -34,6 +34,7 @@ from launcher.hosts.host_folder import check_keys, digest_mission, find_host_fol
 from launcher.hosts.host_messages import (
     ANSWER_WITHIN_S,
     ASK_EVERY_S,
+    CALM_S,
     GONE_AFTER_S,
     PARTING_S,
     HostReport,
@@ -54,6 +55,7 @@ from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, tell
 from planning.environment import Environment
+from protocol.buses.zenoh_settings import BusUnavailable
 
 LATE_S = 10.0
 """Who hears nothing of the end of a run waits so long beyond its duration."""
@@ -123,7 +125,9 @@ class _Guest:
         self._sounding: Sounding | None = None
         self._uplink: Uplink | None = None
         self._meeting, self._reports = "", 0
-        self._answered_s = -math.inf
+        self._answered_s = self._changed_s = -math.inf
+        self._state: object = None
+        """Of the peers here, as last reported."""
         self._host = address_of(mission.meeting)[0]
         self._said = ""
         self._delivered = False
@@ -136,6 +140,7 @@ class _Guest:
         loop = asyncio.get_running_loop()
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             loop.add_signal_handler(number, stop.set)
+        stopping: asyncio.Future[Any] = asyncio.ensure_future(stop.wait())
         try:
             self._sounding = Sounding(self._mission, self._names)
             self._uplink = Uplink(self._mission, self._names)
@@ -143,9 +148,14 @@ class _Guest:
             knocks_s = since_start_s() + SILENT_S
             while not stop.is_set():
                 asked_s = since_start_s()
-                word = await loop.run_in_executor(None, self._ask)
+                asking = loop.run_in_executor(None, partial(self._ask, may_wait=True))
+                await asyncio.wait([asking, stopping], return_when=asyncio.FIRST_COMPLETED)
+                if stop.is_set():
+                    break
+                word = await asking
                 if self._sounding is not None:
-                    self._sounding.rest(word is None)
+                    self._sounding.rest(word is None or word.gauges)
+                    self._gauge(self._sounding, word, asked_s)
                 if word is not None and await self._obey(word, forks, casting):
                     return 0
                 if word is None and self._team is None and asked_s > knocks_s:
@@ -159,6 +169,7 @@ class _Guest:
                     await asyncio.wait_for(stop.wait(), max(asked_s + ASK_EVERY_S - since_start_s(), 0.01))
             return 130
         finally:
+            stopping.cancel()
             if self._team is not None:
                 self._tell("Stopping ...")
                 await self._meanwhile(asyncio.ensure_future(self._team.stop()))
@@ -171,6 +182,14 @@ class _Guest:
             for open_one in (self._sounding, self._uplink):
                 if open_one is not None:
                     open_one.close()
+
+    def _gauge(self, sounding: Sounding, word: HostWord | None, asked_s: float) -> None:
+        """Measure the links while ``doctor`` asks for that. One lost answer does not end it."""
+        if word is not None or asked_s > self._answered_s + GONE_AFTER_S:
+            try:
+                sounding.gauge(word is not None and word.gauges)
+            except BusUnavailable as problem:
+                self._tell(f"The links cannot be measured, because the {problem}.")
 
     async def _deliver(self, folder: Path) -> str:
         """Send what was recorded to the host of the run if it is in reach. Return what is to be said about it."""
@@ -233,8 +252,11 @@ class _Guest:
             self._tell(f"{self._host} is reachable, and waits for {', '.join(word.missing)}.")
         return False
 
-    def _ask(self) -> HostWord | None:
-        """Report to the launcher of the run, and return its answer; None if there is none. Also compares the clocks."""
+    def _ask(self, *, may_wait: bool = False) -> HostWord | None:
+        """Report to the launcher of the run, and return its answer; None if there is none. Also compares the clocks.
+
+        With ``may_wait``, the answer waits for news if the peers here have run unchanged for a while.
+        """
         assert self._uplink is not None
         route = self._uplink.find_route()
         team, asked_s = self._team, since_start_s()
@@ -242,9 +264,16 @@ class _Guest:
         error_s = None
         if self._clock.is_settled(asked_s):
             error_s = self._clock.ahead_s(asked_s)[1] + (abs(team.behind_s) if team is not None else 0.0)
+        peers = team.peers() if team is not None else tuple(PeerThere(name=name) for name in self._names)
+        state = [(one.runs, one.gone, one.incarnation) for one in peers], None if team is None else team.done
+        if state != self._state:
+            self._state, self._changed_s = state, asked_s
+        is_calm = team is not None and asked_s - self._answered_s < ANSWER_WITHIN_S < asked_s - self._changed_s
         report = HostReport(
+            waits_s=CALM_S if may_wait and is_calm else 0.0,
+            links=None if self._sounding is None else self._sounding.links(),
             joined=self._joined,
-            peers=team.peers() if team is not None else tuple(PeerThere(name=name) for name in self._names),
+            peers=peers,
             version=version("sightline"),
             mission=self._digest,
             unix_s=time.time(),
@@ -259,7 +288,7 @@ class _Guest:
         )
         asked_s = since_start_s()
         question = msgspec.json.encode(report)
-        answer = self._uplink.ask(meeting_key(self._mission.team), question, ANSWER_WITHIN_S)
+        answer = self._uplink.ask(meeting_key(self._mission.team), question, ANSWER_WITHIN_S + 1.5 * report.waits_s)
         if answer is None:
             return None
         self._answered_s = since_start_s()

@@ -16,7 +16,6 @@ from launcher.live.person_view import (
     ContactView,
     PersonStatus,
     PersonView,
-    Report,
     replaces,
 )
 from launcher.wording import is_named
@@ -119,7 +118,7 @@ class _Known:
     driving: DrivingReport | None = None
     order: tuple[int, int] = (-1, -1)
     reports: dict[tuple[str, str], tuple[int, int]] = field(default_factory=dict)
-    """Kind of report, and the person whom it is about → the order of the last one."""
+    """Kind of message, and the person whom it is about → the order of the last one."""
 
 
 @dataclass
@@ -176,13 +175,12 @@ class TeamView:
     def _hear(self, envelope: Envelope, now_s: float) -> None:
         known = self._known[envelope.sender]
         order = (envelope.incarnation, envelope.sequence)
-        if isinstance(envelope.body, Report):  # more urgent messages overtake these
-            subject = envelope.kind, subject_of(envelope.body)
-            if order <= known.reports.get(subject, (known.order[0], -1)):
-                return
-            known.reports[subject] = order
-        elif order <= known.order:
+        # Kinds overtake each other. Those that tell of the body replace one another.
+        kind = "state" if isinstance(envelope.body, Heartbeat | Intent) else envelope.kind
+        subject = kind, subject_of(envelope.body)
+        if order[0] < known.order[0] or order <= known.reports.get(subject, (-1, -1)):
             return  # late or twice
+        known.reports[subject] = order
         known.order, known.heard_at_s, known.spoke, known.token = max(order, known.order), now_s, True, True
         match envelope.body:
             case Heartbeat(mode=mode):

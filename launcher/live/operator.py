@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import secrets
-import socket
 import time
 from collections.abc import Callable, Collection, Generator, Sequence
 from contextlib import closing
@@ -16,6 +15,7 @@ from agents.mission import Mission
 from agents.peer.team_identity import identity_of
 from launcher.live.order_tally import UNANSWERED, OrderTally
 from launcher.live.order_words import why_no_goal
+from launcher.live.watching import listens
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.wording import in_prose, is_named
 from protocol.buses.bus import Received
@@ -147,7 +147,7 @@ def _ask(
 ) -> Generator[tuple[float, _Reply | None], None, None]:
     """Repeat a request. Yield the seconds so far with each reply of a speaker, and with None after each repetition."""
     endpoints = mission.endpoints
-    if not any(_listens(endpoint) for endpoint in endpoints):
+    if not any(listens(endpoint, 1.0) for endpoint in endpoints):
         raise ScenarioFault(
             f"team '{mission.team}' does not run: none of its peers listens; start it with `sightline run`, "
             "or name the folder of a running team with --run"
@@ -157,7 +157,9 @@ def _ask(
     incarnation = int(1e3 * clock())
     key = Address(mission.team, name, kind_of(request), operator=True).key
     inbox: Inbox[None] = Inbox()
-    bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, identity=identity)
+    # It dials every peer, so that a stop gets through wherever it can. To hear only the replies keeps the radio free.
+    kinds = {f"{kind_of(request)}_reply"}
+    bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, kinds=kinds, identity=identity)
     try:
         begun_s = time.monotonic()
         for sequence in count():
@@ -186,13 +188,3 @@ def _reply(event: Received, expected: type[_Reply], speakers: Collection[str]) -
     except MalformedMessage:
         return None
     return body if isinstance(body, expected) else None
-
-
-def _listens(endpoint: str) -> bool:
-    """Whether somebody accepts connections at ``tcp/HOST:PORT``."""
-    host, _, port = endpoint.removeprefix("tcp/").rpartition(":")
-    try:
-        with socket.create_connection((host, int(port)), timeout=1.0):
-            return True
-    except (OSError, ValueError):
-        return False

@@ -42,6 +42,7 @@ from launcher.live.radio_process import RADIO_LOG, RadioProcess
 from launcher.live.replacement import Replacements
 from launcher.live.status import shown
 from launcher.live.supervisor import PeerProcesses, Supervisor
+from launcher.live.watching import watch_team
 from launcher.scenario_file.drivers import check_real_time
 from launcher.scenario_file.fault_timetable import FaultyTimetable, describe, read_timetable
 from launcher.scenario_file.ground import Ground
@@ -51,10 +52,9 @@ from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.terminal import busy, tell
 from launcher.wording import counted, in_prose
 from planning.environment.named_rooms import Room
-from protocol.buses.bus import Refused
+from protocol.buses.bus import Bus, Refused
 from protocol.buses.inbox import Inbox
 from protocol.buses.link_faults import LINKS, LinkTable
-from protocol.buses.zenoh_bus import ZenohBus
 
 STOPPING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 """Each of these signals ends the run in order."""
@@ -121,10 +121,7 @@ def run(
         tell(f"Warning: {scarce}", console, "yellow")
     folder = RunFolder.create(name, mission.team)
     meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
-    # Between hosts the radios are real, and [radio] only tells the planner what they are like.
-    is_modelled = mission.radio.model != "ideal" and not network.hosts
-    radio = RadioProcess(mission) if is_modelled else None  # it listens, so nothing is refused now
-    mission = structs.replace(mission if radio is None else radio.mission, epoch_unix_s=time.time())
+    mission = structs.replace(mission, epoch_unix_s=time.time())
     casting = preparation.casting
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
     persons = [in_prose(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"]
@@ -148,8 +145,9 @@ def run(
         meeting.take_parcels(folder.path)
         begin(meeting, mission, folder.path.name, clock, links, bodies)
     stop = asyncio.Event()
-    if radio is not None:
-        radio.start(preparation.casting.truth, mission, folder.path)
+    # Between hosts the radios are real, and [radio] only tells the planner what they are like.
+    is_modelled = mission.radio.model != "ideal" and not network.hosts
+    radio = RadioProcess(casting.truth, mission, folder.path) if is_modelled else None
     _launch(supervisor, stop)
     tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)
@@ -162,7 +160,7 @@ def run(
     finally:
         if radio is not None and not radio.stop():
             tell(
-                f"Warning: the simulated radio stopped, so no messages passed: see {folder.path / RADIO_LOG}.",
+                f"Warning: the simulated radio stopped, so no link changed: see {folder.path / RADIO_LOG}.",
                 console,
                 "yellow",
             )
@@ -249,7 +247,7 @@ async def _accompany(
         loop.add_signal_handler(number, stop.set)
     mission, view, supervisor, mission_time = team.mission, team.view, team.supervisor, team.clock.now_s
     inbox: Inbox[None] = Inbox()
-    bus: ZenohBus | None = None
+    bus: Bus | None = None
 
     def leader() -> str | None:
         return view.leader(mission_time())
@@ -264,10 +262,7 @@ async def _accompany(
     try:
         supervisor.watch()
         identity = identity_of(mission, OBSERVER, team.clock.unix_s)
-        bus = ZenohBus.open(
-            mission.team, OBSERVER, None, mission.endpoints, inbox.put, operator=True, kinds=HEARD_KINDS,
-            identity=identity,
-        )  # fmt: skip
+        bus = watch_team(mission, OBSERVER, inbox.put, HEARD_KINDS, identity)
         chaos.play(faults)
         async with contextlib.AsyncExitStack() as stack:
             await _take_orders(stack, chaos, team, outcome.folder.path, console)

@@ -15,12 +15,12 @@ from agents.plug_ins import EXTRAS
 from agents.ros2.map_grid import map_grid
 from agents.ros2.mission_markers import MissionMarkers
 from agents.ros2.transport import NoRosDomain, Publisher, open_node
+from launcher.live.watching import watch_team
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import tell
 from planning.environment import Environment
 from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
-from protocol.buses.zenoh_bus import ZenohBus
 from protocol.credentials.holders import LAUNCHER
 from protocol.keys import parse
 from protocol.messages import Envelope, MalformedMessage, MapCorrections, decode
@@ -102,9 +102,7 @@ def show_in_rviz(
         shown.append((grid, MissionMarkers(frame, mission.robot_radius_m, building, storey), pictures))
     inbox: Inbox[None] = Inbox()
     name = f"rviz_{secrets.token_hex(4)}"
-    bus = ZenohBus.open(
-        mission.team, name, None, mission.endpoints, inbox.put, operator=True, kinds=KINDS, identity=identity
-    )
+    bus = watch_team(mission, name, inbox.put, KINDS, identity)
     try:
         while not ended.wait(DRAWS_S):
             heard = [*_of_the_team(inbox, mission)]

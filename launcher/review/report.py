@@ -30,6 +30,7 @@ from launcher.review.connection import ContactSeries, members_with
 from launcher.review.connection import Shares as Shares
 from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.log_events import describe_first, find_events
+from launcher.review.report_channel import ChannelFigures, measure_channel
 from launcher.review.report_crew import PersonFigures, measure_person
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
 from launcher.review.report_faults import RoleFault, list_role_faults
@@ -214,6 +215,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Which robots the faults of the relay or the escort have hit, and when."""
     acting: tuple[ActingInterval, ...] = ()
     """Intervals in which voters acted as the leaders of parts that had no elected one, by time."""
+    channel: ChannelFigures | None = None
+    """None unless real peers relayed, or a simulation had ``path-loss`` or a voice."""
     quick: bool = False
     """Always false. Programs read this key."""
 
@@ -341,6 +344,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         reported=measure_reports(trace),
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
+        channel=measure_channel(trace),
         maydays=list_maydays(trace, environment.rooms),
         estimate=measure_estimates(trace, environment),
         reigns=trace.leader_terms.led,

@@ -9,6 +9,7 @@ from typing import Final, TypeAlias
 from launcher.review.chain_breaks import describe_cause, describe_closers
 from launcher.review.figures_in_words import OVERLOADED_S, tell_stand_in
 from launcher.review.report import Metrics, Shares
+from launcher.review.report_channel import describe_channel
 from launcher.review.report_crew import describe_person
 from launcher.review.report_faults import describe_role_fault
 from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
@@ -34,8 +35,8 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most sixteen lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
-    lines = _maydays, _contact, _storeys, _waiting, _person, _batteries, _faults, _leader, _troubles
+    """At most 17 lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
+    lines = _maydays, _contact, _storeys, _waiting, _person, _channel, _batteries, _faults, _leader, _troubles
     return [line for tell in lines for line in tell(missions)]
 
 
@@ -143,6 +144,11 @@ def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         yield "Advice", describe_waiting(waiting)
     if messages := [message for metrics in missions.values() for message in metrics.messages]:
         yield "Messages", describe_messages(messages)
+
+
+def _channel(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    if channels := [metrics.channel for metrics in missions.values() if metrics.channel is not None]:
+        yield "Channel", describe_channel(channels)
 
 
 def _batteries(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:

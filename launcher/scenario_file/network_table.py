@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from ipaddress import ip_address
-from typing import Annotated, Final
+from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
@@ -23,6 +23,8 @@ class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Peer → address of its host. The others run where ``sightline run`` is called."""
     keys: str = ""
     """Folder of the team's keys, relative to the scenario file; if not given, nobody is authenticated."""
+    kind: Literal["auto", "ad-hoc", "routed"] = "auto"
+    """Of the network between the hosts. ``routed``: a mesh or an access point joins them by itself."""
 
 
 def misplaced(network: Network, peers: Collection[str]) -> str:
@@ -45,4 +47,6 @@ def misplaced(network: Network, peers: Collection[str]) -> str:
             return f"{place} is '{address}', which is not the address of one host; `ip address` shows a host's address"
     if network.address and not network.hosts:
         return "network.address is given and network.hosts is not; all peers run on this machine, remove address"
+    if network.kind != "auto" and not network.hosts:
+        return "network.kind is given and network.hosts is not; all peers run on this machine, remove kind"
     return ""

@@ -37,7 +37,7 @@ _TAKEN: Final = re.compile(
 
 _SIMULATED_KEYS: Final = (
     "behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share", "heeds", "says", "manners",
-    "stays_with",
+    "stays_with", "talks",
 )  # fmt: skip
 
 
@@ -72,6 +72,8 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""
+    talks: bool = False
+    """Whether the simulated person sends voice all the time, in a simulation."""
     speed_m_s: Speed = 0.5
     """The default is that of a simulated person; :func:`with_real_speed` gives a real one another."""
     radius_m: Metres = PERSON_RADIUS_M

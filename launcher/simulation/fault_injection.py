@@ -40,7 +40,7 @@ from launcher.scenario_file.fault_timetable import (
 )
 from launcher.simulation.simulated_hardware import WRITING_S
 from launcher.simulation.simulated_peer import SimulatedPeer
-from launcher.simulation.simulated_radio import LEASE_S
+from protocol.buses.link_faults import TOKEN_S
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 from protocol.buses.simulated_links import Delays, LinkFaults
 
@@ -136,7 +136,7 @@ class FaultInjection:
                 self._time.call_at(self._time.now_s + noticed_after_s, self._hide_tokens, fault)
             case DeadRadio():
                 self._set(fault)
-                self._time.call_at(self._time.now_s + LEASE_S, self._hide_tokens, fault)
+                self._time.call_at(self._time.now_s + TOKEN_S, self._hide_tokens, fault)
             case Clock(who=who, rate=rate, offset_s=offset_s):
                 self._peers[who].set_clock(rate, offset_s)
             case Stuck() | Slow():

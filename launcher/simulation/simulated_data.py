@@ -1,22 +1,26 @@
-"""Runs a :class:`~protocol.carrying.carrier.Carrier` in virtual time, for the texts of simulated persons."""
+"""Runs a :class:`~protocol.carrying.carrier.Carrier` in virtual time, for the data of simulated persons."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from agents.records import AnyRecord
 from agents.team.data_routes import describe_arrival, describe_taken
 from protocol.buses.simulated_bus import SimulatedBus, VirtualTime
 from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts, MaydayTaken
+from protocol.carrying.channels import VOICE, Lane
 from protocol.keys import CARRY, Address
 
 LOOK_S = 0.05
 """Least time between two wake-ups. No bulk needs more."""
 
+VOICE_S, VOICE_BYTES = 0.02, 50
+"""The period and the length of the packets of voice: Opus at 20 kbit/s, as the person's page sends it."""
+
 
 class SimulatedData:
-    """Carries the texts of simulated persons in virtual time.
+    """Carries the data of simulated persons in virtual time.
 
     Args:
         time: true time, which stands for mission time.
@@ -27,6 +31,7 @@ class SimulatedData:
         record: takes a record of the peer.
         kept: what the process before has kept of its texts.
         called: is told the name of a crew's person whose mayday has reached the base station.
+        relay: takes a packet for a peer in a lane, where peers relay; None: packets go over the bus.
     """
 
     def __init__(
@@ -39,8 +44,11 @@ class SimulatedData:
         record: Callable[[float, AnyRecord], None],
         kept: bytes,
         called: Callable[[str], None] = lambda _: None,
+        relay: Callable[[str, Lane, bytes], None] | None = None,
     ) -> None:
-        self.kept = kept
+        self.kept, self._relay = kept, relay
+        self.voice_sent = self.voice_arrived = 0
+        """Packets since the owner has last set them to zero."""
         self._time, self._carrier, self._team, self._bus = time, carrier, team, bus
         self._runs, self._record, self._called = runs, record, called
         self._due_s = math.inf
@@ -50,9 +58,14 @@ class SimulatedData:
         """Send a message of the peer itself."""
         self._carry_out(self._carrier.put(self._bus.peer, channel, payload, "", self._time.now_s))
 
-    def hear(self, payload: bytes) -> None:
-        """Take a neighbour's packet."""
-        self._carry_out(self._carrier.hear(payload, self._time.now_s))
+    def talk(self) -> None:
+        """Send one packet of voice."""
+        self.voice_sent += 1
+        self.put(VOICE, bytes(VOICE_BYTES))
+
+    def hear(self, payload: bytes, over: Sequence[str] = ()) -> None:
+        """Take a neighbour's packet, or one that some peers have relayed."""
+        self._carry_out(self._carrier.hear(payload, self._time.now_s, over))
 
     def resume(self) -> None:
         """Go on after a pause."""
@@ -66,8 +79,12 @@ class SimulatedData:
     def _carry_out(self, effects: list[CarrierEffect]) -> None:
         now_s = self._time.now_s
         for effect in effects:
-            if isinstance(effect, Handover):
+            if isinstance(effect, Handover) and self._relay is not None:
+                self._relay(effect.neighbour, effect.lane, effect.payload)
+            elif isinstance(effect, Handover):
                 self._bus.publish(Address(self._team, self._bus.peer, CARRY, to=effect.neighbour).key, effect.payload)
+            elif isinstance(effect, Arrival) and effect.kind == "voice":
+                self.voice_arrived += 1
             elif isinstance(effect, Arrival):
                 self._record(now_s, describe_arrival(effect, now_s))
                 if effect.is_call_for_help:

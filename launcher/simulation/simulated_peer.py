@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Mapping
-from functools import lru_cache, partial
+from functools import cache, lru_cache, partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
 import numpy as np
@@ -22,18 +22,20 @@ from agents.sensing.shared_estimate import SharedEstimate
 from agents.simulated.person_ranges import PersonRanges
 from agents.team.allegiance import Allegiance
 from agents.team.data_routes import DataRoutes
-from launcher.simulation.simulated_data import SimulatedData
+from launcher.simulation.shared_channel import BlankSeals
+from launcher.simulation.simulated_data import VOICE_S, SimulatedData
 from launcher.simulation.simulated_hardware import SimulatedClock, SimulatedDisk, TrueBody, true_body
 from protocol.buses.bus import BusEvent, Received
 from protocol.buses.inbox import Inbox
 from protocol.election.promises import decode_promise, read_instructions
 from protocol.keys import CARRY, route
-from protocol.relaying.parcels import decode_frame
+from protocol.relaying.packing import Packer
 
 if TYPE_CHECKING:
     from agents.mission import Mission
     from agents.peer.composition import Casting, PeerBody
     from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
+    from protocol.carrying.channels import Lane
     from protocol.messages import Point
     from protocol.relaying.relaying_bus import RelayingBus
 
@@ -42,8 +44,14 @@ APart = TypeVar("APart")
 read_shared: Final = lru_cache(maxsize=4096)(read)
 """Decoded messages. They are immutable, so all hearers and the tests' rules share them."""
 
-decode_shared: Final = lru_cache(maxsize=256)(decode_frame)
-"""The same for the frames of peers that pass messages on."""
+
+_packer: Final = cache(Packer)
+
+
+@lru_cache(maxsize=256)
+def unpack_shared(packed: bytes) -> bytes | None:
+    """The same for the compact form in which peers pass messages on."""
+    return _packer().unpack(packed)
 
 
 class SimulatedPeer:
@@ -172,18 +180,7 @@ class SimulatedPeer:
             elif isinstance(part, PersonRanges):
                 part.locate = partial(self._locate_person, part.person)
         self._mover = true_body(body, self._time, self.clock)
-        kinds = {*heard_kinds(self._mission, role.hears), *([CARRY] if self._mission.says else [])}
-        self._bus = self._network.attach(self.name, self._take, kinds=kinds)
-        if self._mission.says and (routes := self.part(DataRoutes)) is not None:
-            kept, incarnation = b"" if self._data is None else self._data.kept, self.incarnation
-            self._data = SimulatedData(
-                self._time, routes.carrier(incarnation, kept), self._mission.team, self._bus,
-                lambda: self.runs and self.incarnation == incarnation, self._note, kept, self._called,
-            )  # fmt: skip
-        self._relaying = pass_on(
-            self._mission, self.name, self.incarnation, self._bus, kinds=role.hears, deliver=self._hand_over,
-            now=self._read_clock, record=self._note, decode=decode_shared,
-        )  # fmt: skip
+        self._join(role)
         self.shell = shell = PeerShell(
             role,
             self._mover,
@@ -210,6 +207,48 @@ class SimulatedPeer:
         shell.start()
         self._sleep()
         self._relay_later()
+
+    def _join(self, role: Role) -> None:
+        """Attach a new process to the network, with its relay and its carrier if the mission needs them."""
+        mission, incarnation = self._mission, self.incarnation
+        has_data = bool(mission.says) or mission.talks
+        kinds = {*heard_kinds(mission, role.hears), *([CARRY] if has_data else [])}
+        self._bus = self._network.attach(self.name, self._take, kinds=kinds)
+        self._relaying = relaying = pass_on(
+            mission, self.name, incarnation, self._bus, kinds=role.hears, deliver=self._hand_over, now=self._read_clock,
+            record=self._note, decode=unpack_shared, role=role,
+            seals=BlankSeals(self.name, incarnation) if mission.radio.model == "path-loss" else None,
+        )  # fmt: skip
+        if not has_data or (routes := self.part(DataRoutes)) is None:
+            return
+        kept = b"" if self._data is None else self._data.kept
+        self._data = data = SimulatedData(
+            self._time, routes.carrier(incarnation, kept, None if relaying is None else relaying.reached), mission.team,
+            self._bus, lambda: self.runs and self.incarnation == incarnation, self._note, kept, self._called,
+            None if relaying is None else self._carry,
+        )  # fmt: skip
+        if relaying is not None:
+            relaying.take_data = lambda arrived: data.hear(*arrived)
+        if (person := mission.person_traits.get(self.name)) is not None and person.talks and incarnation == 0:
+            self._time.call_at(self._time.now_s + VOICE_S, self._talk, person.enters_s, person.leaves_s)
+
+    def count_voice(self) -> tuple[int, int]:
+        """The packets of voice that it has sent and received since the last call."""
+        if (data := self._data) is None:
+            return 0, 0
+        counts, data.voice_sent, data.voice_arrived = (data.voice_sent, data.voice_arrived), 0, 0
+        return counts
+
+    def _talk(self, from_s: float, until_s: float | None) -> None:
+        if self._data is not None and self.runs and self._time.now_s >= from_s:
+            self._data.talk()
+        if until_s is None or self._time.now_s < until_s:
+            self._time.call_at(self._time.now_s + VOICE_S, self._talk, from_s, until_s)
+
+    def _carry(self, to: str, lane: Lane, payload: bytes) -> None:
+        if self._relaying is not None:
+            self._relaying.carry(to, lane, payload)
+            self._relay_later()
 
     def kill(self, *, lose_disk: bool = False, noticed_after_s: float = 0.0) -> None:
         """End the process at once. Its body stops when its last command runs out.
@@ -284,7 +323,7 @@ class SimulatedPeer:
     def _repeat(self, key: str, payload: bytes) -> None:
         self._show(key, payload)
         if self._held is None:
-            self._bus.repeat(key, payload)
+            (self._relaying or self._bus).repeat(key, payload)
 
     def _show(self, key: str, payload: bytes) -> None:
         if self.audit is not None:

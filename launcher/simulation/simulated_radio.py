@@ -6,16 +6,20 @@ from collections.abc import Mapping
 from itertools import combinations
 from typing import Final
 
+import numpy as np
+
 from agents.simulated.changing_floor import ChangingFloor
+from launcher.simulation.shared_channel import SharedChannel
 from launcher.simulation.simulated_peer import SimulatedPeer
 from planning.radio.coverage import Coverage
+from planning.radio.path_loss import surviving_share
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 
 LOOK_S: Final = 0.2
 """Time between two looks at where the peers are. A robot moves 0.2 m meanwhile."""
 
-LEASE_S: Final = 1.0
-"""A peer takes another for gone after so long a silence: the lease of :mod:`protocol.buses.zenoh_settings`."""
+RATES_S: Final = 1.0
+"""Time between two choices of each link's rate."""
 
 
 class SimulatedRadio:
@@ -27,6 +31,7 @@ class SimulatedRadio:
         peers: by name.
         coverage: what radios carry, in true places.
         floor: the true floor at each time.
+        channel: gets the rate of each link; None: airtime is free.
     """
 
     def __init__(
@@ -36,12 +41,13 @@ class SimulatedRadio:
         peers: Mapping[str, SimulatedPeer],
         coverage: Coverage,
         floor: ChangingFloor,
+        channel: SharedChannel | None = None,
     ) -> None:
-        self._floor = floor
+        self._floor, self._channel = floor, channel
         self._time, self._network, self._peers, self._coverage = time, network, peers, coverage
         self._pairs = tuple(combinations(peers, 2))
         self._shares = [1.0] * len(self._pairs)
-        self._silent_since_s: dict[tuple[str, str], float] = {}
+        self._rated_s = -RATES_S
         time.call_at(0.0, self._look)
 
     def _look(self) -> None:
@@ -54,22 +60,14 @@ class SimulatedRadio:
         for pair, before, share in zip(self._pairs, self._shares, shares, strict=True):
             if share != before:
                 self._set(pair, share)
-                if share > 0.0:
-                    self._silent_since_s.pop(pair, None)
-                else:
-                    self._silent_since_s[pair] = now_s
-                    self._time.call_at(now_s + LEASE_S, self._give_up, pair, now_s)
         self._shares = shares
+        if self._channel is not None and now_s >= self._rated_s + RATES_S - 0.5 * LOOK_S:
+            self._rated_s, margins_db = now_s, self._coverage.margins_db(starts, ends)
+            are_routed = np.array(shares) > surviving_share(margins_db) + 0.1
+            self._channel.set_links(zip(self._pairs, margins_db.tolist(), are_routed.tolist(), strict=True))
         self._time.call_at(now_s + LOOK_S, self._look)
 
     def _set(self, pair: tuple[str, str], share: float) -> None:
         one, other = pair
         self._network.set_passing(one, other, share)
         self._network.set_passing(other, one, share)
-
-    def _give_up(self, pair: tuple[str, str], since_s: float) -> None:
-        """Let both see the other vanish, if nothing has passed since then."""
-        if self._silent_since_s.get(pair) == since_s:
-            one, other = pair
-            self._network.hide_token(one, other)
-            self._network.hide_token(other, one)

@@ -12,11 +12,12 @@ from msgspec import structs
 
 from agents.mission import Mission
 from agents.peer.composition import Casting
-from agents.records import AnyRecord, Carried
+from agents.records import AnyRecord, Carried, ChannelUse
 from launcher.faults.true_roles import TrueRoles
 from launcher.scenario_file.fault_timetable import Timetable
 from launcher.simulation.fault_injection import FaultInjection
 from launcher.simulation.ground_audit import GroundAudit
+from launcher.simulation.shared_channel import SharedChannel
 from launcher.simulation.simulated_peer import SimulatedPeer, draw_phases_s, holds_lease
 from launcher.simulation.simulated_radio import SimulatedRadio
 from launcher.simulation.simulator_clock import keep_step
@@ -32,6 +33,9 @@ UNTIL_TOLD_S: Final = 60.0
 
 COLLECTED_AFTER: Final = (50_000, 20, 100)
 """Thresholds of the garbage collector during a mission, which keeps much and leaves little garbage in cycles."""
+
+COUNTED_S: Final = 1.0
+"""Time between two records of what the peers have sent."""
 
 WORLD: Final = "launcher"
 """Faults are recorded under this name."""
@@ -100,8 +104,14 @@ class SimulatedTeam:
                 ),
                 lambda: [peer.place for peer in self.peers.values()],
             )
+        self._channel = SharedChannel() if mission.radio.model == "path-loss" else None
+        if self._channel is not None:
+            self.network.channel = self._channel.send
         if mission.radio.model != "ideal":
-            SimulatedRadio(time, self.network, self.peers, casting.truth.coverage(mission), casting.truth.changing)
+            coverage = casting.truth.coverage(mission)
+            SimulatedRadio(time, self.network, self.peers, coverage, casting.truth.changing, self._channel)
+        if self._channel is not None or mission.talks:
+            time.call_at(COUNTED_S, self._count, record)
         self.breaches: Mapping[tuple[str, str], str] = {}
         """Robot and rule → how it has first broken the argument against collisions, so far."""
         if mission.motion == "steering":
@@ -110,6 +120,20 @@ class SimulatedTeam:
             self.breaches = audit.ledger.breaches
         for name, phase_s in draw_phases_s(mission).items():
             time.call_at(phase_s, self._begin, self.peers[name])
+
+    def _count(self, record: Callable[[float, str, AnyRecord], None]) -> None:
+        """Record what the peers have sent since the last time, and come back."""
+        sent, arrived = (
+            sum(counts) for counts in zip(*(one.count_voice() for one in self.peers.values()), strict=True)
+        )
+        use = ChannelUse(voice_sent=sent, voice_arrived=arrived)
+        if (channel := self._channel) is not None:
+            use = structs.replace(
+                use, frames=channel.frames, length_bytes=channel.length_bytes, airtime_s=channel.used_s
+            )
+            channel.frames, channel.length_bytes, channel.used_s = 0, 0, 0.0
+        record(self.time.now_s, WORLD, use)
+        self.time.call_at(self.time.now_s + COUNTED_S, self._count, record)
 
     def _begin(self, peer: SimulatedPeer) -> None:
         if not self.faults.keep_away(peer.name):  # a peer that a fault kills at time 0 starts later, or never

@@ -20,6 +20,7 @@ from agents.peer.team_identity import identity_of
 from launcher.console.talk import Talk
 from launcher.live.observer import HEARD_KINDS, TeamView
 from launcher.live.room_words import floor_of
+from launcher.live.watching import watch_team
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.tak.events import describe_status
@@ -28,7 +29,6 @@ from launcher.tak.talk_events import TalkEvents
 from launcher.tak.tls_settings import tls_settings
 from launcher.terminal import tell
 from protocol.buses.inbox import Inbox
-from protocol.buses.zenoh_bus import ZenohBus
 from protocol.credentials.holders import LAUNCHER
 
 SENDS_S: Final = 1.0
@@ -76,10 +76,7 @@ class _HeardTeam:
         self._clock = MissionClock(folder.path, mission.epoch_unix_s)
         self._view, self._inbox = TeamView(mission, building=self._building), Inbox[None]()
         identity = identity_of(mission, LAUNCHER, self._clock.unix_s)
-        self._bus = ZenohBus.open(
-            mission.team, f"tak_{secrets.token_hex(4)}", None, mission.endpoints, self._inbox.put, operator=True,
-            kinds=HEARD_KINDS, identity=identity,
-        )  # fmt: skip
+        self._bus = watch_team(mission, f"tak_{secrets.token_hex(4)}", self._inbox.put, HEARD_KINDS, identity)
         self._talk = Talk(mission.team, mission.base_station, self._clock.now_s, identity)
         self.begin_anew()
 

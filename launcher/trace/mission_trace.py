@@ -14,6 +14,7 @@ from agents.mission import RULES, Mission
 from agents.records import (
     AnyRecord,
     Carried,
+    ChannelUse,
     Charge,
     Decision,
     Estimate,
@@ -143,7 +144,7 @@ class MissionTrace:
     seed: int = 0
     """Of the mission; it decides where the radio's shadows fall."""
     is_live: bool = False
-    """Whether real processes ran, whose modelled links are either up or down."""
+    """Whether real processes ran whose modelled links were either up or down, as in some stored runs."""
     carried: tuple[tuple[float, str, Carried], ...] = ()
     """Users' messages, each when it arrived, and where."""
     chains: tuple[tuple[float, ChainReport], ...] = ()
@@ -174,6 +175,8 @@ class MissionTrace:
     """Whether the persons wore tags, whose ranges have no strict bound."""
     rules: int = RULES
     """The edition of the rules that held when the mission ran (:attr:`agents.mission.Mission.rules`)."""
+    channel_uses: tuple[tuple[float, ChannelUse], ...] = ()
+    """What the peers have sent, second by second."""
 
     @property
     def first_person(self) -> str:
@@ -283,6 +286,7 @@ class MissionTrace:
                 if isinstance(record, Told) and isinstance(record.body, EstimateReport)
             ),
             steered={one.name: tuple(tracks[one.name]) for one in mission.robots if mission.motion == "steering"},
+            channel_uses=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, ChannelUse)),
             has_hosts=bool(mission.meeting),
             has_tags=mission.ranging.tag is not None,
             rules=mission.rules,

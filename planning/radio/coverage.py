@@ -22,7 +22,7 @@ LEAST_SHARE: Final = 0.1
 """Radios that lose more than nine packets in ten lose each other, and nothing arrives."""
 
 LIVE_SHARE: Final = 0.5
-"""In a live run a modelled link is either up or down. It is up if it carries this share of packets."""
+"""A link by radio holds while it carries this share of packets."""
 
 PLANNED_SHARE: Final = 0.8
 """A plan makes a link by radio only if it carries this share of packets."""
@@ -123,8 +123,12 @@ class Coverage:
             case "sight":
                 return np.asarray(self._free.sees(starts, ends), dtype=np.float64).reshape(-1)
             case "path-loss":
-                share = surviving_share(self._radio.budget_db - self.losses_db(starts, ends))
+                share = surviving_share(self.margins_db(starts, ends))
                 return np.where(share >= LEAST_SHARE, share, 0.0)
+
+    def margins_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
+        """How much more power than a packet needs arrives straight from ``p[i]`` at ``q[i]``: (n,) dB."""
+        return self._radio.budget_db - self.losses_db(p, q)
 
     def signals_dbm(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """The power that arrives straight from ``p[i]`` at ``q[i]``: (n,) dBm; minus infinity if it is too little."""

@@ -1,7 +1,7 @@
 """Joins a peer's :class:`~protocol.carrying.carrier.Carrier` to its zenoh session, in threads of its own.
 
-So data never waits for the peer's mind, and the mind never handles data. Packets have a lower priority than all the
-team's messages, and bulk has the lowest.
+So data never waits for the peer's mind, and the mind never handles data. Where peers relay, packets travel in their
+frames. Otherwise they go over the session, with a lower priority than the team's messages.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ from __future__ import annotations
 import threading
 import time
 import traceback
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from functools import partial
 from queue import SimpleQueue
@@ -20,7 +20,7 @@ import zenoh
 
 from protocol import keys
 from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts, MaydayTaken
-from protocol.carrying.channels import MAYDAY
+from protocol.carrying.channels import MAYDAY, Lane
 from protocol.carrying.notices import Capacity, Receipt, digest_of
 
 if TYPE_CHECKING:
@@ -55,6 +55,7 @@ class DataBus:
         keep: puts the texts on the disk.
         note: is told of each arrival that is no voice, and of each text that this peer takes on ``mayday``.
         passes: says whether a packet of this neighbour gets through the faults that are simulated.
+        relay: takes a packet for a peer in a lane, where peers relay; None: packets go over the session.
         has_restarted: whether programs have yet to find this process. Messages and receipts wait for them then.
     """
 
@@ -72,11 +73,13 @@ class DataBus:
         keep: Callable[[bytes], None],
         note: Callable[[Arrival | MaydayTaken], None],
         passes: Callable[[str], bool] = lambda _: True,
+        relay: Callable[[str, Lane, bytes], None] | None = None,
         has_restarted: bool = False,
     ) -> None:
         self._session, self._team, self._name, self._carrier = session, team, name, carrier
         self._others, self._now, self._identity = frozenset(others), now, identity
-        self._keep, self._note, self._passes = keep, note, passes
+        self._keep, self._note, self._passes, self._relay = keep, note, passes, relay
+        self._relayed: SimpleQueue[tuple[bytes, Sequence[str]]] = SimpleQueue()
         self._turn = threading.Condition()
         """Held while the carrier is called and its effects are carried out, so that they stay in order."""
         self._lanes: dict[str, SimpleQueue[tuple[str, bytes, str, bytes | None]]] = {}
@@ -93,10 +96,21 @@ class DataBus:
             _spawn(_read, session.declare_subscriber(expression, ring, allowed_origin=remote), handle)
         _spawn(_read, session.declare_queryable(keys.texts_key(team, name), zenoh.handlers.RingChannel(16)), self._tell)
         _spawn(self._keep_time)
+        _spawn(self._hear_relayed)
 
     def put(self, channel: str, payload: bytes) -> None:
         """Send a message of the peer itself."""
         self._call(lambda now_s: self._carrier.put(self._name, channel, payload, "", now_s))
+
+    def arrive(self, payload: bytes, over: Sequence[str]) -> None:
+        """Take a packet that some peers have relayed. Returns at once."""
+        if self._relayed.qsize() < MOST_WAITING:
+            self._relayed.put((payload, over))
+
+    def _hear_relayed(self) -> None:
+        while not self._session.is_closed():
+            payload, over = self._relayed.get()
+            _attempt(self._call, partial(self._carrier.hear, payload, over=over))
 
     def _take(self, sample: Any, *, maydays: bool) -> None:
         """Take what a program has put, if it is this reader's. Maydays have their own, so no flood delays them."""
@@ -148,10 +162,12 @@ class DataBus:
 
     def _carry_out(self, effect: CarrierEffect) -> None:
         match effect:
-            case Handover(neighbour, payload, is_bulk):
+            case Handover(neighbour, payload, lane) if self._relay is not None:
+                self._relay(neighbour, lane, payload)
+            case Handover(neighbour, payload, lane):
                 key = keys.Address(self._team, self._name, keys.CARRY, to=neighbour).key
                 seal = None if self._identity is None else self._identity.seal(key, payload)
-                self._put_now(key, payload, "", seal, is_bulk=is_bulk)
+                self._put_now(key, payload, "", seal, is_bulk=lane == "bulk")
             case Arrival(datum, kind):
                 key = keys.data_key(self._team, datum.sender, datum.channel)
                 if kind == "voice":
@@ -167,8 +183,8 @@ class DataBus:
                 self._keep(content)
             case Receipt():
                 key = keys.receipt_key(self._team, effect.sender or "_", effect.channel.strip("/") or "_")
-                lane = MAYDAY if effect.channel == MAYDAY else "text"
-                self._lanes[lane].put((key, msgspec.json.encode(effect), "application/json", None))
+                told = self._lanes[MAYDAY if effect.channel == MAYDAY else "text"]
+                told.put((key, msgspec.json.encode(effect), "application/json", None))
             case Capacity():
                 key = keys.capacity_key(self._team, self._name, effect.agent)
                 self._put_now(key, msgspec.json.encode(effect), "application/json", None)

@@ -25,6 +25,9 @@ from protocol.buses.bus import BusEvent, Deliver, PeerAppeared, PeerVanished, Re
 LINKS: Final = "links"
 """Name of the file in the folder of a run."""
 
+RADIO_LINKS: Final = "radio_links"
+"""Name of a second table there, with what the modelled radio loses."""
+
 CUT: Final = 100
 """Per cent: nothing passes."""
 
@@ -98,10 +101,20 @@ class LinkFilter:
         deliver: receives the rest; called from any thread.
         seed: of the losses.
         is_remote: whether operators reach this peer only by its radio, as they do a robot.
+        radio: a second table, whose losses come on top; None: no radio is modelled.
     """
 
-    def __init__(self, table: LinkTable, name: str, deliver: Deliver, seed: int, *, is_remote: bool = False) -> None:
-        self._table = table
+    def __init__(
+        self,
+        table: LinkTable,
+        name: str,
+        deliver: Deliver,
+        seed: int,
+        *,
+        is_remote: bool = False,
+        radio: LinkTable | None = None,
+    ) -> None:
+        self._table, self._radio = table, radio
         self._is_remote = is_remote
         self._name = name
         self._forward = deliver
@@ -118,7 +131,11 @@ class LinkFilter:
         match event:
             case Received(key):
                 address = keys.parse(key)
-                if address is None or (self.reaches_operators() if address.operator else self.passes(address.speaker)):
+                if address is not None and address.operator:
+                    is_lost = not self.reaches_operators()
+                else:  # the relay draws for each frame, however it has come
+                    is_lost = address is not None and address.kind != keys.HOP and not self.passes(address.speaker)
+                if not is_lost:
                     self._forward(event)
             case Refused():
                 self._forward(event)
@@ -137,7 +154,9 @@ class LinkFilter:
 
     def passes(self, speaker: str) -> bool:
         """Draw whether one publication of a peer gets through. Any thread."""
-        lost = self._lost(speaker)
+        lost: float = self._lost(speaker)
+        if self._radio is not None:
+            lost += self._radio.lost_percent(speaker, self._name) * (1.0 - lost / CUT)
         return lost == 0 or (lost < CUT and self._chance.random() * CUT >= lost)
 
     def reaches_operators(self) -> bool:

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, Final, TypeAlias
 import msgspec
 import zenoh
 
-from protocol.buses.zenoh_settings import REMOTE_ANSWERS_MS, open_session
+from protocol.buses.zenoh_settings import LEASE_MS, REMOTE_ANSWERS_MS, open_session
 from protocol.credentials.holders import Speaker
 
 if TYPE_CHECKING:
@@ -49,13 +49,16 @@ class QuestionBus:
         listen: endpoint for others to dial; None: accept no connections.
         connect: endpoints to dial, as of :func:`protocol.buses.zenoh_settings.open_session`.
         identity: whose keys protect the links, and sign; None: nobody is authenticated.
+        lease_ms: a link is given up after so long a silence.
 
     Raises:
         BusUnavailable: an endpoint is malformed, or the port to listen on is not available.
     """
 
-    def __init__(self, listen: str | None, connect: Sequence[str], identity: Identity | None = None) -> None:
-        self._session = open_session(listen, connect, identity)
+    def __init__(
+        self, listen: str | None, connect: Sequence[str], identity: Identity | None = None, lease_ms: int = LEASE_MS
+    ) -> None:
+        self._session = open_session(listen, connect, identity, lease_ms=lease_ms)
         self._identity = identity
         self._listening: list[Any] = []
         self._workers: set[threading.Thread] = set()

@@ -20,7 +20,7 @@ from typing import Any
 
 from protocol.buses.bus import BusEvent, Deliver, PeerAppeared, PeerVanished, Received
 from protocol.buses.simulated_links import SOUND, Delays, Link, LinkFaults
-from protocol.keys import route
+from protocol.keys import HOP, parse, route
 
 
 class VirtualTime:
@@ -138,6 +138,8 @@ class SimulatedNetwork:
         """Publications lost by chance or by a cut, counted once for each receiver."""
         self.usual = LinkFaults(loss=loss) if loss else SOUND
         """Faults of every link that has none of its own."""
+        self.channel: Callable[[str, str, int, float], float | None] | None = None
+        """Takes the speaker, hearer and length of a frame, and the time. Returns when it is sent; None: never."""
         self._time = time
         self._seed = seed
         self._delays = Delays(delay_s[0], 0.5 * (delay_s[1] - delay_s[0]))
@@ -258,9 +260,14 @@ class SimulatedNetwork:
                 for other in self._attached.values()
                 if other is not sender
                 and (other.kinds is None or kind in other.kinds)
-                and (not to or other.operator or other.peer == to)
+                and (not to or (other.operator and kind != HOP) or other.peer == to)
             ]
         now_s, call_at = self._time.now_s, self._time.call_at
+        if self.channel is not None and (address := parse(publication.key)) is not None and address.kind == HOP:
+            if (sent_s := self.channel(sender.peer, address.to, len(publication.payload), now_s)) is None:
+                self.lost += 1
+                return
+            now_s = sent_s
         for link, other in routes:
             if not (to_peers or other.operator):
                 continue

@@ -15,8 +15,8 @@
   dropped as usual. No message is missed in between: zenoh announces our subscriptions to the other side before it
   passes on the query. Other programs may ask in the same way at any time, ``get("<team>/v1/**")``. The map
   is not repeated, so a bus that needs it asks again every second until it has it.
-- *Peers that pass messages on* (:mod:`protocol.relaying`) subscribe to each other's frames instead, do not ask, and
-  answer for all whom they have heard.
+- *Peers that pass messages on* (:mod:`protocol.relaying`) use this bus only for programs, and for frames that UDP does
+  not carry. They do not ask, and answer for all whom they have heard.
 """
 
 from __future__ import annotations
@@ -35,7 +35,15 @@ from protocol import keys
 from protocol.buses.bus import Deliver, PeerAppeared, PeerVanished, Received, Refused
 from protocol.buses.zenoh_settings import ANSWERS_MS, BusUnavailable, free_endpoints, open_session
 from protocol.credentials.holders import REPLAYED
-from protocol.messages import LASTING_KINDS, MAXIMUM_PAYLOAD_BYTES, OPERATORS_KINDS, STANDING_KINDS, STANDS_FOR_S
+from protocol.messages import (
+    BODIES,
+    LASTING_KINDS,
+    MAXIMUM_PAYLOAD_BYTES,
+    OPERATORS_KINDS,
+    PERIODIC_KINDS,
+    STANDING_KINDS,
+    STANDS_FOR_S,
+)
 
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
@@ -65,6 +73,8 @@ MOST_REFUSALS: Final = 256
 """Most speakers and reasons whose refused publications are counted."""
 
 _TASK_KINDS: Final = frozenset({"deployment", "acting_tasks"})
+
+_FREQUENT_KINDS: Final = PERIODIC_KINDS | {"vote", "ranges", "range_reply"}
 
 _FRAME: Final = zenoh.Encoding.APPLICATION_OCTET_STREAM
 
@@ -126,7 +136,11 @@ class ZenohBus:
         """Lasting kinds that this bus is to receive, and has not yet. They are sent only once, so it keeps asking."""
         self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
         """Standing key → time, payload and seal of its last publication; None: it is this peer's own."""
-        self._asked_s = time.monotonic()
+        self._asked_s, self._polled_s = time.monotonic(), 0.0
+        self._offers: dict[str, Any] = {}
+        """Kind → a publisher that only tells whether a program subscribes to that kind."""
+        self._unwanted = frozenset[str]()
+        """Frequent kinds to which no program subscribed at the last look. They are neither signed nor put."""
         self._leaving = threading.Event()
         self._left = threading.Event()
 
@@ -208,9 +222,9 @@ class ZenohBus:
         kind, _ = keys.route(key)
         if kind in STANDING_KINDS or kind in LASTING_KINDS:
             self._said[key] = (time.monotonic(), payload, seal)
-        if not self.may_send():
+        if kind in self._unwanted or not self.may_send():
             return
-        attachment = self._seal(key, payload) if seal is None else seal or None
+        attachment = self._seal(key, payload) if seal is None and kind != keys.HOP else seal or None
         try:
             for expression in (keys.among_peers(key), key) if to_peers and kind in keys.REPEATED_KINDS else (key,):
                 self._keep_route(expression)
@@ -225,6 +239,14 @@ class ZenohBus:
         except zenoh.ZError:  # the session is closed
             self.dropped += 1
 
+    def subscribed_kinds(self) -> frozenset[str]:
+        """The kinds to which programs subscribe at this peer. Only for a peer that passes messages on."""
+        with suppress(zenoh.ZError):  # the session is closed
+            wanted = frozenset(kind for kind, offer in self._offers.items() if offer.matching_status.matching)
+            self._unwanted = _FREQUENT_KINDS - wanted
+            return wanted
+        return frozenset()
+
     @property
     def session(self) -> Any:
         """The session, which :mod:`protocol.buses.data_bus` shares."""
@@ -237,6 +259,10 @@ class ZenohBus:
 
     def poll(self) -> None:
         """Deliver what has arrived. Never waits. Only for the owner of a bus that does not poll by itself."""
+        if self._passes_on:  # every frame wakes the owner, and only operators speak here
+            if (now_s := time.monotonic()) < self._polled_s + 0.5 * POLL_BESIDE_FRAMES_S:
+                return
+            self._polled_s = now_s
         for take, handle in self._sources:
             if (item := take()) is not None:
                 self._take_all(item, take, handle)
@@ -268,6 +294,9 @@ class ZenohBus:
             self._declared.append(queries)
             # In a thread of its own: an answer uses its query's congestion control, and so may block on a stuck asker.
             threading.Thread(target=self._answer_all, args=(queries,), name="zenoh bus answers", daemon=True).start()
+        for kind in sorted(BODIES.keys() - OPERATORS_KINDS) if self._passes_on else ():
+            expression = f"{keys.Address(self.team, '*', kind).key}/**"
+            self._offers[kind] = session.declare_publisher(expression, allowed_destination=remote)
         liveliness = session.liveliness()
         self._listen(liveliness.declare_subscriber(keys.tokens(self.team), _ring(), history=True), self._notice)
         if peer:
@@ -336,7 +365,7 @@ class ZenohBus:
             return
         arrived_as = str(sample.key_expr)
         key, payload, attachment = keys.for_programs(arrived_as), sample.payload.to_bytes(), None
-        if self._identity is not None:
+        if self._identity is not None and keys.route(key)[0] != keys.HOP:  # a frame protects itself
             attachment = None if sample.attachment is None else sample.attachment.to_bytes()
             if refusal := self._identity.judge(key, payload, attachment, asked=asked):
                 # Operators hear the same from several peers if these pass on what they hear.
@@ -431,7 +460,7 @@ def _expressions(team: str, name: str, kinds: Collection[str] | None, *, peer: b
             "*",
             kind,
             operator=kind in OPERATORS_KINDS,
-            to=name if kind in keys.ADDRESSED_KINDS else "",
+            to=name if kind in keys.ADDRESSED_KINDS or kind == keys.HOP else "",
             about="**" if kind in keys.PERSONAL_KINDS else "",
         ).key
         for kind in sorted(kinds)

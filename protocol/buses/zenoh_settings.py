@@ -13,6 +13,8 @@ Reasons for the settings:
   lease of 1 s (zenoh's default is 10 s).
 - A peer that vanishes silently can block the survivors' reception for 10 s if few threads receive (zenoh#2718). Hence
   ``ZENOH_RUNTIME``, which zenoh reads when it is first used.
+- Each priority has a queue of 16 batches, not 2. On a busy host two are soon full, and zenoh 1.10 may then drop all
+  later messages of that link for good (as in zenoh#1738). Measured with bursts: 26 times in 14 s, and never with 16.
 - Shared memory is off: nobody cleans up the segments of a killed process.
 
 Fewer receiving threads do not cost less processor time.
@@ -47,9 +49,16 @@ REMOTE_ANSWERS_MS: Final = 2000
 """The same at most if other hosts are dialled. The kernel repeats an unanswered dial after ever longer pauses, and a
 host that comes into range would have to wait for the next repetition."""
 
-RADIO_ANSWERS_MS: Final = 24 * 3_600_000
-"""The same if a process that models radios takes the dial. It answers as soon as the radios carry, so nobody has to
-dial again, and miss the first half second."""
+DATAGRAMS_LEASE_MS: Final = 600_000
+"""The lease of the sessions for datagrams (:mod:`protocol.buses.datagrams`)."""
+
+_FOR_DATAGRAMS: Final = {
+    "transport/link/protocols": ["udp"],
+    "transport/link/tx/lease": DATAGRAMS_LEASE_MS,
+    "transport/link/tx/batch_size": 2048,
+    "transport/link/rx/max_message_size": 4096,
+    "transport/unicast/qos/enabled": False,
+}
 
 _ENDPOINT: Final = re.compile(r"(?P<transport>[a-z]+)/(?P<host>[^/?#]+):(?P<port>[0-9]{1,5})(?P<rest>[?#].*)?\Z")
 
@@ -59,7 +68,12 @@ class BusUnavailable(ValueError):
 
 
 def open_session(
-    listen: str | None, connect: Sequence[str], identity: Identity | None = None, *, answers_ms: int = ANSWERS_MS
+    listen: str | None,
+    connect: Sequence[str],
+    identity: Identity | None = None,
+    *,
+    answers_ms: int = ANSWERS_MS,
+    lease_ms: int = LEASE_MS,
 ) -> Any:
     """Open a zenoh session. Links come up as peers start.
 
@@ -69,6 +83,7 @@ def open_session(
             that all peers share, and only the endpoints after ``listen`` in alphabetical order are dialled.
         identity: whose keys protect all links by mutual TLS, ``tcp/`` endpoints included; None: links are plain.
         answers_ms: how long a dial waits for an answer; at most :data:`REMOTE_ANSWERS_MS` if other hosts are dialled.
+        lease_ms: the other ends give a link up after so long a silence. An idle link sends four times meanwhile.
 
     Raises:
         BusUnavailable: an endpoint is malformed or cannot be protected by the keys, or the port
@@ -81,22 +96,57 @@ def open_session(
     others = [endpoint for endpoint in connect if listen is None or listen not in connect or endpoint > listen]
     if any(map(is_exposed, others)):
         answers_ms = min(answers_ms, REMOTE_ANSWERS_MS)
-    configuration = zenoh.Config()
     settings = _settings(listen, others) | {"transport/unicast/open_timeout": answers_ms}
-    if identity is not None:
-        settings |= identity.settings
-        for place in ("listen/endpoints", "connect/endpoints"):
-            settings[place] = [endpoint.replace("tcp/", "tls/", 1) for endpoint in settings[place]]
-    for place, value in settings.items():
-        configuration.insert_json5(place, json.dumps(value))
     try:
-        return zenoh.open(configuration)
+        return _open(settings | {"transport/link/tx/lease": lease_ms}, identity)
     except zenoh.ZError as problem:
         raise BusUnavailable(_explanation(listen, others, str(problem))) from problem
 
 
+def listen_for_datagrams(endpoint: str) -> Any:
+    """Open a session at the UDP port that has the number of a ``tcp/HOST:PORT``.
+
+    Raises:
+        BusUnavailable: the port is not available.
+    """
+    listen = _over_udp(endpoint)
+    try:
+        return _open(_settings(listen, ()) | _FOR_DATAGRAMS | {"transport/unicast/accept_timeout": 1500}, None)
+    except zenoh.ZError as problem:
+        raise BusUnavailable(_explanation(listen, (), str(problem))) from problem
+
+
+def dial_for_datagrams(
+    endpoint: str, answers_ms: int, *, over_tcp: bool = False, identity: Identity | None = None
+) -> Any:
+    """A client session to the UDP port of a ``tcp/HOST:PORT``, or to that port itself; None if no answer comes."""
+    once = {"mode": "client", "connect/timeout_ms": 0, "connect/exit_on_failure": True}
+    once["transport/link/tx/queue/congestion_control/block/wait_before_close"] = 200_000  # microseconds
+    settings = _settings(None, [endpoint if over_tcp else _over_udp(endpoint)]) | once
+    settings |= {"transport/unicast/open_timeout": answers_ms} | ({} if over_tcp else _FOR_DATAGRAMS)
+    try:
+        return _open(settings, identity if over_tcp else None)
+    except zenoh.ZError:
+        return None
+
+
+def _over_udp(endpoint: str) -> str:
+    return f"udp/{endpoint.partition('/')[2]}"
+
+
+def _open(settings: dict[str, Any], identity: Identity | None) -> Any:
+    configuration = zenoh.Config()
+    if identity is not None:
+        settings = settings | identity.settings
+        for place in ("listen/endpoints", "connect/endpoints"):
+            settings[place] = [endpoint.replace("tcp/", "tls/", 1) for endpoint in settings[place]]
+    for place, value in settings.items():
+        configuration.insert_json5(place, json.dumps(value))
+    return zenoh.open(configuration)
+
+
 def free_endpoints(count: int) -> list[str]:
-    """Distinct endpoints on 127.0.0.1 whose ports are free now.
+    """Distinct endpoints on 127.0.0.1 whose ports are free now, for TCP and UDP.
 
     All ports are below 32768, outside of the range that the system uses for outgoing connections: so nobody takes the
     port of a peer that is down for a while.
@@ -109,9 +159,10 @@ def free_endpoints(count: int) -> list[str]:
     for port in chance.sample(range(20000, 32768), 12768):
         if len(endpoints) == count:
             break
-        with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as probe:
+        with socket.socket() as over_tcp, socket.socket(type=socket.SOCK_DGRAM) as over_udp:
             try:
-                probe.bind(("127.0.0.1", port))
+                over_tcp.bind(("127.0.0.1", port))
+                over_udp.bind(("127.0.0.1", port))
             except OSError:
                 continue
         endpoints.append(f"tcp/127.0.0.1:{port}")
@@ -135,6 +186,7 @@ def _settings(listen: str | None, others: Sequence[str]) -> dict[str, Any]:
         "scouting/gossip/enabled": False,
         "transport/link/tx/lease": LEASE_MS,
         "transport/link/tx/keep_alive": 4,
+        **{f"transport/link/tx/queue/size/{one}": 16 for one in ("interactive_high", "data", "data_low", "background")},
         "transport/link/rx/max_message_size": 2 * LONGEST_BYTES["bulk"],  # so that a peer can refuse in words
         "transport/shared_memory/enabled": False,
     }

@@ -16,10 +16,11 @@ import msgspec
 from msgspec import structs
 
 from protocol.carrying import channels
-from protocol.carrying.channels import BUILT_IN, LONGEST_BYTES, ChannelKind
+from protocol.carrying.channels import BUILT_IN, LONGEST_BYTES, ChannelKind, Lane
 from protocol.carrying.notices import Capacity, PastText, Receipt, digest_of
 from protocol.carrying.pacing import Pacer
 from protocol.carrying.packets import (
+    MOST_PASSED,
     PIECE_BYTES,
     Acknowledgement,
     Cargo,
@@ -40,7 +41,7 @@ LOOK_S: Final = 0.05
 """While messages wait, it looks so often for a route, and for packets without an answer."""
 
 PROBE_S: Final = 1.0
-PROBE_BYTES: Final = 4_000
+PROBE_BYTES: Final = 400
 """Period and padding of the probes between the two ends."""
 
 OVERTAKEN_S: Final = 0.02
@@ -54,11 +55,11 @@ PAST_TEXTS: Final = 100
 
 
 class Handover(NamedTuple):
-    """Send a packet to a neighbour."""
+    """Send a packet to a neighbour. Where peers relay, that is its far end."""
 
     neighbour: str
     payload: bytes
-    is_bulk: bool
+    lane: Lane
 
 
 class Arrival(NamedTuple):
@@ -213,11 +214,13 @@ class Carrier:
             effects += [_receipt(datum, end.agent, "accepted"), *self._send(end, now_s)]
         return effects
 
-    def hear(self, payload: bytes, now_s: float) -> list[CarrierEffect]:
-        """Take a neighbour's packet."""
+    def hear(self, payload: bytes, now_s: float, over: Sequence[str] = ()) -> list[CarrierEffect]:
+        """Take a neighbour's packet, or one that the relays of some peers have passed on unread."""
         packet = decode_packet(payload)
         if packet is None or self._name in packet.passed:
             return []
+        if over:
+            packet = structs.replace(packet, passed=(*packet.passed, *over)[: MOST_PASSED - 1])
         if packet.to != self._name:
             return list(self._hand_on(structs.replace(packet, passed=(*packet.passed, self._name))))
         origin, cargo = packet.passed[0], packet.cargo
@@ -283,7 +286,7 @@ class Carrier:
         """Send the pieces that windows and rate allow: texts first, and bulk by turns of its channels."""
         busy = {channel: outflow for channel, outflow in end.outflows.items() if outflow.waiting}
         end.sends_s = now_s + LOOK_S if busy else math.inf
-        if not busy or next_hop(self._links(), self._name, end.name) is None:
+        if not busy or next_hop(self._links(), end.name) is None:
             return
         pacer, bulk = end.pacer, [channel for channel in busy if self._kinds.get(channel) == "bulk"]
         for channel, outflow in busy.items():
@@ -346,8 +349,8 @@ class Carrier:
         return self._hand_on(Packet((self._name,), to, now_s, is_bulk, cargo))
 
     def _hand_on(self, packet: Packet) -> Iterator[Handover]:
-        if (neighbour := next_hop(self._links(), self._name, packet.to, packet.passed)) is not None:
-            yield Handover(neighbour, encode_packet(packet), packet.is_bulk)
+        if (neighbour := next_hop(self._links(), packet.to, packet.passed)) is not None:
+            yield Handover(neighbour, encode_packet(packet), _lane(packet))
 
     def _remember(
         self, datum: Datum, state: Literal["waiting", "received"], agent: str, waits_for: tuple[str, ...] = ()
@@ -365,6 +368,15 @@ class Carrier:
 
     def _keep(self) -> KeepTexts:
         return KeepTexts(msgspec.msgpack.encode(self._texts))
+
+
+def _lane(packet: Packet) -> Lane:
+    match packet.cargo:
+        case Sound():
+            return "voice"
+        case StreamPiece(datum=Datum(channel=channels.MAYDAY)) | Acknowledgement(channel=channels.MAYDAY):
+            return "mayday"
+    return "bulk" if packet.is_bulk else "text"
 
 
 def _lack_of_room(outflow: Outflow, kind: ChannelKind, length: int) -> str:

@@ -8,6 +8,9 @@ ChannelKind: TypeAlias = Literal["text", "voice", "bulk"]
 """``text``: arrives once and in order, also across a break or a restart. ``voice``: what is late is dropped. ``bulk``:
 arrives once and in order, as fast as the capacity that is left allows."""
 
+Lane: TypeAlias = Literal["mayday", "voice", "text", "bulk"]
+"""How urgently a packet travels, the most urgent first."""
+
 TEXT: Final = "text"
 VOICE: Final = "voice"
 MAYDAY: Final = "mayday"

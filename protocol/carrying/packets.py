@@ -13,7 +13,9 @@ import msgspec
 from protocol.messages import Count, Name
 
 PIECE_BYTES: Final = 8_000
-"""A longer message travels in several pieces. A vote waits for one of them at most: 11 ms at 6 Mbit/s."""
+"""A longer message travels in several pieces."""
+
+MOST_PASSED: Final = 63
 
 _CHECKSUM_BYTES: Final = 4
 
@@ -85,7 +87,7 @@ Cargo: TypeAlias = StreamPiece | Acknowledgement | Sound | Probe | Echo
 class Packet(msgspec.Struct, frozen=True, array_like=True):
     """Cargo on its way."""
 
-    passed: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=63)]
+    passed: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=MOST_PASSED)]
     """The peers that have sent it so far, its origin first. It visits none of them again."""
     to: Name
     sent_s: MissionTime

@@ -9,7 +9,8 @@ from pathlib import Path
 from typing import Final
 
 from protocol import keys
-from protocol.credentials.certificates import AUTHORITY
+from protocol.credentials.certificates import AUTHORITY, Certified
+from protocol.credentials.frame_keys import FrameKeys
 from protocol.credentials.holders import Doubt, KeyFault, Speaker
 from protocol.credentials.key_folder import REVOKED, KeyFolder
 from protocol.credentials.shared_keys import SharedKeys
@@ -44,7 +45,7 @@ class Identity:
         credential, shared_keys = self._folder.credential(name, clock()), None
         if self._folder.office(name) == "peer":  # others speak and listen little
             shared_keys = SharedKeys(name, credential, clock())
-        self._signer = Signer(credential, shared_keys)
+        self._signer, self._shared_keys = Signer(credential, shared_keys), shared_keys
         self._verifier = MessageVerifier(self._folder.authority(), _roster_of(voters), shared_keys)
         self._verifier.revoked = self._folder.revoked()
         self._version = self._revoked_at()
@@ -73,13 +74,25 @@ class Identity:
         """The attachment for a message that is sent now."""
         return self._signer.seal(key, payload, self._clock())
 
-    def judge(self, key: str, payload: bytes, attachment: bytes | None, *, asked: bool = False) -> Doubt:
+    def judge(
+        self, key: str, payload: bytes, attachment: bytes | None, *, asked: bool = False, brought_by: str = ""
+    ) -> Doubt:
         """Why :meth:`~protocol.credentials.verifier.MessageVerifier.judge` refuses a message; empty: it does not."""
         self._look()
-        refusal = self._verifier.judge(key, payload, attachment, self._clock(), asked=asked)
+        refusal = self._verifier.judge(key, payload, attachment, self._clock(), asked=asked, brought_by=brought_by)
         if not refusal and attachment is not None and keys.route(key) == ("vote", self.name):
             self._signer.hear_vote(key, payload, attachment)
         return refusal
+
+    def frame_keys(self, team: str) -> FrameKeys:
+        """The keys for the frames of this peer. Ask only once, or nonces would be used twice."""
+        assert self._shared_keys is not None  # only peers send frames
+
+        def doubt(known: Certified | None) -> Doubt:
+            self._look()
+            return self._verifier.doubt(known, self._clock())
+
+        return FrameKeys(team, self._signer.certificate, self._shared_keys, self._verifier.recognise, doubt)
 
     def speaker(self, key: str, content: bytes, attachment: bytes | None) -> Speaker:
         """Who has signed a question or an answer (:class:`~protocol.buses.questions.QuestionBus`)."""

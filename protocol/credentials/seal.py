@@ -82,3 +82,34 @@ def signed_content(key: str, payload: bytes, signed_us: int) -> bytes:
 def introduced_content(exchange_key: bytes, made_us: int) -> bytes:
     """What the signature of an introduction is over."""
     return b"".join((_INTRODUCTION, made_us.to_bytes(8, "big"), exchange_key))
+
+
+class _Proof(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    signed_us: Count
+    signature: bytes
+
+
+_decode_proof = msgspec.msgpack.Decoder(_Proof).decode
+_decode_vote = msgspec.msgpack.Decoder(SealedVote).decode
+
+
+def split_seal(attachment: bytes) -> tuple[bytes, tuple[bytes, ...]]:
+    """What is new in one's own seal, and what recurs: its certificate, and then each vote and that one's certificate.
+
+    The introduction and the tags are left out, since they convince nobody to whom the message is passed on.
+    """
+    seal, papers = _decoder.decode(attachment), []
+    for vote in seal.votes:
+        papers += [_encoder.encode(msgspec.structs.replace(vote, certificate=b"")), vote.certificate]
+    return _encoder.encode(_Proof(seal.signed_us, seal.signature)), (seal.certificate, *papers)
+
+
+def join_seal(proof: bytes, papers: tuple[bytes, ...]) -> bytes:
+    """The reverse of :func:`split_seal`, for untrusted parts; empty if they make no seal."""
+    try:
+        signed, votes = _decode_proof(proof), []
+        for vote, certificate in zip(papers[1::2], papers[2::2], strict=True):
+            votes.append(msgspec.structs.replace(_decode_vote(vote), certificate=certificate))
+        return _encoder.encode(Seal(signed.signed_us, papers[0], signed.signature, tuple(votes)))
+    except (msgspec.DecodeError, ValueError, IndexError, RecursionError):
+        return b""

@@ -81,17 +81,27 @@ class SharedKeys:
         partner = self._partners.get(name)
         if name == self._name or (partner is not None and introduced <= partner.introduced):
             return
+        if (secret := self._secret(known, introduction)) is None:
+            return
+        us, them = (self._name, self._public_key), (name, introduction.exchange_key)
+        ours, theirs = (blake2b(key=key, digest_size=TAG_BYTES) for key in _both_ways(_DOMAIN, secret, us, them))
+        self._partners = {**self._partners, name: _Partner(introduced, introduction.exchange_key, ours, theirs)}
+
+    def derive(self, purpose: bytes, known: Certified, introduction: Introduction) -> tuple[bytes, bytes] | None:
+        """Keys of 32 bytes for another purpose than tags: to that process, and from it. None: it is false."""
+        if (secret := self._secret(known, introduction)) is None:
+            return None
+        return _both_ways(
+            purpose, secret, (self._name, self._public_key), (known.holder.name, introduction.exchange_key)
+        )
+
+    def _secret(self, known: Certified, introduction: Introduction) -> bytes | None:
         theirs = introduction.exchange_key
         try:
             known.public_key.verify(introduction.signature, introduced_content(theirs, introduction.made_us))
-            secret = self._key.exchange(X25519PublicKey.from_public_bytes(theirs))
+            return self._key.exchange(X25519PublicKey.from_public_bytes(theirs))
         except (InvalidSignature, ValueError):  # no such key, or one that would give a secret that everybody knows
-            return
-        us, them = (self._name, self._public_key), (name, theirs)
-        self._partners = {
-            **self._partners,
-            name: _Partner(introduced, theirs, _tagging(secret, us, them), _tagging(secret, them, us)),
-        }
+            return None
 
     def tags(self, content: bytes, to: str) -> bytes:
         """Tags for some content, one after the other.
@@ -118,11 +128,15 @@ class SharedKeys:
         return compare_digest(tags[place : place + TAG_BYTES], _tag(partner.theirs, blake2b(content).digest()))
 
 
-def _tagging(secret: bytes, speaker: tuple[str, bytes], listener: tuple[str, bytes]) -> blake2b:
-    """A keyed hash for tags of one direction. Names and exchange keys are bound in, so that no key serves twice."""
-    (said_by, speaks), (heard_by, listens) = speaker, listener
-    context = b"".join((_DOMAIN, speaks, listens, said_by.encode(), b"\0", heard_by.encode()))
-    return blake2b(key=HKDF(SHA256(), 32, None, context).derive(secret), digest_size=TAG_BYTES)
+def _both_ways(purpose: bytes, secret: bytes, us: tuple[str, bytes], them: tuple[str, bytes]) -> tuple[bytes, bytes]:
+    """A key for each direction. Names and exchange keys are bound in, so that no key serves twice."""
+
+    def one_way(speaker: tuple[str, bytes], listener: tuple[str, bytes]) -> bytes:
+        (said_by, speaks), (heard_by, listens) = speaker, listener
+        context = b"".join((purpose, speaks, listens, said_by.encode(), b"\0", heard_by.encode()))
+        return HKDF(SHA256(), 32, None, context).derive(secret)
+
+    return one_way(us, them), one_way(them, us)
 
 
 def _tag(tagging: blake2b, digest: bytes) -> bytes:

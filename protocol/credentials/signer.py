@@ -35,7 +35,7 @@ class Signer:
 
     def __init__(self, credential: Credential, shared_keys: SharedKeys | None = None) -> None:
         self._key = credential.key
-        self._certificate = credential.certificate.public_bytes(Encoding.DER)
+        self.certificate = credential.certificate.public_bytes(Encoding.DER)
         self._signed_us = 0
         self._votes: dict[str, tuple[Term, SealedVote]] = {}
         """Voter → a promise to this holder."""
@@ -77,4 +77,4 @@ class Signer:
                 introduction = self._shared_keys.introduction
             if kind != "vote":  # votes count by their signatures only
                 tags = self._shared_keys.tags(content, to)
-        return encode_seal(Seal(signed_us, self._certificate, self._key.sign(content), votes, introduction, tags))
+        return encode_seal(Seal(signed_us, self.certificate, self._key.sign(content), votes, introduction, tags))

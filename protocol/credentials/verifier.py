@@ -80,7 +80,16 @@ class MessageVerifier:
         self._promises: dict[tuple[str, SealedVote], Term | None] = {}
         """Key and vote that were found authentic → what it promises."""
 
-    def judge(self, key: str, payload: bytes, attachment: bytes | None, now_s: float, *, asked: bool = False) -> Doubt:
+    def judge(
+        self,
+        key: str,
+        payload: bytes,
+        attachment: bytes | None,
+        now_s: float,
+        *,
+        asked: bool = False,
+        brought_by: str = "",
+    ) -> Doubt:
         """Why a message is refused.
 
         Checking a signature takes about 0.1 ms, once for each new vote with an order; checking a tag a tenth of that.
@@ -91,17 +100,20 @@ class MessageVerifier:
             attachment: its seal.
             now_s: seconds since 1970.
             asked: it answers a query, and so may have been heard before.
+            brought_by: the peer in whose protected frame it came. That vouches for its own messages, as a tag does.
         """
         seal = decode_seal(attachment)
         if seal is None:
             return UNSIGNED
-        known = self._recognise(seal.certificate)
+        known = self.recognise(seal.certificate)
         refusal = self.doubt(known, now_s)
         if known is None or refusal:
             return refusal
         if not known.holder.may_say(key):
             return f"{known.holder.name} signed it, but may not publish on this key"
-        if not self._is_tagged(known, key, payload, seal) and not _is_signed(known, key, payload, seal):
+        if not self._is_vouched_for(known, key, payload, seal, brought_by) and not _is_signed(
+            known, key, payload, seal
+        ):
             return ALTERED
         if abs(now_s - 1e-6 * seal.signed_us) > FRESH_S:
             return TOO_OLD
@@ -122,7 +134,7 @@ class MessageVerifier:
         seal = decode_seal(attachment)
         if seal is None:
             return Speaker("", UNSIGNED)
-        known = self._recognise(seal.certificate)
+        known = self.recognise(seal.certificate)
         refusal = self.doubt(known, now_s)
         if known is None:
             return Speaker("", refusal)
@@ -134,7 +146,7 @@ class MessageVerifier:
         What a holder has signed before its certificate was revoked still counts.
         """
         seal = decode_seal(attachment)
-        known = None if seal is None else self._recognise(seal.certificate)
+        known = None if seal is None else self.recognise(seal.certificate)
         if seal is None or known is None or not known.holder.may_say(key) or not _is_signed(known, key, payload, seal):
             return None
         signed_s, revoked_ns = 1e-6 * seal.signed_us, self.revoked.get(known.holder.name, -1)
@@ -151,23 +163,27 @@ class MessageVerifier:
             return f"the certificate of {known.holder.name} has expired"
         return "" if now_s >= known.begins_s else f"the certificate of {known.holder.name} is not valid yet"
 
-    def _recognise(self, certificate: bytes) -> Certified | None:
+    def recognise(self, certificate: bytes) -> Certified | None:
         """What a certificate says; None if it is none of the authority."""
         if certificate not in self._known:
             if len(self._known) >= MOST_KEYS:
                 self._known.clear()
             try:
                 self._known[certificate] = recognise(x509.load_der_x509_certificate(certificate), self._authority)
-            except ValueError:
+            except (ValueError, x509.InvalidVersion):
                 self._known[certificate] = None
         return self._known[certificate]
 
-    def _is_tagged(self, known: Certified, key: str, payload: bytes, seal: Seal) -> bool:
-        """Whether a message bears its speaker's tag for this listener.
+    def _is_vouched_for(self, known: Certified, key: str, payload: bytes, seal: Seal, brought_by: str) -> bool:
+        """Whether a message came in its speaker's own frame, or bears that one's tag for this listener.
 
-        Votes do not count by a tag: they are passed on with orders, to others whom only the signature convinces.
+        Votes do not count so: they are passed on with orders, to others whom only the signature convinces.
         """
-        if self._shared_keys is None or not seal.tags or keys.route(key)[0] == "vote":
+        if keys.route(key)[0] == "vote":
+            return False
+        if known.holder == (brought_by, "peer"):
+            return True
+        if self._shared_keys is None or not seal.tags:
             return False
         return self._shared_keys.vouch(known, signed_content(key, payload, seal.signed_us), seal.tags)
 
@@ -191,7 +207,7 @@ class MessageVerifier:
 
     def _is_for(self, vote: SealedVote, order: keys.Address, leader: Term, now_s: float) -> bool:
         """Whether a vote is authentic, recent, and for this leader in this epoch or a later one."""
-        known = self._recognise(vote.certificate)
+        known = self.recognise(vote.certificate)
         key = keys.Address(order.team, vote.voter, "vote", to=order.speaker).key
         if known is None or self.doubt(known, now_s) or not known.holder.may_say(key):
             return False

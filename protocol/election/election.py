@@ -153,8 +153,8 @@ class Election:
         if not self.leads(now_s):
             return None
         marks = {**self._marks, self._name: (self.obedience.mark(now_s), now_s)}
-        heard = tuple(LastHeard(peer=peer, mark=mark, age_s=now_s - at_s) for peer, (mark, at_s) in marks.items())
-        return Warrant(lease_s=self.lease_until_s - now_s, marks=heard)
+        heard = (LastHeard(peer=peer, mark=mark, age_s=_cut(now_s - at_s)) for peer, (mark, at_s) in marks.items())
+        return Warrant(lease_s=_cut(self.lease_until_s - now_s), marks=tuple(heard))
 
     def _answer(self, term: Term, request: VoteRequest, now_s: float) -> None:
         """Answer a vote request; take note if its sender leads."""
@@ -399,3 +399,8 @@ class Election:
 
     def _term(self, epoch: int) -> Term:
         return Term(epoch=epoch, leader=self._name, incarnation=self._incarnation)
+
+
+def _cut(time_s: float) -> float:
+    """A time of a warrant in few digits. It is rounded down, so the order runs out no later."""
+    return math.floor(1e4 * time_s) / 1e4 if math.isfinite(time_s) else time_s

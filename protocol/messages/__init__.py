@@ -22,7 +22,7 @@ from protocol.messages.bodies import (
     BodyWaypoints,
     body_key,
 )
-from protocol.messages.contact import Advice, LinkReport, Mayday, MeasuredLink
+from protocol.messages.contact import Advice, ContactProbe, LinkReport, Mayday, MeasuredLink, ProbedPeer, ProbeReply
 from protocol.messages.coverage import CoverageReport, LearnedRadio
 from protocol.messages.envelope import (
     BODIES,
@@ -224,6 +224,7 @@ __all__ = [
     "Checksum",
     "Confirmation",
     "Connection",
+    "ContactProbe",
     "ConvexPiece",
     "Coordinate",
     "Correlation",
@@ -293,6 +294,8 @@ __all__ = [
     "Placement",
     "Plan",
     "Point",
+    "ProbeReply",
+    "ProbedPeer",
     "Progress",
     "RadioErrors",
     "RangeBase",

@@ -55,3 +55,25 @@ class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):
 
     agents: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=8)]
     """The persons whose calls have reached the base station. The team now keeps them first."""
+
+
+class ProbedPeer(msgspec.Struct, frozen=True, kw_only=True):
+    """A peer from which a probe has come back."""
+
+    peer: Name
+    age_s: Seconds
+    """How long ago its last reply reached the base station."""
+
+
+class ContactProbe(MessageBody, frozen=True, kw_only=True, tag="probe"):
+    """Asks the far ends of the chain for a reply, and says which of them have replied within the last second."""
+
+    number: Count
+    answered: Annotated[tuple[ProbedPeer, ...], msgspec.Meta(max_length=72)] = ()
+
+
+class ProbeReply(MessageBody, frozen=True, kw_only=True, tag="probe_reply"):
+    """The reply to a ``probe``."""
+
+    number: Count
+    """That of the probe."""

@@ -19,7 +19,7 @@ import msgspec
 from protocol.keys import AGENT
 from protocol.messages.acting import ActingGrants, ActingTasks
 from protocol.messages.batteries import BatteryReport, ReliefReport
-from protocol.messages.contact import Advice, LinkReport, Mayday
+from protocol.messages.contact import Advice, ContactProbe, LinkReport, Mayday, ProbeReply
 from protocol.messages.coverage import CoverageReport
 from protocol.messages.ground import Grants
 from protocol.messages.layers import NeedsDigits, NoLayer, in_layers, to_plane
@@ -82,6 +82,8 @@ AnyBody: TypeAlias = (
     | CoverageReport
     | Advice
     | Mayday
+    | ContactProbe
+    | ProbeReply
     | BatteryReport
     | ReliefReport
     | MapObservation
@@ -126,6 +128,8 @@ BODIES: dict[str, type[MessageBody]] = {
         CoverageReport,
         Advice,
         Mayday,
+        ContactProbe,
+        ProbeReply,
         BatteryReport,
         ReliefReport,
         MapObservation,
@@ -142,7 +146,7 @@ PERIODIC_KINDS: Final = frozenset(
     {
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
         "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
-        "grants", "coverage", "tag_radios", "pressure", "acting_tasks", "acting_grants",
+        "grants", "coverage", "tag_radios", "pressure", "acting_tasks", "acting_grants", "probe", "probe_reply",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""

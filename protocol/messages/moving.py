@@ -89,8 +89,7 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """True if the robot is not localised, and has stopped. ``position`` is its last known position. Treat the robot as
     out of contact since then."""
     hears: tuple[Name, ...] | None = None
-    """The peers that the sender has received directly within the last second. Included about once a second if peers
-    relay messages, and null otherwise."""
+    """The peers that the sender has received directly within the last second; null unless peers relay messages."""
     map_revision: MapRevision = (0, 0)
     """The latest revision of the map that the sender has."""
     person_at: Point | None = None

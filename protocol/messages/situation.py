@@ -97,6 +97,7 @@ class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
     last_within_m: Extent | None = None
     text: Text
     indispensable: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] | None = None
+    is_only_ranged: bool = False
 
 
 class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
@@ -112,7 +113,7 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """The elected leader; null: the base station's part of the team has none. There may be one beyond a gap."""
     holds: bool | None
     """Whether links that hold connect the person to the base station, via the planned links or any other robots.
-    False while the base station is unreachable. Null: unknown."""
+    False while the base station is unreachable, and, if peers relay, while no ``probe`` comes back. Null: unknown."""
     rests_on: Literal["measurements", "map"] = "map"
     """``map`` if ``holds`` depends on a link that nobody measures. A door or a shelf may then make it wrong."""
     since_s: Seconds
@@ -146,6 +147,8 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """The robots and routers that the chain cannot do without as everybody stands now, from the base station outward.
     Without any one of them, no links would join the base station and a person who is in contact. Null: unknown,
     or nobody is in contact."""
+    is_only_ranged: bool = False
+    """True if the chain holds to a person who carries no peer. No message then crosses the last link."""
 
     def for_person(self, agent: str) -> ChainReport:
         """The report as if this person of the crew were the only one. A report without the person stays as it is."""

@@ -1,30 +1,34 @@
-"""A bus over another one whose links do not reach everybody: peers pass on what they hear.
+"""A bus over another one whose links reach only neighbours: peers pass on what others need.
 
-Its user notices nothing but delay. Below, peers hear their neighbours only, and listen to frames
-(:mod:`protocol.relaying.parcels`). Every message also goes out under its own key, for programs that watch: they hear
-the whole team from wherever they join, once from each peer that they are linked to. What operators say enters at the
-peers that hear it.
+Its user notices nothing but delay. Below, peers exchange frames (:mod:`protocol.relaying.frames`). Each message that a
+peer says or gets also goes out under its own key, for the programs that are attached to it. What operators say enters
+at the peers that hear it.
 
 The user passes in the events of the bus below, and calls :meth:`RelayingBus.wake` at :attr:`RelayingBus.next_s`, which
-any call can change; all from one thread.
+any call can change; all from one thread at a time.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection
-from typing import Final, Protocol
+from typing import Final, Literal, Protocol, TypeAlias
 
-from protocol.buses.bus import Bus, BusEvent, Deliver, PeerAppeared, Received, Refused
-from protocol.keys import ALIVE, HOP, Address
+from protocol.buses.bus import Bus, BusEvent, Deliver, Received, Refused
+from protocol.carrying.channels import Lane
+from protocol.keys import HOP, REPEATED_KINDS, Address, parse, route
 from protocol.messages import OPERATORS_KINDS
-from protocol.relaying.flood import Flood, News
-from protocol.relaying.parcels import DamagedFrame, HopFrame, Parcel, decode_frame, encode_frame, handling_of, identify
+from protocol.relaying.members import numbers_in
+from protocol.relaying.relay import DataArrived, Relay
 
 HEARD_KINDS: Final = frozenset({HOP}) | OPERATORS_KINDS
 """What the bus below has to deliver."""
 
 NOTES_S: Final = 0.25
 """Least time between two notes on last hops."""
+
+NetworkKind: TypeAlias = Literal["auto", "ad-hoc", "routed"]
+"""``ad-hoc``: a peer hears only those within the range of its radio. ``routed``: the network joins the peers by itself,
+so that to hear one says nothing of the way between. ``auto``: routed, unless it has lately shown that it is not."""
 
 
 class Neighbours(Bus, Protocol):
@@ -33,60 +37,76 @@ class Neighbours(Bus, Protocol):
     def echo(self, key: str, payload: bytes, seal: bytes) -> None:
         """Publish what somebody else has said, with its seal, for programs that watch."""
 
+    def repeat(self, key: str, payload: bytes) -> None:
+        """Publish for programs that watch, and not for the other peers."""
+
 
 class RelayingBus:
     """Passes messages on over a bus whose links do not reach every peer.
 
     Args:
         below: sends to the neighbours; listens to :data:`HEARD_KINDS`.
-        flood: this peer's part in passing on.
-        team, name: of this peer.
+        relay: this peer's part in passing on.
         kinds: kinds of messages to deliver, of addressed kinds only those for this peer.
         deliver: takes what arrives.
         now: this peer's own clock, seconds.
-        note: takes :attr:`~protocol.relaying.flood.Flood.last_hops` with every change, at most four times a second.
-        decode: reads a frame.
+        network: what is known of its kind.
+        note: takes each peer and the neighbour with which its route begins, after changes, four times a second at most.
     """
 
     def __init__(
         self,
         below: Neighbours,
-        flood: Flood,
+        relay: Relay,
         *,
-        team: str,
-        name: str,
         kinds: Collection[str],
         deliver: Deliver,
         now: Callable[[], float],
+        network: NetworkKind = "ad-hoc",
         note: Callable[[dict[str, str]], None] = lambda _: None,
-        decode: Callable[[bytes], HopFrame] = decode_frame,
     ) -> None:
-        self.damaged = 0
-        """Frames that were dropped because they had been damaged."""
-        self._below, self._flood, self._decode = below, flood, decode
-        self._name, self._hop = name, Address(team, name, HOP).key
+        self.relay, self.is_ad_hoc = relay, network == "ad-hoc"
+        self.take_data: Callable[[DataArrived], None] = lambda _: None
+        """Is called with each packet of users' data for this peer."""
+        members = relay.members
+        self._below, self._name, self._finds_out = below, members.name, network == "auto"
+        self._hops = [Address(members.team, members.name, HOP, to=other).key for other in members.names]
         self._kinds, self._deliver, self._now = frozenset(kinds), deliver, now
-        self._note, self._noted, self._notes_s = note, dict[str, str](), now()
+        self._note, self._noted, self._notes_s = note, dict[int, int](), now()
 
     @property
     def next_s(self) -> float:
         """When to :meth:`wake`."""
-        return self._flood.next_s
+        return self.relay.next_s
 
     @property
     def neighbours(self) -> tuple[str, ...]:
-        """Whom this peer has heard straight within the last second. O(n) for n neighbours."""
-        return self._flood.neighbours(self._now())
+        """Whom this peer has heard without a teammate in between, within the last second. O(n) for n peers."""
+        return self.relay.neighbourhood.heard(self._now())
+
+    def reached(self) -> list[str]:
+        """The peers to which there is a route. Any thread may ask."""
+        return [self.relay.members.names[peer] for peer in numbers_in(self.relay.routes.reached)]
 
     @property
-    def delivery(self) -> dict[str, float]:
-        """Neighbour whose link holds → the share of its frames that arrive. O(n) for n neighbours."""
-        return self._flood.delivery(self._now())
+    def delivery(self) -> dict[str, float] | None:
+        """Neighbour whose link holds → the share of its frames that arrive; None if the network may route them."""
+        return self.relay.neighbourhood.delivery(self._now()) if self.is_ad_hoc else None
 
     def publish(self, key: str, payload: bytes) -> None:
-        """Send to the whole team."""
-        self._below.publish(key, payload)
-        self._flood.say(key, payload, self._now())
+        """Send to the peers that need it."""
+        self._below.repeat(key, payload)
+        self.relay.say(key, payload, self._now())
+
+    def repeat(self, key: str, payload: bytes) -> None:
+        """Send to programs only. Those at other peers get it too, unless it repeats what these peers have."""
+        self._below.repeat(key, payload)
+        if route(key)[0] not in REPEATED_KINDS:
+            self.relay.say(key, payload, self._now(), repeats=True)
+
+    def carry(self, to: str, lane: Lane, payload: bytes) -> None:
+        """Send a packet of users' data to a peer."""
+        self.relay.carry(to, lane, payload, self._now())
 
     def close(self) -> None:
         """Leave. The others notice by the silence."""
@@ -94,54 +114,48 @@ class RelayingBus:
 
     def take(self, event: BusEvent) -> None:
         """Take an event of the bus below, and deliver what is new in it."""
-        if isinstance(event, Received):
-            handling = handling_of(event.key)
-            if handling is None:
-                return
-            if not handling.is_peer:
-                self._hear_operator(event)
-            elif handling.kind == HOP:
-                try:
-                    frame = self._decode(event.payload)
-                except DamagedFrame:
-                    self.damaged += 1
-                else:
-                    if news := self._flood.hear(handling.origin, frame, self._now()):
-                        self._tell(news)
+        if isinstance(event, Received) and (address := parse(event.key)) is not None:
+            if address.kind == HOP and not address.operator:
+                self.hear(event.payload)
+            elif address.operator:
+                self.relay.enter(event, self._now())
+                self._tell()
         elif isinstance(event, Refused):
             self._deliver(event)
-        else:  # of a neighbour; who is there shows by what is heard over all hops
-            self._flood.link(event.peer, self._now(), is_up=isinstance(event, PeerAppeared))
+
+    def hear(self, datagram: bytes) -> None:
+        """Take an untrusted datagram, and deliver what is new in it."""
+        self.relay.hear(datagram, self._now())
+        if self.relay.news:
+            self._tell()
 
     def wake(self) -> None:
-        """Send what is due, and notice who has fallen silent."""
-        now_s = self._now()
-        self._tell(self._flood.beat(now_s))
-        while (frame := self._flood.send(now_s)) is not None:
-            self._below.publish(self._hop, encode_frame(frame))
+        """Send what is due, and notice who has come and gone."""
+        now_s, relay = self._now(), self.relay
+        for neighbour, datagram in relay.send(now_s):
+            self._below.publish(self._hops[neighbour], datagram)
+        if relay.news:
+            self._tell()
         if now_s >= self._notes_s:
             self._notes_s = now_s + NOTES_S
-            if (last_hops := self._flood.last_hops) != self._noted:
-                self._noted = last_hops
-                self._note(last_hops)
+            if self._finds_out:
+                self.is_ad_hoc = relay.routes.is_ad_hoc(relay.reporting.costs, now_s)
+            if (shares := relay.routes.shares) != self._noted:
+                self._noted, names = shares, relay.members.names
+                hops = {names[peer]: names[first] for first, peers in shares.items() for peer in numbers_in(peers)}
+                self._note(dict(sorted(hops.items())))
 
-    def _hear_operator(self, message: Received) -> None:
-        name = identify(message.payload)
-        if name is None:
-            self._deliver(message)  # whoever reads it will say what is wrong with it
-            return
-        parcel = Parcel(message.key, message.payload, name.incarnation, name.sequence, seal=message.seal)
-        self._tell(self._flood.meet(parcel, self._now()))
-
-    def _tell(self, news: list[News]) -> None:
+    def _tell(self) -> None:
+        news, self.relay.news = self.relay.news, []
         for item in news:
-            if not isinstance(item, Parcel):
+            if isinstance(item, DataArrived):
+                self.take_data(item)
+            elif not isinstance(item, Received) or (address := parse(item.key)) is None:
                 self._deliver(item)
-                continue
-            handling = handling_of(item.key)
-            if handling is None or handling.kind == ALIVE:
-                continue
-            if handling.is_peer and self._flood.passes_on:
+            elif address.operator:
+                if address.kind in self._kinds:
+                    self._deliver(item)
+            else:
                 self._below.echo(item.key, item.payload, item.seal)
-            if handling.kind in self._kinds and handling.to in ("", self._name):
-                self._deliver(Received(item.key, item.payload, b"" if handling.is_peer else item.seal))
+                if address.kind in self._kinds and address.to in ("", self._name):
+                    self._deliver(Received(item.key, item.payload) if item.seal else item)

@@ -17,6 +17,7 @@ from tests.figures.table import MissingInput, Size, Table
 TABLES = (
     "contact",
     "radio",
+    "air",
     "healing",
     "advice",
     "building",

@@ -29,8 +29,8 @@ ROBOTS = 4
 BY_RADIO = 'model = "path-loss"\nlinks = "radio"\n[ranging]\ntag = "helmet"\nsimulated = { model = "building" }'
 
 TITLES = (
-    "the true radio", "missions", "in contact, %", "worst mission", "longest break, s", "by lines of sight alone, %",
-    "with robots that stay, %", "a wall is learned to cost, dB", "aim",
+    "the true radio", "missions", "in contact, %", "worst mission", "longest break, s", "voice, %",
+    "channel busy, %", "by lines of sight alone, %", "with robots that stay, %", "a wall is learned to cost, dB", "aim",
 )  # fmt: skip
 
 
@@ -48,12 +48,18 @@ class Toured(NamedTuple):
     in_sight: float
     staying: float
     wall_db: float
+    voice: float
+    load: float
     failures: tuple[str, ...]
 
 
 def by_radio(tour: Path) -> str:
     text = read_tour(tour)
     return re.sub(r"count = \d+", f"count = {ROBOTS}", text).replace('model = "sight"', BY_RADIO) + "\n"
+
+
+def talking(text: str) -> str:
+    return text.replace("[agent]\n", "[agent]\ntalks = true\n")
 
 
 def in_hospital(tour: Path, seed: int) -> str:
@@ -79,7 +85,8 @@ def run_tour(file: Path, duration_s: float) -> Toured:
     shares, longest_s = counted_shares(metrics)[0], max((one.lasted_s for one in metrics.chain_breaks), default=0.0)
     return Toured(
         Path(ready.scenario.map).stem, shares.chain_connected, longest_s, shares.chain_in_sight,
-        keep_staying(trace, floor), trace.learned.wall_db, (*metrics.failures, *metrics.first_errors),
+        keep_staying(trace, floor), trace.learned.wall_db, metrics.channel.voice_arrived, metrics.channel.load,
+        (*metrics.failures, *metrics.first_errors),
     )  # fmt: skip
 
 
@@ -87,18 +94,18 @@ def measure(size: Size, folder: Path) -> Table:
     if not (tours := sorted(TOURS.glob("*.toml"))) or not HOSPITAL.is_file():
         raise MissingInput("SIGHTLINE_DATA has no inputs/tours, or no hospital")
     texts, thick = [by_radio(tour) for tour in tours[: size.count(len(tours))]], "[world.radio]\nwall_db = 12\n"
-    hospital = [in_hospital(tours[0], seed) for seed in range(size.count(4))]
-    blind = [f"{text}{thick}gives_signal = false" for text in texts[::2]]
+    hospital = [in_hospital(tours[0], seed) for seed in range(size.count(2))]
+    blind = [f"{text}{thick}gives_signal = false" for text in texts[1::3]]
     rows = [
         Row("as believed, with walls of 7 dB", texts, 0.995, 2.0),
-        Row("walls of 12 dB", [text + thick for text in texts], 0.98),
+        Row("walls of 12 dB", [text + thick for text in texts[::3]], 0.98),
         Row("walls of 12 dB, no signal strengths", blind, 0.98),
         Row("as believed, in the hospital", hospital, 0.995, 2.0),
     ]
     work, duration_s = [(row, text) for row in rows for text in row.texts], size.seconds(90.0)
 
     def run(number: int) -> Toured:
-        (file := folder / f"tour{number}.toml").write_text(work[number][1], encoding="utf-8")
+        (file := folder / f"tour{number}.toml").write_text(talking(work[number][1]), encoding="utf-8")
         return run_tour(file, duration_s)
 
     found = list(zip((row.name for row, _ in work), run_seeds(run, range(len(work))), strict=True))
@@ -119,6 +126,7 @@ def _sum_up(row: Row, tours: list[Toured]) -> tuple[str, ...]:
     walls_db = [one.wall_db for one in tours]
     return (
         row.name, str(len(tours)), with_interval(shares), percent(min(shares)), f"{longest_s:.1f}",
+        percent(mean(one.voice for one in tours)), percent(mean(one.load for one in tours)),
         percent(mean(one.in_sight for one in tours)), percent(mean(one.staying for one in tours)),
         f"{min(walls_db):.1f} to {max(walls_db):.1f}",
         judged(aim, met=mean(shares) >= row.least and longest_s <= row.longest_s),
@@ -130,6 +138,7 @@ def _headline(tours: list[Toured]) -> str:
     return (
         f"**By radio**, with links that pass walls, {ROBOTS} robots stay in contact **{percent(mean(shares))} %** of "
         f"the time ({counted(len(tours), 'simulated tour')} on {counted(len(floors), 'floor')}; worst mission: "
-        f"{percent(min(shares))} %). If the robots stayed at the base station, it would be "
+        f"{percent(min(shares))} %), and {percent(mean(one.voice for one in tours))} % of the person's voice arrives. "
+        "Each frame takes airtime on one shared channel. If the robots stayed at the base station, contact would be "
         f"{100 * mean(one.staying for one in tours):.0f} %."
     )

@@ -1,115 +1,112 @@
-"""Peers in a row, each linked to the next only, over real sockets: all hear each other, and know who speaks."""
+"""Live relays in a row, with keys: all hear each other, and a program at one of them hears the whole team as JSON."""
 
 from __future__ import annotations
 
-import threading
 import time
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack, suppress
-from pathlib import Path
-from queue import Empty, SimpleQueue
+from contextlib import ExitStack, closing
+from types import SimpleNamespace
 
 import pytest
+from msgspec import structs
 
-from protocol.buses.bus import BusEvent, PeerAppeared, Received, Refused
+from agents.peer.live_relay import LiveRelay
+from launcher.live.watching import OnePeerBus, watch_team
+from planning.radio.radio_model import RadioModel
+from protocol.buses.bus import PeerAppeared, PeerVanished, Received, Refused
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.identity import Identity
-from protocol.keys import HOP, Address
-from protocol.relaying.flood import Flood
-from protocol.relaying.parcels import HopFrame, Parcel, encode_frame
-from protocol.relaying.relaying_bus import HEARD_KINDS, RelayingBus
+from protocol.keys import Address
+from protocol.relaying.relaying_bus import HEARD_KINDS
+from tests.missions import make_mission
 from tests.processes.test_protected_bus import keys_in, wait_for
 
 pytestmark = pytest.mark.processes
 
-TEAM = "office"
-NAMES = ("base", "robot1", "robot2", "robot3")
-STATE = Address(TEAM, "base", "state").key
+NAMES = ("base", "robot1", "robot2", "agent")
 
 
-def text(number: int) -> bytes:
+def text(number):
     return b'{"incarnation": 0, "sequence": %d}' % number
 
 
-class Speaker:
-    """A peer whose mind only listens."""
+class Peer:
+    """Its mind only listens to states, and it hears only the peers next to it."""
 
-    def __init__(self, name: str, listen: str, connect: list[str], identity: Identity) -> None:
-        self.heard: list[BusEvent] = []
-        self.asked: SimpleQueue[Callable[[], None]] = SimpleQueue()
-        self.ended = False
-        self.below = ZenohBus.open(TEAM, name, listen, connect, self.put, kinds=HEARD_KINDS, identity=identity)
-        flood = Flood(TEAM, name, 0, time.monotonic(), seals=identity)
-        self.bus = RelayingBus(
-            self.below, flood, team=TEAM, name=name, kinds={"state"}, deliver=self.heard.append, now=time.monotonic
+    def __init__(self, stack, mission, name, folder):
+        self.heard, identity = [], Identity(folder, name, NAMES[:-1])
+        self.bus = ZenohBus.open(
+            mission.team,
+            name,
+            mission.entry(name).endpoint,
+            (),
+            self.heard.append,
+            kinds=HEARD_KINDS,
+            identity=identity,
         )
-        self.thread = threading.Thread(target=self.live, daemon=True)
-        self.thread.start()
+        stack.callback(self.bus.close)
+        self.relay = LiveRelay(
+            mission, 0, self.bus, SimpleNamespace(hears={"state"}), deliver=self.heard.append, now=time.monotonic,
+            record=lambda *_: None, identity=identity,
+            passes=lambda other: abs(NAMES.index(other) - NAMES.index(name)) == 1,
+        )  # fmt: skip
+        stack.callback(self.relay.close)
+        self._number = 0
 
-    def put(self, event: BusEvent) -> None:
-        self.asked.put(lambda: self.bus.take(event))
-
-    def say(self, key: str, payload: bytes) -> None:
-        self.asked.put(lambda: self.bus.publish(key, payload))
-
-    def live(self) -> None:
-        while not self.ended:
-            with suppress(Empty):
-                self.asked.get(timeout=max(0.0, min(0.1, self.bus.next_s - time.monotonic())))()
-            if time.monotonic() >= self.bus.next_s:
-                self.bus.wake()
-
-    def close(self) -> None:
-        self.ended = True
-        self.thread.join()
-        self.bus.close()
+    def say(self, key):
+        self._number += 1
+        self.relay.publish(key, text(self._number))
+        self.relay.wake()
 
 
 @pytest.fixture
-def stack() -> Iterator[ExitStack]:
-    with ExitStack() as stack:
-        yield stack
-
-
-def test_a_row_of_peers_hears_one_end_at_the_other_and_no_false_word(stack: ExitStack, tmp_path: Path) -> None:
+def row(tmp_path):
+    mission, endpoints = (
+        make_mission((0, 0), (3, 0), [(1, 0), (2, 0)]),
+        dict(zip(NAMES, free_endpoints(4), strict=True)),
+    )
+    entries = (structs.replace(one, endpoint=endpoints[one.name]) for one in mission.roster)
+    mission = structs.replace(
+        mission, roster=tuple(entries), radio=RadioModel(model="sight"), meeting="tcp/127.0.0.1:1"
+    )
     folder = keys_in(tmp_path, *NAMES, "visitor").path
-    identities = {name: Identity(folder, name, NAMES) for name in NAMES}
-    endpoints = sorted(free_endpoints(len(NAMES)))
-    row: dict[str, Speaker] = {}
-    for place, name in enumerate(NAMES):
-        near = endpoints[max(0, place - 1) : place + 2]
-        row[name] = Speaker(name, endpoints[place], near, identities[name])
-        stack.callback(row[name].close)
-    watched: list[BusEvent] = []
-    visitor = ZenohBus.open(
-        TEAM, "visitor", None, endpoints[-2:], watched.append, operator=True,
-        identity=Identity(folder, "visitor", NAMES),
-    )  # fmt: skip
-    stack.callback(visitor.close)
-    program, samples = open_session(None, endpoints[-1:], Identity(folder, "visitor", NAMES)), []
-    stack.callback(program.close)
-    program.declare_subscriber(f"{TEAM}/**", lambda one: samples.append((str(one.encoding), one.payload.to_bytes())))
+    with ExitStack() as stack:
+        peers = {name: Peer(stack, mission, name, folder) for name in NAMES}
+        for name, peer in peers.items():
+            for other in set(NAMES) - {name}:
+                wait_for(lambda other=other, heard=peer.heard: PeerAppeared(other) in heard, (name, other))
+        yield mission, peers, Identity(folder, "visitor", NAMES[:-1])
 
-    for name, speaker in row.items():
-        for other in set(NAMES) - {name}:
-            wait_for(lambda other=other, heard=speaker.heard: PeerAppeared(other) in heard, (name, other))
-    row["base"].say(STATE, text(1))
-    wait_for(lambda: any(event.key == STATE for event in watched if isinstance(event, Received)), watched)
-    # A member cannot speak for another, nor say that something old was something new.
-    false, old = text(99), row["base"].heard
-    seal = identities["robot2"].seal(STATE, false)
-    true = identities["base"].seal(STATE, text(1))
-    frame = HopFrame(0, (Parcel(STATE, false, 0, 99, seal=seal), Parcel(STATE, text(1), 0, 98, seal=true)))
-    row["robot2"].below.publish(Address(TEAM, "robot2", HOP).key, encode_frame(frame))
-    wait_for(lambda: sum(isinstance(event, Refused) for event in row["robot3"].heard) == 2, row["robot3"].heard)
-    row["base"].say(STATE, text(2))
-    for name in NAMES[1:]:
-        wait_for(lambda heard=row[name].heard: Received(STATE, text(2)) in heard, (name, row[name].heard))
-        said = [event.payload for event in row[name].heard if isinstance(event, Received)]
-        assert said == [text(1), text(2)]
-    assert not [event for event in old if isinstance(event, Received | Refused)]
-    wait_for(lambda: any(event.payload == text(2) for event in watched if isinstance(event, Received)), watched)
-    assert not [event for event in watched if isinstance(event, Refused)], "to hear a message twice is no offence"
-    wait_for(lambda: ("application/json", text(2)) in samples, samples)
-    assert {payload for _, payload in samples} <= {text(1), text(2)}, "a program that reads everything gets JSON alone"
+
+def test_a_program_at_one_end_gets_a_kind_that_no_peer_there_needs_as_signed_json(row):
+    (mission, peers, visitor), samples = row, []
+    vote = Address(mission.team, "robot1", "vote", to="base").key
+    with open_session(None, [mission.entry("agent").endpoint], visitor) as program:
+        program.declare_subscriber(
+            f"{mission.team}/**",
+            lambda one: samples.append(
+                (str(one.encoding), str(one.key_expr), bytes(one.payload), bytes(one.attachment))
+            ),
+        )
+        wait_for(lambda: peers["robot1"].say(vote) or samples, "a vote")
+    encoding, key, payload, seal = samples[0]
+    assert (encoding, key, visitor.judge(key, payload, seal)) == ("application/json", vote, "")
+    assert not [event for peer in peers.values() for event in peer.heard if isinstance(event, Received | Refused)]
+
+
+def test_the_launcher_listens_to_the_base_station_and_to_a_robot_only_while_that_is_gone(row):
+    (mission, peers, visitor), watched = row, []
+    state = Address(mission.team, "robot2", "state").key
+
+    def hears_a_state():
+        peers["robot2"].say(state)
+        return any(isinstance(event, Received) and event.key == state for event in watched)
+
+    with closing(watch_team(mission, "visitor", watched.append, {"state"}, visitor)) as bus:
+        assert isinstance(bus, OnePeerBus)
+        wait_for(lambda: hears_a_state() and PeerAppeared("base") in watched, watched)
+        peers["base"].bus.close()
+        wait_for(lambda: PeerVanished("base") in watched, watched)
+        watched.clear()
+        wait_for(hears_a_state, watched)
+        assert PeerAppeared("robot2") not in watched

@@ -44,7 +44,7 @@ class Device:
         now_s: the present time.
     """
 
-    hears = frozenset({"advice", "state", "heartbeat"})
+    hears = frozenset({"advice", "state", "heartbeat", "probe"})
 
     def __init__(self, team: Team, person: Person, rates: Rates, now_s: float) -> None:
         self.advice = _UNLED

@@ -56,7 +56,7 @@ class Listener:
         return self.robot2
 
 
-@pytest.mark.parametrize(("rates", "silent_s"), [({}, 0.7), ({"control_hz": 1.0, "heartbeat_hz": 0.5}, 1.4)])
+@pytest.mark.parametrize(("rates", "silent_s"), [({}, 0.9), ({"control_hz": 1.0, "heartbeat_hz": 0.5}, 1.6)])
 def test_a_voter_is_unheard_while_its_last_word_is_too_old(rates, silent_s):
     silences, chance = Listener(BEAT, **rates).silences, Random(0)
     spoke_s, now_s, counts = dict.fromkeys(["base", "robot2", "robot3"], 0.0), 0.0, set()

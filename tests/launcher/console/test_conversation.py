@@ -9,7 +9,7 @@ from protocol.carrying.carrier import Carrier, CarrierEffect, Handover
 from protocol.carrying.notices import Receipt
 from protocol.carrying.routes import KnownLinks
 
-LINKS = KnownLinks({"agent": {"base": 1.0}, "base": {"agent": 1.0}})
+LINKS = KnownLinks({"agent", "base"})
 
 
 class Ends:

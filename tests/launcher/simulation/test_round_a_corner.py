@@ -71,11 +71,8 @@ def test_robots_that_are_too_slow_lose_the_person(tour):
     assert figures.since_first_deployment.chain_connected < 0.8
 
 
-GOES_TOO_EARLY = pytest.mark.xfail(reason="the person is told to go before the escort sees round the corner")
-
-
 @pytest.mark.long
-@pytest.mark.parametrize("seed", [pytest.param(0, marks=GOES_TOO_EARLY), 1])
+@pytest.mark.parametrize("seed", [0, 1])
 def test_a_person_who_heeds_waits_for_slow_robots(tour, seed):
     slow = "speed_m_s = 1.5", "speed_m_s = 0.3"
     _, figures = tour(slow, ("[robots]", "heeds = true\n[robots]"), duration_s=30.0, seed=seed)

@@ -8,12 +8,12 @@ import pytest
 
 from agents.peer.composition import Casting
 from agents.simulated.changing_floor import ChangingFloor
-from launcher.simulation.simulated_radio import LEASE_S, LOOK_S, SimulatedRadio
+from launcher.simulation.simulated_radio import LOOK_S, SimulatedRadio
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment
 from planning.radio.coverage import Coverage
 from planning.radio.radio_model import RadioModel
-from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
+from protocol.buses.bus import BusEvent, Received
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 from tests.missions import make_mission
 
@@ -54,14 +54,11 @@ def test_with_sight_only_those_hear_each_other_who_see_each_other() -> None:
         time.run_until(0.1 * step + 0.05)
         if CORNER.line_of_sight(walker.place, (5.0, 1.0)):
             seen.append(time.now_s)
-    kinds = (Received, PeerAppeared, PeerVanished)
-    times = {kind: [time_s for time_s, event in heard if isinstance(event, kind)] for kind in kinds}
+    times_s = [time_s for time_s, event in heard if isinstance(event, Received)]
     assert 5.0 < seen[-1] - seen[0] < 20.0
-    assert times[Received][0] == pytest.approx(seen[0], abs=LOOK_S + 0.1)
-    assert times[Received][-1] == pytest.approx(seen[-1], abs=LOOK_S + 0.1)
-    assert len(times[Received]) == pytest.approx(len(seen), abs=3)
-    assert times[PeerAppeared] == [pytest.approx(seen[0], abs=LOOK_S + 0.1)]
-    assert times[PeerVanished] == [pytest.approx(seen[-1] + LEASE_S, abs=LOOK_S + 0.1)]
+    assert times_s[0] == pytest.approx(seen[0], abs=LOOK_S + 0.1)
+    assert times_s[-1] == pytest.approx(seen[-1], abs=LOOK_S + 0.1)
+    assert len(times_s) == pytest.approx(len(seen), abs=3)
 
 
 def test_a_mission_has_the_radio_that_it_names() -> None:

@@ -16,6 +16,7 @@ from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import Received
 from protocol.keys import parse
+from protocol.relaying.relay import LONGEST_S
 from tests.missions import make_mission
 
 ROOM = Environment([(0, 0), (10, 0), (10, 8), (0, 8)])
@@ -65,7 +66,7 @@ def test_peers_hear_a_standing_robot_twice_a_second_and_programs_ten_times(monke
     for speaker in ("base", "robot2", "robot3"):
         heard_s = among[speaker, "state"]
         assert 19 <= len(heard_s) <= 30
-        assert max(after - before for before, after in pairwise(heard_s)) < 0.55
+        assert max(after - before for before, after in pairwise(heard_s)) < 0.5 + LONGEST_S  # it waits for a frame
         assert len(outside[speaker, "state"]) >= 99
         assert len(outside[speaker, "confirmation"]) >= 9
         assert len(outside[speaker, "range_digest"]) >= 9

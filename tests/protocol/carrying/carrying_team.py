@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
+from functools import partial
 from itertools import pairwise
 from random import Random
+
+import networkx as nx
 
 from protocol.buses.simulated_bus import VirtualTime
 from protocol.carrying.carrier import Arrival, Carrier, Handover, KeepTexts
@@ -34,7 +37,7 @@ class Row:
         to, incarnation = "agent" if name == "base" else "base", self._starts[name]
         self._starts[name] += 1
         self.carriers[name] = Carrier(
-            name, incarnation, to, {"pictures": "bulk", "logs": "bulk"}, self._links,
+            name, incarnation, to, {"pictures": "bulk", "logs": "bulk"}, partial(self._links, name),
             probes=name in ("base", "agent"), kept=self.kept[name],
         )  # fmt: skip
         self._due_s[name] = math.inf
@@ -49,12 +52,16 @@ class Row:
     def got(self, name, channel):
         return [datum.payload for _, datum in self.arrived[name] if datum.channel == channel]
 
-    def _links(self):
-        relays = self.names[:-1]
-        shares = {
-            one: {other: float({one, other} in self.known) for other in self.names if other != one} for one in relays
-        }
-        return KnownLinks(shares, self.planned)
+    def _links(self, name):
+        """An end knows whether a path leads to another, as it would from its relay."""
+        graph = nx.Graph(map(tuple, self.known))
+        near = set(graph[name]) if name in graph else set()
+        is_cut_off = not near or len(nx.node_connected_component(graph, name) - set(self.robots)) < 2
+        return KnownLinks(() if is_cut_off else near, self.robots)
+
+    @property
+    def robots(self):
+        return [name for name in self.names if name.startswith("robot")]
 
     def _carry_out(self, name, effects):
         now_s = self.time.now_s

@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 
 from protocol.carrying import channels
-from protocol.carrying.carrier import Carrier
+from protocol.carrying.carrier import PROBE_BYTES, Carrier
 from protocol.carrying.packets import Sound, decode_packet
 from protocol.carrying.routes import KnownLinks
 from tests.protocol.carrying.carrying_team import Row
@@ -92,13 +92,12 @@ def test_a_mayday_and_a_small_file_wait_behind_no_large_one():
 
 def test_voice_takes_one_path_and_what_is_late_or_repeated_is_dropped():
     row = Row()
-    row.up = row.known = row.up | {frozenset(("robot1", "robot3"))}
     row.put("agent", "voice", b"a")
     row.run(0.1)
     sounds = [
         (one, other, packet) for one, other, packet in row.handovers if type(decode_packet(packet).cargo) is Sound
     ]
-    assert [(one, other) for one, other, _ in sounds] == list(pairwise(reversed(row.names))), "the planned links"
+    assert [(one, other) for one, other, _ in sounds] == list(pairwise(reversed(row.names)))
     assert row.carriers["base"].hear(sounds[-1][2], row.time.now_s) == []
     row.bit_s = 4000.0
     row.put("agent", "voice", b"late")
@@ -110,7 +109,9 @@ def test_the_capacity_names_the_route_and_is_nothing_in_a_break():
     row = Row(2)
     row.run(1.5)
     assert row.capacity["base"].route == ("base", "robot1", "robot2", "agent")
-    assert row.capacity["base"].round_trip_s == pytest.approx(6 * 0.002 + 3 * 8 * 4040 / row.bit_s, rel=0.05)
+    assert row.capacity["base"].round_trip_s == pytest.approx(
+        6 * 0.002 + 6 * 8 * (PROBE_BYTES + 100) / 2 / row.bit_s, rel=0.05
+    )
     row.up = set()
     row.put("base", "text", b"hello")
     row.run(3.0)

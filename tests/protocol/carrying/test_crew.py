@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import math
+from functools import partial
 
-from agents.team.data_routes import links_between
 from protocol.carrying.carrier import Arrival, Carrier
-from protocol.carrying.routes import KnownLinks
 from tests.protocol.carrying.carrying_team import Row
 
 PERSONS = ("agent", "ben")
@@ -26,12 +25,9 @@ class Fork(Row):
     def restart(self, name):
         to, incarnation = PERSONS if name == "base" else "base", self._starts[name]
         self._starts[name] += 1
-        self.carriers[name] = Carrier(name, incarnation, to, {}, self._links, kept=self.kept[name])
+        self.carriers[name] = Carrier(name, incarnation, to, {}, partial(self._links, name), kept=self.kept[name])
         self._due_s[name] = math.inf
         self._carry_out(name, [])
-
-    def _links(self):
-        return KnownLinks({one: super(Fork, self)._links().delivery[one] for one in ("base", "robot1")}, self.planned)
 
     def _carry_out(self, name, effects):
         self.calls += [(name, one.agent) for one in effects if isinstance(one, Arrival) and one.is_call_for_help]
@@ -64,8 +60,3 @@ def test_a_mayday_is_a_call_of_the_person_whose_peer_sent_it_and_its_answer_is_n
     assert (fork.calls, fork.got("ben", "mayday"), fork.arrived["agent"]) == ([("base", "ben")], [b"coming"], [])
     (refused,) = (receipt for receipt in fork.receipts["base"] if receipt.state == "refused")
     assert "use one of agent, ben" in refused.reason
-
-
-def test_the_planned_links_of_a_tree_do_not_join_its_branches():
-    tree = [("base", "r1"), ("r1", "anna"), ("r1", "router1"), ("router1", "router2"), ("router2", "ben")]
-    assert links_between({"base", "r1", "anna", "ben"}, tree) == [("base", "r1"), ("r1", "anna"), ("r1", "ben")]

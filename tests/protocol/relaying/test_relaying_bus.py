@@ -11,7 +11,9 @@ from protocol.buses.bus import BusEvent, PeerAppeared, Received
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 from protocol.buses.simulated_links import LinkFaults
 from protocol.keys import HOP, Address
-from protocol.relaying.flood import Flood
+from protocol.relaying.frames import Checksums
+from protocol.relaying.members import Members
+from protocol.relaying.relay import Relay
 from protocol.relaying.relaying_bus import HEARD_KINDS, RelayingBus
 
 NAMES = ("base", "robot1", "robot2", "agent")
@@ -32,10 +34,10 @@ class Row:
                 self.network.set_faults(one, other, LinkFaults(cut=True))
         for name in NAMES:
             below = self.network.attach(name, partial(self.take, name), kinds=HEARD_KINDS)
+            relay = Relay(Members("team", NAMES, name, "base", ["agent"]), 0, Checksums("team", name, 0), 0.0)
             self.buses[name] = RelayingBus(
-                below, Flood("team", name, 0, 0.0, passes_on=name != "agent"), team="team", name=name, kinds=kinds,
-                deliver=self.heard[name].append, now=lambda: self.time.now_s,
-            )  # fmt: skip
+                below, relay, kinds=kinds, deliver=self.heard[name].append, now=lambda: self.time.now_s
+            )
 
     def take(self, name: str, event: BusEvent) -> None:
         self.buses[name].take(event)
@@ -59,7 +61,7 @@ def test_what_one_end_says_reaches_the_other_as_it_was_said() -> None:
     state, vote = Address("team", "base", "state").key, Address("team", "base", "vote", to="robot2").key
     for number, key in enumerate((state, vote, Address("team", "base", "ranges").key)):
         row.buses["base"].publish(key, PAYLOAD.replace(b'sequence": 0', b'sequence": %d' % number))
-    row.run(0.1)
+    row.run(0.2)
     assert row.messages("robot1") == row.messages("agent") == [Received(state, PAYLOAD)]
     assert sorted(event.key for event in row.messages("robot2")) == sorted([state, vote])
     assert not row.messages("base")
@@ -89,11 +91,12 @@ def test_a_program_that_joins_at_one_end_hears_all_and_is_heard_by_all_once() ->
         row.network.set_faults("operator/visitor", name, LinkFaults(cut=True))
         row.network.set_faults(name, "operator/visitor", LinkFaults(cut=True))
     goal = Address("team", "visitor", "goal", operator=True).key
+    row.run(0.1)
     for _ in range(2):  # operators repeat what is not answered, as it was
         visitor.publish(goal, PAYLOAD)
     row.buses["agent"].publish(Address("team", "agent", "state").key, PAYLOAD)
     row.run(0.1)
-    assert [event.key for event in heard if not event.key.endswith(HOP)] == [Address("team", "agent", "state").key]
+    assert [event.key for event in heard] == [Address("team", "agent", "state").key]
     assert [[event.key for event in row.messages(name)].count(goal) for name in NAMES] == [1, 1, 1, 1]
 
 
@@ -101,9 +104,9 @@ def test_what_cannot_be_read_is_left_to_who_reads_it() -> None:
     row = Row({"order"})
     order = Address("team", "visitor", "order", operator=True).key
     row.buses["base"].take(Received(order, b"hold!"))
-    row.buses["base"].take(Received(Address("team", "robot1", HOP).key, b"hold!"))
+    row.buses["base"].take(Received(Address("team", "robot1", HOP, to="base").key, b"hold!"))
     row.buses["base"].take(Received("no key of ours", b""))
     row.run(0.1)
     assert row.messages("base") == [Received(order, b"hold!")]
     assert not row.messages("robot1")
-    assert row.buses["base"].damaged == 1
+    assert row.buses["base"].relay.neighbourhood.damaged == 1

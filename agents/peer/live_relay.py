@@ -1,0 +1,234 @@
+"""The relay of a live peer. A thread of its own passes frames on, so that others never wait for this peer's mind."""
+
+from __future__ import annotations
+
+import math
+import sys
+import threading
+import traceback
+from collections import deque
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+from queue import Empty, SimpleQueue
+from typing import TYPE_CHECKING, Final
+
+from agents.mission import Mission
+from agents.peer.passing_on import pass_on
+from agents.records import AnyRecord, ChannelUse, LogLine
+from protocol.buses.bus import BusEvent, Deliver, Received
+from protocol.buses.datagrams import Datagrams
+from protocol.carrying.channels import Lane
+from protocol.keys import HOP, route
+from protocol.relaying.frames import MOST_BYTES, WRAPPING_BYTES
+from protocol.relaying.relay import DataArrived
+
+if TYPE_CHECKING:
+    from agents.role import Role
+    from protocol.buses.zenoh_bus import ZenohBus
+    from protocol.credentials.identity import Identity
+
+MOST_WAITING: Final = 2048
+"""Most datagrams that wait to be read."""
+
+LOOK_S: Final = 0.2
+"""Time between two looks at the sessions, and at what programs subscribe to."""
+
+SWITCH_S: Final = 0.0005
+"""A mind that thinks hands the interpreter over after so long. The relay gives it up in each call of a library, several
+times for each frame, and would fall behind if it had to wait Python's usual 5 ms each time."""
+
+COUNTED_S: Final = 1.0
+"""Time between two records of what the peer has sent."""
+
+
+class LiveRelay:
+    """A :class:`~protocol.relaying.relaying_bus.RelayingBus` over datagrams, for several threads.
+
+    Whichever thread gives it work also sends what is due then. The mind does so with :meth:`wake`, after it has said
+    all that it has to say, so its messages share their frames.
+
+    Args:
+        mission: whose peers relay.
+        incarnation: of this process.
+        programs: the peer's bus, to which programs attach.
+        role: the peer's mind.
+        deliver: takes what arrives for the mind, in any thread.
+        now: mission time, seconds.
+        record: puts a record of the peer into the recording, in any thread.
+        identity: of a team with keys.
+        passes: says whether a datagram of this neighbour gets through the radio and the faults that are simulated.
+
+    Raises:
+        BusUnavailable: the peer's UDP port is not available.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        incarnation: int,
+        programs: ZenohBus,
+        role: Role,
+        *,
+        deliver: Deliver,
+        now: Callable[[], float],
+        record: Callable[[float, AnyRecord], None],
+        identity: Identity | None,
+        passes: Callable[[str], bool] = lambda _: True,
+    ) -> None:
+        name, self._endpoints = programs.name, {entry.name: entry.endpoint for entry in mission.processes}
+        self._programs, self._now, self._record, self._passes = programs, now, record, passes
+        self._lock, self._is_open = threading.Lock(), True
+        self._deliver, self._news = deliver, deque[BusEvent]()
+        sys.setswitchinterval(SWITCH_S)
+        self._arrivals: SimpleQueue[bytes] = SimpleQueue()
+        self._datagrams = Datagrams(mission.team, name, self._endpoints, self._arrive, identity, self._warn)
+        self._below = _Below(programs, self._datagrams)
+        bus = pass_on(
+            mission, name, incarnation, self._below, kinds=role.hears, deliver=self._news.append, now=now,
+            record=record, seals=identity, role=role,
+        )  # fmt: skip
+        assert bus is not None
+        self._bus, self.reached = bus, bus.reached
+        self._looks_s, self._counts_s, self._was_ad_hoc = -math.inf, now() + COUNTED_S, bus.is_ad_hoc
+        self._sleeps_s = -math.inf
+        """Until when the thread sleeps if nothing arrives."""
+        self._thread = threading.Thread(target=self._serve, name="relay", daemon=True)
+        self._thread.start()
+
+    @property
+    def next_s(self) -> float:
+        """When to :meth:`wake`: at once if something is due before the thread wakes, and otherwise never."""
+        return -math.inf if self._bus.next_s < self._sleeps_s else math.inf
+
+    @property
+    def neighbours(self) -> tuple[str, ...]:
+        """As :attr:`RelayingBus.neighbours`."""
+        with self._lock:
+            return self._bus.neighbours
+
+    @property
+    def delivery(self) -> Mapping[str, float] | None:
+        """As :attr:`RelayingBus.delivery`."""
+        with self._lock:
+            return self._bus.delivery
+
+    def give_data_to(self, arrive: Callable[[bytes, tuple[str, ...]], None]) -> None:
+        """Name who takes users' data: a packet, and the peers that have passed it on. It must return at once."""
+
+        def take(data: DataArrived) -> None:
+            arrive(*data)
+
+        self._bus.take_data = take
+
+    def publish(self, key: str, payload: bytes) -> None:
+        """Send to the peers that need it, and to programs."""
+        with self._lock:
+            self._bus.publish(key, payload)
+
+    def repeat(self, key: str, payload: bytes) -> None:
+        """Send to programs only."""
+        with self._lock:
+            self._bus.repeat(key, payload)
+
+    def carry(self, to: str, lane: Lane, payload: bytes) -> None:
+        """Send a packet of users' data to a peer."""
+        with self._lock:
+            self._bus.carry(to, lane, payload)
+        self.wake()
+
+    def take(self, event: BusEvent) -> None:
+        """Take an event of the programs' bus: an operator's message, or a frame that has come over TCP."""
+        if isinstance(event, Received) and route(event.key)[0] == HOP:
+            self._arrive(event.payload)
+            return
+        with self._lock:
+            self._bus.take(event)
+        self.wake()
+
+    def wake(self) -> None:
+        """Send what is due, and leave the rest to the thread."""
+        with self._lock:
+            if self._now() >= self._bus.next_s:
+                self._bus.wake()
+            if self._bus.next_s < self._sleeps_s:
+                self._sleeps_s = -math.inf
+                self._arrivals.put(b"")
+            self._hand_over()
+
+    def close(self) -> None:
+        """Send no more, and free the port."""
+        self._is_open = False
+        self._arrivals.put(b"")
+        self._thread.join()
+        self._bus.close()
+
+    def _arrive(self, datagram: bytes) -> None:
+        if len(datagram) <= MOST_BYTES and self._arrivals.qsize() < MOST_WAITING:
+            self._arrivals.put(datagram)
+
+    def _serve(self) -> None:
+        while self._is_open:
+            arrived = []
+            with suppress(Empty):
+                arrived.append(self._arrivals.get(timeout=min(max(self._sleeps_s - self._now(), 0.0), LOOK_S)))
+                while len(arrived) < MOST_WAITING and not self._arrivals.empty():
+                    arrived.append(self._arrivals.get())
+            try:
+                self._turn(arrived)
+            except Exception:  # loses these datagrams only
+                traceback.print_exc()
+                self._sleeps_s = self._now() + LOOK_S
+
+    def _turn(self, arrived: Collection[bytes]) -> None:
+        bus, names = self._bus, self._bus.relay.members.names
+        wants = self._programs.subscribed_kinds() if self._now() >= self._looks_s else None
+        with self._lock:
+            for datagram in arrived:
+                if len(datagram) > 1 and datagram[1] < len(names) and self._passes(names[datagram[1]]):
+                    bus.hear(datagram)
+            now_s = self._now()
+            if wants is not None:
+                self._looks_s = now_s + LOOK_S
+                bus.relay.want(wants, now_s)
+                self._datagrams.look(bus.relay.neighbourhood.unanswering(now_s))
+                self._tell(now_s)
+            if now_s >= bus.next_s:
+                bus.wake()
+            self._sleeps_s = bus.next_s
+            self._hand_over()
+
+    def _hand_over(self) -> None:
+        """Give the mind its news last of all, since it takes the interpreter as soon as it wakes."""
+        while self._news:
+            self._deliver(self._news.popleft())
+
+    def _tell(self, now_s: float) -> None:
+        if now_s >= self._counts_s:
+            self._counts_s, below = now_s + COUNTED_S, self._below
+            self._record(now_s, ChannelUse(frames=below.frames, length_bytes=below.length_bytes))
+            below.frames = below.length_bytes = 0
+        if self._bus.is_ad_hoc and not self._was_ad_hoc:
+            self._was_ad_hoc = True
+            text = "the network does not route by itself, so a peer that is heard directly counts as linked"
+            self._record(now_s, LogLine(level="info", text=text))
+
+    def _warn(self, other: str) -> None:
+        address, _, port = self._endpoints[other].partition("/")[2].rpartition(":")
+        text = f"only TCP reaches {other}, so messages stall after each fade; open UDP port {port} on {address}"
+        self._record(self._now(), LogLine(level="warning", text=text))
+
+
+class _Below:
+    """Sends frames as datagrams, and all else to programs."""
+
+    def __init__(self, programs: ZenohBus, datagrams: Datagrams) -> None:
+        self.frames = self.length_bytes = 0
+        self.echo, self.repeat, self._datagrams = programs.echo, programs.repeat, datagrams
+
+    def publish(self, key: str, payload: bytes) -> None:
+        self.frames += 1
+        self.length_bytes += len(payload) + WRAPPING_BYTES
+        self._datagrams.send(key.rpartition("/")[2], payload)
+
+    def close(self) -> None:
+        self._datagrams.close()

@@ -1,0 +1,202 @@
+"""Datagrams between the peers of a team, over zenoh's UDP.
+
+Each peer listens at the UDP port that has the number of its TCP port. It sends to each other peer through a client
+session of its own. The reasons:
+
+- A client sends whatever it is given, and so needs no declaration of the other end. zenoh would not repeat a lost one.
+- zenoh does not repeat a lost handshake either, and a session cannot dial one of its links anew. So a dial that is not
+  answered at once is given up, and the next one is a new session.
+- The lease is long, so a fade needs no new handshake. Whether a link carries shows by the frames.
+- A session does not notice that its listener has restarted. So it is replaced while that peer does not answer.
+- A full queue makes the sender wait, since a session that has dropped a datagram may drop all later ones.
+
+Anybody can join these sessions, so they carry only what protects itself (:mod:`protocol.relaying.frames`). If UDP does
+not reach a peer and TCP does, datagrams go to that peer's TCP port.
+"""
+
+from __future__ import annotations
+
+import atexit
+import threading
+import time
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, Final
+
+import zenoh
+
+from protocol import keys
+from protocol.buses.zenoh_settings import dial_for_datagrams, listen_for_datagrams
+
+if TYPE_CHECKING:
+    from protocol.credentials.identity import Identity
+
+KEY: Final = "f"
+"""Of all datagrams over UDP. It travels with each, so it is short."""
+
+ANSWERS_MS: Final = (120, 120, 120, 120, 1000)
+"""How long dials wait for an answer, in turn. The short ones get past loss, and the long one past a full channel."""
+
+TCP_AFTER, TCP_WITHIN_MS = 8, 700
+"""TCP is tried each time that so many dials over UDP have failed, and for so long."""
+
+BLOCKED_S: Final = 5.0
+"""UDP counts as blocked if it has failed for so long while TCP works. It is tried again so often."""
+
+CLOSED_WITHIN_S: Final = 0.3
+
+RENEW_S: Final = (0.3, 10.0)
+"""Least and greatest age at which the session to a peer that does not answer is replaced. Only the greatest counts if
+that peer is not heard either, since it is probably out of range."""
+
+
+@dataclass(slots=True)
+class _Line:
+    """The way to one peer."""
+
+    name: str
+    endpoint: str
+    session: Any = None
+    key: str = KEY
+    is_dialling: bool = False
+    failures: int = 0
+    """Dials over UDP that have failed in a row."""
+    dialled_s: float = 0.0
+    renews_s: float = RENEW_S[0]
+    is_heard: bool = False
+    answers_s: float | None = None
+    """Since when the peer answers; None: it does not."""
+    last: bytes = b""
+    """The datagram that waits for a session."""
+    is_blocked: bool = False
+
+
+class Datagrams:
+    """Sends datagrams to the other peers, and receives theirs. Any thread may call it.
+
+    Args:
+        team, name: of this peer.
+        endpoints: name → ``tcp/HOST:PORT`` of each peer, this one included.
+        deliver: takes each datagram that comes over UDP, in a thread of zenoh. It must only enqueue.
+        identity: protects a link over TCP; None: the team has no keys.
+        blocked: is told the name of a peer that only TCP reaches, once; None: TCP is not tried.
+
+    Raises:
+        BusUnavailable: the port to listen on is not available.
+    """
+
+    def __init__(
+        self,
+        team: str,
+        name: str,
+        endpoints: Mapping[str, str],
+        deliver: Callable[[bytes], None],
+        identity: Identity | None = None,
+        blocked: Callable[[str], None] | None = None,
+    ) -> None:
+        self._team, self._name, self._identity, self._blocked = team, name, identity, blocked
+        self._lines = {other: _Line(other, endpoint) for other, endpoint in endpoints.items() if other != name}
+        self._is_open, self._dialling = True, threading.Lock()
+        self._diallers: list[threading.Thread] = []
+        self._listener = listen_for_datagrams(endpoints[name])
+        arrives: Any = zenoh.handlers.Callback(lambda sample: deliver(sample.payload.to_bytes()), indirect=False)
+        self._subscriber = self._listener.declare_subscriber(KEY, arrives)
+
+    def send(self, to: str, datagram: bytes) -> None:
+        """Send a datagram to a peer, or lose it. Waits 0.2 s at most, and only if the session is stuck."""
+        line = self._lines[to]
+        if (session := line.session) is None:
+            line.last = datagram
+            self._begin_dial(line)
+            return
+        with suppress(zenoh.ZError):  # the session has just been replaced
+            session.put(line.key, datagram, express=True, congestion_control=zenoh.CongestionControl.BLOCK)
+
+    def look(self, unanswering: Iterable[tuple[str, bool]]) -> None:
+        """Replace the sessions that may be dead. Call it several times a second.
+
+        Args:
+            unanswering: the peers that do not answer, each with whether anything comes from it.
+        """
+        now_s, heard = time.monotonic(), dict(unanswering)
+        for line in self._lines.values():
+            line.is_heard, age_s = heard.get(line.name, False), now_s - line.dialled_s
+            if line.name not in heard:
+                line.answers_s = now_s if line.answers_s is None else line.answers_s
+                if now_s > line.answers_s + BLOCKED_S:  # a weak link comes and goes, and needs no new session each time
+                    line.renews_s = RENEW_S[0]
+                if line.key != KEY and age_s >= BLOCKED_S:
+                    self._begin_dial(line)
+                continue
+            line.answers_s = None
+            if line.session is not None and age_s >= (line.renews_s if line.is_heard else RENEW_S[1]):
+                line.renews_s = min(2.0 * line.renews_s, 0.3 * RENEW_S[1]) if line.is_heard else RENEW_S[0]
+                self._begin_dial(line)
+
+    def close(self) -> None:
+        """Free the port. Returns soon, even if zenoh hangs."""
+        self._is_open = False
+        closing = threading.Thread(target=self._close, name="datagrams end", daemon=True)
+        closing.start()
+        # A thread that returns from zenoh while the interpreter ends would abort the process.
+        atexit.register(closing.join, 3.0)
+        closing.join(CLOSED_WITHIN_S)
+
+    def _close(self) -> None:
+        self._subscriber.undeclare()
+        self._listener.close()
+        with self._dialling:
+            diallers = tuple(self._diallers)
+        for dialler in diallers:
+            dialler.join()
+        for line in self._lines.values():
+            self._replace(line, None, KEY)
+
+    def _begin_dial(self, line: _Line) -> None:
+        with self._dialling:
+            if line.is_dialling or not self._is_open:
+                return
+            line.is_dialling = True
+            dialler = threading.Thread(target=self._dial, args=(line,), name="datagrams dial", daemon=True)
+            self._diallers = [*(one for one in self._diallers if one.is_alive()), dialler]
+            dialler.start()
+
+    def _dial(self, line: _Line) -> None:
+        """Dial once, or some times if the peer is known to be in range."""
+        try:
+            for _ in ANSWERS_MS:
+                if self._dial_udp(line) or not (self._is_open and (line.is_heard or line.answers_s is not None)):
+                    break
+            if not line.failures or not self._is_open or self._blocked is None:
+                return
+            if line.key != KEY and line.answers_s is not None:
+                if not line.is_blocked and time.monotonic() > line.answers_s + BLOCKED_S:
+                    line.is_blocked = True
+                    self._blocked(line.name)
+            elif line.failures >= TCP_AFTER and (line.session is None or line.key != KEY or line.is_heard):
+                self._dial_tcp(line)
+        finally:
+            line.dialled_s, line.is_dialling = time.monotonic(), False
+
+    def _dial_udp(self, line: _Line) -> bool:
+        session = dial_for_datagrams(line.endpoint, ANSWERS_MS[line.failures % len(ANSWERS_MS)])
+        line.failures = line.failures + 1 if session is None else 0
+        if session is not None:
+            self._replace(line, session, KEY)
+        return session is not None
+
+    def _dial_tcp(self, line: _Line) -> None:
+        session = dial_for_datagrams(line.endpoint, TCP_WITHIN_MS, over_tcp=True, identity=self._identity)
+        if session is None:
+            line.failures = 1
+        else:
+            self._replace(line, session, keys.Address(self._team, self._name, keys.HOP, to=line.name).key)
+
+    def _replace(self, line: _Line, session: Any, key: str) -> None:
+        before, line.key, line.session = line.session, key, session
+        if before is not None:
+            with suppress(zenoh.ZError):
+                before.close()
+        elif session is not None and line.last:
+            self.send(line.name, line.last)

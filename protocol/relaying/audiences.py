@@ -1,0 +1,105 @@
+"""Decides which peers get each message of this peer, by the table of :mod:`protocol.messages.traffic`.
+
+Peers that need a kind only now and then get its latest message when their turn has come, also if nothing follows it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator
+from typing import Final
+
+from protocol.keys import AGENT
+from protocol.messages import PERIODIC_KINDS, STANDS_FOR_S
+from protocol.messages.traffic import PROGRAMS_S, Audience
+from protocol.relaying.members import Members, Peers
+from protocol.relaying.parcels import Handling, Parcel
+from protocol.relaying.routes import Routes
+
+EARLY_S: Final = 0.06
+"""A new message takes a turn that would come so soon. Otherwise the one before it would."""
+
+
+class Said:
+    """The latest message of this peer under one key."""
+
+    __slots__ = ("handling", "others_s", "parcel", "payload", "programs_s", "repeats", "said_s", "told")
+
+    def __init__(self, handling: Handling) -> None:
+        self.handling, self.payload, self.said_s, self.repeats = handling, b"", -math.inf, False
+        self.parcel: Parcel | None = None
+        """The message as it travels; None until a peer is to get it."""
+        self.told: Peers = 0
+        self.others_s = self.programs_s = -math.inf
+        """The next turn of all peers, and of those whose programs want it."""
+
+
+class Audiences:
+    """The listeners of one peer. Times are seconds on its own clock.
+
+    Args:
+        members: of the team.
+        routes: know whose programs want which kinds.
+        close: returns the peers that need all of this one's states.
+    """
+
+    def __init__(self, members: Members, routes: Routes, close: Callable[[], Iterable[str]]) -> None:
+        self._members, self._routes, self._close = members, routes, close
+        self._said: dict[str, Said] = {}
+        self._owed: dict[str, Said] = {}
+        """Those that some peers will get at their next turn."""
+
+    def say(self, handling: Handling, payload: bytes, now_s: float, *, repeats: bool) -> tuple[Said, Peers]:
+        """Take a message, and return who gets it now. With ``repeats``, it is only for programs."""
+        said = self._said.get(handling.key) or self._said.setdefault(handling.key, Said(handling))
+        said.payload, said.parcel, said.said_s, said.repeats, said.told = payload, None, now_s, repeats, 0
+        return said, self._tell(said, 0 if repeats else self.needing(handling), now_s + EARLY_S, now_s)
+
+    def owed(self, now_s: float) -> Iterator[tuple[Said, Peers]]:
+        """The messages whose turn has come for some peers that lack them."""
+        for said in tuple(self._owed.values()):
+            if now_s >= min(said.others_s, said.programs_s) and (to := self._tell(said, 0, now_s, now_s)):
+                yield said, to
+
+    def standing(self, now_s: float) -> Iterator[Said]:
+        """The latest messages that a newcomer has to know."""
+        for said in self._said.values():
+            if said.handling.stands and (said.handling.lasts or now_s - said.said_s < STANDS_FOR_S):
+                yield said
+
+    def needing(self, handling: Handling) -> Peers:
+        """The peers that need every message under a key."""
+        members, address = self._members, handling.address
+        assert address is not None  # users' data has no audience
+        match handling.audience:
+            case Audience.VOTERS:
+                return members.voters
+            case Audience.CLOSE:
+                return members.among(self._close())
+            case Audience.ADDRESSEE:
+                return members.among((address.to,))
+            case Audience.PERSON:
+                return members.among((address.about or AGENT,))
+            case Audience.BASE:
+                return members.base
+            case Audience.EVERYBODY:
+                return members.everybody
+            case Audience.PROGRAMS:
+                return 0
+
+    def _tell(self, said: Said, to: Peers, due_s: float, now_s: float) -> Peers:
+        handling = said.handling
+        assert handling.address is not None
+        watchers = self._routes.watchers.get(handling.address.kind, 0)
+        others = self._members.everybody if handling.others_s < math.inf and not said.repeats else 0
+        if others and due_s >= said.others_s:
+            to, said.others_s = others, now_s + handling.others_s
+        if watchers and (due_s >= said.programs_s or not watchers & ~to or handling.address.kind not in PERIODIC_KINDS):
+            to, said.programs_s = to | watchers, now_s + PROGRAMS_S
+        to &= ~said.told
+        said.told |= to
+        if (others | watchers) & ~said.told:
+            self._owed[handling.key] = said
+        else:
+            self._owed.pop(handling.key, None)
+        return to

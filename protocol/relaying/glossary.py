@@ -1,0 +1,101 @@
+"""Writes parcels for one link. What recurs travels only until the neighbour has it, and as a number from then on.
+
+These *terms* are keys, certificates, and the votes that come with a deployment.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Annotated, Final, NamedTuple, TypeAlias
+
+import msgspec
+
+from protocol.relaying.members import Peers
+from protocol.relaying.parcels import Consignment, Handling, handling_of
+
+MOST_TERMS: Final = 2048
+"""With so many, a sender begins anew. A receiver keeps twice as many, so it has all that are in use."""
+
+LINK_S: Final = 0.003
+"""What a link adds to the age of a parcel. No two clocks are compared, so that is an estimate."""
+
+_Term: TypeAlias = int | tuple[int, Annotated[bytes, msgspec.Meta(max_length=8192)]]
+"""A number, or a number and what it stands for from now on."""
+
+
+class _Written(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    terms: Annotated[list[_Term], msgspec.Meta(min_length=1, max_length=160)]
+    """The key, and then the papers of the seal."""
+    to: Annotated[bytes, msgspec.Meta(max_length=32)]
+    age_ms: Annotated[int, msgspec.Meta(ge=0, le=1 << 30)]
+    trail: Annotated[bytes, msgspec.Meta(max_length=255)]
+    packed: bytes
+    proof: bytes
+
+
+class Arrived(NamedTuple):
+    """A parcel as a neighbour has sent it. Nobody has checked its seal yet."""
+
+    handling: Handling
+    to: Peers
+    age_s: float
+    trail: bytes
+    packed: bytes
+    proof: bytes
+    papers: tuple[bytes, ...]
+
+
+_encode = msgspec.msgpack.Encoder().encode
+_decode = msgspec.msgpack.Decoder(_Written).decode
+
+
+class Glossary:
+    """The terms of both directions of one link."""
+
+    def __init__(self) -> None:
+        self._ours: dict[bytes, int] = {}
+        self._count = 0
+        self._confirmed: set[int] = set()
+        """Those of our terms that the neighbour has."""
+        self._theirs: dict[int, bytes] = {}
+
+    def write(self, one: Consignment, now_s: float) -> tuple[bytes, list[int]]:
+        """The bytes of a consignment, and the terms that the neighbour will have once these arrive."""
+        parcel, terms, taught = one.parcel, list[_Term](), []
+        for term in (parcel.handling.key.encode(), *parcel.papers):
+            number = self._ours.get(term)
+            if number is None:
+                if len(self._ours) >= MOST_TERMS:
+                    self._ours, self._confirmed = {}, set()
+                number = self._ours[term] = self._count
+                self._count += 1
+            if number in self._confirmed:
+                terms.append(number)
+            else:
+                terms.append((number, term))
+                taught.append(number)
+        to = one.to.to_bytes((one.to.bit_length() + 7) >> 3, "big")
+        age_ms = int(1e3 * (now_s - one.said_s + LINK_S))
+        return _encode(_Written(terms, to, age_ms, one.trail, parcel.packed, parcel.proof)), taught
+
+    def confirm(self, taught: Iterable[int]) -> None:
+        """Note that the neighbour has these terms."""
+        self._confirmed.update(taught)
+
+    def read(self, content: bytes) -> Arrived | None:
+        """The parcel in a neighbour's bytes; None if there is none."""
+        try:
+            written, terms = _decode(content), []
+            for term in written.terms:
+                if not isinstance(term, int):
+                    self._theirs[term[0]] = term[1]
+                    if len(self._theirs) > 2 * MOST_TERMS:
+                        del self._theirs[next(iter(self._theirs))]
+                terms.append(self._theirs[term] if isinstance(term, int) else term[1])
+            handling = handling_of(terms[0].decode())
+        except (msgspec.DecodeError, UnicodeDecodeError, RecursionError, KeyError):
+            return None
+        if handling is None:
+            return None
+        to, age_s = int.from_bytes(written.to, "big"), 1e-3 * written.age_ms
+        return Arrived(handling, to, age_s, written.trail, written.packed, written.proof, tuple(terms[1:]))

@@ -1,0 +1,285 @@
+"""The link from one process to a neighbour's: when it sends a frame, what that holds, and what it repeats.
+
+- Each frame acknowledges the neighbour's last ones. A piece is repeated if a later frame has arrived without it, for
+  as long as its parcel is young. If no answer comes in time, the link asks again, and repeats only what is pressing:
+  the answer may be what was lost (RFC 9002, section 6.2).
+- Parcels that are due together share a frame. Only emergencies and voice never wait for company.
+- On a link that loses nothing, acknowledgements wait for a frame that goes anyway. After a loss the link is *careful*:
+  it asks for quick answers, and each frame repeats the voice that is unconfirmed, which keeps voice in order.
+- A link without answers is *doubted*. It sends only pressing parcels, and those seldom, since a real radio tries each
+  frame many times. Without any answer for a second, it is *down*.
+
+A pure core. Times are seconds on the peer's own clock.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+from protocol.messages.traffic import Urgency
+from protocol.relaying.frames import (
+    ACKNOWLEDGED,
+    ANSWER_LATER,
+    ANSWER_SOON,
+    CONTENT_BYTES,
+    NO_ANSWER,
+    PIECE_HEAD_BYTES,
+    Cipher,
+    Frame,
+    Piece,
+    decode_frame,
+    encode_frame,
+    number_of,
+)
+from protocol.relaying.glossary import Arrived, Glossary
+from protocol.relaying.outbox import Load, Outbox
+from protocol.relaying.parcels import Consignment
+from protocol.relaying.reception import SILENT_S, Reception
+from protocol.relaying.round_trips import MOST_BYTES, RoundTrips
+
+ALIVE_S: Final = 0.22
+"""Longest time between two frames on a link that is up."""
+
+QUIET_S: Final = 0.33
+"""A neighbour that has been silent for so long is asked for an answer."""
+
+SOON_S, LATER_S = 0.008, 0.11
+"""Longest wait of an acknowledgement, by what the frame asks for."""
+
+DOUBTED_S: Final = 0.2
+"""A link is doubted after so long without an answer, and two round trips."""
+
+DOUBTED_GAP_S: Final = 0.07
+"""Time between two frames on such a link."""
+
+CAREFUL_S: Final = 3.0
+"""A link is careful for so long after a loss."""
+
+PRESSING, PRESSING_GAP_S = Urgency.LEADING, 0.012
+"""Parcels up to this urgency need no room in the window. Those of this one wait until the last frame is so old."""
+
+UNHURRIED, UNHURRIED_S = Urgency.REPORTS, 0.1
+"""Parcels of this urgency wait so long for a frame that goes anyway."""
+
+_REMEMBERED: Final = 256
+"""So many frames back, the time of sending is known."""
+
+
+class _Flight(NamedTuple):
+    """A frame that waits for its answer."""
+
+    late_s: float
+    length_bytes: int
+    pieces: list[tuple[Load, Piece]]
+
+
+class Link:
+    """Both directions between this process and one of a neighbour.
+
+    Args:
+        own: the number of this peer.
+        cipher: of the two processes.
+    """
+
+    def __init__(self, own: int, cipher: Cipher) -> None:
+        self.reception, self.trips = Reception(), RoundTrips()
+        self.due_s = -math.inf
+        """When to :meth:`send`."""
+        self.sent_s = -math.inf
+        """When it has last sent a frame."""
+        self._own, self._cipher, self._glossary = own, cipher, Glossary()
+        self._outbox = Outbox(self._glossary)
+        self._number = self._answered = 0
+        """The number of the last frame, and the highest that the neighbour has acknowledged."""
+        self._times_s = [0.0] * _REMEMBERED
+        self._flights: dict[int, _Flight] = {}
+        self._flying_bytes = 0
+        self._voice: list[tuple[Load, Piece]] = []
+        """The voice of the last frames."""
+        self._down_s = self._careful_s = self._paused_s = -math.inf
+        """When it goes down without a further answer, until when it is careful, and when a pause ends."""
+        self._doubted_s = self._late_s = self._answers_s = self._loaded_s = math.inf
+        """When it is doubted, when an answer is late, when the neighbour needs an answer, and when parcels go."""
+
+    def is_up(self, now_s: float) -> bool:
+        """Whether frames have lately passed in both directions."""
+        return now_s < self._down_s
+
+    def is_doubted(self, now_s: float) -> bool:
+        """Whether an answer is long overdue."""
+        return now_s >= self._doubted_s
+
+    def put(self, consignment: Consignment, gap_s: float, now_s: float, *, may_wait: bool = False) -> None:
+        """Send a consignment. Unless it is pressing, it waits until ``gap_s`` has passed since the last frame.
+
+        With ``may_wait``, it waits for a frame that goes anyway, however urgent its kind is.
+        """
+        self._outbox.put(consignment)
+        urgency = UNHURRIED if may_wait else consignment.parcel.handling.urgency
+        if urgency < PRESSING or urgency > UNHURRIED:
+            due_s = now_s
+        elif urgency == UNHURRIED:
+            due_s = now_s + UNHURRIED_S
+        else:
+            due_s = self.sent_s + (PRESSING_GAP_S if urgency == PRESSING else gap_s)
+        if due_s < self._loaded_s or self._loaded_s < self.due_s:  # the latter: others wait for room
+            self._loaded_s = min(due_s, self._loaded_s)
+            self._plan(now_s)
+
+    def call(self, now_s: float) -> None:
+        """Try a link that is down with one frame."""
+        self._answers_s = self.due_s = now_s
+
+    def unconfirmed(self) -> list[Consignment]:
+        """What the neighbour may lack, the most urgent first."""
+        flying = (load for flight in self._flights.values() for load, _ in flight.pieces if load.unconfirmed)
+        return [load.consignment for load in dict.fromkeys((*flying, *self._outbox)) if not load.consignment.is_void]
+
+    def hear(self, datagram: bytes, now_s: float) -> list[Arrived] | None:
+        """The parcels that a datagram completes; None if it is no new frame of this neighbour."""
+        reception, number = self.reception, number_of(datagram)
+        if not reception.is_new(number) or (frame := decode_frame(datagram, self._cipher)) is None:
+            return None
+        reception.note(number, now_s)
+        was_up = now_s < self._down_s
+        if self._answered < frame.heard <= self._number:
+            self._take_answer(frame, now_s)
+        if frame.asks:
+            waits_s = LATER_S if frame.asks == ANSWER_LATER else SOON_S if was_up else 0.0
+            self._answers_s = min(self._answers_s, now_s + waits_s)
+        self._plan(now_s)
+        contents = [content for piece in frame.pieces if (content := reception.take(piece)) is not None]
+        return [one for content in contents if (one := self._glossary.read(content)) is not None]
+
+    def send(self, now_s: float) -> bytes | None:
+        """The next datagram; None if none is due."""
+        if now_s >= self._doubted_s or now_s >= self._down_s:
+            self._plan(now_s)
+        if now_s < self.due_s:
+            return None
+        is_late = now_s >= self._late_s
+        if is_late and (self.trips.is_free or now_s < self._careful_s):  # in a queue, a repetition only makes it longer
+            self._repeat_pressing()
+        reception, is_up, is_careful = self.reception, now_s < self._down_s, now_s < self._careful_s
+        pieces, length_bytes = self._fill(now_s, is_careful=is_careful) if is_up else ([], 0)
+        if not is_up or is_late or now_s >= reception.highest_s + QUIET_S:
+            asks = ANSWER_SOON
+        elif pieces:
+            is_tight = 2 * (self._flying_bytes + length_bytes) > self.trips.window_bytes >= CONTENT_BYTES
+            asks = ANSWER_SOON if is_careful or is_tight else ANSWER_LATER
+        else:
+            asks = NO_ANSWER
+        self._number += 1
+        self._times_s[self._number % _REMEMBERED] = self.sent_s = now_s
+        self._answers_s = math.inf
+        if asks and is_up:
+            late_s = now_s + self.trips.patience_s + (SOON_S if asks == ANSWER_SOON else LATER_S)
+            self._flights[self._number] = _Flight(late_s, length_bytes, pieces)
+            self._flying_bytes += length_bytes
+            if len(self._flights) > _REMEMBERED:
+                self._flying_bytes -= self._flights.pop(next(iter(self._flights))).length_bytes
+            self._late_s = late_s if is_late else min(self._late_s, late_s)
+            if self._doubted_s == math.inf:
+                self._doubted_s = now_s + DOUBTED_S + 2.0 * self.trips.usual_s
+        self._plan(now_s)
+        held_ms = int(1e3 * min(now_s - reception.highest_s, 60.0))
+        frame = Frame(reception.highest, reception.missed, held_ms, asks, tuple([piece for _, piece in pieces]))
+        return encode_frame(self._own, self._number, frame, self._cipher)
+
+    def _fill(self, now_s: float, *, is_careful: bool) -> tuple[list[tuple[Load, Piece]], int]:
+        """The pieces of the next frame, and their length."""
+        pieces, length_bytes = list[tuple[Load, Piece]](), 0
+        if self._voice:
+            self._voice = [
+                (load, piece)
+                for load, piece in self._voice
+                if piece.number in load.unconfirmed and now_s <= load.ends_s and not load.consignment.is_void
+            ]
+        if self._outbox.waiting:
+            pieces = self._outbox.take(self._last_with_room(now_s), CONTENT_BYTES, now_s)
+            if not self._outbox.waiting:
+                self._loaded_s = math.inf
+        earlier = list[tuple[Load, Piece]]()
+        for one in pieces:
+            length_bytes += len(one[1].content) + PIECE_HEAD_BYTES
+        is_tight = self.trips.window_bytes < CONTENT_BYTES
+        if is_tight and pieces and pieces[-1][0].consignment.parcel.handling.urgency > Urgency.DRIVING:
+            self._paused_s = now_s + self.trips.usual_s * length_bytes / self.trips.window_bytes
+        for one in self._voice if is_careful else ():
+            if (longer := length_bytes + len(one[1].content) + PIECE_HEAD_BYTES) <= CONTENT_BYTES and one not in pieces:
+                earlier.append(one)
+                length_bytes = longer
+        for one in pieces:
+            if one[0].consignment.parcel.handling.key == "voice" and one not in self._voice:
+                self._voice.append(one)
+        if earlier or (is_careful and self._voice):
+            pieces = sorted((*earlier, *pieces), key=lambda one: one[1].number)
+        return pieces, length_bytes
+
+    def _last_with_room(self, now_s: float) -> int:
+        """The least urgent parcels that may be sent now; -1: none may."""
+        trips, flying_bytes = self.trips, self._flying_bytes
+        if now_s >= self._doubted_s or flying_bytes >= max(trips.window_bytes, CONTENT_BYTES):
+            return PRESSING if flying_bytes < 2 * MOST_BYTES else -1
+        if trips.window_bytes < CONTENT_BYTES and (flying_bytes >= trips.window_bytes or now_s < self._paused_s):
+            return Urgency.DRIVING
+        return Urgency.BULK if trips.is_free else Urgency.MAPS
+
+    def _plan(self, now_s: float) -> None:
+        """Set :attr:`due_s`."""
+        if now_s >= self._down_s:
+            self.due_s = self._answers_s
+            return
+        due_s = min(self._answers_s, self.sent_s + ALIVE_S, self._late_s, self._down_s)
+        if now_s >= self._doubted_s:
+            self.due_s = min(self._answers_s, self._down_s, self.sent_s + max(DOUBTED_GAP_S, self.trips.usual_s))
+            return
+        if not self._flights:
+            due_s = min(due_s, self.reception.highest_s + QUIET_S)
+        if self._loaded_s < due_s:
+            if self._outbox.waiting & (1 << self._last_with_room(now_s) + 1) - 1:
+                due_s = self._loaded_s
+            elif now_s < self._paused_s:
+                due_s = min(due_s, self._paused_s)
+        self.due_s = due_s
+
+    def _take_answer(self, frame: Frame, now_s: float) -> None:
+        heard, confirmed_bytes, lost = frame.heard, 0, []
+        if now_s >= self._doubted_s:
+            self._loaded_s = now_s if self._outbox.waiting else math.inf
+        self._answered, self._down_s = heard, now_s + SILENT_S
+        self._doubted_s = self._late_s = math.inf
+        for number, flight in tuple(self._flights.items()):
+            if number > heard:
+                self._late_s = min(self._late_s, max(flight.late_s, now_s + SOON_S))
+                self._doubted_s = now_s + DOUBTED_S + 2.0 * self.trips.usual_s
+                continue
+            del self._flights[number]
+            self._flying_bytes -= flight.length_bytes
+            if heard - number >= ACKNOWLEDGED or frame.missed >> (heard - number) & 1:
+                lost.append(flight)
+                continue
+            confirmed_bytes += flight.length_bytes
+            for load, piece in flight.pieces:
+                self._outbox.confirm(load, piece)
+        if frame.missed & 0b110 or lost:
+            self._careful_s = now_s + CAREFUL_S
+            self._repeat(lost, now_s)
+        if self._number - heard < _REMEMBERED:
+            round_trip_s = now_s - self._times_s[heard % _REMEMBERED] - 1e-3 * frame.held_ms
+            self.trips.note(min(max(round_trip_s, 0.0), SILENT_S), confirmed_bytes, now_s)
+
+    def _repeat_pressing(self) -> None:
+        for flight in reversed(self._flights.values()):
+            for load, piece in reversed(tuple(flight.pieces)):
+                if load.consignment.parcel.handling.urgency <= PRESSING:
+                    flight.pieces.remove((load, piece))
+                    self._outbox.repeat(load, piece)
+
+    def _repeat(self, lost: list[_Flight], now_s: float) -> None:
+        for flight in reversed(lost):
+            for load, piece in reversed(flight.pieces):
+                self._outbox.repeat(load, piece)
+        if lost and self._outbox.waiting:
+            self._loaded_s = now_s

@@ -1,0 +1,43 @@
+"""The peers of a team by their numbers. Frames name a peer by one byte, and a set of peers by one bit for each."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from functools import lru_cache
+from typing import TypeAlias
+
+Peers: TypeAlias = int
+"""A set of peers: bit n stands for the peer with the number n."""
+
+
+class Members:
+    """The processes of a team, as one of them sees them.
+
+    Args:
+        team: its name.
+        names: of all peers, in the same order for each of them; at most 255.
+        name: of this peer.
+        base: name of the base station.
+        persons: names of the persons' peers. These pass nothing on, because a person owes the team nothing.
+    """
+
+    def __init__(self, team: str, names: Sequence[str], name: str, base: str, persons: Collection[str] = ()) -> None:
+        self.team, self.names, self.name = team, tuple(names), name
+        self.numbers = {one: number for number, one in enumerate(names)}
+        self.own = self.numbers[name]
+        self.everybody, self.base = self.among(names), self.among((base,))
+        self.voters = self.everybody & ~self.among(persons)
+
+    def among(self, names: Iterable[str]) -> Peers:
+        """The set of those of some names that are peers."""
+        peers = 0
+        for name in names:
+            if name in self.numbers:
+                peers |= 1 << self.numbers[name]
+        return peers
+
+
+@lru_cache(maxsize=1024)  # the same few sets recur
+def numbers_in(peers: Peers) -> tuple[int, ...]:
+    """The numbers of the peers of a set, in rising order."""
+    return tuple(number for number in range(peers.bit_length()) if peers >> number & 1)

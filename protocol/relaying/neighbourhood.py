@@ -1,0 +1,139 @@
+"""A peer's links to all others: it greets those without one, and says what each link costs a route.
+
+A peer that is out of range is called now and then, so that a link is found as soon as it carries. A real radio tries
+each such call many times in vain. So only peers that are urgently wanted are called often.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from typing import Final
+
+from protocol.relaying.frames import FRAME, GREETING, MOST_BYTES, LinkKeys, encode_greeting
+from protocol.relaying.glossary import Arrived
+from protocol.relaying.link import Link
+from protocol.relaying.members import Members, Peers
+from protocol.relaying.reception import HOLDS_S, SILENT_S
+
+WANTED_S, UNWANTED_S = 0.19, 0.95
+"""Time between two calls of a peer that is urgently wanted, and of any other."""
+
+CALLS_S: Final = 0.05
+"""In a large team, that time is so long for each peer that is urgently wanted, and four times so for each other."""
+
+GREETS_S: Final = 0.03
+"""Least time between two answers to the greetings of one process."""
+
+GOOD, FAIR, DOUBTED = 10, 17, 250
+"""Some costs of a link. The cost is about ten times the transmissions that a frame and its answer need."""
+
+_COSTS: Final = ((0.88, GOOD), (0.68, FAIR), (0.45, 35), (0.0, 80))
+"""The least delivery of each cost."""
+
+UNPROVEN: Final = 6
+"""A link is no better than fair until so many frames have been counted."""
+
+
+class Neighbourhood:
+    """The links of one peer, by the neighbours' numbers. Times are seconds on its own clock."""
+
+    def __init__(self, members: Members, keys: LinkKeys) -> None:
+        self.links: dict[int, Link] = {}
+        self.refusals: list[tuple[str, str]] = []
+        """The peers that have just been refused for a reason for the first time, each with that."""
+        self.damaged = 0
+        """Datagrams that were forged, replayed, damaged, or meant for an earlier process."""
+        self.greetings: list[tuple[int, bytes]] = []
+        """The greetings that are to be sent, each with its addressee. The owner empties it."""
+        self._members, self._keys, self._greeting = members, keys, encode_greeting(members.own, keys.introduction)
+        self._others = tuple(number for number in range(len(members.names)) if number != members.own)
+        self._introductions: dict[int, bytes] = {}
+        self._expelled: dict[int, Link] = {}
+        self._refused: set[tuple[str, str]] = set()
+        self._called_s = dict.fromkeys(self._others, -math.inf)
+        self._greeted_s = dict.fromkeys(self._others, -math.inf)
+        """When each peer's last true greeting came."""
+
+    def hear(self, datagram: bytes, now_s: float) -> list[Arrived] | None:
+        """The parcels that an untrusted datagram brings; None if it is no new frame of the peer that it names."""
+        arrived = None
+        if 2 < len(datagram) <= MOST_BYTES and (sender := datagram[1]) in self._called_s:
+            if datagram[0] == GREETING:
+                self._meet(sender, datagram[2:], now_s)
+                return None
+            if datagram[0] == FRAME and (link := self.links.get(sender)) is not None:
+                arrived = link.hear(datagram, now_s)
+        self.damaged += arrived is None
+        return arrived
+
+    def call(self, wanted: Peers, now_s: float) -> None:
+        """Call those peers without a link whose turn it is. O(n) for n peers."""
+        absent = [one for one in self._others if (link := self.links.get(one)) is None or not link.is_up(now_s)]
+        eager = sum(wanted >> one & 1 for one in absent)
+        periods_s = max(UNWANTED_S, 4.0 * CALLS_S * (len(absent) - eager)), max(WANTED_S, CALLS_S * eager)
+        for one in absent:
+            if now_s >= self._called_s[one] + periods_s[wanted >> one & 1]:
+                self._call(one, now_s)
+
+    def expel(self) -> None:
+        """Give up the links to peers whose keys count for nothing now, and resume those whose keys count again."""
+        for one in (*self.links, *self._expelled):
+            doubt = self._keys.doubt(name := self._members.names[one])
+            link = self.links.pop(one, None) or self._expelled.pop(one)
+            (self._expelled if doubt else self.links)[one] = link  # a new link would use the cipher's nonces again
+            self._refuse(name, doubt)
+
+    def cost(self, neighbour: int, now_s: float) -> int:
+        """What a route over the link to a peer costs; 0: there is no link."""
+        link = self.links.get(neighbour)
+        if link is None or not link.is_up(now_s):
+            return 0
+        if link.is_doubted(now_s):
+            return DOUBTED
+        delivery = link.reception.delivery
+        cost = next(cost for least, cost in _COSTS if delivery >= least)
+        return max(cost, FAIR) if link.reception.counted < UNPROVEN else cost
+
+    def heard(self, now_s: float) -> tuple[str, ...]:
+        """Who has been heard directly within the last second. O(n) for n peers."""
+        names = self._members.names
+        return tuple([names[one] for one, link in self.links.items() if link.reception.is_heard(now_s, SILENT_S)])
+
+    def delivery(self, now_s: float) -> dict[str, float]:
+        """Neighbour whose link holds → the share of its frames that arrive. O(n) for n peers."""
+        names, ends = self._members.names, ((one, link.reception) for one, link in self.links.items())
+        return {names[one]: end.delivery for one, end in ends if end.is_heard(now_s, HOLDS_S)}
+
+    def unanswering(self, now_s: float) -> Iterator[tuple[str, bool]]:
+        """The peers that do not answer, each with whether anything has come from it within the last second."""
+        for one in self._others:
+            if (link := self.links.get(one)) is None or not link.is_up(now_s):
+                heard_s = max(self._greeted_s[one], -math.inf if link is None else link.reception.highest_s)
+                yield self._members.names[one], now_s - heard_s <= SILENT_S
+
+    def _call(self, peer: int, now_s: float) -> None:
+        self._called_s[peer], link = now_s, self.links.get(peer)
+        if link is None or not link.reception.highest:  # only a frame shows that it has this peer's introduction
+            self.greetings.append((peer, self._greeting))
+        if link is not None:
+            link.call(now_s)
+
+    def _meet(self, sender: int, introduction: bytes, now_s: float) -> None:
+        if introduction != self._introductions.get(sender):
+            met = self._keys.meet(name := self._members.names[sender], introduction)
+            if isinstance(met, str):
+                self._refuse(name, met)
+                return
+            self._introductions[sender], self.links[sender] = introduction, Link(self._members.own, met)
+            self._expelled.pop(sender, None)
+        elif now_s < self._greeted_s[sender] + GREETS_S:
+            return
+        self._greeted_s[sender] = now_s
+        if (link := self.links.get(sender)) is not None and not link.is_up(now_s):
+            self._call(sender, now_s)
+
+    def _refuse(self, name: str, why: str) -> None:
+        if why and (name, why) not in self._refused:
+            self._refused.add((name, why))
+            self.refusals.append((name, why))

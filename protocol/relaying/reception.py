@@ -1,0 +1,99 @@
+"""What has arrived over one link: which frames, and which pieces of parcels.
+
+The gaps between the numbers of the frames measure the link. A window of numbers rejects replays, as in IPsec (RFC 4303,
+section 3.4.3).
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from protocol.relaying.frames import ACKNOWLEDGED, MOST_PIECES, Piece
+
+SILENT_S: Final = 1.0
+"""A link over which nothing has come for so long is gone. Neighbours send five frames a second at least."""
+
+HOLDS_S: Final = 0.65
+"""A link counts as measured for so long after its last frame."""
+
+COUNTED: Final = 20
+"""The delivery of a link is the share among so many of the neighbour's latest frames."""
+
+MOST_BEGUN, MOST_UNFINISHED = 64, 2 * MOST_PIECES
+"""Most parcels that lack some of their pieces, and most pieces of these. Beyond that, the oldest is dropped."""
+
+_FRAMES: Final = (1 << ACKNOWLEDGED) - 1
+_PIECES_BEHIND: Final = 4096
+_PIECES: Final = (1 << _PIECES_BEHIND) - 1
+
+
+class Reception:
+    """The receiving end of a link. Times are seconds on the peer's own clock."""
+
+    def __init__(self) -> None:
+        self.highest, self.highest_s = 0, -math.inf
+        """The highest number of a frame, and when that arrived."""
+        self.missed = 0
+        """Bit n: the frame ``highest - n`` has not arrived."""
+        self._first = 0
+        """The first frame since the link was last gone."""
+        self._piece, self._pieces = -1, 0
+        """The highest number of a piece. Bit n: the piece so far before it has arrived."""
+        self._unfinished: dict[int, dict[int, bytes]] = {}
+        """Number of a parcel's first piece → index → content."""
+
+    @property
+    def counted(self) -> int:
+        """The number of frames on which :attr:`delivery` rests."""
+        return min(self.highest - self._first + 1, COUNTED)
+
+    @property
+    def delivery(self) -> float:
+        """The share of the neighbour's latest frames that have arrived."""
+        counted = self.counted
+        return 1.0 - (self.missed & ((1 << counted) - 1)).bit_count() / counted
+
+    def is_heard(self, now_s: float, within_s: float) -> bool:
+        """Whether a frame has come lately. A single one may be luck, and does not count."""
+        return now_s - self.highest_s <= within_s and self.highest > self._first
+
+    def is_new(self, number: int) -> bool:
+        """Whether a frame with this number is still wanted."""
+        behind = self.highest - number
+        return behind < 0 or (behind < ACKNOWLEDGED and bool(self.missed >> behind & 1))
+
+    def note(self, number: int, now_s: float) -> None:
+        """Note an authentic frame that is new."""
+        ahead = number - self.highest
+        if ahead <= 0:
+            self.missed &= ~(1 << -ahead)
+            return
+        if now_s - self.highest_s > SILENT_S:
+            self._first = number
+        ahead = min(ahead, ACKNOWLEDGED)
+        self.missed = (self.missed << ahead | (1 << ahead) - 2) & _FRAMES
+        self.highest, self.highest_s = number, now_s
+
+    def take(self, piece: Piece) -> bytes | None:
+        """The parcel that a piece completes; None if it completes none, or has come before."""
+        ahead = piece.number - self._piece
+        if ahead > 0:
+            self._pieces = (self._pieces << ahead | 1) & _PIECES if ahead < _PIECES_BEHIND else 1
+            self._piece = piece.number
+        elif -ahead >= _PIECES_BEHIND or self._pieces >> -ahead & 1:
+            return None
+        else:
+            self._pieces |= 1 << -ahead
+        return piece.content if piece.count == 1 else self._join(piece)
+
+    def _join(self, piece: Piece) -> bytes | None:
+        first = piece.number - piece.index
+        parts = self._unfinished.setdefault(first, {})
+        parts[piece.index] = piece.content
+        if len(parts) >= piece.count:
+            del self._unfinished[first]
+            return b"".join(content for _, content in sorted(parts.items()))
+        if len(self._unfinished) > MOST_BEGUN or sum(map(len, self._unfinished.values())) > MOST_UNFINISHED:
+            del self._unfinished[next(iter(self._unfinished))]
+        return None

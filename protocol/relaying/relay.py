@@ -1,0 +1,360 @@
+"""One peer's part in getting each message to those who need it.
+
+A parcel names the peers that are to get it. Each peer on the way splits them by the neighbours with which their routes
+begin, so no link carries a parcel twice. If a link stops answering, what it has not confirmed goes another way. This is
+explicit multicast (RFC 5058).
+
+- *Who is there* follows from the routes.
+- *Newcomers* are told what stands, so two parts of a team that meet again know of each other at once.
+- *In a team with keys*, a message bears its origin's seal all the way. What is not authentic is neither delivered,
+  passed on, nor remembered.
+
+A pure core: it knows no clock, socket or thread. Times are seconds on the peer's own clock.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Collection, Iterable
+from typing import Final, NamedTuple, Protocol, TypeAlias
+
+from protocol import keys
+from protocol.buses.bus import PeerAppeared, PeerVanished, Received, Refused
+from protocol.carrying.channels import Lane
+from protocol.credentials.holders import TOO_OLD
+from protocol.credentials.seal import join_seal, split_seal
+from protocol.messages.traffic import Urgency
+from protocol.relaying.audiences import Audiences, Said
+from protocol.relaying.frames import LinkKeys
+from protocol.relaying.glossary import Arrived
+from protocol.relaying.link import Link
+from protocol.relaying.members import Members, Peers, numbers_in
+from protocol.relaying.memory import SeenParcels
+from protocol.relaying.neighbourhood import DOUBTED, Neighbourhood
+from protocol.relaying.packing import Packer
+from protocol.relaying.parcels import NEIGHBOURS, Consignment, Handling, Parcel, handling_of, identify
+from protocol.relaying.reporting import Reporting
+from protocol.relaying.routes import Routes
+
+BEAT_S: Final = 0.1
+"""Time between two looks at the links, and at whose turn it is."""
+
+GATHER_S, LONGEST_S = 0.017, 0.085
+"""What each neighbour adds to the time between two frames on a link, and the most of that. The neighbours of a peer
+share its channel, and each frame costs airtime however short it is."""
+
+DETOUR: Final = 8
+"""A parcel may take so many hops more than the team has peers. It goes round in a circle only while routes change."""
+
+RECENT_S: Final = 1.5
+"""A neighbour may have missed the reports of so long a time before a link has changed."""
+
+MAP_AGAIN_S: Final = 5.0
+"""Least time between two sendings of the map."""
+
+
+class Seals(Protocol):
+    """A :class:`protocol.credentials.identity.Identity`."""
+
+    def seal(self, key: str, payload: bytes) -> bytes:
+        """The seal of a message that is sent now."""
+
+    def judge(
+        self, key: str, payload: bytes, attachment: bytes | None, *, asked: bool = False, brought_by: str = ""
+    ) -> str:
+        """Why a message is refused; empty: it is authentic."""
+
+    def frame_keys(self, team: str) -> LinkKeys:
+        """The keys for the frames of this peer."""
+
+
+class DataArrived(NamedTuple):
+    """A packet of users' data has arrived."""
+
+    payload: bytes
+    over: tuple[str, ...]
+    """The peers that have passed it on."""
+
+
+News: TypeAlias = Received | DataArrived | PeerAppeared | PeerVanished | Refused
+"""What a peer has not heard before."""
+
+
+class Relay:
+    """The relay of one process.
+
+    Args:
+        members: of the team.
+        incarnation: of this process.
+        link_keys: protect its frames.
+        now_s: the present time.
+        close: returns the peers that need all of this one's states; None: everybody does.
+        seals: of a team with keys.
+        relays: whether a route may lead over other peers. It need not in a network that routes by itself.
+        unpack: as :meth:`Packer.unpack`; a simulation shares the results among its peers.
+    """
+
+    def __init__(
+        self,
+        members: Members,
+        incarnation: int,
+        link_keys: LinkKeys,
+        now_s: float,
+        *,
+        close: Callable[[], Iterable[str]] | None = None,
+        seals: Seals | None = None,
+        relays: bool = True,
+        unpack: Callable[[bytes], bytes | None] | None = None,
+    ) -> None:
+        self.members, self.neighbourhood = members, Neighbourhood(members, link_keys)
+        self.routes = routes = Routes(members, relays=relays)
+        self.reporting = Reporting(members, incarnation, routes)
+        self.news: list[News] = []
+        """What has arrived or changed. The owner empties it."""
+        self.next_s = self._beat_s = now_s
+        """When to :meth:`send`. Any other call can make that earlier."""
+        self._close, self._seals, self._packer = close or (lambda: members.names), seals, Packer()
+        self._audiences, self._unpack = Audiences(members, routes, self._close), unpack or self._packer.unpack
+        self._seen, self._own = SeenParcels(), bytes((members.own,))
+        self._reports: dict[int, tuple[Parcel, float]] = {}
+        """The latest report of each peer on its neighbours, and when these have last changed."""
+        self._deployment: Parcel | None = None
+        """The latest that another peer has sent."""
+        self._gap_s, self._map_s = GATHER_S, -math.inf
+
+    def say(self, key: str, payload: bytes, now_s: float, *, repeats: bool = False) -> None:
+        """Send a message of this peer. With ``repeats``, it is only for programs."""
+        if (handling := handling_of(key)) is not None and handling.address is not None:
+            self.reporting.lacks_map &= handling.address.kind != "map"
+            said, to = self._audiences.say(handling, payload, now_s, repeats=repeats)
+            if handling.address.kind == "deployment":  # its seal needs the votes of now
+                said.parcel = self._wrap(handling, payload)
+            self._tell(said, to, now_s)
+
+    def enter(self, message: Received, now_s: float) -> None:
+        """Take a message that an operator has given to this peer, and pass it on to all."""
+        handling, order = handling_of(message.key), identify(message.payload)
+        if handling is None or order is None:
+            self.news.append(message)  # whoever reads it will say what is wrong with it
+        elif self._seen.is_new(handling.series, *order):
+            # Voters compare the seals of orders, so those travel as they are.
+            parcel = Parcel(handling, self._packer.pack(message.payload), order, message.seal)
+            self._dispatch(parcel, self.members.everybody, now_s, self._own, now_s)
+            self.news.append(message)
+
+    def carry(self, to: str, lane: Lane, payload: bytes, now_s: float) -> None:
+        """Send a packet of users' data to a peer."""
+        handling = handling_of(lane)
+        assert handling is not None
+        self._dispatch(Parcel(handling, payload), self.members.among((to,)), now_s, self._own, now_s)
+
+    def want(self, kinds: Collection[str], now_s: float) -> None:
+        """Ask for these kinds from now on, because this peer's programs subscribe to them."""
+        if (wants := tuple(sorted(kinds))) != self.reporting.wants:
+            self.reporting.wants = wants
+            self._report(now_s)
+
+    def hear(self, datagram: bytes, now_s: float) -> None:
+        """Take an untrusted datagram. O(n) for n parcels, unless it changes the routes."""
+        arrived = self.neighbourhood.hear(datagram, now_s)
+        if arrived is None:
+            if self.neighbourhood.greetings or self.neighbourhood.refusals:
+                self.next_s = now_s
+            return
+        sender = datagram[1]
+        link = self.neighbourhood.links[sender]
+        self._check(sender, link, now_s)
+        for one in arrived:
+            self._take(one, sender, now_s)
+        self.next_s = min(self.next_s, link.due_s)
+
+    def send(self, now_s: float) -> list[tuple[int, bytes]]:
+        """The datagrams that are due, each with the number of its addressee."""
+        around = self.neighbourhood
+        if now_s >= self._beat_s:
+            self._beat(now_s)
+        for name, why in around.refusals:
+            self.news.append(Refused(keys.Address(self.members.team, name, keys.HOP, to=self.members.name).key, why))
+        datagrams, around.greetings, around.refusals = around.greetings, [], []
+        self.next_s = self._beat_s
+        for neighbour, link in around.links.items():
+            if now_s >= link.due_s:
+                self._check(neighbour, link, now_s)
+                while now_s >= link.due_s and (datagram := link.send(now_s)) is not None:
+                    datagrams.append((neighbour, datagram))
+            if link.due_s < self.next_s:
+                self.next_s = link.due_s
+        return datagrams
+
+    def _beat(self, now_s: float) -> None:
+        self._beat_s, around, reporting = now_s + BEAT_S, self.neighbourhood, self.reporting
+        if reporting.looks(now_s):
+            around.expel()
+            self._set_costs([around.cost(one, now_s) for one in range(len(reporting.costs))], now_s)
+            if reporting.is_due(now_s):
+                self._report(now_s, may_wait=True)
+        around.call(~self.routes.reached | reporting.doubted | self.members.among(self._close()), now_s)
+        for said, to in self._audiences.owed(now_s):
+            self._tell(said, to, now_s)
+
+    def _check(self, neighbour: int, link: Link, now_s: float) -> None:
+        """Change the routes at once if a link has come, gone, or stopped answering. Other changes can wait."""
+        before = self.reporting.costs[neighbour]
+        if (before > 0, before == DOUBTED) != (is_up := link.is_up(now_s), is_up and link.is_doubted(now_s)):
+            costs = list(self.reporting.costs)
+            costs[neighbour] = self.neighbourhood.cost(neighbour, now_s)
+            self._set_costs(costs, now_s)
+
+    def _set_costs(self, costs: list[int], now_s: float) -> None:
+        before, reached, shares = self.reporting.costs, self.routes.reached, self.routes.shares
+        if (now := tuple(costs)) == before:
+            return
+        self.reporting.costs, self._gap_s = now, min(GATHER_S * sum(map(bool, now)), LONGEST_S)
+        self.routes.find(now)
+        if self.routes.shares != shares or any(
+            shares.get(one) and DOUBTED in (old, new) and old != new
+            for one, (old, new) in enumerate(zip(before, now, strict=True))
+        ):
+            self._report(now_s)
+        for neighbour, cost in enumerate(now):
+            if cost and not before[neighbour]:  # one that had no route lacks all reports of this part
+                self._catch_up(1 << neighbour, now_s - RECENT_S if reached >> neighbour & 1 else -math.inf, now_s)
+        self._follow_routes(reached, now_s)
+
+    def _follow_routes(self, before: Peers, now_s: float) -> None:
+        """Tell who has come and gone, and send by other ways what failing links hold."""
+        reached, names = self.routes.reached, self.members.names
+        self.news += [PeerVanished(names[peer]) for peer in numbers_in(before & ~reached)]
+        for neighbour, link in self.neighbourhood.links.items():
+            if self.reporting.costs[neighbour] in (0, DOUBTED):
+                for one in link.unconfirmed():
+                    if one.to & ~self.routes.shares.get(neighbour, 0):
+                        one.is_void = True
+                        self._dispatch(one.parcel, one.to, one.said_s, one.trail, now_s)
+        self._welcome(reached & ~before, now_s)
+
+    def _welcome(self, peers: Peers, now_s: float) -> None:
+        """Tell peers that have come, or have begun anew, what stands."""
+        if not peers:
+            return
+        self.news += [PeerAppeared(self.members.names[peer]) for peer in numbers_in(peers)]
+        for said in self._audiences.standing(now_s):
+            assert said.handling.address is not None
+            kind = said.handling.address.kind
+            if kind != "map":  # whoever lacks it asks for it
+                self._tell(said, peers & self.routes.watchers.get(kind, 0) if said.repeats else peers, now_s)
+        if (order := self._deployment) is not None:  # its leader may be gone, and a new one has to know it
+            assert order.handling.address is not None
+            if not self.routes.reached & self.members.among((order.handling.address.speaker,)):
+                self._dispatch(order, peers & self.reporting.linked & self.members.voters, now_s, self._own, now_s)
+
+    def _report(self, now_s: float, *, may_wait: bool = False) -> None:
+        """Tell the others this peer's links."""
+        handling = handling_of(keys.Address(self.members.team, self.members.name, NEIGHBOURS).key)
+        assert handling is not None
+        if (parcel := self._wrap(handling, self.reporting.report(now_s))) is not None:
+            self._spread(parcel, 0, now_s, may_wait=may_wait)
+
+    def _spread(self, report: Parcel, having: Peers, now_s: float, *, may_wait: bool) -> None:
+        for neighbour in numbers_in(self.reporting.linked & ~having):
+            self._put(neighbour, Consignment(report, 0, now_s), now_s, may_wait=may_wait)
+
+    def _catch_up(self, neighbours: Peers, since_s: float, now_s: float) -> None:
+        """Give some neighbours the reports that have changed since a time."""
+        for peer, (report, changed_s) in self._reports.items() if neighbours else ():
+            if changed_s > since_s and self.routes.reached >> peer & 1:
+                self._spread(report, ~neighbours | 1 << peer, now_s, may_wait=False)
+
+    def _take_report(self, parcel: Parcel, payload: bytes, origin: int, sender: int, now_s: float) -> None:
+        routes, before = self.routes, self.routes.reports.get(origin)
+        if (report := self.reporting.read(origin, payload)) is None:
+            return
+        covered = routes.covered(origin)
+        routes.take(origin, report)
+        is_known = before is not None and (before.costs, before.wants) == (report.costs, report.wants)
+        self._reports[origin] = parcel, self._reports[origin][1] if is_known else now_s
+        if self.members.voters >> self.members.own & 1:
+            self._spread(parcel, routes.covered(sender) | 1 << origin, now_s, may_wait=is_known)
+            if self.reporting.linked >> origin & 1:  # this peer has relied on it to tell those whom it has lost
+                self._catch_up(covered & ~routes.covered(origin) & self.reporting.linked, now_s - RECENT_S, now_s)
+        if before is None or before.costs != report.costs:
+            reached = routes.reached
+            routes.find(self.reporting.costs)
+            self._follow_routes(reached, now_s)
+            if before is not None and before.incarnation != report.incarnation:
+                self._welcome(reached & routes.reached & 1 << origin, now_s)
+        wanted_before = before.wants if before is not None and before.incarnation == report.incarnation else ()
+        wanted = set(report.wants).difference(wanted_before) - {"map"}
+        if report.lacks_map and now_s >= self._map_s + MAP_AGAIN_S:
+            wanted.add("map")
+        for said in self._audiences.standing(now_s) if wanted else ():
+            assert said.handling.address is not None
+            if (kind := said.handling.address.kind) == "map" and kind in wanted:
+                self._map_s = now_s
+                self._tell(said, sum(one.lacks_map << peer for peer, one in routes.reports.items()), now_s)
+            elif kind in wanted:
+                self._tell(said, 1 << origin, now_s)
+
+    def _take(self, one: Arrived, sender: int, now_s: float) -> None:
+        """Deliver a parcel if it is for this peer, and pass it on."""
+        handling, members, names = one.handling, self.members, self.members.names
+        address, is_own = handling.address, one.to >> members.own & 1
+        if address is None:
+            parcel = Parcel(handling, one.packed)
+            if is_own:
+                over = tuple([names[peer] for peer in one.trail[1:] if peer < len(names)])
+                self.news.append(DataArrived(one.packed, over))
+        else:
+            payload = self._unpack(one.packed)
+            if payload is None or (order := identify(payload)) is None or address.team != members.team:
+                return
+            seal = one.proof if address.operator or not one.proof else join_seal(one.proof, one.papers)
+            key, seals = handling.key, self._seals
+            if seals is not None and (doubt := seals.judge(key, payload, seal, asked=True, brought_by=names[sender])):
+                if doubt != TOO_OLD or not (handling.lasts or address.kind == NEIGHBOURS):  # these are kept for long
+                    self.news.append(Refused(handling.key, doubt))
+                return
+            parcel = Parcel(handling, one.packed, order, one.proof, one.papers)
+            if address.kind == NEIGHBOURS:
+                if (origin := members.numbers.get(address.speaker, members.own)) != members.own:
+                    self._take_report(parcel, payload, origin, sender, now_s)
+                return
+            if is_own and self._is_news(parcel, address):
+                self.news.append(Received(handling.key, payload, seal))
+        if one.to & ~(1 << members.own) and len(one.trail) < len(names) + DETOUR and members.voters >> members.own & 1:
+            self._dispatch(parcel, one.to, now_s - one.age_s, one.trail + self._own, now_s)
+
+    def _is_news(self, parcel: Parcel, address: keys.Address) -> bool:
+        if parcel.handling.lasts:
+            if address.kind == "deployment":
+                self._deployment = parcel
+            elif address.kind == "map" and self.members.among((address.speaker,)) == self.members.base:
+                # It may be older than the memory of parcels reaches.
+                lacked, self.reporting.lacks_map = self.reporting.lacks_map, False
+                return lacked
+        return self._seen.is_new(parcel.handling.series, *parcel.order)
+
+    def _tell(self, said: Said, to: Peers, now_s: float) -> None:
+        """Send one of this peer's messages to some peers."""
+        if to & self.routes.reached:
+            if said.parcel is None or said.handling.urgency is Urgency.MAPS:  # a seal counts only for some seconds
+                said.parcel = self._wrap(said.handling, said.payload)
+            if said.parcel is not None:
+                self._dispatch(said.parcel, to, now_s if said.handling.lasts else said.said_s, self._own, now_s)
+
+    def _wrap(self, handling: Handling, payload: bytes) -> Parcel | None:
+        if (order := identify(payload)) is None:
+            return None
+        seal = (b"", ()) if self._seals is None else split_seal(self._seals.seal(handling.key, payload))
+        return Parcel(handling, self._packer.pack(payload), order, *seal)
+
+    def _dispatch(self, parcel: Parcel, to: Peers, said_s: float, trail: bytes, now_s: float) -> None:
+        for neighbour, share in self.routes.shares.items():
+            if to & share:
+                self._put(neighbour, Consignment(parcel, to & share, said_s, trail), now_s)
+
+    def _put(self, neighbour: int, consignment: Consignment, now_s: float, *, may_wait: bool = False) -> None:
+        if (link := self.neighbourhood.links.get(neighbour)) is not None:
+            link.put(consignment, self._gap_s, now_s, may_wait=may_wait)
+            if link.due_s < self.next_s:
+                self.next_s = link.due_s

@@ -1,0 +1,71 @@
+"""What a peer tells the others' relays about itself, and when (:class:`~protocol.relaying.routes.NeighbourReport`)."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import msgspec
+
+from protocol.relaying.members import Members, Peers
+from protocol.relaying.neighbourhood import DOUBTED
+from protocol.relaying.routes import NeighbourReport, Routes
+
+LOOK_S: Final = 0.95
+"""Time between two looks at what the links cost. A change that changes no route waits for the next one."""
+
+REPEAT_S: Final = 2.8
+"""A report is repeated so often, for peers that have missed it while links changed."""
+
+_decode = msgspec.json.Decoder(NeighbourReport).decode
+
+
+class Reporting:
+    """The reports of one peer. Times are seconds on its own clock."""
+
+    def __init__(self, members: Members, incarnation: int, routes: Routes) -> None:
+        self.wants: tuple[str, ...] = ()
+        self.lacks_map = True
+        self.linked: Peers = 0
+        """The peers to which it has a link."""
+        self.doubted: Peers = 0
+        """All peers while one of these links is doubted, since any of them may offer another way; else none."""
+        self._members, self._routes = members, routes
+        self._costs = (0,) * len(members.names)
+        self._last = NeighbourReport(incarnation, 0, self._costs)
+        self._looks_s = self._repeats_s = -math.inf
+
+    @property
+    def costs(self) -> tuple[int, ...]:
+        """Of this peer's link to each other; 0: it has none."""
+        return self._costs
+
+    @costs.setter
+    def costs(self, costs: tuple[int, ...]) -> None:
+        self._costs, self.linked = costs, sum(1 << peer for peer, cost in enumerate(costs) if cost)
+        self.doubted = self._members.everybody if DOUBTED in costs else 0
+
+    def looks(self, now_s: float) -> bool:
+        """Whether it is time to look at the links."""
+        is_due = now_s >= self._looks_s
+        self._looks_s = now_s + LOOK_S if is_due else self._looks_s
+        return is_due
+
+    def is_due(self, now_s: float) -> bool:
+        """Whether the others should get a new report."""
+        return now_s >= self._repeats_s or (self._costs, self.lacks_map) != (self._last.costs, self._last.lacks_map)
+
+    def report(self, now_s: float) -> bytes:
+        """The payload of a new report."""
+        last, self._repeats_s = self._last, now_s + REPEAT_S
+        self._last = NeighbourReport(last.incarnation, last.sequence + 1, self._costs, self.wants, self.lacks_map)
+        return msgspec.json.encode(self._last)
+
+    def read(self, peer: int, payload: bytes) -> NeighbourReport | None:
+        """The report in a peer's payload; None if it is none, or is not its latest."""
+        try:
+            report, before = _decode(payload), self._routes.reports.get(peer)
+        except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+            return None
+        is_old = before is not None and (report.incarnation, report.sequence) <= (before.incarnation, before.sequence)
+        return None if is_old or len(report.costs) != len(self._costs) else report

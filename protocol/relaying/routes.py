@@ -1,0 +1,112 @@
+"""Which peers can be reached, and over which neighbour: the cheapest paths over the links that the peers measure.
+
+Each peer tells all others its links, under its own seal. A link counts only if both of its ends name it, so a member
+can lie about its own links alone. This is link-state routing, with the expected number of transmissions as the cost
+(D. De Couto et al., MobiCom 2003, doi:10.1145/938985.939000).
+"""
+
+from __future__ import annotations
+
+import heapq
+import math
+from collections.abc import Sequence
+from typing import Annotated, Final
+
+import msgspec
+
+from protocol.messages import Count, Name
+from protocol.relaying.members import Members, Peers, numbers_in
+from protocol.relaying.neighbourhood import DOUBTED, FAIR
+
+APART_S: Final = 5.0
+"""A network that routes by itself joins two peers within so long, if a third one has links to both."""
+
+AD_HOC_S: Final = 60.0
+"""A network counts as ad hoc for so long after it has failed to do that."""
+
+
+class NeighbourReport(msgspec.Struct, frozen=True, omit_defaults=True):
+    """What a peer tells the others' relays."""
+
+    incarnation: Count
+    sequence: Count
+    costs: Annotated[tuple[Annotated[int, msgspec.Meta(ge=0, le=DOUBTED)], ...], msgspec.Meta(max_length=255)]
+    """Of its link to each peer; 0: it has none."""
+    wants: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
+    """The kinds to which its programs subscribe."""
+    lacks_map: bool = False
+
+
+class Routes:
+    """The routes of one peer.
+
+    Args:
+        members: of the team.
+        relays: whether a route may lead over other peers.
+    """
+
+    def __init__(self, members: Members, *, relays: bool = True) -> None:
+        self.reports: dict[int, NeighbourReport] = {}
+        """The latest of each other peer."""
+        self.reached: Peers = 0
+        """The other peers to which there is a route."""
+        self.shares: dict[int, Peers] = {}
+        """Neighbour → the peers whose routes begin with it."""
+        self.watchers: dict[str, Peers] = {}
+        """Kind → the peers whose programs want it."""
+        self._members, self._passes_on = members, members.voters if relays else 0
+        self._apart_s: dict[tuple[int, int], float] = {}
+        """Two peers without a link, to both of which a third one has a fair link → since when."""
+        self._ad_hoc_s = -math.inf
+
+    def take(self, peer: int, report: NeighbourReport) -> None:
+        """Take the latest report of a peer. Call :meth:`find` afterwards, if its costs have changed."""
+        before, self.reports[peer] = self.reports.get(peer), report
+        if report.wants != (() if before is None else before.wants):
+            self.watchers = {}
+            for number, one in self.reports.items():
+                for kind in one.wants:
+                    self.watchers[kind] = self.watchers.get(kind, 0) | 1 << number
+
+    def covered(self, peer: int) -> Peers:
+        """A peer, and those to which it says that it has a fair link."""
+        report = self.reports.get(peer)
+        costs = () if report is None else report.costs
+        return sum(1 << other for other, cost in enumerate(costs) if 0 < cost <= FAIR) | 1 << peer
+
+    def find(self, costs: Sequence[int]) -> None:
+        """Find the routes, given the cost of this peer's link to each other. O(n² log n) for n peers."""
+        own, reports, shares = self._members.own, self.reports, dict[int, Peers]()
+        settled, waiting = 1 << own, []
+        for neighbour, cost in enumerate(costs):
+            if cost:
+                theirs = reports[neighbour].costs[own] if neighbour in reports else 0
+                waiting.append((max(cost, theirs), neighbour, neighbour))
+        heapq.heapify(waiting)
+        while waiting:
+            total, peer, first = heapq.heappop(waiting)
+            if settled >> peer & 1:
+                continue
+            settled |= 1 << peer
+            shares[first] = shares.get(first, 0) | 1 << peer
+            for other, cost in enumerate(
+                reports[peer].costs if self._passes_on >> peer & 1 and peer in reports else ()
+            ):
+                if cost and not settled >> other & 1 and other in reports and (back := reports[other].costs[peer]):
+                    heapq.heappush(waiting, (total + max(cost, back), other, first))
+        self.reached, self.shares = settled & ~(1 << own), shares
+
+    def is_ad_hoc(self, costs: Sequence[int], now_s: float) -> bool:
+        """Whether the network has lately shown that it does not route by itself. Ask about once a second. O(n²)."""
+        known = {peer: self.reports[peer].costs for peer in numbers_in(self.reached) if peer in self.reports}
+        known[self._members.own] = tuple(costs)
+        fair = {one: {other for other in known if 0 < row[other] <= FAIR} for one, row in known.items()}
+        self._apart_s = {
+            (one, other): self._apart_s.get((one, other), now_s)
+            for one in known
+            for other in known
+            if one < other and not known[one][other] and fair[one] & fair[other]
+        }
+        if any(now_s - since_s >= APART_S for since_s in self._apart_s.values()):
+            self._ad_hoc_s = now_s + AD_HOC_S
+        return now_s < self._ad_hoc_s

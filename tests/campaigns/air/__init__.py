@@ -1,0 +1,1 @@
+"""Real peers on a shared radio channel: ``python -m tests.campaigns.air``."""

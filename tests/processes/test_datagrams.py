@@ -1,0 +1,126 @@
+"""Datagrams over zenoh's UDP: no link stays deaf after a first meeting under loss, a fade or a restart."""
+
+from __future__ import annotations
+
+import select
+import socket
+import threading
+import time
+from contextlib import ExitStack, closing, suppress
+from random import Random
+
+import pytest
+
+from launcher.hosts.places import address_of
+from protocol.buses.datagrams import Datagrams
+from protocol.buses.zenoh_settings import BusUnavailable, free_endpoints
+from tests.processes.test_protected_bus import wait_for
+
+pytestmark = pytest.mark.processes
+
+
+class LossyDoor:
+    """Passes datagrams between whoever sends to one port and another port, or loses them without a word."""
+
+    def __init__(self, door, behind, loss, seed=0):
+        self.loss, self._behind, self._chance, self._ends = loss, address_of(behind), Random(seed), False
+        self._door, self._callers = socket.socket(type=socket.SOCK_DGRAM), {}
+        self._door.bind(address_of(door))
+        self._thread = threading.Thread(target=self._pass_on, daemon=True)
+        self._thread.start()
+
+    def close(self):
+        self._ends = True
+        self._thread.join()
+        for one in (self._door, *self._callers.values()):
+            one.close()
+
+    def _pass_on(self):
+        while not self._ends:
+            for one in select.select([self._door, *self._callers.values()], [], [], 0.05)[0]:
+                with suppress(OSError):
+                    datagram, origin = one.recvfrom(2000)
+                    if self._chance.random() < self.loss:
+                        continue
+                    if one is not self._door:
+                        self._door.sendto(datagram, next(key for key, own in self._callers.items() if own is one))
+                        continue
+                    if origin not in self._callers:
+                        self._callers[origin] = socket.socket(type=socket.SOCK_DGRAM)
+                    self._callers[origin].sendto(datagram, self._behind)
+
+
+class Pair:
+    def __init__(self, stack, loss, seed=0):
+        ours, door, self._theirs = free_endpoints(3)
+        self.heard, self.hearer, self._number = [], None, 0
+        self.door = stack.enter_context(closing(LossyDoor(door, self._theirs, loss, seed)))
+        self.speaker = stack.enter_context(closing(Datagrams("team", "base", {"base": ours, "agent": door}, id)))
+        self.restart()
+        stack.callback(lambda: self.hearer.close())
+
+    def restart(self):
+        if self.hearer is not None:
+            self.hearer.close()
+        self.hearer = Datagrams("team", "agent", {"agent": self._theirs}, self.heard.append)
+
+    def tries_until_heard(self):
+        """Call as a relay does whose neighbour is heard, and does not answer."""
+        self._number += 1
+        word = b"word %d" % self._number
+        for tries in range(1, 2000):
+            self.speaker.send("agent", word)
+            time.sleep(0.02)
+            if word in self.heard:
+                return tries
+            self.speaker.look([("agent", True)])
+        raise AssertionError("the link has stayed deaf")
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.long) for seed in range(1, 5))])
+def test_a_first_meeting_and_restarts_out_of_range_under_loss_leave_no_link_deaf(seed):
+    with ExitStack() as stack:
+        pair = Pair(stack, 0.2, seed)
+        pair.tries_until_heard()
+        for _ in range(2):
+            pair.door.loss = 1.0
+            pair.restart()
+            pair.door.loss = 0.2
+            pair.tries_until_heard()
+        assert {b"word 1", b"word 2", b"word 3"} <= set(pair.heard)
+
+
+def test_a_fade_needs_no_new_session():
+    with ExitStack() as stack:
+        pair = Pair(stack, 0.0)
+        pair.tries_until_heard()
+        pair.door.loss, sessions = 1.0, len(pair.door._callers)
+        for _ in range(15):  # longer than the lease of the other sessions
+            pair.speaker.send("agent", b"lost")
+            time.sleep(0.1)
+        pair.door.loss = 0.0
+        pair.speaker.look = lambda _: None
+        pair.tries_until_heard()
+        assert len(pair.door._callers) == sessions
+
+
+def test_a_port_that_is_taken_is_named():
+    (endpoint,) = free_endpoints(1)
+    with socket.socket(type=socket.SOCK_DGRAM) as other:
+        other.bind(address_of(endpoint))
+        with pytest.raises(BusUnavailable, match=r"port of udp/127\.0\.0\.1:\d+ is taken"):
+            Datagrams("team", "base", {"base": endpoint}, id)
+
+
+def test_bursts_are_not_dropped_and_leave_no_session_stuck():
+    ours, theirs = free_endpoints(2)
+    heard, endpoints = [], {"base": ours, "agent": theirs}
+    with (
+        closing(Datagrams("team", "base", endpoints, id)) as speaker,
+        closing(Datagrams("team", "agent", endpoints, heard.append)),
+    ):
+        wait_for(lambda: speaker.send("agent", b"hello") or heard, "a session")
+        for burst in range(1, 31):
+            for _ in range(40):
+                speaker.send("agent", bytes(600))
+            wait_for(lambda burst=burst: heard.count(bytes(600)) == 40 * burst, burst)
