@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -40,7 +40,8 @@ from agents.sensing.sighted_set import AgentSight, PersonSet, SightedSet
 from agents.sensing.target_set import RECORD_S, TargetSet
 from agents.sensing.walked_region import WalkedRegion
 from estimation.measurements.learned_bounds import Check, LearnedBounds
-from estimation.measurements.range_log import TimedRange
+from estimation.measurements.log_summaries import misses
+from estimation.measurements.range_log import KnownRanges, TimedRange
 from estimation.measurements.shared_ranges import SharedRanges
 from protocol.messages import Point, RangeBase, RangeDigest, Ranges
 from protocol.shared_estimate import BASE, Debts
@@ -133,6 +134,8 @@ class SharedEstimate:
         self._digest = Rhythm(DIGEST_S, DIGEST_S * (share - 1.0))
         self._is_calm, self._digested_s = is_calm, -math.inf
         self._joining, self._asks_s = True, math.inf
+        self._shown: dict[str, Mapping[str, KnownRanges]] = {}
+        """What each peer's digest has shown since this peer's last one."""
         """Whether it has yet to hear a digest of another peer; when to send a digest out of turn."""
         self._recording = Rhythm(RECORD_S, begun_s)
         self.recorded: TargetSet | None = None
@@ -348,6 +351,8 @@ class SharedEstimate:
         self._ranges.fold(now_s, KEPT_S if self._batches.next_s == math.inf else KEPT_S + now_s - self._batches.time_s)
         digest = self._ranges.digest(self._said_s)
         asks = self._joining or self._asks_s < math.inf or any(have.beyond for have in digest.heard.values())
+        asks = asks or any(misses(digest.heard, shown) for shown in self._shown.values())  # a last range leaves no gap
+        self._shown.clear()
         repeats = not asks and now_s < self._digested_s + CALM_DIGEST_S and self._is_calm(now_s)
         self._asks_s, self._digested_s = math.inf, self._digested_s if repeats else now_s
         yield Publish(structs.replace(digest_to_wire(digest), agent=self.agent), repeats)
@@ -395,6 +400,7 @@ class SharedEstimate:
             self._refused += 1
             return
         self._ranges.note(digest)
+        self._shown[peer] = digest.heard
         if self._joining and digest.heard:
             # This peer may have sent its first digest before it was linked with anybody who has what it lacks.
             self._joining, self._asks_s = False, now_s
