@@ -19,7 +19,9 @@ from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.latest_reports import LatestReports
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats, Ints
+from planning.mapping.scan_grid import REACH_M
 from planning.segments import find_clear
+from planning.unfolding import Unfolding
 from protocol.messages import Point
 from protocol.messages.traffic import TRAFFIC
 
@@ -104,9 +106,12 @@ class KnownBodies:
         """Which hits (m, 2), metres, are on some ``teammates``, the base station or a router: (m,) bool."""
         return ~find_clear(hits, np.vstack([teammates, self._fixed]), 0.0)
 
-    def on_person(self, hits: Floats, now_s: float) -> Bools:
-        """Which hits (m, 2), metres, in the order of their rays, may be on a person: (m,) bool."""
-        return np.asarray(np.any([_on_person(one, hits, now_s) for one in self._persons], axis=0))
+    def on_person(self, hits: Floats, now_s: float, around: Unfolding | None = None) -> Bools:
+        """Which hits (m, 2), metres, in the order of their rays, may be on a person: (m,) bool.
+
+        In a building, ``around`` is the scanner's view of it: a person who has just stepped on a flight is seen, too.
+        """
+        return np.asarray(np.any([_on_person(one, hits, now_s, around) for one in self._persons], axis=0))
 
     def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
         """The person's centre; None unless exactly one body is at the range that this robot has just measured.
@@ -137,12 +142,14 @@ class KnownBodies:
         return x, y
 
 
-def _on_person(located: LocatedPerson, hits: Floats, now_s: float) -> Bools:
+def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfolding | None) -> Bools:
     person, known = located.person, located.source.where(now_s)
     circle = None if known is None or located.source.is_out_of_sight(now_s) else known[0].circle
     if known is None or circle is None or not len(hits):
         return np.zeros(len(hits), dtype=np.bool_)
     centre, radius_m = circle
+    if around is not None:
+        centre = tuple(around.met(np.array([(*centre, *centre, radius_m)]), REACH_M)[0, :2])
     walked_m = person.speed_m_s * min(max(now_s - known[1], 0.0), OLD_S)
     near: Bools = np.hypot(*(hits - centre).T) <= radius_m + walked_m + person.radius_m + 0.1
     if (own := _fresh_range(located, now_s)) is not None:

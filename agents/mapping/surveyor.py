@@ -119,12 +119,13 @@ class Surveyor:
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
         team, kinds, ranges_m = self._bodies.teammates(now_s), grid.classify(scan.hits), scan.ranges_m
+        around = None
         if (building := self._tables.world.free.building) is not None:
             around = Unfolding(building, scan.origin)
             team = np.concatenate([team[:0], *(around.met(one[None], REACH_M) for one in team)])
             kinds, ranges_m = self._across_gates(scan, kinds, around)
         on_team = self._bodies.on_team(scan.hits, team)
-        known = on_team | self._bodies.on_person(scan.hits, now_s)
+        known = on_team | self._bodies.on_person(scan.hits, now_s, around)
         kept = [row for row, name in enumerate(self._bodies.names) if name not in self._strangers()]
         walls, others = self._tables.plan_walls, TeamBodies(team[kept], self._bodies.radii_m[kept])
         self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others)
