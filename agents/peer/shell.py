@@ -422,7 +422,7 @@ def _key(team: str, speaker: str, kind: str, to: str, about: str) -> str:
 
 
 def _shortened(state: State) -> State:
-    """The state of a robot that steers itself, in millimetres, for the radio. Its ground does not rest on these numbers."""
+    """The state of a robot that steers itself, in millimetres, for the radio. Its ground does not rest on them."""
     if state.driving is None:
         return state
     position, velocity, *path = [(round(x, 3), round(y, 3)) for x, y in (state.position, state.velocity, *state.path)]
