@@ -43,7 +43,10 @@ def judge_links(
     apart = {frozenset(pair) for pair in unheard}
     pairs = [(one, other) for one in hosts for other in hosts if hosts[one][0] != hosts[other][0]]
     gauged = {(link.speaker, link.hearer): link for link in links}
-    if blocked := sorted({pair[1] for pair in pairs if pair not in gauged and frozenset(pair) not in apart}):
+    missing = [pair for pair in pairs if pair not in gauged and frozenset(pair) not in apart]
+    hearers = {hearer for _, hearer in gauged}
+    # A link is set up in both directions. So a host that gets no datagram at all is not heard either.
+    if blocked := sorted({hearer for speaker, hearer in missing if speaker in hearers or hearer not in hearers}):
         ports = ", ".join(f"{hosts[name][1]} on {hosts[name][0]}" for name in blocked)
         text = f"only TCP reaches {', '.join(blocked)}, so messages stall after each fade; open UDP port {ports}"
         yield Finding("radio", text, careful=True)

@@ -46,6 +46,12 @@ def test_a_host_out_of_range_is_not_taken_for_one_that_blocks_udp():
     assert "open UDP port 17448 on 10.0.0.3" in blocked.text
 
 
+def test_only_the_host_that_blocks_udp_is_named_although_the_others_do_not_hear_it():
+    others = [one for one in links((1.0, 5e6), (1.0, 5e6)) if "robot1" not in (one.speaker, one.hearer)]
+    blocked, *_ = judge_links(MISSION, others, ())
+    assert blocked.text.startswith("only TCP reaches robot1,") and blocked.text.endswith("port 17449 on 10.0.0.2")
+
+
 def test_the_rate_is_the_median_of_the_bursts():
     gaps_s = {1: 0.002, 2: 0.5, 3: 0.002, 0: 0.05}
     arrivals = [(burst + gap_s * step, 0, burst) for burst, gap_s in gaps_s.items() for step in range(10)]
