@@ -95,7 +95,7 @@ def test_a_host_that_has_joined_and_exchanges_nothing_is_named() -> None:
     found, port = examine(2, {"robot1": ["robot2"], "robot2": []}, within_s=2.0)
     assert "no path leads from base to " in found["messages"].text
     assert "robot2 (" in found["messages"].text
-    assert f"tcp ports {port} to {port + 4}" in found["messages"].remedy
+    assert f"TCP and UDP ports {port} to {port + 4}" in found["messages"].remedy
 
 
 def test_the_person_connects_nobody() -> None:
