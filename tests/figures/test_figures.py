@@ -65,6 +65,7 @@ def test_the_page_has_every_table_with_its_origin_and_no_other_table():
     assert set(blocks((ROOT / "README.md").read_text(encoding="utf-8"))) == {
         "contact",
         "radio",
+        "air",
         "healing",
         "demo",
         "takeover",

@@ -284,7 +284,7 @@ def test_of_a_peer_started_again_nothing_said_before_counts_of_any_kind(stage: S
     assert stage.shell.refused == {"stale": 1}
 
 
-def test_says_once_a_second_whom_the_radio_hears_if_that_is_not_everybody(stage: Stage) -> None:
+def test_each_state_says_whom_the_radio_hears_if_that_is_not_everybody(stage: Stage) -> None:
     stage.role.effects = (Publish(State(position=(0.0, 0.0), velocity=(0.0, 0.0), mode="moving")),)
 
     def say(times: int) -> list[object]:
@@ -295,7 +295,7 @@ def test_says_once_a_second_whom_the_radio_hears_if_that_is_not_everybody(stage:
 
     assert say(5) == [None] * 5
     stage.hears = ("base",)
-    assert say(8) == [("base",), None, None, None] * 2
+    assert say(8) == [("base",)] * 8, "far peers get only some of the states"
     assert stage.role.events[-1] == Woken((0.0, 0.0), hears=("base",))
 
 
