@@ -134,8 +134,8 @@ class SharedEstimate:
         self._digest = Rhythm(DIGEST_S, DIGEST_S * (share - 1.0))
         self._is_calm, self._digested_s = is_calm, -math.inf
         self._joining, self._asks_s = True, math.inf
-        self._shown: dict[str, Mapping[str, KnownRanges]] = {}
-        """What each peer's digest has shown since this peer's last one."""
+        self._shown: dict[str, tuple[float, Mapping[str, KnownRanges]]] = {}
+        """When each peer's digest has come since this peer's last one, and what it has shown."""
         """Whether it has yet to hear a digest of another peer; when to send a digest out of turn."""
         self._recording = Rhythm(RECORD_S, begun_s)
         self.recorded: TargetSet | None = None
@@ -351,7 +351,8 @@ class SharedEstimate:
         self._ranges.fold(now_s, KEPT_S if self._batches.next_s == math.inf else KEPT_S + now_s - self._batches.time_s)
         digest = self._ranges.digest(self._said_s)
         asks = self._joining or self._asks_s < math.inf or any(have.beyond for have in digest.heard.values())
-        asks = asks or any(misses(digest.heard, shown) for shown in self._shown.values())  # a last range leaves no gap
+        # The last range of a source leaves no gap. One that a digest has only just shown may still be on its way.
+        asks = asks or any(misses(digest.heard, has) for at_s, has in self._shown.values() if at_s < now_s - FLIGHT_S)
         self._shown.clear()
         repeats = not asks and now_s < self._digested_s + CALM_DIGEST_S and self._is_calm(now_s)
         self._asks_s, self._digested_s = math.inf, self._digested_s if repeats else now_s
@@ -400,7 +401,7 @@ class SharedEstimate:
             self._refused += 1
             return
         self._ranges.note(digest)
-        self._shown[peer] = digest.heard
+        self._shown[peer] = now_s, digest.heard
         if self._joining and digest.heard:
             # This peer may have sent its first digest before it was linked with anybody who has what it lacks.
             self._joining, self._asks_s = False, now_s
