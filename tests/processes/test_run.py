@@ -123,7 +123,8 @@ def start(tmp_path: Path) -> Iterator[Callable[[], Run]]:
 
     def start_run() -> Run:
         (tmp_path / "rooms.json").write_text(ROOMS)
-        (tmp_path / "trial.toml").write_text(SCENARIO + IN_SIGHT + DRIVEN)
+        # The base station does not see through the door. So it is never the only link between the two robots.
+        (tmp_path / "trial.toml").write_text(SCENARIO.replace("[1.0, 1.0]", "[6.8, 0.6]") + IN_SIGHT + DRIVEN)
         shutil.copy(EXAMPLE.with_name("two_wheels.py"), tmp_path)
         with (tmp_path / "output.txt").open("wb") as output:
             launcher = subprocess.Popen(

@@ -58,6 +58,7 @@ def examine(robots: int, unheard: dict[str, list[str]], within_s: float) -> tupl
         make_mission((1, 1), (2, 1), [(3 + number, 1) for number in range(robots)]),
         Network(address="127.0.0.1", base_port=port, hosts=hosts),
     )
+    digest_mission(mission, ROOM)  # msgspec crashes if two threads decode a type for the first time at once
     over = threading.Event()
     guests = [threading.Thread(target=ask_to_join, args=(mission, *said, over)) for said in unheard.items()]
     sounding = Sounding(mission, ["robot1"])
