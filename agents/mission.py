@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Final, Literal, TypeAlias
 import msgspec
 
 from agents.briefing import CHARGE_S, MATCHED_M, Briefing, Person, PlanningChoices, Ranging, Rates, RobotTraits, Team
-from agents.plug_ins import DriverChoice, PolicyChoice
+from agents.plug_ins import DriverChoice, PolicyChoice, SensorChoice
 from agents.simulated.person.manners import Manners
 from planning.radio.radio_model import RadioModel
 from planning.world.door_radii import DoorRadii
@@ -324,6 +324,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """The channels for users' data besides the built-in ones (:mod:`protocol.carrying.channels`)."""
     drivers: dict[str, DriverChoice] = {}
     """Robot → its driver. The others have built-in bodies."""
+    sensors: dict[str, dict[str, SensorChoice]] = {}
+    """Peer or person → name → each of its sensors. Only live peers open them."""
     keys: str = ""
     """Folder of the keys that protect the team (docs/keys.md); empty: nobody is authenticated."""
     meeting: str = ""
@@ -372,6 +374,15 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             "drivers of robots": any(robot.name in self.drivers for robot in self.robots),  # may bring either unasked
         }
         return next((what for what, value in has.items() if value), "")
+
+    def with_plug_ins(self, change: Callable[[Any], Any]) -> Mission:
+        """The mission in which ``change`` has replaced the choice of each driver, each sensor and the policy."""
+        return msgspec.structs.replace(
+            self,
+            drivers={peer: change(choice) for peer, choice in self.drivers.items()},
+            sensors={peer: {name: change(one) for name, one in own.items()} for peer, own in self.sensors.items()},
+            policy=self.policy and change(self.policy),
+        )
 
     def as_run(self) -> Mission:
         """The mission as a team runs it: by today's rules, and by steering if stages cannot do what it needs."""
@@ -625,13 +636,7 @@ def write_mission(file: Path, mission: Mission) -> None:
 
 
 def _refer_to_folders(mission: Mission, refer: Callable[[str], str]) -> Mission:
-    """The same mission with other names for the folders of its drivers, policy and keys."""
-    drivers = {
-        robot: msgspec.structs.replace(choice, folder=refer(choice.folder)) if choice.folder else choice
-        for robot, choice in mission.drivers.items()
-    }
-    policy = mission.policy
-    if policy is not None and policy.folder:
-        policy = msgspec.structs.replace(policy, folder=refer(policy.folder))
-    keys = refer(mission.keys) if mission.keys else ""
-    return msgspec.structs.replace(mission, drivers=drivers, policy=policy, keys=keys)
+    """The same mission with other names for the folders of its drivers, sensors, policy and keys."""
+    replace = msgspec.structs.replace
+    mission = mission.with_plug_ins(lambda one: replace(one, folder=refer(one.folder)) if one.folder else one)
+    return replace(mission, keys=refer(mission.keys) if mission.keys else "")

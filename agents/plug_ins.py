@@ -31,6 +31,15 @@ class DriverChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     """Stands for its files, of which other hosts have copies; empty if there are none."""
 
 
+class SensorChoice(DriverChoice, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Whose code reads one sensor of a peer (:mod:`agents.hardware.sensor_loading`)."""
+
+    height_m: float | None = None
+    """Of a ranging radio's antenna above the floor; None for a sensor that measures no ranges."""
+    address: str = ""
+    """By which the sensors of other peers know this one; empty if the scenario gives none."""
+
+
 FORESIGHT: Final = "foresight"
 """Name of Sightline's own policy."""
 

@@ -67,25 +67,30 @@ def check(choice: DriverChoice, robot: str, needed: Sequence[str] = NEEDED) -> D
         UnfitPlugIn: it cannot be loaded, or does not take them.
     """
     made = load(choice, needed)
+    check_arguments(made, robot, choice.options, SOCKET.page)
+    return made
+
+
+def check_arguments(made: Callable[..., object], robot: str, options: Mapping[str, object], page: str) -> None:
+    """Raise UnfitPlugIn unless a class takes a peer's name and these options. ``page`` says where to read more."""
     if missing := getattr(made, "__abstractmethods__", None):
-        raise UnfitPlugIn(f"has no method {min(missing)}; {SOCKET.page}")
+        raise UnfitPlugIn(f"has no method {min(missing)}; {page}")
     own = vars(made).get("check_options")  # not an inherited one: a subclass may take other options
     check_options = own.__func__ if isinstance(own, staticmethod) else None
     try:
         signature = inspect.signature(check_options or made)
     except ValueError:  # a class of an extension may not say it
-        return made
+        return
     try:
-        signature.bind(robot, **choice.options)
+        signature.bind(robot, **options)
     except TypeError as problem:
-        takes = ", ".join([*signature.parameters][1:]) or "none"
+        takes = ", ".join(one for one in [*signature.parameters][1:] if one != "team") or "none"
         raise UnfitPlugIn(f"does not fit its options: {problem}; it takes {takes}") from problem
     if check_options is not None:
         try:
-            check_options(robot, **choice.options)
+            check_options(robot, **options)
         except ValueError as problem:
             raise UnfitPlugIn(f"cannot be used for {robot}: {problem}") from problem
-    return made
 
 
 def follows_clock(made: DriverClass) -> bool:

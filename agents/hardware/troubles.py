@@ -33,10 +33,11 @@ class Troubles:
 
     Args:
         robot: whose driver it is.
+        part: what the sentences call the driver.
     """
 
-    def __init__(self, robot: str) -> None:
-        self._robot = robot
+    def __init__(self, robot: str, part: str = "driver") -> None:
+        self._robot, self._subject = robot, f"{part} of {robot}"
         self._present: dict[str, _Trouble] = {}
         self._mishaps: list[Mishap | LogLine] = []
         self._informed: set[str] = set()
@@ -61,7 +62,7 @@ class Troubles:
         """Say once what is no fault."""
         if text not in self._informed:
             self._informed.add(text)
-            self._mishaps.append(LogLine(level="info", text=f"driver of {self._robot}: {text}"))
+            self._mishaps.append(LogLine(level="info", text=f"{self._subject}: {text}"))
 
     def take(self) -> Sequence[Mishap | LogLine]:
         """What is new since the last call."""
@@ -69,6 +70,4 @@ class Troubles:
         return mishaps
 
     def _note(self, text: str, *, over: bool = False) -> None:
-        self._mishaps.append(
-            Mishap(kind="driver", who=(self._robot,), text=f"driver of {self._robot}: {text}", over=over)
-        )
+        self._mishaps.append(Mishap(kind="driver", who=(self._robot,), text=f"{self._subject}: {text}", over=over))

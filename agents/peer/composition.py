@@ -19,6 +19,8 @@ from agents.hardware.base_radio import BaseRadio
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.loading import build
+from agents.hardware.peer_sensors import PeerSensors
+from agents.hardware.sensor_loading import load_sensor, offers
 from agents.hardware.tag_radio import TagRadio
 from agents.mind import Mind, Part
 from agents.mission import Mission, brief
@@ -109,6 +111,11 @@ class Casting:
         other.truth = self.truth.on(Stage(now_s, place_of, physics, has_radio))
         return other
 
+    def sensors(self, name: str) -> PeerSensors | None:
+        """The sensors of a live peer, which open their devices at the first look; None if it has none."""
+        choices = self._mission.sensors.get(name)
+        return PeerSensors(self._mission, name, choices) if choices else None
+
     def cast(
         self,
         name: str,
@@ -119,6 +126,7 @@ class Casting:
         now_s: float = 0.0,
         body: PeerBody | None = None,
         witness: Witness | None = None,
+        sensors: PeerSensors | None = None,
     ) -> tuple[Role, PeerBody]:
         """Role and body of a peer.
 
@@ -130,6 +138,7 @@ class Casting:
             now_s: the present time by its clock.
             body: that of an earlier process, if it lives on.
             witness: checks the operators' signatures, in a team with keys.
+            sensors: those of :meth:`sensors`; None in a simulation, which opens none.
 
         Raises:
             KeyError: the roster does not have this name.
@@ -158,8 +167,12 @@ class Casting:
             voter = self.voters.compose(briefing, allegiance, incarnation, now_s, notary)
             parts = self._with_radios(briefing, name, voter)
         body = body or self._make_body(briefing, name, incarnation, parts)
-        if isinstance(body, BaseRadio) and self._has_real_barometer(name):
-            parts.append(Barometer(body.read_pressure, partial(_tell_heights, parts)))
+        if sensors is not None and (side := next((part for part in parts if isinstance(part, TagSide)), None)):
+            sensors.chosen = lambda: side.radios
+        if self._has_real_barometer(name):
+            source = sensors if self._senses(name, "air_pressure") else body
+            if isinstance(source, BaseRadio | PeerSensors):
+                parts.append(Barometer(source.read_pressure, partial(_tell_heights, parts)))
         return Mind(parts), body
 
     def _make_body(self, briefing: Briefing, name: str, incarnation: int, parts: Sequence[Part]) -> PeerBody:
@@ -174,17 +187,23 @@ class Casting:
         return CheckedDriver(briefing, name, driver, plan if building or has_plan(plan) else None)
 
     def _has_real_barometer(self, name: str) -> bool:
-        """Whether the driver of a real person, or that of the base station for such a person, tells the pressure."""
+        """Whether a real person, or the base station for such a person, has a driver or sensor for the pressure."""
         mission = self._mission
         real = [person for person, one in mission.person_traits.items() if one.barometer and not one.simulated]
         is_needed = name in real or (name == mission.base_station.name and bool(real))
-        return is_needed and name in mission.drivers and self.environment.building is not None
+        has_one = name in mission.drivers or self._senses(name, "air_pressure")
+        return is_needed and has_one and self.environment.building is not None
+
+    def _senses(self, name: str, method: str) -> bool:
+        """Whether one of a peer's sensors has this method."""
+        return any(offers(load_sensor(choice), method) for choice in self._mission.sensors.get(name, {}).values())
 
     def _person_parts(self, briefing: Briefing, person: Person, incarnation: int, now_s: float) -> list[Part]:
         """The person's device, and the person too if they are simulated."""
         device = Device(briefing.team, person, briefing.rates, now_s)
         if not person.simulated:
-            has_tag = person.name in self._mission.drivers and self._mission.ranging.at_tag
+            has_radio = person.name in self._mission.drivers or self._senses(person.name, "ranges")
+            has_tag = has_radio and self._mission.ranging.at_tag
             looks_s = 1.0 / briefing.rates.control_hz
             return [device, *([TagSide(briefing.team, briefing.ranging, person.name, looks_s)] if has_tag else [])]
         is_first = incarnation == 0

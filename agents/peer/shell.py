@@ -29,6 +29,7 @@ from agents.driver import (
     WayDriver,
 )
 from agents.hardware.localising_turn import TurningBody
+from agents.hardware.peer_sensors import PeerSensors
 from agents.hardware.simulated_battery import SimulatedBattery
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
 from agents.role import (
@@ -148,6 +149,7 @@ class PeerShell:
         send_data: sends a payload over the chain, in a channel.
         battery: of a built-in body, which stands while that is empty; None: it has none.
         building: in which the team is; None on a single floor.
+        sensors: beside the body; None: the peer has none.
     """
 
     def __init__(
@@ -174,6 +176,7 @@ class PeerShell:
         send_data: Callable[[str, bytes], None] = lambda _channel, _payload: None,
         battery: SimulatedBattery | None = None,
         building: Building | None = None,
+        sensors: PeerSensors | None = None,
     ) -> None:
         self.wake_at_s = math.inf
         """Mission time at which :meth:`wake` is due."""
@@ -182,7 +185,7 @@ class PeerShell:
         self.faults = 0
         """Number of events on which the role failed."""
         self._role = role
-        self._driver = driver
+        self._driver, self._sensors = driver, sensors
         self._follows = driver if isinstance(driver, WayDriver) else None
         self._wheeled = driver if isinstance(driver, VelocityDriver) else None
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
@@ -257,8 +260,12 @@ class PeerShell:
         """Bring the body up to date and wake the role."""
         now_s = self._now()
         self.wake_at_s = math.inf
-        woken = self._look(now_s)
-        for ranged in self._driver.ranges():
+        woken, ranges = self._look(now_s), self._driver.ranges()
+        if self._sensors is not None:
+            woken, ranges, mishaps = self._sensors.add_to(woken, ranges, now_s)
+            for mishap in mishaps:
+                self._record(now_s, mishap)
+        for ranged in ranges:
             self._tell(ranged, now_s)
         if self._sensing is not None and (scan := self._sensing.scan()) is not None:
             self._tell(scan, now_s)

@@ -13,6 +13,8 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from agents.hardware.loading import BUILT_IN, load
+from agents.hardware.sensor_loading import BUILT_IN as BUILT_IN_SENSORS
+from agents.hardware.sensor_loading import load_sensor
 from agents.mission import RULES, Mission, read_mission, write_mission
 from agents.peer.floor_files import save_floors
 from agents.policies.loading import SOCKET, check_policy
@@ -83,6 +85,8 @@ def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]
     """Packages of the policy and of these peers' drivers that no host's folder holds: they are installed here."""
     choices = [mission.drivers[name] for name in names if name in mission.drivers]
     named = [(choice.folder, choice.driver) for choice in choices if choice.driver not in BUILT_IN]
+    sensors = [choice for name in names for choice in mission.sensors.get(name, {}).values()]
+    named += [(choice.folder, choice.driver) for choice in sensors if choice.driver not in BUILT_IN_SENSORS]
     if mission.policy is not None and mission.policy.policy not in SOCKET.built_in:
         named.append((mission.policy.folder, mission.policy.policy))
     return sorted({installed_package(Path(folder), plug_in.partition(":")[0]) for folder, plug_in in named} - {""})
@@ -139,12 +143,9 @@ def check_keys(mission: Mission, names: Sequence[str]) -> None:
 
 def digest_mission(mission: Mission, environment: Environment) -> str:
     """Stands for all that the hosts of a run must agree on: the mission without what each run sets, and the map."""
-    drivers = {robot: msgspec.structs.replace(choice, folder="") for robot, choice in mission.drivers.items()}
-    policy = mission.policy and msgspec.structs.replace(mission.policy, folder="")
+    mission = mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=""))
     radio = dataclasses.replace(mission.radio)  # msgspec does not write a field of a dataclass that its file lacked
-    common = msgspec.structs.replace(
-        mission, epoch_unix_s=0.0, duration_s=None, drivers=drivers, policy=policy, radio=radio, keys="", rules=RULES
-    )
+    common = msgspec.structs.replace(mission, epoch_unix_s=0.0, duration_s=None, radio=radio, keys="", rules=RULES)
     common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as a file would say it
     with TemporaryDirectory(prefix="sightline-") as place:
         environment.with_plan(None).save(Path(place) / "map.json")  # only the console uses the picture
@@ -152,7 +153,7 @@ def digest_mission(mission: Mission, environment: Environment) -> str:
 
 
 def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Mission:
-    """Copy the policy and the drivers of these peers that are files of the scenario.
+    """Copy the policy, and the drivers and sensors of these peers, that are files of the scenario.
 
     Returns:
         The mission that refers to the copies.
@@ -163,12 +164,13 @@ def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Miss
         if robot in names:
             load(choice)  # imports all that it needs
             _copy_imported(Path(choice.folder), folder)
+    for sensor in (one for name in names for one in mission.sensors.get(name, {}).values()):
+        load_sensor(sensor)
+        _copy_imported(Path(sensor.folder), folder)
     if policy is not None:
         check_policy(policy)
         _copy_imported(Path(policy.folder), folder)
-        policy = msgspec.structs.replace(policy, folder=here)
-    drivers = {robot: msgspec.structs.replace(choice, folder=here) for robot, choice in mission.drivers.items()}
-    return msgspec.structs.replace(mission, drivers=drivers, policy=policy)
+    return mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=here))
 
 
 def _copy_imported(scenario: Path, folder: Path) -> None:

@@ -36,15 +36,8 @@ def spread(mission: Mission, network: Network) -> Mission:
     names = [entry.name for entry in mission.processes]
     listens = {name: endpoint(network.hosts.get(name, here), port + place) for place, name in enumerate(names)}
     roster = tuple(structs.replace(entry, endpoint=listens.get(entry.name, "")) for entry in mission.roster)
-    drivers = {
-        robot: structs.replace(choice, state=driver_state(Path(choice.folder)))
-        for robot, choice in mission.drivers.items()
-    }
-    policy = mission.policy
-    if policy is not None:
-        policy = structs.replace(policy, state=driver_state(Path(policy.folder)))
-    mission = structs.replace(mission, roster=roster, drivers=drivers, policy=policy)
-    return structs.replace(mission, meeting=endpoint(here, port + len(names)), network_kind=network.kind)
+    mission = mission.with_plug_ins(lambda choice: structs.replace(choice, state=driver_state(Path(choice.folder))))
+    return structs.replace(mission, roster=roster, meeting=endpoint(here, port + len(names)), network_kind=network.kind)
 
 
 def own_address(other: str) -> str:

@@ -23,6 +23,8 @@ import msgspec
 from rich.console import Console
 
 from agents.hardware.loading import NEEDED, RANGES, check
+from agents.hardware.peer_sensors import sensor_team
+from agents.hardware.sensor_loading import check_sensor
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.peer.floor_files import load_floors
@@ -88,6 +90,11 @@ def join_team(
                 check(choice, name, RANGES if name == mission.base_station.name else NEEDED)
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the driver of {name}, '{choice.driver}', {problem}") from problem
+        for sensor, line in mission.sensors.get(name, {}).items():
+            try:
+                check_sensor(line, name, sensor_team(mission, sensor))
+            except UnfitPlugIn as problem:
+                raise ScenarioFault(f"{home}: the sensor {sensor} of {name} {problem}") from problem
     parts = kernel_parts(mission, load_floors(home, mission)[0])
     warm_up(lambda text: tell(text, console), parts)
     with busy("Preparing ..."):

@@ -27,6 +27,7 @@ from agents.policies.checked_posts import UnfitPosts
 from agents.policies.loading import check_policy, stated_abilities
 from launcher.scenario_file.robot_tables import drivers_of
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
+from launcher.scenario_file.sensor_lines import ranges_persons, sensors_of
 from protocol.keys import AGENT
 
 
@@ -61,7 +62,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
             somebody_ranges = _ranges_a_person(file, scenario, peer, targets) or somebody_ranges
             lack, remedy = "no driver's option ranges is to a person", 'add options = { ranges = "TOPIC" }'
     tags = _checked_tags(file, scenario)
-    if not somebody_ranges and not tags:
+    if not somebody_ranges and not tags and not ranges_persons(scenario, sensors_of(file, scenario)):
         raise ScenarioFault(
             f"{file}: {real[0]}.simulated is false and {lack}, so nothing measures ranges to the person; "
             f"{remedy}, or name a radio by base.driver"
@@ -122,7 +123,12 @@ def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
 
 
 def check_virtual(file: Path, mission: Mission) -> None:
-    """Raise ScenarioFault if a driver cannot live in virtual time."""
+    """Raise ScenarioFault if a driver cannot live in virtual time, or a real person needs sensors."""
+    if mission.sensors and not all(person.simulated for person in mission.person_traits.values()):
+        raise ScenarioFault(
+            f"{file}: sensors follow a real person, and `sightline simulate` opens no sensor; let the person be "
+            "simulated, or use `sightline run`"
+        )
     for robot, choice in mission.drivers.items():
         if not follows_clock(load(choice, ())):
             raise ScenarioFault(

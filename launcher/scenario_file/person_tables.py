@@ -65,6 +65,8 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Of a real person's tag that measures the ranges itself, ``package.module:Class``."""
     options: dict[str, Any] = {}
     """Of the driver."""
+    sensors: dict[str, Any] = {}
+    """Name → the line of each sensor (:mod:`launcher.scenario_file.sensor_lines`)."""
     heeds: bool = False
     """Whether the simulated person follows the team's advice."""
     barometer: bool = False
@@ -143,8 +145,9 @@ def _misdriven(table: str, person: Agent, *, at_tag: bool) -> str:
     if person.driver is None:
         if person.options:
             return f"{table}.options are given and {table}.driver is not; add driver, or remove them"
-        if at_tag and not person.simulated:
-            return f"ranging.at_tag is true and {table}.driver is missing, so nothing reads the tag; add driver"
+        if at_tag and not person.simulated and not person.sensors:
+            lack = f"ranging.at_tag is true and {table}.driver is missing, so nothing reads the tag"
+            return f"{lack}; add driver, or a ranging kit to {table}.sensors"
         return ""
     if person.simulated:
         return f"{table}.driver is for the tag of a real person; add simulated = false, or remove driver"
@@ -167,7 +170,7 @@ def _misreal(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:
     if not ranged_by_drivers:
         return (
             f"{table}.simulated is false and no robot has a driver, so nothing measures ranges to the person; add "
-            "robots.driver, or base.driver"
+            "robots.driver, or base.driver, or a ranging kit to their sensors"
         )
     return ""
 

@@ -51,6 +51,7 @@ from launcher.scenario_file.recorded_track import checked_replay
 from launcher.scenario_file.robot_tables import braking, is_outpaced
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.scenario_file.scenery_checks import check_scenery, scenery_of
+from launcher.scenario_file.sensor_lines import check_sensor_options, sensors_of
 from launcher.scenario_file.starts import checked_starts, explores
 from launcher.scenario_file.storey_reach import check_storeys
 from launcher.scenario_file.true_floor import check_openings, check_same_building, read_true_floor
@@ -121,6 +122,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     """
     scenario, ground = read or read_with_map(file)
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
+    sensors = sensors_of(file, scenario)
     warm_up(announce, _kernel_parts_of_scenario(scenario))
     for assumption in (*ground.environment.assumptions, *describe_doubts(ground.environment.doubts)):
         announce(assumption if scenario.storeys else f"{Path(scenario.map or '').name}: {assumption}")
@@ -128,7 +130,8 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     check_same_building(ground, truth)
     ground, starts = checked_starts(scenario, ground, truth)
     environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
-    mission = make_mission(scenario, starts, replay, drivers, policy)
+    mission = structs.replace(make_mission(scenario, starts, replay, drivers, policy), sensors=sensors)
+    check_sensor_options(file, scenario, mission)
     warm_up(announce, kernel_parts(mission, environment))  # those of a reference policy are left
     _check_faults(file, scenario, mission)
     check_reach(file, mission)

@@ -46,6 +46,8 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """Instead of ``robots.driver``."""
     options: dict[str, Any] = {}
     """Of its driver. They go before ``robots.options``, which also count if the driver is the same."""
+    sensors: dict[str, Any] = {}
+    """Their keys go before those of ``robots.sensors``; false: this robot lacks that sensor."""
     profile: ProfileName | None = None
     speed_m_s: Speed | None = None
     radius_m: Metres | None = None
@@ -70,9 +72,10 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
     @property
     def differences(self) -> dict[str, Any]:
-        """The values that this table gives instead of those of ``[robots]``, but for the driver."""
+        """The values that this table gives instead of those of ``[robots]``, but for the driver and the sensors."""
         given = {key: value for key, value in msgspec.structs.asdict(self).items() if value is not None}
-        return {key: value for key, value in given.items() if key not in ("driver", "options", "range_bound_m")}
+        apart = ("driver", "options", "sensors", "range_bound_m")
+        return {key: value for key, value in given.items() if key not in apart}
 
 
 class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -109,6 +112,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """``package.module:Class``, or the short name of a built-in driver."""
     options: dict[str, Any] = {}
     """Of the driver."""
+    sensors: dict[str, Any] = {}
+    """Name → the line of each sensor (:mod:`launcher.scenario_file.sensor_lines`)."""
     latency_s: Latency | None = None
     """With drivers: time until a body begins to obey; if not given, as of the built-in body."""
     deceleration_m_s2: Deceleration | None = None

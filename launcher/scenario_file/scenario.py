@@ -75,6 +75,8 @@ class Base(_Table, frozen=True, kw_only=True):
     """Of its radio, ``package.module:Class`` or the short name of a built-in one; it only ranges."""
     options: dict[str, Any] = {}
     """Of the driver."""
+    sensors: dict[str, Any] = {}
+    """Name → the line of each sensor (:mod:`launcher.scenario_file.sensor_lines`)."""
 
     @property
     def is_suggested(self) -> bool:
@@ -376,7 +378,8 @@ def _contradiction(scenario: Scenario) -> str:
         )
     if scenario.map is None and (fault := _mapless(scenario)):
         return fault
-    has_drivers = bool(scenario.base.driver or drivers_of(robots, scenario.own))
+    has_sensors = any(person.sensors for person in scenario.persons.values()) or robots.sensors or scenario.base.sensors
+    has_drivers = bool(scenario.base.driver or drivers_of(robots, scenario.own) or has_sensors)
     if fault := miscast(scenario.agents, agent, ranged_by_drivers=has_drivers, at_tag=scenario.ranging.at_tag):
         return fault
     if fault := _misled(scenario) or _miscrewed(scenario):

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
+from agents.hardware.slant import horizontal
 from agents.ros2.ranging.topics import RANGE, RangeTopic
 
 STALE_S: Final = 0.3
@@ -50,7 +51,7 @@ class NewRanges:
             is_new = self._is_fresh(to, stamp_s, after_s, now_s) if stamp_s else self._differs(to, value)
             measured_s = stamp_s or after_s
             if is_new and now_s - measured_s <= STALE_S and (measured := self._metres(message, value)) is not None:
-                level = _horizontal(*measured, self._topic.targets[to])
+                level = horizontal(*measured, self._topic.targets[to])
                 if level is not None:
                     yield NewRange(to, *level, measured_s)
 
@@ -95,17 +96,6 @@ class NewRanges:
         if value == -math.inf and least > 0.0:  # nearer than the radio can measure
             return 0.5 * scale * least, bound_m + 0.5 * scale * least
         return (scale * value, bound_m) if least <= value <= most and 0.0 < value < math.inf else None
-
-
-def _horizontal(range_m: float, bound_m: float, height_m: float) -> tuple[float, float] | None:
-    """Range and bound along the floor, between radios that differ in height; None if the range is too short for it."""
-    if range_m + bound_m < abs(height_m):
-        return None
-    near_m, level_m, far_m = (
-        math.sqrt(max(slant_m * abs(slant_m) - height_m * height_m, 0.0))
-        for slant_m in (range_m - bound_m, range_m, range_m + bound_m)
-    )
-    return level_m, max(level_m - near_m, far_m - level_m)
 
 
 def _at(message: Any, path: Sequence[str]) -> list[Any]:

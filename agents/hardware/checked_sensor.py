@@ -1,0 +1,158 @@
+"""One sensor in a thread of its own. It may raise, hang or lie, and one wrong value spoils only itself."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Collection, Iterator, Mapping
+from concurrent.futures import Future, wait
+from dataclasses import dataclass, field, replace
+from time import monotonic
+from typing import Any, Final
+
+from agents.hardware.call_thread import CallThread
+from agents.hardware.checked_answers import LONGEST_M, OLDEST_S, Wrong, said
+from agents.hardware.checked_pressure import checked_pressure
+from agents.sensor import Sensor, SlantRange
+
+BUILDS_EVERY_S: Final = 2.0
+"""Time until a sensor that could not be built is tried again."""
+
+HANGS_S: Final = 2.0
+"""A look that takes longer counts as hanging."""
+
+WEAKEST_DBM: Final = -130.0
+"""No radio receives a weaker signal."""
+
+
+@dataclass(frozen=True, slots=True)
+class Readings:
+    """What a sensor has said in one look, in plain numbers. Peers are named as the sensor names them."""
+
+    at_s: float
+    """When the look ended, by :func:`time.monotonic`."""
+    ranges: tuple[SlantRange, ...] = ()
+    signals_dbm: Mapping[str, float] = field(default_factory=dict)
+    neighbours: frozenset[str] | None = None
+    pressure_pa: float | None = None
+    trouble: str = ""
+    """What is wrong, as the sensor says it or as its answers show; empty if nothing is."""
+
+
+class CheckedSensor:
+    """Asks a sensor for everything at once, and checks its answers.
+
+    Args:
+        name: of the sensor's thread.
+        build: makes the sensor, which happens in that thread.
+    """
+
+    def __init__(self, name: str, build: Callable[[], Sensor]) -> None:
+        self._build, self._thread = build, CallThread(name)
+        self._sensor: Sensor | None = None
+        self._built_s, self._failure = -math.inf, ""
+        self._does = "__init__"
+        """The method that is being called."""
+        self._look: Future[Readings] | None = None
+        self._asked_s = -math.inf
+        self._told: tuple[str, ...] = ()
+
+    def ask(self, radios: tuple[str, ...] = ()) -> None:
+        """Begin a look, unless one is still to be taken. ``radios`` are those that a person's tag is to range."""
+        if self._look is None:
+            self._look, self._asked_s = self._thread.call(self._see, radios), monotonic()
+
+    def take(self, waits_s: float = 0.0) -> Readings | None:
+        """The readings of the look that has begun, after waiting at most so long; None while it lasts."""
+        if self._look is None:
+            return None
+        if not wait([self._look], waits_s).done:
+            hangs = monotonic() > self._asked_s + HANGS_S
+            return Readings(monotonic(), trouble=f"{self._does}() does not return; check the device") if hangs else None
+        look, self._look = self._look, None
+        if (problem := look.exception()) is not None:
+            return Readings(monotonic(), trouble=f"{self._does}() raised {said(problem)}")
+        return look.result()
+
+    def close(self, waits_s: float = 0.5) -> None:
+        """Have the sensor release its device, and wait at most so long for that."""
+        wait([self._thread.call(self._try, "close")], waits_s)
+
+    def _see(self, radios: tuple[str, ...]) -> Readings:
+        if self._sensor is None and monotonic() >= self._built_s + BUILDS_EVERY_S:
+            self._built_s, self._does = monotonic(), "__init__"
+            try:
+                self._sensor = self._build()
+            except Exception as problem:
+                self._failure = f"__init__() raised {said(problem)}"
+        if self._sensor is None:
+            return Readings(monotonic(), trouble=self._failure)
+        choice = self._try("range_only", radios) if set(radios) != set(self._told) else None
+        if not isinstance(choice, Wrong):
+            self._told = radios
+        signals = [*_checked_signals(self._try("signal_strengths"))]
+        neighbours = _checked_neighbours(self._try("neighbours"))
+        pressure = checked_pressure(self._try("air_pressure"))
+        ranges, at_s = [*_checked_ranges(self._try("ranges"))], monotonic()
+        own = self._try("trouble")
+        wrong = [one for one in (choice, *ranges, *signals, neighbours, pressure) if isinstance(one, Wrong)]
+        trouble = own if isinstance(own, str) and own else f"{wrong[0]}; that answer is ignored" if wrong else ""
+        return Readings(
+            at_s,
+            tuple(one for one in ranges if isinstance(one, SlantRange)),
+            dict(one for one in signals if isinstance(one, tuple)),
+            None if isinstance(neighbours, Wrong) else neighbours,
+            None if isinstance(pressure, Wrong) else pressure,
+            " ".join(trouble.split())[:300],
+        )
+
+    def _try(self, method: str, *arguments: Any) -> Any:
+        """The answer of a method, or what it has raised; None if the sensor lacks it."""
+        self._does = method
+        try:
+            return getattr(self._sensor, method, lambda *_: None)(*arguments)
+        except Exception as problem:
+            return Wrong(f"{method}() raised {said(problem)}")
+
+
+def _misfit(method: str, answer: Any, wanted: str) -> Wrong:
+    return answer if isinstance(answer, Wrong) else Wrong(f"{method}() returned {answer!r:.80} instead of {wanted}")
+
+
+def _number(value: Any) -> float:
+    """A plain number; NaN, which keeps no bound, if the value is none."""
+    try:
+        return float(value)
+    except (TypeError, ValueError, OverflowError):
+        return math.nan
+
+
+def _checked_ranges(answer: Any) -> Iterator[SlantRange | Wrong]:
+    if not isinstance(answer, list | tuple | None):
+        yield _misfit("ranges", answer, "a list")
+        return
+    for one in answer or ():
+        if not isinstance(one, SlantRange):
+            yield _misfit("ranges", one, "a SlantRange")
+            continue
+        range_m, bound_m, age_s = map(_number, (one.range_m, one.bound_m, one.age_s))
+        if 0.0 <= range_m <= LONGEST_M and 0.0 <= bound_m <= LONGEST_M and 0.0 <= age_s <= OLDEST_S:
+            yield replace(one, to=str(one.to), range_m=range_m, bound_m=bound_m, age_s=age_s)
+        else:
+            yield _misfit("ranges", one, "a possible range")
+
+
+def _checked_signals(answer: Any) -> Iterator[tuple[str, float] | Wrong]:
+    if not isinstance(answer, Mapping | None):
+        yield _misfit("signal_strengths", answer, "a dict")
+        return
+    for peer, value in (answer or {}).items():
+        if WEAKEST_DBM <= (signal_dbm := _number(value)) < 0.0:
+            yield str(peer), signal_dbm
+        else:
+            yield _misfit("signal_strengths", value, f"a power between {WEAKEST_DBM:g} and 0 dBm")
+
+
+def _checked_neighbours(answer: Any) -> frozenset[str] | Wrong | None:
+    if isinstance(answer, str) or not isinstance(answer, Collection | None):
+        return _misfit("neighbours", answer, "a list")
+    return None if answer is None else frozenset(map(str, answer))

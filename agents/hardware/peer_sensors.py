@@ -1,0 +1,187 @@
+"""All sensors of one peer: names the other end of each reading, and adds the readings to what its body says.
+
+Sensors of the same name belong together, whoever carries them. The scenario's lines for that name say which address is
+whose, and how high each antenna is.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from time import monotonic
+from typing import Final, NamedTuple
+
+from msgspec.structs import replace
+
+from agents.driver import Ranged
+from agents.hardware.checked_answers import RangeCheckpoint
+from agents.hardware.checked_sensor import CheckedSensor, Readings
+from agents.hardware.sensor_loading import build_sensor
+from agents.hardware.slant import horizontal
+from agents.hardware.troubles import Troubles
+from agents.mission import Mission, brief
+from agents.plug_ins import SensorChoice
+from agents.records import LogLine, Mishap
+from agents.role import Woken
+from agents.sensor import SensorTeam
+from protocol.messages import Point
+
+LOOKS_EVERY_S: Final = 0.05
+"""The least time between two looks at the sensors."""
+
+WAITS_S: Final = 0.01
+"""A peer waits so long for a ranging radio. What comes later counts at its next look."""
+
+STALE_S: Final = 0.3
+"""An older range is not used. The team's estimate allows for this age."""
+
+FRESH_S: Final = 1.0
+"""Older signals, neighbours and pressures are dropped."""
+
+SILENT_S: Final = 8.0
+"""A barometer without a reading for so long is reported."""
+
+
+class Sensed(NamedTuple):
+    """What a peer's body and sensors say together."""
+
+    woken: Woken
+    ranges: Sequence[Ranged]
+    mishaps: Sequence[Mishap | LogLine]
+
+
+def sensor_team(mission: Mission, sensor: str) -> SensorTeam:
+    """What the sensors of this name may know of their team."""
+    lines = {peer: own[sensor] for peer, own in mission.sensors.items() if sensor in own}
+    return SensorTeam(
+        radios=tuple(entry.name for entry in (mission.base_station, *mission.robots)),
+        persons=tuple(entry.name for entry in mission.persons),
+        carriers=tuple(lines),
+        addresses={peer: line.address for peer, line in lines.items() if line.address},
+        at_tag=mission.ranging.at_tag,
+        rate_hz=mission.ranging.rate_hz,
+    )
+
+
+class PeerSensors:
+    """The sensors of a live peer.
+
+    Args:
+        mission: has the lines of all peers' sensors.
+        name: of this peer.
+        choices: name → each sensor that is to be opened.
+    """
+
+    def __init__(self, mission: Mission, name: str, choices: Mapping[str, SensorChoice]) -> None:
+        briefing = brief(mission)
+        self.chosen: Callable[[], tuple[str, ...]] = tuple
+        """Returns the radios that a person's tag is to range now."""
+        self.owners = {peer: peer for peer in briefing.team.starts if peer != name} | {
+            line.address.lower(): peer
+            for peer, lines in mission.sensors.items()
+            for sensor, line in lines.items()
+            if line.address and sensor in choices and peer != name
+        }
+        """Each name and address, in lower case, by which a sensor may mean another peer → that peer."""
+        self._name, self._team, self._lines = name, briefing.team, mission.sensors
+        self._sensors = {
+            sensor: CheckedSensor(f"{sensor} of {name}", partial(build_sensor, one, name, sensor_team(mission, sensor)))
+            for sensor, one in choices.items()
+        }
+        self._troubles = {sensor: Troubles(name, f"sensor {sensor}") for sensor in choices}
+        self._checkpoint = RangeCheckpoint(briefing.team, briefing.ranging, name)
+        self._is_tag = name in briefing.team.persons
+        self._locates = self._is_tag == briefing.ranging.at_tag
+        """Whether ranges between a person and a radio count at this end. Some kits give them at both."""
+        self._speed_m_s = 0.0 if self._is_tag else briefing.team.speed_of(name)
+        self._bound_m = briefing.team.traits_of(name).range_bound_m
+        self._latest: dict[str, Readings] = {}
+        self._looked_s = -LOOKS_EVERY_S
+        self._by_driver_s: dict[str, float] = {}
+        """When the body's driver has last ranged each peer. Both together would exceed the team's rate."""
+        self._pressure: tuple[float, float] | None = None
+        """The newest pressure that nobody has taken, and its time."""
+        self._pressure_s: dict[str, float] = {}
+        """When each barometer has last given a reading."""
+
+    def add_to(self, woken: Woken, ranges: Sequence[Ranged], now_s: float) -> Sensed:
+        """Look at the sensors, and add their readings to those of the body. The body's own answers go first.
+
+        Args:
+            woken: what the body says.
+            ranges: that its driver has measured.
+            now_s: mission time.
+        """
+        self._by_driver_s |= {one.to: now_s for one in ranges}
+        if monotonic() >= self._looked_s + LOOKS_EVERY_S:
+            measured = [one for sensor in self._look(now_s) for one in self._level(sensor, woken.position, now_s)]
+            measured.sort(key=lambda one: -one.age_s)
+            newest = [] if woken.lost else [*{one.to: one for one in measured}.values()]
+            ranges = [*ranges, *self._checkpoint.check(newest, woken.position, now_s)[0]]
+        mishaps = [one for troubles in self._troubles.values() for one in troubles.take()]
+        return Sensed(self._with_links(woken), ranges, mishaps)
+
+    def read_pressure(self, _position: Point, _now_s: float) -> float | None:
+        """The newest pressure, pascals; None if there is none since the last call."""
+        pressure, self._pressure = self._pressure, None
+        return pressure[0] if pressure is not None and monotonic() <= pressure[1] + FRESH_S else None
+
+    def close(self) -> None:
+        """Release the devices."""
+        for sensor in self._sensors.values():
+            sensor.close()
+
+    def _look(self, now_s: float) -> Iterator[str]:
+        """Ask all sensors, and yield the names of those that have answered."""
+        self._looked_s = monotonic()
+        for sensor in self._sensors.values():
+            sensor.ask(self.chosen())
+        for name, sensor in self._sensors.items():
+            is_ranging = self._lines[self._name][name].height_m is not None
+            if (readings := sensor.take(WAITS_S if is_ranging else 0.0)) is not None:
+                self._latest[name] = readings
+                silence = self._take_pressure(name)
+                self._troubles[name].judge("sensor", readings.trouble or silence, now_s)
+                yield name
+
+    def _take_pressure(self, sensor: str) -> str:
+        """Keep a sensor's pressure. Say what is wrong if it has stopped giving any."""
+        readings = self._latest[sensor]
+        if readings.pressure_pa is not None:
+            self._pressure, self._pressure_s[sensor] = (readings.pressure_pa, readings.at_s), readings.at_s
+        is_silent = readings.at_s > self._pressure_s.get(sensor, readings.at_s) + SILENT_S
+        return "air_pressure() gives no more readings; check the barometer" if is_silent else ""
+
+    def _level(self, sensor: str, place: Point, now_s: float) -> Iterator[Ranged]:
+        """The usable ranges of a sensor's last look, along the floor and from the body's present place."""
+        readings, own_m = self._latest[sensor], self._lines[self._name][sensor].height_m
+        for slant in readings.ranges:
+            to, age_s = self.owners.get(slant.to.lower(), ""), slant.age_s + monotonic() - readings.at_s
+            line = self._lines.get(to, {}).get(sensor)
+            if line is None or line.height_m is None or own_m is None or age_s > STALE_S:
+                continue
+            if not self._is_wanted(to) or now_s < self._by_driver_s.get(to, -FRESH_S) + FRESH_S:
+                continue
+            level = horizontal(slant.range_m, max(slant.bound_m, self._bound_m), line.height_m - own_m)
+            if level is not None:
+                yield Ranged(place, level[0], level[1] + self._speed_m_s * age_s, to, age_s)
+
+    def _is_wanted(self, to: str) -> bool:
+        """Whether the team uses this peer's range to another. Ranges between two radios show their errors."""
+        return self._locates if self._is_tag != (to in self._team.persons) else not self._is_tag
+
+    def _with_links(self, woken: Woken) -> Woken:
+        signals_dbm: dict[str, float] = {}
+        qualities: dict[str, float] = {}
+        for readings in self._latest.values():
+            if monotonic() > readings.at_s + FRESH_S:
+                continue
+            heard = {self.owners.get(other.lower()): value for other, value in readings.signals_dbm.items()}
+            signals_dbm |= {peer: value for peer, value in heard.items() if peer is not None}
+            if readings.neighbours is not None:
+                near = {self.owners.get(other.lower()) for other in readings.neighbours}
+                others = (peer for peer in self._team.peers if peer != self._name)
+                qualities = {peer: float(peer in near or qualities.get(peer, 0.0)) for peer in others}
+        if signals_dbm:
+            woken = replace(woken, signals_dbm={**signals_dbm, **(woken.signals_dbm or {})})
+        return replace(woken, link_qualities={**qualities, **(woken.link_qualities or {})}) if qualities else woken

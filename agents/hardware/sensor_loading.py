@@ -1,0 +1,49 @@
+"""Finds a sensor by the name that a scenario gives it, checks its options, and builds it."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Mapping
+from typing import Any, Final
+
+from agents.hardware.loading import check_arguments
+from agents.plug_ins import SensorChoice, Socket, UnfitPlugIn
+from agents.sensor import Sensor, SensorTeam
+
+BUILT_IN: Final[Mapping[str, str]] = {}
+"""Sensors that come with Sightline, by their short names."""
+
+SOCKET: Final = Socket(BUILT_IN, "docs/sensors.md says what a sensor does")
+
+MEASURES: Final = ("ranges", "signal_strengths", "neighbours", "air_pressure")
+"""A sensor has at least one of these methods."""
+
+
+def load_sensor(choice: SensorChoice) -> type[Any]:
+    """Import the class of a sensor. Raises UnfitPlugIn if that fails, or if the class measures nothing."""
+    made = SOCKET.load(choice.driver, choice.folder, ())
+    if not any(offers(made, method) for method in MEASURES):
+        raise UnfitPlugIn(f"has none of the methods {', '.join(MEASURES)}; {SOCKET.page}")
+    return made
+
+
+def offers(made: type[Any], method: str) -> bool:
+    """Whether a sensor's class has a method of its own, and not the empty one of :class:`~agents.sensor.Sensor`."""
+    own = getattr(made, method, None)
+    return callable(own) and own is not getattr(Sensor, method)
+
+
+def check_sensor(choice: SensorChoice, peer: str, team: SensorTeam) -> None:
+    """Raise UnfitPlugIn unless a sensor's class takes its options. It is not built, because that opens its device."""
+    made = load_sensor(choice)
+    check_arguments(made, peer, _arguments(made, choice, team), SOCKET.page)
+
+
+def build_sensor(choice: SensorChoice, peer: str, team: SensorTeam) -> Sensor:
+    """Build the sensor of a peer, which may raise anything."""
+    made: Callable[..., Sensor] = load_sensor(choice)
+    return made(peer, **_arguments(made, choice, team))
+
+
+def _arguments(made: Callable[..., Any], choice: SensorChoice, team: SensorTeam) -> dict[str, Any]:
+    return choice.options | ({"team": team} if "team" in inspect.signature(made).parameters else {})

@@ -1,0 +1,78 @@
+"""The interface to a sensor: a ranging radio, a network card or a barometer beside a peer's body.
+
+Implement :class:`Sensor` for a device of your own, and give it a line in a scenario (docs/sensors.md). Sightline's own
+sensors have the same interface. A peer believes nothing unchecked (:mod:`agents.hardware.checked_sensor`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Protocol
+
+
+@dataclass(frozen=True, slots=True)
+class SlantRange:
+    """A distance in space between this sensor's antenna and another one. Its peer makes it horizontal."""
+
+    to: str
+    """The name of the person or peer at the other end, or the ``address`` that the scenario gives it."""
+    range_m: float
+    bound_m: float = 0.0
+    """Greatest error of the range. It counts as at least the scenario's ``ranging.bound_m``."""
+    age_s: float = 0.0
+    """Time since the measurement."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SensorTeam:
+    """What a sensor may know of its team. A class gets it if it takes an argument ``team``."""
+
+    radios: tuple[str, ...]
+    """The names of the base station and of all robots, in the scenario's order."""
+    persons: tuple[str, ...]
+    carriers: tuple[str, ...]
+    """Those of both that have a sensor of the same name."""
+    addresses: Mapping[str, str] = field(default_factory=dict)
+    """Carrier → the ``address`` in its line, if that has one."""
+    at_tag: bool = False
+    """Whether the team takes its ranges from the person's end."""
+    rate_hz: float = 4.0
+    """How many ranges to each person the team uses in a second."""
+
+
+class Sensor(Protocol):
+    """What Sightline asks of a sensor. Every method is optional, but a sensor must measure something.
+
+    It is built as ``YourClass(name, **options)``, with the peer's name and the other keys of its line. It has a thread
+    of its own, which calls it about ten times a second. If it raises or hangs, the peer goes on without its readings.
+    If building it raises, that is tried again.
+
+    Other peers are named by their names or their addresses. A reading of anybody else is dropped.
+    """
+
+    def ranges(self) -> Sequence[SlantRange]:
+        """The ranges that have been measured since the last call, oldest first."""
+        return ()
+
+    def range_only(self, radios: Sequence[str]) -> None:
+        """Range the radios of these peers from now on. Only called for a person's tag, whenever the choice changes."""
+
+    def signal_strengths(self) -> Mapping[str, float]:
+        """Peer → the power with which it has been received directly within the last half second, dBm."""
+        return {}
+
+    def neighbours(self) -> Collection[str] | None:
+        """All peers that the radio reaches without a relay; None while that is unknown. Others have no link."""
+        return None
+
+    def air_pressure(self) -> float | None:
+        """The barometer's newest reading in pascals; None if there is no new one."""
+        return None
+
+    def trouble(self) -> str:
+        """What is wrong with the sensor now, and after a semicolon what to do; empty if nothing is."""
+        return ""
+
+    def close(self) -> None:
+        """Release the device. No call follows."""

@@ -1,0 +1,159 @@
+"""The lines ``sensors.NAME = { ... }`` of the base station, the robots and the persons: read, and checked."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Annotated, Any, Final
+
+import msgspec
+from msgspec import Meta, json
+
+from agents.hardware.peer_sensors import sensor_team
+from agents.hardware.sensor_loading import BUILT_IN, check_sensor, load_sensor, offers
+from agents.mission import Mission
+from agents.plug_ins import SensorChoice, UnfitPlugIn
+from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
+
+
+class _Line(msgspec.Struct, frozen=True):
+    """The keys of a line that Sightline reads itself. All others are the sensor's options."""
+
+    driver: str = ""
+    height_m: Annotated[float, Meta(ge=0, le=30)] | None = None
+    address: str | int = ""
+
+
+_WANTED: Final = {
+    "driver": 'write driver = "package.module:Class"',
+    "height_m": "give the antenna's height above the floor, from 0 to 30 m",
+    "address": "give a whole number or a text",
+}
+
+
+def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoice]]:
+    """Peer or person → name → each of its sensors, whose class can be loaded.
+
+    Raises:
+        ScenarioFault: a line is malformed, its class is missing, or the ends of a range do not fit together.
+    """
+    sensors: dict[str, dict[str, SensorChoice]] = {}
+    for peer, name, line in _lines(file, scenario):
+        place = f"{file}: {_place(scenario, peer, name)}"
+        choice = sensors.setdefault(peer, {})[name] = _choice(place, name, line, file.parent)
+        try:
+            made = load_sensor(choice)
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"{place} '{choice.driver}' {problem}") from problem
+        if offers(made, "ranges") and choice.height_m is None:
+            raise ScenarioFault(f"{place} measures distances in space and lacks height_m; {_WANTED['height_m']}")
+        if choice.height_m is not None and not offers(made, "ranges"):
+            raise ScenarioFault(f"{place}.height_m is given and that sensor measures no ranges; remove height_m")
+    if fault := _unheard(scenario, sensors) or _unpaired(scenario, sensors) or _ambiguous(scenario, sensors):
+        raise ScenarioFault(f"{file}: {fault}")
+    return sensors
+
+
+def ranges_persons(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> bool:
+    """Whether sensors measure ranges to a person. :func:`sensors_of` has checked that they have another end."""
+    return any(line.height_m is not None for person in scenario.persons for line in sensors.get(person, {}).values())
+
+
+def check_sensor_options(file: Path, scenario: Scenario, mission: Mission) -> None:
+    """Raise ScenarioFault if a sensor does not take its options, or does not fit its team."""
+    for peer, lines in mission.sensors.items():
+        for name, choice in lines.items() if peer in scenario.processes else ():
+            try:
+                check_sensor(choice, peer, sensor_team(mission, name))
+            except UnfitPlugIn as problem:
+                raise ScenarioFault(f"{file}: {_place(scenario, peer, name)} {problem}") from problem
+
+
+def _lines(file: Path, scenario: Scenario) -> Iterator[tuple[str, str, dict[str, Any]]]:
+    """Carrier, name and keys of each sensor. A robot's own line adds to that of ``[robots]``, or removes it."""
+    tables = [(BASE, scenario.base.sensors)]
+    for robot in scenario.radios[1:]:
+        tables.append((robot, scenario.robots.sensors))
+        tables += [(robot, scenario.own[robot].sensors)] if robot in scenario.own else []
+    tables += [(name, person.sensors) for name, person in scenario.persons.items()]
+    lines: dict[tuple[str, str], dict[str, Any]] = {}
+    for peer, table in tables:
+        for name, line in table.items():
+            if line is False:
+                lines.pop((peer, name), None)
+            elif isinstance(line, dict):
+                lines[peer, name] = lines.get((peer, name), {}) | line
+            else:
+                remedy = f"write sensors.{name} = {{ }}, with its options between the braces"
+                raise ScenarioFault(f"{file}: {_place(scenario, peer, name)} is not a table; {remedy}")
+    return ((peer, name, line) for (peer, name), line in lines.items())
+
+
+def _place(scenario: Scenario, peer: str, name: str) -> str:
+    """Where the scenario has the line of a peer's sensor, or would have it."""
+    persons = dict(zip(scenario.persons, scenario.person_tables, strict=True))
+    is_own = peer in scenario.own and name in scenario.own[peer].sensors
+    table = BASE if peer == BASE else persons.get(peer) or (f"robots.{peer}" if is_own else "robots")
+    return f"{table}.sensors.{name}"
+
+
+def _choice(place: str, name: str, line: Mapping[str, Any], folder: Path) -> SensorChoice:
+    try:
+        own = msgspec.convert(line, _Line)
+    except msgspec.ValidationError as problem:
+        key = str(problem).rpartition("$.")[2].rstrip("`")
+        raise ScenarioFault(f"{place}.{key} is {line[key]!r:.40}; {_WANTED[key]}") from problem
+    if not own.driver and name not in BUILT_IN:
+        near = difflib.get_close_matches(name, BUILT_IN, n=1)
+        hint = f"did you mean '{near[0]}'" if near else f"choose one of {', '.join(BUILT_IN)}, or {_WANTED['driver']}"
+        raise ScenarioFault(f"{place} is not a built-in sensor; {hint}")
+    options = {key: value for key, value in line.items() if key not in _WANTED}
+    return SensorChoice(
+        driver=own.driver or name,
+        options=json.decode(json.encode(options)),  # as its process will read them
+        folder=str(folder.absolute()),
+        height_m=own.height_m,
+        address=str(own.address),
+    )
+
+
+def _unheard(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
+    """Which sensor of a person nothing would read. The line of a tag needs no device, as it describes the far end."""
+    at_tag = scenario.ranging.at_tag
+    for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
+        lines = sensors.get(name, {})
+        for sensor, line in lines.items() if name not in scenario.processes else ():
+            if at_tag or line.height_m is None:
+                return f"{table}.sensors.{sensor} runs in the person's peer, and {table}.device is false; set it true"
+        has_tag = person.simulated or person.driver or any(line.height_m is not None for line in lines.values())
+        if at_tag and not has_tag:
+            return f"ranging.at_tag is true and no sensor of [{table}] measures ranges; add the tag to its sensors"
+    return ""
+
+
+def _unpaired(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
+    """Which ranging radio lacks its other end."""
+    for peer, lines in sensors.items():
+        for name, line in lines.items():
+            ends = scenario.radios if peer in scenario.persons else scenario.persons
+            if line.height_m is not None and not any(name in sensors.get(end, {}) for end in ends):
+                table = "robots" if peer in scenario.persons else next(iter(scenario.person_tables))
+                return (
+                    f"{_place(scenario, peer, name)} has no other end to range; add a line sensors.{name} to "
+                    f"[{table}], with the height_m of that antenna"
+                )
+    return ""
+
+
+def _ambiguous(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
+    """Which address two peers claim."""
+    owners: dict[str, str] = {}
+    for peer, lines in sensors.items():
+        for name, line in lines.items():
+            if line.address and (owner := owners.setdefault(line.address.lower(), peer)) != peer:
+                return (
+                    f"{_place(scenario, peer, name)}.address is '{line.address}' for both {owner} and {peer}; "
+                    "give each its own"
+                )
+    return ""
