@@ -58,6 +58,7 @@ _FOR_DATAGRAMS: Final = {
     "transport/link/tx/batch_size": 2048,
     "transport/link/rx/max_message_size": 4096,
     "transport/unicast/qos/enabled": False,
+    "transport/unicast/lowlatency": True,  # the caller writes to the socket itself, and wakes no further thread
 }
 
 _ENDPOINT: Final = re.compile(r"(?P<transport>[a-z]+)/(?P<host>[^/?#]+):(?P<port>[0-9]{1,5})(?P<rest>[?#].*)?\Z")
