@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Final
 
 import shapely
@@ -62,15 +63,25 @@ def rooms_touched(center: Point, outline: Sequence[Sequence[Point]], rooms: Sequ
         distances_m = shapely.distance([room.polygon for room in rooms], rest)
         near = [room for room, away_m in zip(rooms, distances_m, strict=True) if away_m <= DOORWAY_M]
         for room in sorted(near, key=lambda room: room.polygon.area):  # where rooms overlap, the smallest one counts
-            if (area_m2 := rest.intersection(room.polygon.buffer(-WALL_M, quad_segs=1)).area) > 0.0:
+            if (area_m2 := rest.intersection(_narrowed(room)).area) > 0.0:
                 areas_m2[room.name] = areas_m2.get(room.name, 0.0) + area_m2
                 rest = rest.difference(room.polygon)
         if areas_m2 and not rest.is_empty:
-            beside = shapely.union_all([room.polygon.buffer(DOORWAY_M, join_style="mitre") for room in near])
+            beside = _with_doorways(tuple(near))
             areas_m2 |= {} if beside.covers(rest) else {"": 0.0}
     if not areas_m2 and (holder := room_at(rooms, center)) is not None:
         return (holder.name,)
     return tuple(sorted(areas_m2, key=lambda name: -areas_m2[name]))
+
+
+@lru_cache(maxsize=1024)
+def _narrowed(room: Room) -> shapely.Geometry:
+    return room.polygon.buffer(-WALL_M, quad_segs=1)
+
+
+@lru_cache(maxsize=64)
+def _with_doorways(rooms: tuple[Room, ...]) -> shapely.Geometry:
+    return shapely.union_all([room.polygon.buffer(DOORWAY_M, join_style="mitre") for room in rooms])
 
 
 def reach_m(center: Point, outline: Sequence[Sequence[Point]], *, has_layers: bool = True) -> float:
