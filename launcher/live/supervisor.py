@@ -26,6 +26,7 @@ from agents.peer.composition import Casting
 from agents.peer.voter_file import VoterFile
 from agents.runtime import WOULD_JOIN_WRONGLY
 from launcher.live.fork_server import ForkServer, ServerGone
+from launcher.live.precedence import give_way, is_crowded
 from launcher.live.processes import fork_peer, spawn, wait_for_end
 from launcher.scenario_file.run_folder import RECORDINGS
 from protocol.messages import Point
@@ -126,6 +127,8 @@ class Supervisor:
         if first is None:
             first = dict.fromkeys((entry.name for entry in mission.processes), 0)
         self.peers = {name: Peer(name, incarnation) for name, incarnation in first.items()}
+        base = mission.base_station.name
+        self._giving_way = self.peers.keys() - {base} if base in self.peers and is_crowded(len(self.peers)) else set()
         self._folder = folder
         self._run = run or folder
         self._casting = casting
@@ -262,7 +265,10 @@ class Supervisor:
     async def _watch(self, peer: Peer) -> None:
         """Restart a peer each time it ends, until the team stops."""
         while peer.pid is not None:
+            giving_way = asyncio.create_task(give_way(peer.pid)) if peer.name in self._giving_way else None
             status = await wait_for_end(peer.pid)
+            if giving_way is not None:
+                giving_way.cancel()  # the id may now become another process'
             peer.pid = None
             if self._stopping.is_set():
                 return

@@ -5,6 +5,7 @@ Each peer has a host of its own, in the order of a chain. A program at each end 
 
 from __future__ import annotations
 
+import asyncio
 import json
 import os
 import signal
@@ -16,6 +17,7 @@ from contextlib import ExitStack, suppress
 from itertools import count
 from pathlib import Path
 
+from launcher.live.precedence import give_way
 from planning.environment import Environment
 from protocol.buses.data_client import DataClient
 from protocol.buses.zenoh_settings import open_session
@@ -113,17 +115,23 @@ class Team:
         while not any(holds for _, holds in self.contact):
             assert time.time() < until_s, "the team has never reported contact"
             time.sleep(0.1)
+        for name, pid in self._peers():  # the hosts share this machine's cores, and none of them knows that
+            if name != "base":
+                asyncio.run(give_way(pid))
 
     def peers_cpu_s(self) -> float:
         """The processor time of the peers so far."""
         ticks = 0
-        for log in self.folder.glob("runs/air*/logs/*.log"):
-            for line in log.read_text().splitlines():
-                if line.startswith("--- "):
-                    with suppress(OSError):
-                        stat = Path(f"/proc/{line.split()[-1]}/stat").read_text()
-                        ticks += sum(map(int, stat.rpartition(")")[2].split()[11:13]))
+        for _, pid in self._peers():
+            with suppress(OSError):
+                ticks += sum(map(int, Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]))
         return ticks / os.sysconf("SC_CLK_TCK")
+
+    def _peers(self) -> list[tuple[str, int]]:
+        """The name and the id of each process that a peer has had."""
+        logs = self.folder.glob("runs/air*/logs/*.log")
+        lines = ((log.stem, line) for log in logs for line in log.read_text().splitlines())
+        return [(name, int(line.split()[-1])) for name, line in lines if line.startswith("--- ")]
 
     def close(self) -> None:
         """End the run. Each host keeps its own recordings."""

@@ -1,0 +1,48 @@
+"""Lets the base station go first on a host that its team fills. Linux.
+
+The base station usually leads, which takes about twice a robot's processor time. A full host gives each peer the same
+share. The leader then reads its votes too late and loses its lease, and several acting leaders plan in its place, which
+fills the host further. A robot that is a little late only follows less closely.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import os
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+
+PEERS_PER_CORE: Final = 3
+"""So many peers come near to filling a core of 2 GHz."""
+
+NICENESS: Final = 4
+"""On a full host, a process with this niceness gets 0.4 of the share of one without."""
+
+AGAIN_S: Final = 0.11
+"""The kernel takes one change of a session's niceness in 0.1 s, from all users together."""
+
+ATTEMPTS: Final = 100
+
+
+def is_crowded(peers: int) -> bool:
+    """Whether so many peers may fill the cores that this process can use."""
+    return peers >= PEERS_PER_CORE * len(os.sched_getaffinity(0))
+
+
+async def give_way(pid: int) -> None:
+    """Lower the priority of a process that leads a process group, or soon will. Without effect if the system refuses.
+
+    With ``autogroup`` (sched(7)), the kernel shares the processor among sessions first, so these have a niceness too.
+    """
+    with suppress(OSError):
+        for _ in range(ATTEMPTS):
+            await asyncio.sleep(AGAIN_S)
+            if os.getpgid(pid) != pid:
+                continue
+            niceness = os.getpriority(os.PRIO_PROCESS, 0) + NICENESS
+            os.setpriority(os.PRIO_PGRP, pid, niceness)
+            with suppress(BlockingIOError):
+                if os.getsid(pid) == pid:
+                    Path(f"/proc/{pid}/autogroup").write_text(str(NICENESS), encoding="ascii")
+                return
