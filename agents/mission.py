@@ -153,6 +153,8 @@ class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
     outlier_m: float = 2.0
     model: Literal["uniform", "building"] = "uniform"
     """``building``: :mod:`agents.simulated.building_ranges` replaces the noise, the walls and the outliers."""
+    unplugged_s: dict[str, tuple[float, float]] = {}
+    """Peer → from when until when the cable of its stand-in kit is out."""
 
 
 class RangingModel(Ranging, frozen=True, kw_only=True, forbid_unknown_fields=True):

@@ -36,6 +36,8 @@ class SensorChoice(DriverChoice, frozen=True, kw_only=True, forbid_unknown_field
 
     height_m: float | None = None
     """Of a ranging radio's antenna above the floor; None for a sensor that measures no ranges."""
+    offset_m: float = 0.0
+    """By how much its ranges read too long. The offsets of both ends add up."""
     address: str = ""
     """By which the sensors of other peers know this one; empty if the scenario gives none."""
 

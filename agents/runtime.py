@@ -182,10 +182,10 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     )
     voter_file = VoterFile(folder, name)
     promise = voter_file.read(team=mission.team, incarnation=incarnation) if name in mission.voters.voters else None
-    sensors = casting.sensors(name)
+    equipment = casting.equipment(name, folder)
     role, driver = casting.cast(
         name, incarnation=incarnation, promise=promise, instructed=voter_file.instructed, now_s=now(),
-        witness=None if identity is None else identity.witness, sensors=sensors,
+        witness=None if identity is None else identity.witness, equipment=equipment,
     )  # fmt: skip
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
@@ -261,7 +261,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             send_data=data.put,
             battery=battery,
             building=casting.environment.building,
-            sensors=sensors,
+            sensors=equipment.sensors,
         )
         shell.start()
         loop = PeerLoop(shell, relaying, inbox, records, now, wake)
@@ -271,8 +271,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     finally:
         if isinstance(driver, CheckedDriver):
             driver.close()
-        if sensors is not None:
-            sensors.close()
+        equipment.close()
         if relaying is not None:
             relaying.close()
         bus.close()

@@ -28,6 +28,7 @@ from launcher.commands import (
     size,
     study,
     tak,
+    uwb,
 )
 from launcher.usage import PlainGroup
 
@@ -49,6 +50,7 @@ app.command()(size.size)
 app.command()(live.run)
 app.command()(check.check)
 app.command()(doctor.doctor)
+app.command()(uwb.uwb)
 app.command()(hosts.prepare)
 app.command()(hosts.join)
 app.command(context_settings=_PLACES)(live.order)

@@ -62,6 +62,7 @@ MAY_USE = {
     "agents/hardware": "agents planning/environment planning/mapping protocol/buses protocol/credentials"
     " protocol/messages",
     "agents/ros2": "agents agents/hardware agents/situation planning/environment planning/map_files protocol/messages",
+    "agents/uwb": "agents agents/hardware",
     "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment planning/radio"
     " protocol protocol/messages",
     "agents/tracking": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
@@ -90,12 +91,14 @@ MAY_USE = {
     "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
     " planning/environment planning/links planning/paths planning/radio planning/steering planning/world"
     " protocol/election protocol/messages protocol/relaying",
-    "agents/peer": "agents agents/hardware agents/leading agents/mapping agents/orders agents/policies"
+    "agents/peer": "agents/uwb"
+    " agents agents/hardware agents/leading agents/mapping agents/orders agents/policies"
     " agents/sensing agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis"
     " agents/tracking estimation/measurements planning/environment planning/links planning/world protocol"
     " protocol/buses protocol/carrying protocol/credentials protocol/election protocol/messages protocol/orders"
     " protocol/relaying",
-    "agents/simulated": "agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
+    "agents/simulated": "agents/uwb"
+    " agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
     " planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
     "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"
     " agents/scene planning/guard estimation/exact_sets planning/cells planning/certificate planning/environment"
@@ -106,6 +109,7 @@ MAY_USE = {
     "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
     " launcher/pages planning/map_files protocol protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
+    "launcher/uwb": "launcher/scenario_file agents agents/uwb protocol",
     "launcher/starter": "launcher launcher/scenario_file agents agents/hardware agents/policies planning/*"
     " protocol/messages",
     "launcher/hosts": "agents/peer agents/simulated"
@@ -143,7 +147,7 @@ MAY_USE = {
     " protocol/messages",
     "launcher/evaluation": "maps launcher launcher/* agents agents/simulated agents/leading agents/policies planning/*"
     " protocol/messages",
-    "launcher/commands": "maps launcher launcher/* agents agents/peer planning/* protocol/credentials"
+    "launcher/commands": "maps launcher launcher/* agents agents/peer agents/uwb planning/* protocol/credentials"
     " protocol/messages",
 }
 """Folder → folders that all files below it may import from besides their own. ``x/*``: any in x."""
@@ -172,6 +176,7 @@ GATES = {
     "rerun": ["agents/peer/recording/", "launcher/review/recordings.py"],
     "rerun_bindings": ["agents/peer/recording/"],
     "cyclonedds": ["agents/ros2/"],
+    "serial": ["agents/uwb/serial_kit.py"],
     "pytak": ["launcher/tak/link.py"],
     "cryptography": ["protocol/credentials/"],
 }
@@ -185,6 +190,7 @@ PURE += [
     "agents/team/",
     "agents/hardware/path_follower.py",
 ]
+PURE += [f"agents/uwb/{file}.py" for file in ("kit", "conversation", "dwm1001", "dwm3001", "linktrack", "mauwb")]
 PURE += ["agents/leading/", "agents/policies/", "agents/mind.py", "agents/role.py"]
 PURE += [
     "protocol/relaying/",

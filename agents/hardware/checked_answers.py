@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from agents.briefing import Ranging, Team
 from agents.driver import Pose, Ranged
+from agents.hardware.failure_codes import is_failure_code
 from protocol.messages import Point
 
 AGENT: Final = "agent"
@@ -154,6 +155,8 @@ class RangeCheckpoint:
             checked = self._check_one(said_range, place)
             if isinstance(checked, Wrong):
                 wrong = checked
+            elif is_failure_code(checked.range_m):
+                continue
             elif checked.to not in self._credits:
                 taken.append(checked)
             elif self._credits[checked.to] >= 1.0 - 1e-9:

@@ -12,6 +12,7 @@ from typing import Any, Final
 from agents.hardware.call_thread import CallThread
 from agents.hardware.checked_answers import LONGEST_M, OLDEST_S, Wrong, said
 from agents.hardware.checked_pressure import checked_pressure
+from agents.hardware.failure_codes import is_failure_code
 from agents.sensor import Sensor, SlantRange
 
 BUILDS_EVERY_S: Final = 2.0
@@ -135,6 +136,8 @@ def _checked_ranges(answer: Any) -> Iterator[SlantRange | Wrong]:
             yield _misfit("ranges", one, "a SlantRange")
             continue
         range_m, bound_m, age_s = map(_number, (one.range_m, one.bound_m, one.age_s))
+        if is_failure_code(range_m):
+            continue
         if 0.0 <= range_m <= LONGEST_M and 0.0 <= bound_m <= LONGEST_M and 0.0 <= age_s <= OLDEST_S:
             yield replace(one, to=str(one.to), range_m=range_m, bound_m=bound_m, age_s=age_s)
         else:

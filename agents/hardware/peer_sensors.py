@@ -154,15 +154,16 @@ class PeerSensors:
 
     def _level(self, sensor: str, place: Point, now_s: float) -> Iterator[Ranged]:
         """The usable ranges of a sensor's last look, along the floor and from the body's present place."""
-        readings, own_m = self._latest[sensor], self._lines[self._name][sensor].height_m
+        readings, own = self._latest[sensor], self._lines[self._name][sensor]
         for slant in readings.ranges:
             to, age_s = self.owners.get(slant.to.lower(), ""), slant.age_s + monotonic() - readings.at_s
             line = self._lines.get(to, {}).get(sensor)
-            if line is None or line.height_m is None or own_m is None or age_s > STALE_S:
+            if line is None or line.height_m is None or own.height_m is None or age_s > STALE_S:
                 continue
             if not self._is_wanted(to) or now_s < self._by_driver_s.get(to, -FRESH_S) + FRESH_S:
                 continue
-            level = horizontal(slant.range_m, max(slant.bound_m, self._bound_m), line.height_m - own_m)
+            slant_m = max(slant.range_m - own.offset_m - line.offset_m, 0.0)
+            level = horizontal(slant_m, max(slant.bound_m, self._bound_m), line.height_m - own.height_m)
             if level is not None:
                 yield Ranged(place, level[0], level[1] + self._speed_m_s * age_s, to, age_s)
 

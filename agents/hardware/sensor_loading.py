@@ -10,7 +10,12 @@ from agents.hardware.loading import check_arguments
 from agents.plug_ins import SensorChoice, Socket, UnfitPlugIn
 from agents.sensor import Sensor, SensorTeam
 
-BUILT_IN: Final[Mapping[str, str]] = {}
+BUILT_IN: Final[Mapping[str, str]] = {
+    "dwm3001": "agents.uwb.kit_sensors:Dwm3001Sensor",
+    "dwm1001": "agents.uwb.kit_sensors:Dwm1001Sensor",
+    "linktrack": "agents.uwb.kit_sensors:LinkTrackSensor",
+    "mauwb": "agents.uwb.kit_sensors:MaUwbSensor",
+}
 """Sensors that come with Sightline, by their short names."""
 
 SOCKET: Final = Socket(BUILT_IN, "docs/sensors.md says what a sensor does")

@@ -24,6 +24,7 @@ from agents.hardware.sensor_loading import load_sensor, offers
 from agents.hardware.tag_radio import TagRadio
 from agents.mind import Mind, Part
 from agents.mission import Mission, brief
+from agents.peer.equipment import Equipment
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.voter_factory import VoterFactory, VoterParts
 from agents.policies.roadmap import Roadmap
@@ -111,10 +112,9 @@ class Casting:
         other.truth = self.truth.on(Stage(now_s, place_of, physics, has_radio))
         return other
 
-    def sensors(self, name: str) -> PeerSensors | None:
-        """The sensors of a live peer, which open their devices at the first look; None if it has none."""
-        choices = self._mission.sensors.get(name)
-        return PeerSensors(self._mission, name, choices) if choices else None
+    def equipment(self, name: str, folder: Path) -> Equipment:
+        """The sensors of a live peer in the run of this folder. They open their devices at the first look."""
+        return Equipment(self._mission, name, self.truth, folder)
 
     def cast(
         self,
@@ -126,7 +126,7 @@ class Casting:
         now_s: float = 0.0,
         body: PeerBody | None = None,
         witness: Witness | None = None,
-        sensors: PeerSensors | None = None,
+        equipment: Equipment | None = None,
     ) -> tuple[Role, PeerBody]:
         """Role and body of a peer.
 
@@ -138,7 +138,7 @@ class Casting:
             now_s: the present time by its clock.
             body: that of an earlier process, if it lives on.
             witness: checks the operators' signatures, in a team with keys.
-            sensors: those of :meth:`sensors`; None in a simulation, which opens none.
+            equipment: that of :meth:`equipment`; None in a simulation, which opens no sensor.
 
         Raises:
             KeyError: the roster does not have this name.
@@ -147,8 +147,9 @@ class Casting:
         mission, briefing = self._mission, brief(self._mission)
         mission.entry(name)  # raises for a stranger
         team, radio = briefing.team, briefing.radio
+        sensors, has_kits = (None, False) if equipment is None else (equipment.sensors, equipment.plays_kits)
         if (person := team.persons.get(name)) is not None:
-            parts = self._person_parts(briefing, person, incarnation, now_s)
+            parts = self._person_parts(briefing, person, incarnation, now_s, has_kit=has_kits)
             parts += [Probes(team, name)] if radio.is_relayed else []
             parts.append(DataRoutes(team, radio, briefing.channels, name))
         else:
@@ -165,7 +166,8 @@ class Casting:
             )
             notary = Notary(mission.team, mission.recording_id, mission.epoch_unix_s, witness)
             voter = self.voters.compose(briefing, allegiance, incarnation, now_s, notary)
-            parts = self._with_radios(briefing, name, voter)
+            parts = self._with_radios(briefing, name, voter, has_kit=has_kits)
+        parts += () if equipment is None else equipment.played
         body = body or self._make_body(briefing, name, incarnation, parts)
         if sensors is not None and (side := next((part for part in parts if isinstance(part, TagSide)), None)):
             sensors.chosen = lambda: side.radios
@@ -198,17 +200,20 @@ class Casting:
         """Whether one of a peer's sensors has this method."""
         return any(offers(load_sensor(choice), method) for choice in self._mission.sensors.get(name, {}).values())
 
-    def _person_parts(self, briefing: Briefing, person: Person, incarnation: int, now_s: float) -> list[Part]:
-        """The person's device, and the person too if they are simulated."""
+    def _person_parts(
+        self, briefing: Briefing, person: Person, incarnation: int, now_s: float, *, has_kit: bool
+    ) -> list[Part]:
+        """The person's device, and the person too if they are simulated. With ``has_kit``, a stand-in is the tag."""
         device = Device(briefing.team, person, briefing.rates, now_s)
+        parts: list[Part] = [device]
+        has_radio = person.name in self._mission.drivers or self._senses(person.name, "ranges")
+        if has_radio and self._mission.ranging.at_tag and (has_kit or not person.simulated):
+            parts.append(TagSide(briefing.team, briefing.ranging, person.name, 1.0 / briefing.rates.control_hz))
         if not person.simulated:
-            has_radio = person.name in self._mission.drivers or self._senses(person.name, "ranges")
-            has_tag = has_radio and self._mission.ranging.at_tag
-            looks_s = 1.0 / briefing.rates.control_hz
-            return [device, *([TagSide(briefing.team, briefing.ranging, person.name, looks_s)] if has_tag else [])]
+            return parts
         is_first = incarnation == 0
         return [
-            device,
+            *parts,
             *self.truth.person(
                 self._mission,
                 person.name,
@@ -216,10 +221,11 @@ class Casting:
                 lambda: device.advice.what,
                 is_first=is_first,
                 waits_at=device.waits_at,
+                has_kit=has_kit,
             ),
         ]
 
-    def _with_radios(self, briefing: Briefing, name: str, voter: VoterParts) -> list[Part]:
+    def _with_radios(self, briefing: Briefing, name: str, voter: VoterParts, *, has_kit: bool) -> list[Part]:
         """A voter's components, and before its meter and each ranger the simulated radio that it reads."""
         (parts, rangers, meter, reports), persons = voter, briefing.team.persons
         simulated = [persons[person] for person in rangers if persons[person].simulated]
@@ -233,6 +239,9 @@ class Casting:
         before = parts.index(meter)
         parts[before:before] = self.truth.signal_strengths(self._mission, name, meter)
         for person in simulated:
+            if has_kit:
+                rangers[person.name].stop_asking()
+                continue
             before = parts.index(rangers[person.name])
             parts[before:before] = self.truth.radio(self._mission, name, person, rangers[person.name])
         return parts

@@ -115,6 +115,10 @@ class Ranger:
                     return self._take(envelope.body, now_s)
         return ()
 
+    def stop_asking(self) -> None:
+        """Switch the built-in radio off, because a kit measures the ranges."""
+        self._is_answered = False
+
     def member_to_range(self, now_s: float) -> tuple[str, Point] | None:
         """The team member that the built-in radio is to range with the question that is due; None if none is."""
         is_due = now_s >= self.next_s - EARLY_S

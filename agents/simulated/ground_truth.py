@@ -22,6 +22,7 @@ from agents.simulated.barometers import SimulatedBarometer
 from agents.simulated.bystanders import Bystander, bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.detours import Detours, ReachableGoals
+from agents.simulated.kits.played_kit import PlayedKit
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
@@ -43,6 +44,7 @@ from agents.simulated.visit import Visit, is_there
 from agents.simulator import SimulatedDisc, SimulatorSetup
 from agents.situation.advice.advice_words import Counsel
 from agents.team.link_meter import LinkMeter
+from agents.uwb.kit import Role
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.coverage import Coverage
@@ -179,6 +181,7 @@ class GroundTruth:
         *,
         is_first: bool = True,
         waits_at: Callable[[], Point | None] = lambda: None,
+        has_kit: bool = False,
     ) -> list[Part]:
         """The components of a simulated person: walking, talking, and answering ranges unless the person announces.
 
@@ -189,6 +192,7 @@ class GroundTruth:
             advised: returns what the person's device says.
             is_first: whether no process has played the person before.
             waits_at: returns the place where their device says to wait, if it names one.
+            has_kit: whether stand-ins play the ranges, and not the built-in radio.
         """
         briefing, person = brief(mission), mission.person_traits[name]
         walking: list[Part]
@@ -198,7 +202,7 @@ class GroundTruth:
         else:
             walking = self._walker(briefing, name, person, now_s, heeding)
         talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s)] if person.says else []
-        radio: list[Part] = [] if person.announces else [self._tag(mission, name)]
+        radio: list[Part] = [] if person.announces or has_kit else [self._tag(mission, name)]
         radio += self.barometer(mission, name) if person.barometer else []
         team = briefing.team
         others = partial(self._places_of, team, [other for other in (*team.robots, *team.persons) if other != name])
@@ -218,6 +222,12 @@ class GroundTruth:
         if not mission.ranging.at_tag:
             return radio
         return TagReadings(briefing, TagSide(briefing.team, briefing.ranging, name, None), radio, self._stage.place_of)
+
+    def kit(self, mission: Mission, sensor: str, role: Role) -> PlayedKit:
+        """The component that feeds the stand-in of a peer's kit; the arguments are those of its class."""
+        radio_of = partial(self.transponder, mission, asker=role.peer)
+        place_of = partial(self._place_of, brief(mission).team)
+        return PlayedKit(mission, sensor, role, radio_of, place_of, self._stage.now_s)
 
     def _walker(
         self, briefing: Briefing, name: str, person: PersonTraits, now_s: float, heeding: Heeding | None

@@ -49,7 +49,8 @@ class Transponder:
         self._ranging = mission.ranging
         self._floor = environment.unwalled or environment
         self._sees: Callable[[Point, Point], bool] = sees or self._floor.sees
-        self._distance_m = math.dist if self._floor.building is None else self._floor.building.distance_m
+        self.distance_m = math.dist if self._floor.building is None else self._floor.building.distance_m
+        """Returns the true distance between two positions, metres."""
         self._reach_m = nominal_reach_m(mission.radio)
         self._person = person = person or mission.tracked_agent.name
         seed = f"{mission.seed}/{person}" if person in mission.crew else mission.seed
@@ -86,11 +87,11 @@ class Transponder:
             self._building.follow(position)
         if (error_m := self._error_m(asker, anchor, position)) is None:
             return None
-        return max(0.0, self._ranging.simulated.scale.get(asker, 1.0) * self._distance_m(anchor, position) + error_m)
+        return max(0.0, self._ranging.simulated.scale.get(asker, 1.0) * self.distance_m(anchor, position) + error_m)
 
     def answers(self, anchor: Point, position: Point) -> bool:
         """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
-        if self._distance_m(anchor, position) > self._reach_m:
+        if self.distance_m(anchor, position) > self._reach_m:
             return False
         if self._building is not None:
             return self._draw_error_m(self._building, anchor, position) is not None
@@ -119,7 +120,7 @@ class Transponder:
         """By how much a range is too long, besides its scale; None: there is no answer."""
         faults = self._ranging.simulated
         bias_m = faults.bias_m.get(asker, 0.0) + self._own_bias_m
-        if self._building is not None and self._distance_m(anchor, position) <= self._reach_m:
+        if self._building is not None and self.distance_m(anchor, position) <= self._reach_m:
             drawn_m = self._draw_error_m(self._building, anchor, position)
             return None if drawn_m is None else drawn_m + bias_m
         if not self.answers(anchor, position):

@@ -8,7 +8,6 @@ from pathlib import Path
 
 from msgspec import json
 
-from agents.driver import Driver
 from agents.hardware.loading import (
     BUILT_IN,
     NEEDED,
@@ -73,7 +72,6 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
 def _checked_tags(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
     """Person → the driver of their tag. Raises ScenarioFault if one cannot serve a tag."""
     choices = {}
-    needed = RANGES if scenario.ranging.radios_at_once is None else (*RANGES, "range_only")
     for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
         if person.driver is None:
             continue
@@ -82,11 +80,11 @@ def _checked_tags(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
             raise ScenarioFault(f"{place} is for robots and the base station; name a class of your own for the tag")
         choices[name] = DriverChoice(driver=person.driver, options=plain, folder=str(file.parent.absolute()))
         try:
-            made = check(choices[name], name, needed)
+            made = check(choices[name], name, RANGES)
         except UnfitPlugIn as problem:
             raise ScenarioFault(f"{place} {problem}") from problem
-        if lacks := [one for one in needed if getattr(made, one) is getattr(Driver, one)]:
-            raise ScenarioFault(f"{place} has no method {lacks[0]}; {SOCKET.page}")
+        if not can_range(made):
+            raise ScenarioFault(f"{place} has no method ranges; {SOCKET.page}")
     return choices
 
 

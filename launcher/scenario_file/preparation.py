@@ -51,7 +51,7 @@ from launcher.scenario_file.recorded_track import checked_replay
 from launcher.scenario_file.robot_tables import braking, is_outpaced
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.scenario_file.scenery_checks import check_scenery, scenery_of
-from launcher.scenario_file.sensor_lines import check_sensor_options, sensors_of
+from launcher.scenario_file.sensor_lines import check_choosing_tags, check_sensor_options, sensors_of
 from launcher.scenario_file.starts import checked_starts, explores
 from launcher.scenario_file.storey_reach import check_storeys
 from launcher.scenario_file.true_floor import check_openings, check_same_building, read_true_floor
@@ -162,6 +162,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         *_check_speeds(scenario),
         *_check_real_speeds(scenario),
         *_check_real_tags(scenario),
+        *check_choosing_tags(scenario, mission),
         *_check_times(mission),
         *check_batteries(mission),
         *_check_yaw(environment, drivers),
@@ -421,6 +422,7 @@ def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
             wall_m=radio.wall_m,
             outliers=radio.outliers,
             outlier_m=radio.outlier_m,
+            unplugged_s=radio.unplugged_s,
         ),
     )
 

@@ -35,6 +35,8 @@ class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
     outliers: Annotated[float, Meta(ge=0, le=0.5)] = 0.0
     """Share of ranges that read ``outlier_m`` too long."""
     outlier_m: Annotated[float, Meta(ge=0, le=1000)] = 2.0
+    unplugged_s: dict[str, tuple[float, float]] = {}
+    """Peer → from when until when the cable of its stand-in kit is out."""
 
 
 class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -109,6 +111,9 @@ def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("
         return "ranging.needs_sight and ranging.through_walls contradict each other; remove one"
     if simulated.wall_m and not simulated.through_walls:
         return "ranging.simulated.wall_m is given, and no range passes a wall; add through_walls = true there"
+    for name, (from_s, to_s) in simulated.unplugged_s.items():
+        if name not in (*radios, *persons) or not from_s < to_s:
+            return f"ranging.simulated.unplugged_s.{name} needs a peer and two rising times, such as robot1 = [20, 25]"
     for place, table in (("ranging", ranging), ("ranging.simulated", simulated)):
         for key, said in (("bias_m", table.bias_m), ("scale", table.scale)):
             for name, value in (said if isinstance(said, dict) else {"": said}).items():

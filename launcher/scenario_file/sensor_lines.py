@@ -5,15 +5,19 @@ from __future__ import annotations
 import difflib
 from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import Annotated, Any, Final
+from typing import Annotated, Any, Final, cast
 
 import msgspec
 from msgspec import Meta, json
 
+from agents.driver import Driver
+from agents.hardware.loading import load
 from agents.hardware.peer_sensors import sensor_team
 from agents.hardware.sensor_loading import BUILT_IN, check_sensor, load_sensor, offers
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.plug_ins import SensorChoice, UnfitPlugIn
+from agents.sensor import Sensor
+from agents.uwb.kits import KITS
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 
 
@@ -22,12 +26,14 @@ class _Line(msgspec.Struct, frozen=True):
 
     driver: str = ""
     height_m: Annotated[float, Meta(ge=0, le=30)] | None = None
+    offset_m: Annotated[float, Meta(ge=-10, le=10)] = 0.0
     address: str | int = ""
 
 
 _WANTED: Final = {
     "driver": 'write driver = "package.module:Class"',
     "height_m": "give the antenna's height above the floor, from 0 to 30 m",
+    "offset_m": "give the metres that `sightline uwb --distance` has measured",
     "address": "give a whole number or a text",
 }
 
@@ -48,8 +54,8 @@ def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoi
             raise ScenarioFault(f"{place} '{choice.driver}' {problem}") from problem
         if offers(made, "ranges") and choice.height_m is None:
             raise ScenarioFault(f"{place} measures distances in space and lacks height_m; {_WANTED['height_m']}")
-        if choice.height_m is not None and not offers(made, "ranges"):
-            raise ScenarioFault(f"{place}.height_m is given and that sensor measures no ranges; remove height_m")
+        for key in () if offers(made, "ranges") else sorted(line.keys() & {"height_m", "offset_m"}):
+            raise ScenarioFault(f"{place}.{key} is given and that sensor measures no ranges; remove {key}")
     if fault := _unheard(scenario, sensors) or _unpaired(scenario, sensors) or _ambiguous(scenario, sensors):
         raise ScenarioFault(f"{file}: {fault}")
     return sensors
@@ -68,6 +74,27 @@ def check_sensor_options(file: Path, scenario: Scenario, mission: Mission) -> No
                 check_sensor(choice, peer, sensor_team(mission, name))
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{file}: {_place(scenario, peer, name)} {problem}") from problem
+
+
+def check_choosing_tags(scenario: Scenario, mission: Mission) -> Iterator[str]:
+    """Warn of a tag that ranges only some of the radios, and chooses those itself."""
+    for person, table in zip(scenario.persons, scenario.person_tables, strict=True):
+        tags: list[tuple[type[Any], int | None, int]] = []
+        for name, line in mission.sensors.get(person, {}).items():
+            at_once = KITS[line.driver].anchors_at_once if line.driver in KITS else scenario.ranging.radios_at_once
+            radios = sum(name in mission.sensors.get(radio, {}) for radio in scenario.radios)
+            tags += [(load_sensor(line), at_once, radios)] if line.height_m is not None else []
+        if person in mission.drivers:
+            made = cast(type[Any], load(mission.drivers[person], ()))
+            tags.append((made, scenario.ranging.radios_at_once, len(brief(mission).team.radios)))
+        for made, at_once, radios in tags:
+            obeys = getattr(made, "range_only", None) not in (None, Sensor.range_only, Driver.range_only)
+            if at_once is not None and radios > at_once and not obeys:
+                yield (
+                    f"the tag of [{table}] ranges {at_once} of {radios} radios and chooses them itself, so the nearest "
+                    f"robots may get no range, and then follow poorly; give at most {at_once} peers a radio, or use "
+                    "a tag that ranges all"
+                )
 
 
 def _lines(file: Path, scenario: Scenario) -> Iterator[tuple[str, str, dict[str, Any]]]:
@@ -114,6 +141,7 @@ def _choice(place: str, name: str, line: Mapping[str, Any], folder: Path) -> Sen
         options=json.decode(json.encode(options)),  # as its process will read them
         folder=str(folder.absolute()),
         height_m=own.height_m,
+        offset_m=own.offset_m,
         address=str(own.address),
     )
 

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
+from agents.hardware.failure_codes import is_failure_code
 from agents.hardware.slant import horizontal
 from agents.ros2.ranging.topics import RANGE, RangeTopic
 
@@ -88,14 +89,15 @@ class NewRanges:
         return abs(now_s - stamp_s) <= STALE_S
 
     def _metres(self, message: Any, value: float) -> tuple[float, float] | None:
-        """Range and bound; None if the tag has not answered. Radios say that by zero, or as REP 117 defines it."""
+        """Range and bound; None if the tag has not answered: that is zero, a failure code, or as in REP 117."""
         scale, bound_m = self._topic.metres_per_unit, self._topic.bound_m
         least, most = 0.0, math.inf
         if self._topic.kind == RANGE and message.max_range > 0.0:  # some drivers leave both limits at zero
             least, most = message.min_range, message.max_range
         if value == -math.inf and least > 0.0:  # nearer than the radio can measure
             return 0.5 * scale * least, bound_m + 0.5 * scale * least
-        return (scale * value, bound_m) if least <= value <= most and 0.0 < value < math.inf else None
+        is_range = least <= value <= most and 0.0 < value < math.inf and not is_failure_code(scale * value)
+        return (scale * value, bound_m) if is_range else None
 
 
 def _at(message: Any, path: Sequence[str]) -> list[Any]:

@@ -242,6 +242,7 @@ def test_in_a_crew_each_range_names_its_person_and_grows_by_that_persons_speed(m
     taken, wrong = checkpoint.check([Ranged((1.0, 2.0), 3.0, 0.25, to) for to in ("anna", "ben", "")], (1.0, 2.0), 0.5)
     assert [(one.to, one.bound_m) for one in taken] == [("anna", 0.75), ("ben", 1.25)]
     assert "name the person in `to`: anna, ben" in wrong
+    assert checkpoint.check([Ranged((1.0, 2.0), 655.35, 0.25, "anna")], (1.0, 2.0), 1.0) == ([], "")
 
 
 @pytest.mark.parametrize(("robot", "is_lost"), [("robot1", True), ("robot2", False)])

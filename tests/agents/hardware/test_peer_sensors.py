@@ -37,7 +37,7 @@ sensors.card = false
 [agent]
 start = [8.0, 10.0]
 simulated = false
-sensors.radio = {{ driver = "{__name__}:Radio", height_m = 1.8, address = 7 }}
+sensors.radio = {{ driver = "{__name__}:Radio", height_m = 1.8, offset_m = 0.4, address = 7 }}
 """
 HERE = Woken((2.0, 3.0))
 
@@ -120,8 +120,9 @@ def test_a_robots_own_line_changes_or_removes_the_shared_one(answers: dict[str, 
 def test_a_slant_range_holds_the_distance_along_the_floor(
     answers: dict[str, Any], true_m: float, error_m: float
 ) -> None:
-    slant_m = math.hypot(true_m, 1.5) + error_m
+    slant_m = math.hypot(true_m, 1.5) + error_m + 0.4
     answers["ranges"] = [SlantRange("7", 50.0), SlantRange("7", slant_m), SlantRange("stranger", 1.0), "noise"]
+    answers["ranges"].append(SlantRange("7", 655.35))
     sensed = opened("robot1").add_to(HERE, (), 0.0)
     (ranged,) = sensed.ranges
     assert (ranged.to, ranged.anchor) == ("agent", HERE.position)

@@ -86,6 +86,13 @@ def test_special_values_are_read_as_rep_117_says() -> None:
     assert radio.ranges(9.0, ranged(9.0, 40.0, limits=(0.0, 0.0))) == {"agent": 40.0}
 
 
+@pytest.mark.parametrize(("code", "unit"), [(655.35, "m"), (65.535, "m"), (65535, "cm"), (65535, "mm"), (2**32, "mm")])
+def test_a_failure_code_is_no_range_without_limits_either(code: float, unit: str) -> None:
+    radio = Radio({"topic": "range", "unit": unit, "height_m": 1.5})
+    assert radio.take(1.0, ranged(1.0, code, limits=(0.0, 0.0))) == []
+    assert radio.take(2.0, ranged(2.0, 0.05 * code, limits=(0.0, 0.0)))
+
+
 def test_stale_and_repeated_ranges_are_not_new() -> None:
     radio = Radio({"topic": "range", "tags": ["anna", "base"]})
     burst = ranged(10.0, 2.0, "anna"), ranged(10.0, 3.0, "base"), ranged(10.0, 4.0, "a stranger")

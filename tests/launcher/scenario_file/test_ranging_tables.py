@@ -118,12 +118,16 @@ def with_person(folder: Path, person: str, ranging: str) -> Path:
         (REAL, 'tag = "helmet"', "add at_tag = true"),
         (REAL.replace("device = true", ""), AT_TAG, "add device = true"),
         (REAL.replace("a_tag:Tag", "zenoh"), AT_TAG, "name a class of your own"),
-        (REAL, f"{AT_TAG}\nradios_at_once = 2", "has no method range_only"),
     ],
 )
 def test_a_tag_that_nothing_can_read_is_refused(tmp_path: Path, person: str, ranging: str, refusal: str) -> None:
     with pytest.raises(ScenarioFault, match=refusal):
         prepare(with_person(tmp_path, person, ranging), lambda _: None)
+
+
+def test_a_tag_that_chooses_its_radios_itself_gets_a_warning(tmp_path: Path) -> None:
+    ready = prepare(with_person(tmp_path, REAL, f"{AT_TAG}\nradios_at_once = 2"), lambda _: None)
+    assert any("ranges 2 of" in one and "chooses them itself" in one for one in ready.warnings)
 
 
 def test_a_real_person_without_a_tag_gets_a_warning(tmp_path: Path) -> None:

@@ -1,0 +1,14 @@
+"""The numbers by which ranging radios say that they have no range, whatever unit they have been converted from."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+_CODES_M: Final = tuple((2**bits - 1) * unit_m for bits in (15, 16, 23, 24, 31, 32) for unit_m in (1.0, 0.01, 0.001))
+"""The greatest value of each signed and unsigned field. A failed range of FiRa's UCI reads 65535 cm."""
+
+
+def is_failure_code(range_m: float) -> bool:
+    """Whether a range is such a number. The tolerance covers single precision, and a driver that has levelled it."""
+    return any(math.isclose(range_m, code_m, rel_tol=1e-5) for code_m in _CODES_M)

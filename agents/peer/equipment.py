@@ -1,0 +1,61 @@
+"""Which of its sensors a live peer opens, and where stand-ins take the place of its ranging kits.
+
+No real kit can range a simulated person. So with simulated persons only, each kit is played by a stand-in. That needs
+the true positions, which only a team on one machine shares, and persons who do not announce theirs. Otherwise the kits
+stay closed, and the built-in radio plays.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Final
+
+from msgspec import structs
+
+from agents.hardware.peer_sensors import PeerSensors, sensor_team
+from agents.mission import Mission
+from agents.peer.stand_in import StandIn
+from agents.simulated.ground_truth import GroundTruth
+from agents.simulated.kits.played_kit import PlayedKit
+from agents.uwb.kits import KITS, role_of
+
+PORTS: Final = "ports"
+"""The folder of a run that holds the ports of the stand-ins."""
+
+
+class Equipment:
+    """The sensors of a live peer, and the stand-ins behind them. Call :meth:`close` at the end.
+
+    Args:
+        mission: has the lines of all sensors.
+        name: of the peer.
+        truth: what the stand-ins measure.
+        folder: of the run.
+    """
+
+    def __init__(self, mission: Mission, name: str, truth: GroundTruth, folder: Path) -> None:
+        choices = dict(mission.sensors.get(name, {}))
+        is_simulated = all(person.simulated for person in mission.person_traits.values())
+        has_kits = any(one.driver in KITS for lines in mission.sensors.values() for one in lines.values())
+        self.plays_kits = has_kits and is_simulated and not mission.announces and not mission.meeting
+        """Whether stand-ins give the team its ranges, so that the built-in radio is off."""
+        self.played: list[PlayedKit] = []
+        """The components that feed this peer's stand-ins."""
+        self._stand_ins: list[StandIn] = []
+        for sensor in [sensor for sensor, one in choices.items() if one.driver in KITS and is_simulated]:
+            choice = choices.pop(sensor)
+            if self.plays_kits and choice.options.get("port"):
+                port = folder.absolute() / PORTS / f"{name}.{len(self.played)}"
+                port.parent.mkdir(exist_ok=True)
+                role = role_of(KITS[choice.driver], name, sensor_team(mission, sensor))
+                self.played.append(kit := truth.kit(mission, sensor, role))
+                self._stand_ins.append(StandIn(port, kit.boot, kit.ranges_m, kit.is_plugged, f"{mission.seed}/{name}"))
+                choices[sensor] = structs.replace(choice, options={"port": str(port)})
+        self.sensors = PeerSensors(mission, name, choices) if choices else None
+
+    def close(self) -> None:
+        """Release the devices, and end the stand-ins."""
+        if self.sensors is not None:
+            self.sensors.close()
+        for stand_in in self._stand_ins:
+            stand_in.close()

@@ -1,0 +1,99 @@
+"""Gives a stand-in the ranges that its kit would measure in the true world."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Mapping
+from random import Random
+from typing import Final
+
+from agents.mission import Mission
+from agents.records import LogLine
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Record, Woken
+from agents.simulated.kits.firmware import FIRMWARE, Firmware
+from agents.simulated.transponder import Transponder
+from agents.uwb.kit import Role
+from protocol.messages import Point
+
+JITTER_M: Final = 0.01
+"""Two reports differ by up to so much even while nothing moves."""
+
+
+class PlayedKit:
+    """One peer's kit, played by a stand-in. As a component of the peer, it draws the errors of the ranges.
+
+    The walls are not safe for two threads. So the stand-in's thread only adds those errors to the present distances.
+
+    Args:
+        mission: has the heights of the antennas, and when a cable is out.
+        sensor: the name of the kit's lines.
+        role: of this kit.
+        radio_of: returns the simulated radio of a person, which knows the true floor.
+        place_of: returns where a body truly is; None if that is unknown, or it is a person outside the building.
+        now_s: returns the mission time.
+    """
+
+    hears = frozenset[str]()
+
+    def __init__(
+        self,
+        mission: Mission,
+        sensor: str,
+        role: Role,
+        radio_of: Callable[[str], Transponder],
+        place_of: Callable[[str], Point | None],
+        now_s: Callable[[], float],
+    ) -> None:
+        self._lines = {peer: mission.sensors[peer][sensor] for peer in (*role.anchors, *role.tags)}
+        self._kit, self._place_of = self._lines[role.peer].driver, place_of
+        self._pairs = {
+            address: (far, role.peer) if role.is_tag else (role.peer, far)
+            for far, address in (role.anchors if role.is_tag else role.tags).items()
+        }
+        """The address of each far end → the radio and the person between which that range lies."""
+        self._radios = {person: radio_of(person) for _, person in self._pairs.values()}
+        self._errors_m: Mapping[str, float] = {}
+        """By the addresses that answer. Replaced whole, because the stand-in's thread reads it."""
+        self._rhythm, self._is_logged = Rhythm(1.0 / mission.ranging.rate_hz, 0.0), False
+        self._role, self._now_s, self._jitter = role, now_s, Random(f"{mission.seed}/{role.peer}/{sensor}")
+        self._unplugged_s = mission.ranging.simulated.unplugged_s.get(role.peer, (math.inf, math.inf))
+
+    @property
+    def next_s(self) -> float:
+        """When the errors are drawn next."""
+        return self._rhythm.next_s
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Find out which far ends answer, and with what error."""
+        if not isinstance(event, Woken) or not self._rhythm.due(now_s):
+            return ()
+        errors_m = {}
+        for address, (radio, person) in self._pairs.items():
+            anchor, position, answering = self._place_of(radio), self._place_of(person), self._radios[person]
+            if anchor and position and (read_m := answering.read_m(radio, anchor, position)) is not None:
+                errors_m[address] = read_m - answering.distance_m(anchor, position)
+        self._errors_m, was_logged, self._is_logged = errors_m, self._is_logged, True
+        text = f"a stand-in plays the {self._kit}, because the person is simulated"
+        return () if was_logged else (Record(LogLine(level="info", text=text)),)
+
+    def boot(self) -> Firmware:
+        """The kit's firmware, as it comes from the factory."""
+        return FIRMWARE[self._kit](self._role)
+
+    def is_plugged(self) -> bool:
+        """Whether the kit's cable is in."""
+        return not self._unplugged_s[0] <= self._now_s() < self._unplugged_s[1]
+
+    def ranges_m(self) -> dict[str, float]:
+        """Each address that answers → the distance in space, with its error and the scenario's offsets."""
+        ranges_m = {}
+        for address, error_m in self._errors_m.items():
+            radio, person = self._pairs[address]
+            if (anchor := self._place_of(radio)) and (position := self._place_of(person)):
+                low, high = self._lines[radio], self._lines[person]
+                rise_m = (high.height_m or 0.0) - (low.height_m or 0.0)
+                slant_m = math.hypot(self._radios[person].distance_m(anchor, position), rise_m)
+                jitter_m = self._jitter.uniform(-JITTER_M, JITTER_M)
+                ranges_m[address] = slant_m + error_m + jitter_m + low.offset_m + high.offset_m
+        return ranges_m

@@ -1,0 +1,152 @@
+"""What Sightline knows of a kind of kit: how to read it, what to tell it, and its limits."""
+
+from __future__ import annotations
+
+import re
+from abc import ABC, abstractmethod
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import ClassVar, Final, NamedTuple, TypeAlias
+
+from agents.hardware.failure_codes import is_failure_code
+
+LONGEST_LINE: Final = 16384
+"""Of a longer line, only so many bytes at its end are kept."""
+
+
+class KitRange(NamedTuple):
+    """A distance in space between two antennas, which are named by their addresses."""
+
+    to: str
+    range_m: float
+    by: str = ""
+    """The other end, if the kit names it. Otherwise that is the kit itself."""
+
+
+class NoRange(NamedTuple):
+    """The kit has tried to measure, and has failed."""
+
+    why: str
+
+
+class Reply(NamedTuple):
+    """The kit has answered a command."""
+
+    refusal: str = ""
+    """Its words if it has refused the command."""
+
+
+Said: TypeAlias = KitRange | NoRange | Reply
+
+
+class Step(NamedTuple):
+    """A command, and the time that the kit needs before the next one."""
+
+    command: bytes
+    pause_s: float = 0.2
+
+
+@dataclass(frozen=True)
+class Role:
+    """One kit's part among the kits of a team."""
+
+    peer: str
+    anchors: Mapping[str, str]
+    """The base station and the robots that have a kit → its address."""
+    tags: Mapping[str, str]
+    """The same for the persons."""
+
+    @property
+    def is_tag(self) -> bool:
+        """Whether a person wears this kit."""
+        return self.peer in self.tags
+
+    @property
+    def address(self) -> str:
+        """The kit's own address."""
+        return (self.tags if self.is_tag else self.anchors)[self.peer]
+
+
+class Kit(ABC):
+    """A kind of kit. An instance parses one stream of bytes, which may begin and break off anywhere."""
+
+    name: ClassVar[str]
+    baud: ClassVar[int] = 115200
+    greeting: ClassVar[bytes] = b""
+    """A command that the kit answers in every state; empty if it takes no commands."""
+    needs: ClassVar[str]
+    """What to do if the kit stays silent, as the end of a sentence."""
+    most_anchors: ClassVar[int] = 254
+    most_tags: ClassVar[int] = 64
+    anchors_at_once: ClassVar[int | None] = None
+    """A tag ranges so many anchors, which it chooses itself; None: it ranges all."""
+    has_fixed_address: ClassVar[bool] = False
+    ranges_at_anchors: ClassVar[bool] = True
+    relays_ranges: ClassVar[bool] = False
+    """Whether an anchor also reports the ranges of other anchors."""
+    repeats: ClassVar[bool] = False
+    """Whether the kit may repeat its last range while the other end is out of reach."""
+    delay_s: ClassVar[float] = 0.0
+    """How old a range may be when the kit reports it."""
+
+    @abstractmethod
+    def feed(self, data: bytes) -> list[Said]:
+        """What the next bytes complete. Noise and broken reports give nothing, and nothing is raised."""
+
+    @staticmethod
+    @abstractmethod
+    def address(given: str, index: int, *, is_tag: bool) -> str:
+        """A kit's address as :meth:`feed` spells it.
+
+        Args:
+            given: the scenario's ``address``; empty if it has none.
+            index: 0 for the base station, a robot's number, or a person's place in the crew from 0.
+            is_tag: whether a person wears the kit.
+
+        Raises:
+            ValueError: the kit can have no such address. The text says what to write.
+        """
+
+    @staticmethod
+    def set_up(role: Role, *, stands_alone: bool) -> Sequence[Step]:  # noqa: ARG004 - some kits take no commands
+        """The commands that store a role in the kit. One that ``stands_alone`` must later start without a computer."""
+        return ()
+
+    @staticmethod
+    def start(role: Role | None) -> Sequence[Step]:  # noqa: ARG004 - likewise
+        """The commands that make the kit report. They store nothing, so they may be repeated. None: it has its role."""
+        return ()
+
+
+class TextKit(Kit):
+    """A kit that writes lines of text."""
+
+    def __init__(self) -> None:
+        self._unfinished = b""
+
+    def feed(self, data: bytes) -> list[Said]:
+        """What the lines say that these bytes complete."""
+        *lines, rest = re.split(rb"[\r\n]", self._unfinished + data)
+        self._unfinished = rest[-LONGEST_LINE:]
+        return [said for line in lines if line for said in self.read(line[-LONGEST_LINE:].decode("ascii", "replace"))]
+
+    @abstractmethod
+    def read(self, line: str) -> Iterable[Said]:
+        """What one line says. Noise, or the start of a broken line, may stand before a report."""
+
+
+def measured(to: str, range_m: float, by: str = "") -> KitRange | NoRange:
+    """A range, unless its value is one by which radios say that they have none."""
+    is_range = range_m > 0.0 and not is_failure_code(range_m)
+    return KitRange(to, range_m, by) if is_range else NoRange(f"a range of {range_m:g} m")
+
+
+def number(given: str, default: int, most: int, example: str) -> int:
+    """An address that is a number from 0 to ``most``, in decimal or with 0x. Raises ValueError if it is none."""
+    if not given:
+        return default
+    if re.fullmatch(r"\d{1,10}|0[xX][0-9a-fA-F]{1,8}", given, re.ASCII):
+        value = int(given, 16 if "x" in given.lower() else 10)
+        if value <= most:
+            return value
+    raise ValueError(f"give a number from 0 to {most}, such as {example}")

@@ -1,0 +1,135 @@
+"""The kits as sensors of a peer (:mod:`agents.sensor`): they name both ends of each range."""
+
+from __future__ import annotations
+
+import math
+from time import monotonic
+from typing import Any, ClassVar, Final
+
+from agents.sensor import Sensor, SensorTeam, SlantRange
+from agents.uwb.kit import Kit, KitRange
+from agents.uwb.kits import KITS, role_of
+from agents.uwb.serial_kit import SerialKit
+
+FIRST_RANGE_S: Final = 4.0
+"""A kit that is set up and has given no range to its team within this time is reported."""
+
+OLDEST_S: Final = 5.0
+"""Ranges that have waited longer in the port are not passed on."""
+
+
+class KitSensor(Sensor):
+    """A peer's kit. Building it opens nothing.
+
+    Args:
+        name: of the peer.
+        team: says who else has such a kit.
+        port: the kit's serial device; empty if the kit stands alone, and its ranges are read at the other end.
+        baud: None: the usual rate of the kit.
+        set_up: whether the kit is given its role and address. Otherwise it keeps what it has.
+
+    Raises:
+        ValueError: an option does not fit, or the kit cannot serve this team. The sentence has a remedy.
+    """
+
+    kit: ClassVar[type[Kit]]
+
+    def __init_subclass__(cls, **options: Any) -> None:
+        """Let building be the check of the options."""
+        super().__init_subclass__(**options)
+        cls.check_options = staticmethod(cls)  # type: ignore[attr-defined]
+
+    def __init__(
+        self, name: str, *, team: SensorTeam, port: str = "", baud: int | None = None, set_up: bool = True
+    ) -> None:
+        kit = self.kit
+        self._role = role = role_of(kit, name, team)
+        if not (isinstance(port, str) and isinstance(set_up, bool)):
+            raise ValueError('port must be a text and set_up true or false; write port = "/dev/ttyACM0"')
+        if baud is not None and not (type(baud) is int and 1200 <= baud <= 4_000_000):
+            raise ValueError(f"baud is {baud!r:.20}; give a whole number such as {kit.baud}")
+        if not (kit.ranges_at_anchors or team.at_tag):
+            raise ValueError(f"a {kit.name} reports ranges only at the tag; add at_tag = true to [ranging]")
+        if not port and role.is_tag == team.at_tag:
+            raise ValueError('the team reads its ranges at this kit, which has no port; add port = "/dev/ttyACM0"')
+        self._port = port
+        self._serial = SerialKit(kit, port, role if set_up else None, baud) if port else None
+        self._owners = {address: peer for peer, address in (*role.anchors.items(), *role.tags.items())}
+        self._polled_s = math.inf
+        self._last_m: dict[str, float] = {}
+        self._awaits_s: float | None = math.inf if role.is_tag or kit.ranges_at_anchors else None
+        """Since when the first range is due; None: it has come, or the kit gives none."""
+        self._stranger = self._misnamed = ""
+
+    def ranges(self) -> list[SlantRange]:
+        """The newest range to each member of the team. It counts as old as it can be: from the last call."""
+        if self._serial is None:
+            return []
+        now_s = monotonic()
+        age_s, self._polled_s = max(now_s - self._polled_s, 0.0) + self.kit.delay_s, now_s
+        newest = {to: one.range_m for one in self._serial.poll(now_s) if (to := self._far_end(one))}
+        if self._awaits_s is not None:
+            is_ready = self._serial.conversation is not None and self._serial.conversation.is_set_up
+            self._awaits_s = None if newest else min(self._awaits_s, now_s) if is_ready else math.inf
+        return [SlantRange(to, range_m, age_s=age_s) for to, range_m in newest.items() if age_s <= OLDEST_S]
+
+    def trouble(self) -> str:
+        """What is wrong with the port, the kit or its addresses; empty if nothing is."""
+        if self._serial is None:
+            return ""
+        kit, conversation = f"the kit on {self._port}", self._serial.conversation
+        if (trouble := self._serial.trouble(monotonic())) or conversation is None:
+            return trouble
+        if self._misnamed:
+            return f'{kit} is {self._misnamed}, not {self._role.address}; give its line address = "{self._misnamed}"'
+        if self._awaits_s is None or monotonic() < self._awaits_s + FIRST_RANGE_S:
+            return ""
+        if self._stranger:
+            return f"{kit} ranges only {self._stranger}, which is nobody's address; give it in the line of its carrier"
+        why = conversation.failure and f" ({conversation.failure})"
+        return f"{kit} has measured no range yet{why}; check that the other end is on, set up, and within reach"
+
+    def close(self) -> None:
+        """Release the port."""
+        if self._serial is not None:
+            self._serial.close()
+
+    def _far_end(self, measured: KitRange) -> str:
+        """The member of the team to whom this kit has measured a new range; empty if it is no such range."""
+        own = self._role.address
+        near, far = measured.by or own, measured.to
+        if self.kit.relays_ranges and not self._role.is_tag:
+            near, far = far, near
+        if not self.kit.relays_ranges:
+            self._misnamed = "" if near == own else near
+        if near != own:
+            return ""
+        if far not in self._owners:
+            self._stranger = far
+            return ""
+        before_m, self._last_m[far] = self._last_m.get(far, measured.range_m), measured.range_m
+        return "" if self.kit.repeats and before_m == measured.range_m else self._owners[far]
+
+
+class Dwm3001Sensor(KitSensor):
+    """Qorvo's DWM3001CDK."""
+
+    kit = KITS["dwm3001"]
+
+
+class Dwm1001Sensor(KitSensor):
+    """Qorvo's DWM1001."""
+
+    kit = KITS["dwm1001"]
+
+
+class LinkTrackSensor(KitSensor):
+    """Nooploop's LinkTrack."""
+
+    kit = KITS["linktrack"]
+
+
+class MaUwbSensor(KitSensor):
+    """Makerfabs' MaUWB."""
+
+    kit = KITS["mauwb"]

@@ -1,0 +1,61 @@
+"""A kit's offset, from its ranges at a known distance."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+from statistics import median, quantiles
+from typing import Final
+
+from agents.uwb.kit import KitRange
+
+FEWEST: Final = 20
+"""Fewer ranges give no offset."""
+
+STEADY_M: Final = 0.2
+"""Nine in ten ranges between antennas that stand in sight of each other lie this near their median, or nearer."""
+
+GREATEST_M: Final = 2.0
+"""A greater offset is a mistake, and not a wrong antenna delay."""
+
+
+@dataclass(frozen=True)
+class Offset:
+    """By how much the ranges between two antennas read too long."""
+
+    to: str
+    by: str
+    """The two ends, as in a :class:`~agents.uwb.kit.KitRange`."""
+    ranges: int
+    offset_m: float
+    """The median range less the distance."""
+    scatter_m: float
+    """Nine in ten ranges lie within this of their median."""
+    doubt: str
+    """Why the offset must not be used, with a remedy; empty if it may."""
+
+
+def offsets(ranges: Iterable[KitRange], distance_m: float) -> list[Offset]:
+    """The offset of each pair of antennas, as if it stood ``distance_m`` apart. The smallest comes first."""
+    by_pair: defaultdict[tuple[str, str], list[float]] = defaultdict(list)
+    for one in ranges:
+        by_pair[one.to, one.by].append(one.range_m)
+    found = []
+    for (to, by), ranges_m in by_pair.items():
+        middle_m = median(ranges_m)
+        apart_m = [abs(range_m - middle_m) for range_m in ranges_m]
+        scatter_m = quantiles(apart_m, n=10, method="inclusive")[-1] if apart_m[1:] else 0.0
+        doubt = _doubt(len(ranges_m), middle_m - distance_m, scatter_m)
+        found.append(Offset(to, by, len(ranges_m), round(middle_m - distance_m, 3), round(scatter_m, 3), doubt))
+    return sorted(found, key=lambda one: abs(one.offset_m))
+
+
+def _doubt(count: int, offset_m: float, scatter_m: float) -> str:
+    if count < FEWEST:
+        return f"an offset needs {FEWEST} ranges; measure for longer, with nothing between the antennas"
+    if scatter_m > STEADY_M:
+        return "the ranges scatter too much; let both antennas stand still, away from bodies and metal"
+    if abs(offset_m) > GREATEST_M:
+        return "that is too much for an offset; check that these two antennas stand at that distance, in metres"
+    return ""

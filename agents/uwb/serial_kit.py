@@ -1,0 +1,92 @@
+"""A kit on a serial port. It never waits, and opens the port again after the cable was out."""
+
+from __future__ import annotations
+
+import errno
+import math
+import termios
+from typing import Final
+
+import serial
+
+from agents.uwb.conversation import Conversation
+from agents.uwb.kit import Kit, KitRange, Role
+
+OPENS_EVERY_S: Final = 0.5
+
+MOST_READS: Final = 32
+"""Of one poll, 4 kB each. A port that never runs dry must not keep its caller."""
+
+_TAKEN: Final = "is in use by another program; end that program, or name another port"
+_FAULTS: Final = {
+    errno.ENOENT: "does not exist; plug the kit in, or name its port as `ls /dev/serial/by-id/*` shows it",
+    errno.EACCES: "may not be opened by this user; run `sudo usermod -aG dialout $USER`, and log in again",
+    errno.EBUSY: _TAKEN,
+    errno.EAGAIN: _TAKEN,
+}
+
+
+class SerialKit:
+    """Reads a kit, and sends it its commands. Call :meth:`poll` at least five times a second.
+
+    Args:
+        kit: its kind.
+        port: the path of its serial device.
+        role: that it is to have; None: it keeps its own.
+        baud: None: the usual rate of its kind.
+        stands_alone: whether it must later take up its role without a computer.
+    """
+
+    def __init__(
+        self, kit: type[Kit], port: str, role: Role | None, baud: int | None = None, *, stands_alone: bool = False
+    ) -> None:
+        self._kit, self._port, self._role = kit, port, role
+        self._baud, self._stands_alone = baud or kit.baud, stands_alone
+        self._serial: serial.Serial | None = None
+        self.conversation: Conversation | None = None
+        """None while the port is not open."""
+        self._tried_s, self._fault = -math.inf, ""
+
+    def poll(self, now_s: float) -> list[KitRange]:
+        """The ranges that have come since the last call, oldest first. ``now_s`` is by any steady clock."""
+        if self._serial is None and now_s >= self._tried_s + OPENS_EVERY_S:
+            self._open(now_s)
+        if self._serial is None or self.conversation is None:
+            return []
+        ranges: list[KitRange] = []
+        try:
+            for _ in range(MOST_READS):
+                if not (data := self._serial.read(4096)):
+                    break
+                ranges += self.conversation.hear(data, now_s)
+            if command := self.conversation.command(now_s):
+                self._serial.write(command)
+        except serial.SerialTimeoutException:
+            pass  # the kit takes no commands now, and its silence will be reported
+        except (OSError, termios.error):
+            self.close()
+            self._fault = "is gone; check the kit's cable"
+        return ranges
+
+    def trouble(self, now_s: float) -> str:
+        """What is wrong with the port or the kit, and after a semicolon what to do; empty if nothing is."""
+        if self.conversation is None:
+            return self._fault and f"{self._port} {self._fault}"
+        trouble = self.conversation.trouble(now_s)
+        return trouble and f"the kit on {self._port} {trouble}"
+
+    def close(self) -> None:
+        """Release the port. The kit goes on ranging."""
+        if self._serial is not None:
+            self._serial.close()
+        self._serial = self.conversation = None
+
+    def _open(self, now_s: float) -> None:
+        self._tried_s = now_s
+        try:  # pyserial discards what has come before, whose age nobody knows
+            self._serial = serial.Serial(self._port, self._baud, timeout=0, write_timeout=0.05, exclusive=True)
+        except (OSError, ValueError, termios.error) as problem:
+            unfit = f"is not a serial port for {self._baud} baud; name the kit's port, such as /dev/ttyACM0"
+            self._fault = _FAULTS.get(getattr(problem, "errno", None) or 0, unfit)
+        else:
+            self.conversation = Conversation(self._kit(), self._role, now_s, stands_alone=self._stands_alone)

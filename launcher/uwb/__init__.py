@@ -1,0 +1,1 @@
+"""How does a user try one ranging kit, without a mission?"""

@@ -1,0 +1,209 @@
+"""Parsers, commands and the serial shell, against the kits' stand-ins."""
+
+from __future__ import annotations
+
+import itertools
+import json
+import os
+import time
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from pathlib import Path
+from random import Random
+from typing import Any
+
+import pytest
+from typer.testing import CliRunner
+
+from agents.hardware.sensor_loading import load_sensor
+from agents.peer.stand_in import StandIn
+from agents.plug_ins import SensorChoice
+from agents.sensor import SensorTeam
+from agents.simulated.kits.firmware import FIRMWARE, Firmware
+from agents.uwb import kit_sensors
+from agents.uwb.conversation import Conversation
+from agents.uwb.kit import KitRange, Role
+from agents.uwb.kits import KITS, role_of
+from launcher.cli import app
+
+RADIOS = ("base", "robot1", "robot2")
+TEAM = SensorTeam(radios=RADIOS, persons=("agent",), carriers=(*RADIOS, "agent"), at_tag=True)
+ENDS = [(kit, peer) for kit in KITS for peer in ("agent", "robot1") if peer == "agent" or KITS[kit].ranges_at_anchors]
+
+
+def team_of(kit: str) -> SensorTeam:
+    return replace(TEAM, addresses={"base": "0ca8", "robot1": "DW1151", "robot2": "111C"}) if kit == "dwm1001" else TEAM
+
+
+def role(kit: str, peer: str = "agent") -> Role:
+    return role_of(KITS[kit], peer, team_of(kit))
+
+
+def running(kit: str) -> Firmware:
+    """A tag that has been set up."""
+    firmware, kind = FIRMWARE[kit](role(kit)), KITS[kit]
+    firmware.receive(kind.greeting)
+    for step in (*kind.set_up(role(kit), stands_alone=True), *kind.start(role(kit))):
+        assert b"err" not in firmware.receive(step.command).lower()
+    return firmware
+
+
+def report(kit: str, *ranges_m: float) -> bytes:
+    return running(kit).report(dict(zip(role(kit).anchors.values(), ranges_m, strict=False)))
+
+
+def parsed(kit: str, *pieces: bytes) -> list[tuple[str, float]]:
+    parser = KITS[kit]()
+    return [said[:2] for piece in pieces for said in parser.feed(piece) if isinstance(said, KitRange)]
+
+
+@pytest.mark.parametrize("kit", KITS)
+def test_a_report_that_breaks_off_anywhere_gives_no_wrong_range_and_spares_the_next(kit: str) -> None:
+    broken, whole = report(kit, 12.34, 23.45, 34.56), report(kit, 1.11, 2.22, 3.33)
+    possible, wanted = parsed(kit, broken), parsed(kit, whole)
+    assert wanted == [*zip(role(kit).anchors.values(), (1.11, 2.22, 3.33), strict=True)]
+    assert parsed(kit, *(bytes([byte]) for byte in whole)) == wanted
+    for cut, end in itertools.product(range(len(broken)), (b"", b"\r\n")):
+        for piece in (broken[:cut], broken[cut:]):
+            ranges = parsed(kit, piece + end, whole)
+            assert ranges[-3:] == wanted
+            assert set(ranges[:-3]) <= set(possible)
+
+
+@pytest.mark.parametrize("kit", KITS)
+def test_noise_other_kits_and_failure_codes_give_no_range(kit: str) -> None:
+    noise = Random(kit).randbytes(100_000) + b"".join(report(other, 4.0) for other in KITS if other != kit)
+    assert [range_m for _, range_m in parsed(kit, noise, report(kit, 0.0, 655.35, 5.0))] == [5.0]
+    assert not parsed(kit, report(kit, -0.01), report(kit))
+
+
+def test_a_mauwb_slot_counts_only_with_its_bit_of_the_mask() -> None:
+    line = b"AT+RANGE=tid:2,mask:05,seq:1,range:(110,220,330,0,0,0,0,0),ancid:(9,4,12,-1,-1,-1,-1,-1)\r\n"
+    assert KITS["mauwb"]().feed(line) == [("A9", 1.1, "T2"), ("A12", 3.3, "T2")]
+
+
+@pytest.mark.parametrize(("kit", "peer"), ENDS)
+def test_a_kit_from_the_factory_is_set_up_and_ranges_again_after_a_gap(kit: str, peer: str) -> None:
+    own = role(kit, peer)
+    far = next(iter((own.anchors if own.is_tag else own.tags).values()))
+    firmware, talk, ranged_s, sent = FIRMWARE[kit](own), Conversation(KITS[kit](), own, 0.0), [], b""
+    for now_s in (tick / 10 for tick in range(400)):
+        firmware.round += round(0.1 / firmware.period_s)
+        sent += (command := talk.command(now_s))
+        data = firmware.receive(command) + firmware.report({} if 10.0 <= now_s < 23.0 else {far: 3.0})
+        ranged_s += [now_s for _ in talk.hear(data, now_s)]
+        assert not talk.trouble(now_s)
+    assert ranged_s[0] < 4.0
+    assert len([time_s for time_s in ranged_s if time_s >= 28.0]) == 120
+    assert sent.count(b"SAVE") + sent.count(b"nmt") <= 1, "the kit's flash is written once"
+
+
+@pytest.mark.parametrize(
+    ("data", "sentence"),
+    [(b"", "says nothing"), (b"\x62\x00\x00\x38", "not those of a dwm3001"), (b"error incompatible mode\n", "refuses")],
+)
+def test_a_silent_foreign_or_refusing_kit_is_named_with_a_remedy(data: bytes, sentence: str) -> None:
+    talk = Conversation(KITS["dwm3001"](), role("dwm3001"), 0.0)
+    talk.hear(data, 5.0)
+    assert sentence in talk.trouble(5.0).partition("; ")[0]
+    assert "CLI firmware" in talk.trouble(5.0)
+
+
+def sensor(kit: str, peer: str, team: SensorTeam, **options: Any) -> Any:
+    return load_sensor(SensorChoice(driver=kit))(peer, team=team, **options)
+
+
+@pytest.fixture
+def hurried(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Kits and sensors live ten times as fast."""
+    monkeypatch.setattr(kit_sensors, "monotonic", lambda: 10.0 * time.monotonic())
+    for firmware in FIRMWARE.values():
+        monkeypatch.setattr(firmware, "period_s", firmware.period_s / 10.0)
+
+
+def eventually(look: Callable[[], Any]) -> Any:
+    """The first true answer. The suite's time limit ends a test that gets none."""
+    while not (answer := look()):
+        time.sleep(0.005)
+    return answer
+
+
+@pytest.mark.usefixtures("hurried")
+@pytest.mark.parametrize(("kit", "peer"), ENDS)
+def test_a_sensor_names_the_far_end_and_survives_a_pulled_cable(kit: str, peer: str, tmp_path: Path) -> None:
+    own, plugged, chance = role(kit, peer), [True], Random(0)
+    far, address = [*(own.anchors if own.is_tag else own.tags).items()][-1]
+    stand_in = StandIn(
+        tmp_path / "kit", lambda: FIRMWARE[kit](own), lambda: {address: chance.uniform(3, 3.1)}, lambda: plugged[0]
+    )
+    opened = sensor(kit, peer, team_of(kit), port=str(tmp_path / "kit"))
+    try:
+        for _ in range(2):
+            plugged[0] = True
+            (slant,) = eventually(opened.ranges)
+            assert (slant.to, slant.range_m) == (far, pytest.approx(3.05, abs=0.051))
+            plugged[0] = False
+            eventually(lambda: not opened.ranges() and "plug the kit in" in opened.trouble())
+    finally:
+        opened.close()
+        stand_in.close()
+
+
+@pytest.fixture
+def terminal() -> Iterator[tuple[int, str]]:
+    """The kit's end of a pseudo-terminal, and the port at its other end."""
+    ends = os.openpty()
+    yield ends[0], os.ttyname(ends[1])
+    for end in ends:
+        os.close(end)
+
+
+def test_a_linktrack_counts_no_repeated_range_and_says_its_true_address(terminal: tuple[int, str]) -> None:
+    opened, second = (sensor("linktrack", "agent", TEAM, port=terminal[1]) for _ in range(2))
+    assert opened.ranges() == second.ranges() == []
+    assert "in use by another program" in second.trouble()
+    os.write(terminal[0], report("linktrack", 2.0, 7.0) + report("linktrack", 2.0, 7.01))
+    assert [(one.to, one.range_m) for one in eventually(opened.ranges)] == [("robot1", 7.01)]
+    os.write(terminal[0], FIRMWARE["linktrack"](role("linktrack", "robot2")).report({"N0": 4.0}))
+    assert "is N2, not N100" in eventually(lambda: not opened.ranges() and opened.trouble())
+    opened.close()
+
+
+@pytest.mark.parametrize(
+    ("kit", "changes", "options", "sentence"),
+    [
+        ("dwm1001", {"at_tag": False}, {}, "only at the tag; add at_tag = true"),
+        ("dwm1001", {"addresses": {}}, {}, "the line of base lacks an address; give the four characters"),
+        ("dwm3001", {"addresses": {"base": "2"}}, {}, "base and robot1 both have the address 2"),
+        ("dwm3001", {"persons": ("agent", "ben"), "carriers": (*TEAM.carriers, "ben")}, {}, "serves at most 1"),
+        ("mauwb", {"addresses": {"agent": "64"}}, {}, "agent cannot have the address '64'"),
+        ("mauwb", {}, {"port": ""}, "has no port"),
+        ("linktrack", {}, {"baud": "fast"}, "such as 921600"),
+    ],
+)
+def test_a_kit_that_cannot_serve_its_team_is_refused(kit: str, changes: Any, options: Any, sentence: str) -> None:
+    with pytest.raises(ValueError, match=sentence):
+        sensor(kit, "agent", replace(team_of(kit), **changes), **{"port": "unopened"} | options)
+
+
+@pytest.mark.parametrize(("kit", "encoding"), [*((kit, "latin-1") for kit in KITS), ("dwm1001", "utf-16")])
+def test_the_command_prints_a_line_for_each_range_of_a_file(kit: str, encoding: str, tmp_path: Path) -> None:
+    file = tmp_path / "capture"
+    file.write_bytes(report(kit, 1.5, 2.25).decode("latin-1").removesuffix("\r\n").encode(encoding))
+    plain, for_programs = (CliRunner().invoke(app, ["uwb", kit, str(file), *more]) for more in ([], ["--json"]))
+    assert [line.split()[:2] for line in plain.stdout.splitlines()] == [["1.500", "m"], ["2.250", "m"]]
+    assert [json.loads(line)["range_m"] for line in for_programs.stdout.splitlines()] == [1.5, 2.25]
+
+
+@pytest.mark.parametrize(
+    ("count", "scatter_m", "sentence"),
+    [(50, 0.03, "Add offset_m = 0.40 "), (5, 0.03, "needs 20 ranges"), (50, 0.8, "scatter too much")],
+)
+def test_an_offset_is_given_only_for_enough_steady_ranges(
+    count: int, scatter_m: float, sentence: str, tmp_path: Path
+) -> None:
+    ranges_m = [9.0, *(3.4 + scatter_m * (index % 3 - 1) for index in range(count))]
+    (tmp_path / "capture").write_bytes(b"".join(report("mauwb", range_m) for range_m in ranges_m))
+    result = CliRunner().invoke(app, ["uwb", "mauwb", str(tmp_path / "capture"), "--distance", "3"])
+    assert sentence in result.stdout
+    assert (result.exit_code == 0) == ("offset_m" in result.stdout) == sentence.startswith("Add")

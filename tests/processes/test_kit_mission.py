@@ -1,0 +1,19 @@
+"""The packaged scenario ``kit`` with real processes: all ranges come through serial ports, from stand-ins."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.figures.live_runs import SIGHTLINE, started
+from tests.figures.trees import environment_of
+from tests.places import ROOT
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_a_team_locates_the_person_by_its_kits_and_reports_a_pulled_cable(tmp_path):
+    with started([*SIGHTLINE, "run", "kit", "--duration", "28"], tmp_path, environment_of(ROOT)) as run:
+        metrics = run.metrics()
+    assert metrics["estimate"]["ranges"] > 0
+    assert any("sensor dwm3001 of robot1" in one and "cable" in one for one in metrics["driver_troubles"])
+    assert not metrics["agent_contacts"]
