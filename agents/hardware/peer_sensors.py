@@ -29,11 +29,14 @@ from protocol.messages import Point
 LOOKS_EVERY_S: Final = 0.05
 """The least time between two looks at the sensors."""
 
-WAITS_S: Final = 0.01
+WAITS_S: Final = 0.03
 """A peer waits so long for a ranging radio. What comes later counts at its next look."""
 
 STALE_S: Final = 0.3
 """An older range is not used. The team's estimate allows for this age."""
+
+LATE_IN_A_ROW: Final = 3
+"""So many looks with only stale ranges are reported."""
 
 FRESH_S: Final = 1.0
 """Older signals, neighbours and pressures are dropped."""
@@ -96,6 +99,7 @@ class PeerSensors:
         self._speed_m_s = 0.0 if self._is_tag else briefing.team.speed_of(name)
         self._bound_m = briefing.team.traits_of(name).range_bound_m
         self._latest: dict[str, Readings] = {}
+        self._late: dict[str, int] = {}
         self._looked_s = -LOOKS_EVERY_S
         self._by_driver_s: dict[str, float] = {}
         """When the body's driver has last ranged each peer. Both together would exceed the team's rate."""
@@ -140,9 +144,19 @@ class PeerSensors:
             is_ranging = self._lines[self._name][name].height_m is not None
             if (readings := sensor.take(WAITS_S if is_ranging else 0.0)) is not None:
                 self._latest[name] = readings
-                silence = self._take_pressure(name)
+                silence = self._take_pressure(name) or self._lateness(name)
                 self._troubles[name].judge("sensor", readings.trouble or silence, now_s)
                 yield name
+
+    def _lateness(self, sensor: str) -> str:
+        """Say what is wrong if a sensor's ranges have been too old in many looks in a row."""
+        readings = self._latest[sensor]
+        if not readings.ranges:
+            return ""
+        is_late = min(one.age_s for one in readings.ranges) + monotonic() - readings.at_s > STALE_S
+        self._late[sensor] = is_late * (self._late.get(sensor, 0) + 1)
+        late = f"its ranges arrive more than {STALE_S:g} s late, and are ignored; lower the load of this host"
+        return late if self._late[sensor] >= LATE_IN_A_ROW else ""
 
     def _take_pressure(self, sensor: str) -> str:
         """Keep a sensor's pressure. Say what is wrong if it has stopped giving any."""

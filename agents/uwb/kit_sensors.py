@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
+import contextlib
 import math
+import threading
 from time import monotonic
 from typing import Any, ClassVar, Final
 
 from agents.sensor import Sensor, SensorTeam, SlantRange
 from agents.uwb.kit import Kit, KitRange
 from agents.uwb.kits import KITS, role_of
-from agents.uwb.serial_kit import SerialKit
+from agents.uwb.serial_kit import POLLS_EVERY_S, SerialKit
 
 FIRST_RANGE_S: Final = 4.0
 """A kit that is set up and has given no range to its team within this time is reported."""
 
 OLDEST_S: Final = 5.0
-"""Ranges that have waited longer in the port are not passed on."""
+"""Older ranges are not passed on."""
 
 
 class KitSensor(Sensor):
@@ -55,30 +57,53 @@ class KitSensor(Sensor):
         self._port = port
         self._serial = SerialKit(kit, port, role if set_up else None, baud) if port else None
         self._owners = {address: peer for peer, address in (*role.anchors.items(), *role.tags.items())}
-        self._polled_s = math.inf
+        self._reader: threading.Thread | None = None
+        """Reads the port far more often than the peer looks, so that the age of each range is known closely."""
+        self._lock, self._ends = threading.Lock(), threading.Event()
+        self._newest: dict[str, tuple[float, float]] = {}
+        """Far end → the range that nobody has taken, and its time."""
         self._last_m: dict[str, float] = {}
         self._awaits_s: float | None = math.inf if role.is_tag or kit.ranges_at_anchors else None
         """Since when the first range is due; None: it has come, or the kit gives none."""
         self._stranger = self._misnamed = ""
 
     def ranges(self) -> list[SlantRange]:
-        """The newest range to each member of the team. It counts as old as it can be: from the last call."""
-        if self._serial is None:
-            return []
-        now_s = monotonic()
-        age_s, self._polled_s = max(now_s - self._polled_s, 0.0) + self.kit.delay_s, now_s
-        newest = {to: one.range_m for one in self._serial.poll(now_s) if (to := self._far_end(one))}
-        if self._awaits_s is not None:
-            is_ready = self._serial.conversation is not None and self._serial.conversation.is_set_up
-            self._awaits_s = None if newest else min(self._awaits_s, now_s) if is_ready else math.inf
-        return [SlantRange(to, range_m, age_s=age_s) for to, range_m in newest.items() if age_s <= OLDEST_S]
+        """The newest range to each member of the team, if it has come since the last call."""
+        if self._serial is not None and self._reader is None:
+            self._reader = threading.Thread(target=self._read, args=(self._serial,), name=self._port, daemon=True)
+            self._reader.start()
+        with self._lock:
+            newest, self._newest, now_s = self._newest, {}, monotonic()
+        ranges = (SlantRange(to, range_m, age_s=now_s - at_s) for to, (range_m, at_s) in newest.items())
+        return [one for one in ranges if one.age_s <= OLDEST_S]
 
     def trouble(self) -> str:
         """What is wrong with the port, the kit or its addresses; empty if nothing is."""
-        if self._serial is None:
-            return ""
-        kit, conversation = f"the kit on {self._port}", self._serial.conversation
-        if (trouble := self._serial.trouble(monotonic())) or conversation is None:
+        with self._lock:
+            return "" if self._serial is None else self._trouble_of(self._serial)
+
+    def close(self) -> None:
+        """Release the port."""
+        self._ends.set()
+        if self._reader is not None:
+            self._reader.join()
+
+    def _read(self, port: SerialKit) -> None:
+        """Read the port until the end. A range counts as old as it can be: from the poll before."""
+        polled_s = monotonic()
+        with contextlib.closing(port):
+            while not self._ends.wait(POLLS_EVERY_S):
+                with self._lock:
+                    at_s, polled_s = polled_s - self.kit.delay_s, monotonic()
+                    new = {to: (one.range_m, at_s) for one in port.poll(polled_s) if (to := self._far_end(one))}
+                    self._newest |= new
+                    if self._awaits_s is not None:
+                        is_ready = port.conversation is not None and port.conversation.is_set_up
+                        self._awaits_s = None if new else min(self._awaits_s, polled_s) if is_ready else math.inf
+
+    def _trouble_of(self, port: SerialKit) -> str:
+        kit, conversation = f"the kit on {self._port}", port.conversation
+        if (trouble := port.trouble(monotonic())) or conversation is None:
             return trouble
         if self._misnamed:
             return f'{kit} is {self._misnamed}, not {self._role.address}; give its line address = "{self._misnamed}"'
@@ -88,11 +113,6 @@ class KitSensor(Sensor):
             return f"{kit} ranges only {self._stranger}, which is nobody's address; give it in the line of its carrier"
         why = conversation.failure and f" ({conversation.failure})"
         return f"{kit} has measured no range yet{why}; check that the other end is on, set up, and within reach"
-
-    def close(self) -> None:
-        """Release the port."""
-        if self._serial is not None:
-            self._serial.close()
 
     def _far_end(self, measured: KitRange) -> str:
         """The member of the team to whom this kit has measured a new range; empty if it is no such range."""

@@ -12,6 +12,8 @@ import serial
 from agents.uwb.conversation import Conversation
 from agents.uwb.kit import Kit, KitRange, Role
 
+POLLS_EVERY_S: Final = 0.025
+
 OPENS_EVERY_S: Final = 0.5
 
 MOST_READS: Final = 32
@@ -27,7 +29,7 @@ _FAULTS: Final = {
 
 
 class SerialKit:
-    """Reads a kit, and sends it its commands. Call :meth:`poll` at least five times a second.
+    """Reads a kit, and sends it its commands. Call :meth:`poll` every :data:`POLLS_EVERY_S`.
 
     Args:
         kit: its kind.

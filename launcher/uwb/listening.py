@@ -13,10 +13,8 @@ from typing import Final
 from agents.uwb.conversation import SILENT_S
 from agents.uwb.kit import Kit, KitRange, NoRange, Role, Said, TextKit
 from agents.uwb.kits import KITS
-from agents.uwb.serial_kit import SerialKit
+from agents.uwb.serial_kit import POLLS_EVERY_S, SerialKit
 from launcher.scenario_file.scenario import ScenarioFault
-
-POLLS_EVERY_S: Final = 0.02
 
 CHUNK: Final = 65536
 """A file is read in pieces of at most so many bytes."""

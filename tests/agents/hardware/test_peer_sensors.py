@@ -142,6 +142,11 @@ def test_ranges_count_once_and_only_from_a_known_place(answers: dict[str, Any]) 
     assert not opened("agent", SCENARIO + "device = true").add_to(HERE, (), 0.0).ranges
 
 
+def test_ranges_that_keep_coming_too_late_are_reported(answers: dict[str, Any]) -> None:
+    answers["ranges"], sensors = [SlantRange("agent", 4.0, age_s=0.5)], opened("robot1")
+    assert ["0.3 s late" in said(sensors.add_to(HERE, (), now_s)) for now_s in (0.0, 0.1, 0.2)] == [False, False, True]
+
+
 def test_signals_neighbours_and_pressure_arrive_by_name_or_address(answers: dict[str, Any]) -> None:
     answers |= {"signals": {"aa:01": -60, "robot2": 0, "bb:02": -50}, "neighbours": ["AA:01"], "pressure": 101_000}
     sensors = opened("robot1")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 import json
+import math
 import os
 import time
 from collections.abc import Callable, Iterator
@@ -117,6 +118,8 @@ def sensor(kit: str, peer: str, team: SensorTeam, **options: Any) -> Any:
 def hurried(monkeypatch: pytest.MonkeyPatch) -> None:
     """Kits and sensors live ten times as fast."""
     monkeypatch.setattr(kit_sensors, "monotonic", lambda: 10.0 * time.monotonic())
+    monkeypatch.setattr(kit_sensors, "OLDEST_S", math.inf)
+    monkeypatch.setattr(kit_sensors, "POLLS_EVERY_S", 0.003)
     for firmware in FIRMWARE.values():
         monkeypatch.setattr(firmware, "period_s", firmware.period_s / 10.0)
 
@@ -158,14 +161,17 @@ def terminal() -> Iterator[tuple[int, str]]:
         os.close(end)
 
 
+@pytest.mark.usefixtures("hurried")
 def test_a_linktrack_counts_no_repeated_range_and_says_its_true_address(terminal: tuple[int, str]) -> None:
     opened, second = (sensor("linktrack", "agent", TEAM, port=terminal[1]) for _ in range(2))
-    assert opened.ranges() == second.ranges() == []
-    assert "in use by another program" in second.trouble()
+    eventually(lambda: not opened.ranges() and "says nothing" in opened.trouble())
+    eventually(lambda: not second.ranges() and "in use by another program" in second.trouble())
+    second.close()
     os.write(terminal[0], report("linktrack", 2.0, 7.0) + report("linktrack", 2.0, 7.01))
     assert [(one.to, one.range_m) for one in eventually(opened.ranges)] == [("robot1", 7.01)]
     os.write(terminal[0], FIRMWARE["linktrack"](role("linktrack", "robot2")).report({"N0": 4.0}))
-    assert "is N2, not N100" in eventually(lambda: not opened.ranges() and opened.trouble())
+    eventually(lambda: "is N2, not N100" in opened.trouble())
+    assert not opened.ranges()
     opened.close()
 
 
