@@ -107,6 +107,8 @@ class Person:
     enters_s: float = 0.0
     leaves_s: float | None = None
     """Mission times at which the person comes in, and sets off to leave."""
+    tag_height_m: float | None = None
+    """Of the tag that the built-in radio ranges, while the person stands. None: that radio measures along the floor."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -221,6 +223,8 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Whether the tags measure the ranges, and the persons' peers pass them on (:mod:`agents.sensing.tag_side`)."""
     radios_at_once: int | None = None
     """How many radios such a tag ranges at a time; None: all."""
+    rise_m: float = 0.0
+    """The greatest difference between the heights of a radio and of a tag above their floors, in any posture."""
 
     @property
     def longer_m(self) -> float:

@@ -20,7 +20,7 @@ from agents.hardware.simulated_scanner import SimulatedScanner
 from agents.hardware.wheel_limits import WheelLimits as WheelLimits
 from agents.records import LogLine, Mishap
 from planning.environment import Environment
-from protocol.messages import Point
+from protocol.messages import Point, Slant
 
 CLEARANCE_M: Final = 1e-3
 """Bodies may come nearer to walls than their paths do by this, so that rounding never stops them."""
@@ -49,6 +49,9 @@ class Ranged:
     The driver of a person's tag names the peer whose radio it has ranged, and its anchor does not matter."""
     age_s: float = 0.0
     """Time since the measurement, if a :class:`Driver` knows it. Its peer adds the person's walk to the bound."""
+    slant: Slant | None = None
+    """The distance in space from which :func:`agents.slant.horizontal` has made the range. It tells whether
+    the person may be lying."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -119,6 +119,7 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     talks: bool = False
+    tag_height_m: float | None = None
     priority: int = 0
     """If the robots are too few, the team keeps the persons with the higher numbers; among equals, the earlier ones."""
     enters_s: float = 0.0
@@ -321,6 +322,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     says: tuple[Remark, ...] = ()
     talks: bool = False
     """Whether the simulated person sends voice to the base station all the time; only in a simulation."""
+    tag_height_m: float | None = None
+    """As :attr:`agents.briefing.Person.tag_height_m`."""
     anchor: GeographicAnchor | None = None
     channels: dict[str, ChannelKind] = {}
     """The channels for users' data besides the built-in ones (:mod:`protocol.carrying.channels`)."""
@@ -502,7 +505,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
                 behaviour=self.behaviour, radius_m=self.agent_radius_m, speed_m_s=self.agent_speed_m_s,
                 announces=self.announces, simulated=self.agent_simulated, device=self.agent_device, heeds=self.heeds,
                 barometer=self.barometer,
-                manners=self.manners, says=self.says, talks=self.talks,
+                manners=self.manners, says=self.says, talks=self.talks, tag_height_m=self.tag_height_m,
             )
             for person in self.persons
         }  # fmt: skip
@@ -599,6 +602,7 @@ def _person_of(mission: Mission, entry: RosterEntry) -> Person:
         name=entry.name,
         is_named=is_named,
         start=entry.start,
+        tag_height_m=traits.tag_height_m,
         range_bias_m=mission.ranging.bias_m.get(entry.name if is_named else "agent", 0.0),
         **_take(traits, ("radius_m", "speed_m_s", "announces", "simulated", "priority", "enters_s", "leaves_s")),
     )

@@ -9,7 +9,7 @@ from typing import Any, Final
 from agents.briefing import Ranging, Team
 from agents.driver import Pose, Ranged
 from agents.hardware.failure_codes import is_failure_code
-from protocol.messages import Point
+from protocol.messages import Point, Slant
 
 AGENT: Final = "agent"
 """Stands for the person in a mission that has only one."""
@@ -163,7 +163,7 @@ class RangeCheckpoint:
                 self._credits[checked.to] -= 1.0
                 walked_m = self._speeds_m_s[checked.to] * max(passed_s, checked.age_s)
                 bound_m = max(checked.bound_m, self._least_m) + walked_m
-                taken.append(Ranged(checked.anchor, checked.range_m, bound_m, checked.to))
+                taken.append(Ranged(checked.anchor, checked.range_m, bound_m, checked.to, slant=checked.slant))
         return taken[::-1], wrong
 
     def _check_one(self, answer: Any, place: Point) -> Ranged | Wrong:
@@ -191,7 +191,7 @@ class RangeCheckpoint:
             return Wrong(f"ranges() returned a range with an age of {age_s:g} s")
         if not (self._is_tag or math.dist((x, y), place) <= BESIDE_M):
             return Wrong(f"ranges() returned a range measured at ({x:.1f}, {y:.1f}) m, far from the robot")
-        return Ranged((x, y), range_m, bound_m, to, age_s)
+        return Ranged((x, y), range_m, bound_m, to, age_s, answer.slant if isinstance(answer.slant, Slant) else None)
 
 
 def _kind(answer: Any) -> str:

@@ -17,13 +17,13 @@ from agents.driver import Ranged
 from agents.hardware.checked_answers import RangeCheckpoint
 from agents.hardware.checked_sensor import CheckedSensor, Readings
 from agents.hardware.sensor_loading import build_sensor
-from agents.hardware.slant import horizontal
 from agents.hardware.troubles import Troubles
 from agents.mission import Mission, brief
 from agents.plug_ins import SensorChoice
 from agents.records import LogLine, Mishap
 from agents.role import Woken
 from agents.sensor import SensorTeam
+from agents.slant import horizontal
 from protocol.messages import Point
 
 LOOKS_EVERY_S: Final = 0.05
@@ -97,7 +97,7 @@ class PeerSensors:
         self._locates = self._is_tag == briefing.ranging.at_tag
         """Whether ranges between a person and a radio count at this end. Some kits give them at both."""
         self._speed_m_s = 0.0 if self._is_tag else briefing.team.speed_of(name)
-        self._bound_m = briefing.team.traits_of(name).range_bound_m
+        self._bound_m, self._longer_m = briefing.team.traits_of(name).range_bound_m, briefing.ranging.longer_m
         self._latest: dict[str, Readings] = {}
         self._late: dict[str, int] = {}
         self._looked_s = -LOOKS_EVERY_S
@@ -177,9 +177,9 @@ class PeerSensors:
             if not self._is_wanted(to) or now_s < self._by_driver_s.get(to, -FRESH_S) + FRESH_S:
                 continue
             slant_m = max(slant.range_m - own.offset_m - line.offset_m, 0.0)
-            level = horizontal(slant_m, max(slant.bound_m, self._bound_m), line.height_m - own.height_m)
-            if level is not None:
-                yield Ranged(place, level[0], level[1] + self._speed_m_s * age_s, to, age_s)
+            heights_m = (line.height_m, own.height_m) if self._is_tag else (own.height_m, line.height_m)
+            level = horizontal(slant_m, max(slant.bound_m, self._bound_m), *heights_m, self._longer_m)
+            yield Ranged(place, level.range_m, level.bound_m + self._speed_m_s * age_s, to, age_s, level.slant)
 
     def _is_wanted(self, to: str) -> bool:
         """Whether the team uses this peer's range to another. Ranges between two radios show their errors."""

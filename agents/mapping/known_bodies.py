@@ -15,6 +15,7 @@ from agents.briefing import Person, Rates, Team
 from agents.driver import patience_s
 from agents.radio import Radio
 from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.lying_watch import BODY_M
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.latest_reports import LatestReports
 from estimation.measurements.range_log import TimedRange
@@ -56,6 +57,7 @@ class LocatedPerson(NamedTuple):
     source: SharedEstimate | AnnouncedPlace
     own_range: Callable[[], TimedRange | None]
     """Returns the robot's last range to the person; None if there is none."""
+    may_lie: Callable[[float], bool] = lambda _: False
 
 
 class KnownBodies:
@@ -151,7 +153,10 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
     if around is not None:
         centre = tuple(around.met(np.array([(*centre, *centre, radius_m)]), REACH_M)[0, :2])
     walked_m = person.speed_m_s * min(max(now_s - known[1], 0.0), OLD_S)
-    near: Bools = np.hypot(*(hits - centre).T) <= radius_m + walked_m + person.radius_m + 0.1
+    beyond_m = np.hypot(*(hits - centre).T) - (radius_m + walked_m + person.radius_m + 0.1)
+    if located.may_lie(now_s):  # mapped as an obstacle, the body would push the set off the person
+        return np.asarray(beyond_m <= BODY_M)
+    near: Bools = beyond_m <= 0.0
     if (own := _fresh_range(located, now_s)) is not None:
         off_m = np.abs(np.hypot(*(hits - own.anchor).T) - own.range_m)
         near &= off_m <= _slack_m(person, own, now_s) + person.radius_m

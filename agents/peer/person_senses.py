@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import Final
 
 from agents.briefing import Briefing, Person
 from agents.mapping.known_bodies import LocatedPerson
@@ -13,6 +14,7 @@ from agents.scene.hazards import HazardFinder
 from agents.scene.ranged_hazards import RangedHazards
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.height import HeightWatch
+from agents.sensing.lying_watch import LyingWatch
 from agents.sensing.radio_checks import RadioChecks
 from agents.sensing.ranging import Ranger
 from agents.sensing.shared_estimate import SharedEstimate
@@ -25,6 +27,9 @@ from agents.steering.lookout import PersonLookout
 from agents.team.latest_reports import LatestReports
 from agents.tracking.tracker import AnnouncedTracker, RangedTracker
 from protocol.messages import Point
+
+FRESH_S: Final = 1.5
+"""An older position does not tell whether the person walks."""
 
 
 class PersonSenses:
@@ -62,13 +67,14 @@ class PersonSenses:
         self.tracker: AnnouncedTracker | RangedTracker
         self.in_view: AgentInView
         self.parts: list[Part]
-        self.height: HeightWatch | None = None
-        building = tables().world.free.building
         """The components that take events, in their order."""
+        self.height: HeightWatch | None = None
+        self.lying = LyingWatch(person, team.robots.get(name), self._last_position)
+        building = tables().world.free.building
         if person.announces:
             self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m)
             self.tracker = AnnouncedTracker(person.name, reports, briefing.planning.redundancy)
-            self.in_view, self.parts = AnnouncedInView(lambda: tables().nominal_links, place), [place]
+            self.in_view, self.parts = AnnouncedInView(lambda: tables().nominal_links, place), [place, self.lying]
             return
         self.source = self.estimate = estimate = SharedEstimate(
             team, person, ranging, name, incarnation, self.sight, seed=briefing.seed,
@@ -81,13 +87,14 @@ class PersonSenses:
             )
             estimate.storeys_of = self.height.storeys
         self.ranger = self._build_ranger(estimate)
+        self.ranger.note_slant = self.lying.note_slant
         self.tracker = tracker = RangedTracker(
             team, person, ranging, name, reports, estimate, tables, briefing.planning, self.height
         )
         if self._has_regions:
             estimate.position_in = tracker.likely_position
         self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate, self.height)
-        self.parts = [estimate, self.ranger, tracker, *([self.height] if self.height else [])]
+        self.parts = [estimate, self.ranger, tracker, self.lying, *([self.height] if self.height else [])]
 
     def _build_ranger(self, estimate: SharedEstimate) -> Ranger:
         team, ranging, name = self._briefing.team, self._briefing.ranging, self._name
@@ -99,6 +106,12 @@ class PersonSenses:
                 team, ranging, self._briefing.radio, name, lambda: self._tables().world.free, self._reports.state
             )
         return Ranger(team.traits_of(name), self.person, ranging, name, estimate, checks)
+
+    def _last_position(self, now_s: float) -> Point | None:
+        if isinstance(self.source, AnnouncedPlace):
+            return None if (said := self.source.latest) is None or now_s > said[1] + FRESH_S else said[0]
+        target = self.source.recorded
+        return None if target is None or now_s > target.newest_s + FRESH_S else self.source.position_in(target)
 
     def sight(self) -> AgentSight:
         """Where the person's disc can be on the present map, and from where one sees it."""
@@ -128,9 +141,11 @@ class PersonSenses:
             tracker = self.tracker
             assert isinstance(tracker, RangedTracker)
             hazards = RangedHazards(robot, person, ranging, source, silent, self.height, lambda: tracker.track)
+        hazards.may_lie = self.lying.may_lie
         return WatchedPerson(PersonLookout(robot, person, ranging, self.tracker), hazards, is_near)
 
     @property
     def located(self) -> LocatedPerson:
         """What tells this person's hits in a scan."""
-        return LocatedPerson(self.person, self.source, self.estimate.own_range if self.estimate else lambda: None)
+        own_range = self.estimate.own_range if self.estimate else lambda: None
+        return LocatedPerson(self.person, self.source, own_range, self.lying.may_lie)

@@ -51,7 +51,7 @@ def carry_data(
         links: simulates faults of links; None: nothing does.
         now: mission time, seconds.
         record: puts a record into the recording; any thread calls it.
-        called: is told the name of a crew's person whose mayday has reached the base station; any thread calls it.
+        called: is told the name of a person whose mayday has reached the base station; any thread calls it.
         relay: takes the packets to their far ends; None: they go over the bus.
     """
     name, file, kept = bus.name, folder / TEXTS / f"{bus.name}.msgpack", b""
@@ -65,8 +65,8 @@ def carry_data(
             return
         now_s = now()
         record(now_s, describe_arrival(passage, now_s))
-        if passage.is_call_for_help:
-            called(passage.agent)
+        if passage.caller and name == mission.base_station.name:
+            called(passage.caller)
 
     data = DataBus(
         bus.session, mission.team, name, routes.carrier(incarnation, kept, None if relay is None else relay.reached),

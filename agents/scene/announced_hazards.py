@@ -48,8 +48,7 @@ class AnnouncedHazards(HazardFinder):
         self._scanned_s = -math.inf
         """The person in the scan of that time."""
 
-    def find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None = None) -> PersonHazards:
-        """As :meth:`HazardFinder.find`."""
+    def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
         latest, position = self._source.latest, near.position
         if self._has_shadows and (latest is None or 2.0 * self._speed_m_s * (now_s - latest[1]) >= LOST_M):
             return PersonHazards(self._unheard(position, now_s))

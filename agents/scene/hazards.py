@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import math
 from abc import ABC, abstractmethod
+from collections.abc import Callable
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -18,6 +19,7 @@ from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
+from agents.sensing.lying_watch import BODY_M
 from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
@@ -41,6 +43,9 @@ EXPECTED_SHARE: Final = 0.25
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
 """From a corner to the points that stand for the edge of its shadow."""
+
+ASIDE: Final = 1.4
+"""Points so far to both sides of a tag, as a share of its distance, leave a robot only the way straight back."""
 
 AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
 """From a robot to where somebody is who may be on any side of it."""
@@ -69,10 +74,21 @@ class HazardFinder(ABC):
         self._touch_m = robot.radius_m + person.radius_m + robot.pose_error_m
         self._speed_m_s, self._period_s = float(person.speed_m_s), 1.0 / ranging.rate_hz
         self._creep_m_s = CREEP_M / self._period_s
+        self.may_lie: Callable[[float], bool] = lambda _: False
+        """Says whether the person may be lying at a mission time."""
+        self._lies = False
 
-    @abstractmethod
     def find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None = None) -> PersonHazards:
         """The hazards for a robot with this body, at the position of a vicinity."""
+        self._lies = self.may_lie(now_s)
+        found = self._find(near, body, now_s, scans)
+        if not self._lies:
+            return found
+        return found._replace(hazards=(*found.hazards, *(_lying(one, near.position) for one in found.hazards)))
+
+    @abstractmethod
+    def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
+        """Those of a person who stands."""
 
     @abstractmethod
     def may_be_within(self, distance_m: float, near: Vicinity, now_s: float) -> bool:
@@ -84,7 +100,8 @@ class HazardFinder(ABC):
 
     def _reach_m(self, body: Body, age_s: float) -> float:
         """A person who was farther away so long ago cannot touch the robot before it stands."""
-        return self._touch_m + body.stopping_m(body.top_m_s) + self._speed_m_s * (body.stands_after_s + age_s)
+        touch_m = self._touch_m + BODY_M * self._lies
+        return touch_m + body.stopping_m(body.top_m_s) + self._speed_m_s * (body.stands_after_s + age_s)
 
     def _walking(
         self, places: Floats, age_s: float, behind_m: Floats | float = 0.0, creep_m_s: float = 0.0,
@@ -110,6 +127,21 @@ class HazardFinder(ABC):
         onward = arms / np.maximum(np.hypot(*arms.T), 1e-9)[:, None]
         edges = (corners + SHADOW_M[:, None, None] * onward).reshape(-1, 2)
         return self._walking(edges, age_s, gaps_m(edges, hidden))
+
+
+def _lying(upright: Hazard, position: Point) -> Hazard:
+    """The hazard of a body that lies in any direction from where a person would stand, for a robot at a position.
+
+    A robot that is within its reach already may only go straight away from the tag, since the legs may lie beside it.
+    """
+    places, touch_m = upright.places, upright.touch_m + BODY_M
+    arms = places - position
+    lengths_m = np.hypot(*arms.T)
+    if not upright.creep_m_s and (is_within := lengths_m < touch_m).any():
+        near, aside = places[is_within], ASIDE * arms[is_within, ::-1] * (-1.0, 1.0)
+        beside_m = math.hypot(1.0, ASIDE) * lengths_m[is_within] + PITCH_M
+        places, touch_m = np.vstack([places, near + aside, near - aside]), np.concatenate([touch_m, beside_m, beside_m])
+    return Hazard(upright.who, places, touch_m, np.zeros(len(places)), 0.0, 0.0, upright.creep_m_s)
 
 
 def is_expected_at(corners: Floats, places: Floats, velocities: Floats) -> Bools:

@@ -157,8 +157,7 @@ class RangedHazards(HazardFinder):
         self._ranged_s = self._left_s = -math.inf
         """The time of this robot's last range, and the same if the person was walking away then."""
 
-    def find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None = None) -> PersonHazards:
-        """As :meth:`HazardFinder.find`."""
+    def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
         position, known = near.position, self._estimate.where(now_s)
         is_silent = self._is_silent(position, now_s)
         if known is None:

@@ -25,15 +25,16 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Final
 
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Publish, Ranged, Woken
 from agents.sensing.shared_estimate import MOST_CHECKS, SharedEstimate
+from agents.slant import USUAL_ANTENNA_M, horizontal
 from estimation.measurements.learned_bounds import Check
-from protocol.messages import Point, RangeReply, RangeRequest
+from protocol.messages import Point, RangeReply, RangeRequest, Slant
 
 if TYPE_CHECKING:
     from agents.sensing.radio_checks import RadioChecks
@@ -79,6 +80,8 @@ class Ranger:
         """Kept apart from the others: a peer with a radio of its own learns nothing from the built-in one."""
         self._robot, self._person = robot, person
         self._estimate = estimate
+        self.note_slant: Callable[[Slant | None, float], None] = lambda *_: None
+        """Is told each distance in space to the person, and the time."""
         period_s = 1.0 / ranging.rate_hz
         self._asking = Rhythm(period_s, -AHEAD * period_s)
         self._reading: tuple[float | None, float] | None = None
@@ -100,6 +103,7 @@ class Ranger:
                 if self._checks is not None and (check := self._checks.judge(to, anchor, range_m)) is not None:
                     self._real.append(check)
             case Ranged(anchor, range_m, bound_m):
+                self.note_slant(event.slant, now_s)
                 return self._share(anchor, range_m, bound_m, self._real, now_s, LATE_S)
             case Woken(position, lost) if self._is_answered and self._asking.due(now_s):
                 reading, self._reading = self._reading, None
@@ -108,8 +112,9 @@ class Ranger:
                 if reading is None:
                     return (self._ask(position, now_s),)
                 if reading[0] is not None:
-                    bound_m = self._robot.range_bound_m + self._person.speed_m_s * reading[1]
-                    return self._share(position, reading[0], bound_m, self._simulated, now_s, 0.0)
+                    range_m, bound_m = self._level(reading[0], self._robot.range_bound_m, now_s)
+                    bound_m += self._person.speed_m_s * reading[1]
+                    return self._share(position, range_m, bound_m, self._simulated, now_s, 0.0)
             case Heard(address, envelope) if isinstance(envelope.body, RangeReply):
                 if address.speaker == self._person.name and envelope.body.asker == self._name:
                     return self._take(envelope.body, now_s)
@@ -147,8 +152,17 @@ class Ranger:
         round_trip_s = now_s - asked_s
         if not 0.0 <= round_trip_s <= LATE_S:
             return ()
-        bound_m = reply.bound_m + self._person.speed_m_s * round_trip_s
-        return self._share(anchor, reply.range_m, bound_m, self._simulated, now_s, round_trip_s)
+        range_m, bound_m = self._level(reply.range_m, reply.bound_m, now_s)
+        bound_m += self._person.speed_m_s * round_trip_s
+        return self._share(anchor, range_m, bound_m, self._simulated, now_s, round_trip_s)
+
+    def _level(self, range_m: float, bound_m: float, now_s: float) -> tuple[float, float]:
+        """A range of the built-in radio and its bound, along the floor."""
+        if (tag_m := self._person.tag_height_m) is None:
+            return range_m, bound_m
+        level = horizontal(range_m, bound_m, USUAL_ANTENNA_M, tag_m, self._ranging.longer_m)
+        self.note_slant(level.slant, now_s)
+        return level.range_m, level.bound_m
 
     def _share(
         self, anchor: Point, range_m: float, bound_m: float, checks: deque[Check], now_s: float, age_s: float

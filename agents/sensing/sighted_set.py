@@ -135,7 +135,9 @@ class AgentSight:
         self.one_sided = (
             OneSidedSteps(room, self._certain, margin_m, self.stated)
             if room.building is None
-            else StoreySteps(room, self._certain, margin_m, self.stated, self.region if ranging.needs_sight else None)
+            else StoreySteps(
+                room, self._certain, margin_m, self.stated, self.region if ranging.needs_sight else None, ranging.rise_m
+            )
         )
         """The steps of the set if the person wears a :attr:`tag`."""
 

@@ -30,7 +30,7 @@ from planning.plane import APART_M, PITCH_M
 from protocol.messages import Point
 
 ANTENNAS_M: Final = 1.5
-"""The heights of a radio and of a tag above their floors differ by at most so much."""
+"""The heights of a radio and of a tag above their floors differ by at most so much, unless more is stated."""
 
 SEAM_M: Final = 1e-3
 """The part of a region in a layer reaches so far beyond a gate, so that rounding loses nobody who stands on it."""
@@ -42,6 +42,7 @@ class StoreySteps(OneSidedSteps):
     Args:
         room, certain, margin_m, stated: as for one floor.
         seen_from: returns all that a radio near a position may see in its layer; None if ranges pass walls.
+        rise_m: as :attr:`agents.briefing.Ranging.rise_m`.
     """
 
     def __init__(
@@ -51,8 +52,10 @@ class StoreySteps(OneSidedSteps):
         margin_m: float,
         stated: LearnedBounds,
         seen_from: Callable[[Point], shapely.Geometry] | None = None,
+        rise_m: float = 0.0,
     ) -> None:
         super().__init__(room, certain, margin_m, stated)
+        self._rise_m, self._antennas_m = rise_m, max(rise_m, ANTENNAS_M)
         assert room.building is not None
         self._building, self._seen_from = room.building, seen_from
         self._floors = {room.building.layer_of((float(one.outer[0, 0]), 0.0)): one.polygon for one in room.layers}
@@ -122,7 +125,7 @@ class StoreySteps(OneSidedSteps):
         own, elevation_m = building.layer_of(anchor), float(building.elevations_m([anchor])[0])
         for layer, part in self._by_layer(shape).items():
             low_m, high_m = building.heights_m(layer)
-            apart_m = max(low_m - elevation_m - ANTENNAS_M, elevation_m - high_m - ANTENNAS_M, 0.0)
+            apart_m = max(max(low_m - elevation_m, elevation_m - high_m) - self._antennas_m, 0.0)
             if most_m <= apart_m:
                 continue
             centre = anchor[0] + (layer - own) * PITCH_M, anchor[1]
@@ -177,8 +180,13 @@ class StoreySteps(OneSidedSteps):
         if (flight := self._building.flight_of(layer)) is None or range_m <= 0.0:
             return range_m
         rise_m = float(np.diff(self._building.heights_m(layer))[0])
-        level_m = math.sqrt(max(range_m**2 - rise_m**2, 0.0))
-        return max(level_m, range_m / math.hypot(1.0, rise_m / flight.length_m)) if len(flight.path) == 2 else level_m
+        # The range has lost the antennas' rise h already. Steps that rise by r add r² + 2 r h to its square.
+        level_m = math.sqrt(max(range_m**2 - rise_m * (rise_m + 2.0 * self._rise_m), 0.0))
+        if len(flight.path) > 2:
+            return level_m
+        slope = rise_m / flight.length_m
+        lifted_m, stretch = slope * self._rise_m, math.hypot(1.0, slope)
+        return max(level_m, (math.hypot(range_m, lifted_m / stretch) - lifted_m / stretch) / stretch)
 
     def _look_along(self, gate: Gate, anchor: Point) -> shapely.Geometry | None:
         """What a radio on a storey surely sees of a straight flight; None if it is not in front of the gate."""

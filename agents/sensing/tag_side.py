@@ -53,7 +53,9 @@ class TagSide:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Collect ranges and publish them at the wake-up that follows; take the leader's choice."""
         if isinstance(event, Ranged):
-            self._measured[event.to] = TagRange(radio=event.to, range_m=event.range_m, bound_m=event.bound_m)
+            self._measured[event.to] = TagRange(
+                radio=event.to, range_m=event.range_m, bound_m=event.bound_m, slant=event.slant
+            )
             self._answered.add(event.to)
         elif isinstance(event, Heard) and isinstance(said := event.envelope.body, TagRadios):
             if not event.address.operator and event.address.speaker in self._voters and said.agent == self._person:

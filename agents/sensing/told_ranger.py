@@ -63,4 +63,5 @@ class ToldRanger(Ranger):
         age_s = now_s - time_s + clocks_s
         bound_m = max(told.bound_m, self._robot.range_bound_m)
         bound_m += self._person.speed_m_s * age_s + self._speed_m_s * unplaced_s
+        self.note_slant(told.slant, now_s)
         return self._share(anchor, told.range_m, bound_m, self._real, now_s, age_s)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from functools import partial
 from typing import Final
@@ -26,6 +26,7 @@ from agents.simulated.kits.played_kit import PlayedKit
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
+from agents.simulated.person.postures import TrailingBody
 from agents.simulated.person.remarks import Remarks
 from agents.simulated.person.replayed_agent import ReplayedAgent
 from agents.simulated.person.tracked_agent import TrackedAgent
@@ -137,7 +138,11 @@ class GroundTruth:
                 f"{seed}/pose", noise_m=build.pose_noise_m, jump_m=build.pose_jump_m, bound_m=build.pose_error_m
             )
         physics = self._stage.physics
-        cast = partial(self._cast, brief(mission), name) if physics is None else partial(physics.scan, name)
+        cast = (
+            partial(self._cast, brief(mission), name, _trailing(mission))
+            if physics is None
+            else partial(physics.scan, name)
+        )
         scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast) if build.scanner else None
         if physics is not None:
             body = SimulatorBody(entry.start, build.robot_speed_m_s, None, localisation, scanner=scanner)
@@ -152,19 +157,30 @@ class GroundTruth:
     def _bumper(self, radius_m: float) -> ThingBumper | None:
         return ThingBumper(self.changing, max(radius_m - CLEARANCE_M, CLEARANCE_M)) if self.scenery.things else None
 
-    def _cast(self, briefing: Briefing, name: str, origin: Point, first_rad: float, now_s: float) -> Floats:
+    def _cast(
+        self,
+        briefing: Briefing,
+        name: str,
+        trailing: Mapping[str, TrailingBody],
+        origin: Point,
+        first_rad: float,
+        now_s: float,
+    ) -> Floats:
         """The true ranges of a robot's scanner. The base station takes no room."""
         team = briefing.team
         bodies = [(robot, one.radius_m) for robot, one in team.robots.items() if robot != name]
         bodies += [(person, one.radius_m) for person, one in team.persons.items() if one.simulated]
         discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._place_of(team, body)) is not None]
+        for person, body in trailing.items():
+            if (place := self._place_of(team, person)) is not None:
+                discs += [(*point, team.persons[person].radius_m) for point in body.follow(place, now_s)]
         discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(briefing.seed)]
         return find_ranges(origin, first_rad, self.changing.walls(now_s), discs, self.floor.building)
 
     def transponder(self, mission: Mission, person: str, owner: str = "", *, asker: str = "") -> Transponder:
         """A simulated radio that answers on the true floor; the arguments are those of its class."""
         sees = self._sees if self.scenery else None
-        return Transponder(mission, self.floor, owner, asker=asker, sees=sees, person=person)
+        return Transponder(mission, self.floor, owner, asker=asker, sees=sees, person=person, now_s=self._stage.now_s)
 
     def _sees(self, one: Point, other: Point) -> bool:
         if self._stage.physics is not None:
@@ -290,3 +306,9 @@ class GroundTruth:
                 last_place, 1.0 / mission.control_hz,
             ),
         ]  # fmt: skip
+
+
+def _trailing(mission: Mission) -> dict[str, TrailingBody]:
+    """For one scanner, the body of each person who will be on the floor."""
+    postures = {name: one.manners.postures for name, one in mission.person_traits.items()}
+    return {name: TrailingBody(own) for name, own in postures.items() if own}

@@ -10,6 +10,7 @@ from agents.role import Effect, Event, Heard, Ranged, Woken
 from agents.sensing.ranging import AHEAD
 from agents.sensing.tag_side import TagSide
 from agents.simulated.transponder import Transponder
+from agents.slant import USUAL_ANTENNA_M, LevelRange, horizontal
 from protocol.messages import Point, State
 
 
@@ -35,6 +36,7 @@ class TagReadings:
             name: team.traits_of(name).range_bound_m + team.speed_of(name) / briefing.rates.control_hz
             for name in team.radios
         }
+        self._longer_m = briefing.ranging.longer_m
         self._measuring = Rhythm(period_s, -AHEAD * period_s)
         self._reported: dict[str, Point] = {}
 
@@ -56,4 +58,7 @@ class TagReadings:
         for name in self._side.radios:
             anchor = self._place_of(name) or self._reported.get(name)
             if anchor is not None and (range_m := self._radio.read_m(name, anchor, position)) is not None:
-                yield Ranged(position, range_m, self._bounds_m[name], name)
+                level = LevelRange(range_m, self._bounds_m[name])
+                if (tag_m := self._radio.upright_tag_m) is not None:
+                    level = horizontal(range_m, level.bound_m, USUAL_ANTENNA_M, tag_m, self._longer_m)
+                yield Ranged(position, level.range_m, level.bound_m, name, slant=level.slant)

@@ -13,6 +13,8 @@ import numpy as np
 from agents.mission import Mission
 from agents.role import Effect, Event, Heard, Publish, Woken
 from agents.simulated.building_ranges import BuildingRanges
+from agents.simulated.person.postures import tag_height_m
+from agents.slant import USUAL_ANTENNA_M
 from planning.environment import Environment
 from planning.environment.walls_crossed import trace_links
 from planning.radio.reach import nominal_reach_m
@@ -32,6 +34,7 @@ class Transponder:
         asker: the only peer that it answers, so that each has noise of its own; empty if it answers all.
         sees: says whether nothing is between two positions now; None: the walls of the floor decide.
         person: whose ranges it plays; the first person's if empty.
+        now_s: returns the mission time, by which the person's posture goes.
     """
 
     hears = frozenset({"range_request"})
@@ -45,14 +48,18 @@ class Transponder:
         asker: str = "",
         sees: Callable[[Point, Point], bool] | None = None,
         person: str = "",
+        now_s: Callable[[], float] = lambda: 0.0,
     ) -> None:
         self._ranging = mission.ranging
         self._floor = environment.unwalled or environment
         self._sees: Callable[[Point, Point], bool] = sees or self._floor.sees
-        self.distance_m = math.dist if self._floor.building is None else self._floor.building.distance_m
-        """Returns the true distance between two positions, metres."""
+        self._distance_m = math.dist if self._floor.building is None else self._floor.building.distance_m
         self._reach_m = nominal_reach_m(mission.radio)
         self._person = person = person or mission.tracked_agent.name
+        traits = mission.person_traits[person]
+        self._postures, self._now_s = traits.manners.postures, now_s
+        self.upright_tag_m = None if owner else traits.tag_height_m
+        """The tag's height while the person stands; None: heights count for nothing."""
         seed = f"{mission.seed}/{person}" if person in mission.crew else mission.seed
         self._noise = Random(f"{seed}/{owner}/ranging" if owner else f"{seed}/ranging{asker}")
         self._errors_m = cache(mission.ranging_errors_m)
@@ -87,11 +94,24 @@ class Transponder:
             self._building.follow(position)
         if (error_m := self._error_m(asker, anchor, position)) is None:
             return None
-        return max(0.0, self._ranging.simulated.scale.get(asker, 1.0) * self.distance_m(anchor, position) + error_m)
+        return max(0.0, self._ranging.simulated.scale.get(asker, 1.0) * self.slant_m(anchor, position) + error_m)
+
+    def slant_m(self, anchor: Point, position: Point, heights_m: tuple[float, float] | None = None) -> float:
+        """The true distance between the antennas, metres. Any thread may ask.
+
+        ``heights_m`` are those of the radio and of the upright tag; by default, those of the built-in radio.
+        """
+        apart_m = self._distance_m(anchor, position)
+        antenna_m, upright_m = heights_m or (USUAL_ANTENNA_M, self.upright_tag_m)
+        if upright_m is None:
+            return apart_m
+        building, rise_m = self._floor.building, tag_height_m(self._postures, upright_m, self._now_s()) - antenna_m
+        climb_m = 0.0 if building is None else float(np.diff(building.elevations_m([anchor, position]))[0])
+        return math.sqrt(max(apart_m**2 + rise_m * (rise_m + 2.0 * climb_m), 0.0))
 
     def answers(self, anchor: Point, position: Point) -> bool:
         """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
-        if self.distance_m(anchor, position) > self._reach_m:
+        if self._distance_m(anchor, position) > self._reach_m:
             return False
         if self._building is not None:
             return self._draw_error_m(self._building, anchor, position) is not None
@@ -120,7 +140,7 @@ class Transponder:
         """By how much a range is too long, besides its scale; None: there is no answer."""
         faults = self._ranging.simulated
         bias_m = faults.bias_m.get(asker, 0.0) + self._own_bias_m
-        if self._building is not None and self.distance_m(anchor, position) <= self._reach_m:
+        if self._building is not None and self._distance_m(anchor, position) <= self._reach_m:
             drawn_m = self._draw_error_m(self._building, anchor, position)
             return None if drawn_m is None else drawn_m + bias_m
         if not self.answers(anchor, position):

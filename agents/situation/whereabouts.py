@@ -68,7 +68,7 @@ def rooms_touched(center: Point, outline: Sequence[Sequence[Point]], rooms: Sequ
                 rest = rest.difference(room.polygon)
         if areas_m2 and not rest.is_empty:
             beside = _with_doorways(tuple(near))
-            areas_m2 |= {} if beside.covers(rest) else {"": 0.0}
+            areas_m2 |= {} if shapely.covers(beside, rest) else {"": 0.0}
     if not areas_m2 and (holder := room_at(rooms, center)) is not None:
         return (holder.name,)
     return tuple(sorted(areas_m2, key=lambda name: -areas_m2[name]))

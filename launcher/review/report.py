@@ -46,6 +46,7 @@ from launcher.review.report_person import (
 )
 from launcher.review.report_trees import SettledProposal, settled_proposals
 from launcher.review.stair_conduct import judge_stairs
+from launcher.review.trampling import find_trampling
 from launcher.review.true_links import TrueLinks
 from launcher.review.wall_contacts import WallContact, find_thing_contacts, find_wall_contacts, reported_collisions
 from launcher.trace.acting_leaders import ActingInterval
@@ -275,6 +276,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     driven_m = sum(distance_m[peer] for peer in robots)
     contacts = tuple(find_overlaps(trace.trails, places, there, middles_s, lengths_s, building))
     told_apart = find_agent_contacts(trace.trails, places, there, middles_s, lengths_s, building)
+    trampled = find_trampling(trace.trails, places, there, middles_s, trace.persons)
+    told_apart = msgspec.structs.replace(told_apart, robot_drove=(*told_apart.robot_drove, *trampled))
     overlaps = tuple(contact for contact in contacts if set(contact.peers) <= set(robots))
     known = trace.are_persons_known
     walked_m = sum(distance_m[name] for name in views) if known else None

@@ -37,7 +37,7 @@ _TAKEN: Final = re.compile(
 
 _SIMULATED_KEYS: Final = (
     "behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share", "heeds", "says", "manners",
-    "stays_with", "talks",
+    "stays_with", "talks", "tag_height_m",
 )  # fmt: skip
 
 
@@ -76,6 +76,8 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Texts that the simulated person sends to the base station."""
     talks: bool = False
     """Whether the simulated person sends voice all the time, in a simulation."""
+    tag_height_m: Annotated[float, Meta(gt=0, le=3)] | None = None
+    """Of the simulated person's tag. With it, the built-in radio measures distances in space."""
     speed_m_s: Speed = 0.5
     """The default is that of a simulated person; :func:`with_real_speed` gives a real one another."""
     radius_m: Metres = PERSON_RADIUS_M
@@ -183,6 +185,8 @@ def _misbehaving(table: str, person: Agent) -> str:
             f"{table}.behaviour is '{person.behaviour}' and {table}.track is '{person.track}'; "
             'a recorded track needs both behaviour = "replay" and track = "walk.csv"'
         )
+    if person.track and person.manners.postures:
+        return f"{table} replays a track, which says how fast the person moves; remove manners.postures"
     if person.behaviour != "script" and person.goals:
         return (
             f"{table}.goals are given and {table}.behaviour is '{person.behaviour}'; "

@@ -44,6 +44,7 @@ from launcher.scenario_file.drivers import blaming_policy, checked_drivers, chec
 from launcher.scenario_file.enough_robots import check_reach, check_robots_suffice
 from launcher.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
 from launcher.scenario_file.ground import Ground, read_with_map
+from launcher.scenario_file.heights import with_heights
 from launcher.scenario_file.person_tables import REAL_SPEED_M_S, WALKING_M_S, Agent
 from launcher.scenario_file.radio_table import radio_model
 from launcher.scenario_file.ranging_tables import Ranging, Readings
@@ -130,7 +131,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     check_same_building(ground, truth)
     ground, starts = checked_starts(scenario, ground, truth)
     environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
-    mission = structs.replace(make_mission(scenario, starts, replay, drivers, policy), sensors=sensors)
+    mission = with_heights(structs.replace(make_mission(scenario, starts, replay, drivers, policy), sensors=sensors))
     check_sensor_options(file, scenario, mission)
     warm_up(announce, kernel_parts(mission, environment))  # those of a reference policy are left
     _check_faults(file, scenario, mission)
@@ -299,6 +300,7 @@ def make_mission(
         manners=agent.manners,
         says=agent.says,
         talks=agent.talks,
+        tag_height_m=agent.tag_height_m,
         anchor=scenario.anchor,
         channels=channels_of(scenario.channels),
         ranging=_ranging(scenario, is_built_in=not drivers),
@@ -369,6 +371,7 @@ def _traits_of(person: Agent, replay: Replay | None) -> PersonTraits:
         manners=person.manners,
         says=person.says,
         talks=person.talks,
+        tag_height_m=person.tag_height_m,
         priority=person.priority,
         enters_s=person.enters_s,
         leaves_s=person.leaves_s,

@@ -30,7 +30,7 @@ class SimulatedData:
         runs: says whether the process runs now.
         record: takes a record of the peer.
         kept: what the process before has kept of its texts.
-        called: is told the name of a crew's person whose mayday has reached the base station.
+        called: is told the name of a person whose mayday has arrived, if this is the base station.
         relay: takes a packet for a peer in a lane, where peers relay; None: packets go over the bus.
     """
 
@@ -87,8 +87,8 @@ class SimulatedData:
                 self.voice_arrived += 1
             elif isinstance(effect, Arrival):
                 self._record(now_s, describe_arrival(effect, now_s))
-                if effect.is_call_for_help:
-                    self._called(effect.agent)
+                if effect.caller:
+                    self._called(effect.caller)
             elif isinstance(effect, MaydayTaken):
                 self._record(now_s, describe_taken(effect))
             elif isinstance(effect, KeepTexts):

@@ -224,7 +224,8 @@ class SimulatedPeer:
         kept = b"" if self._data is None else self._data.kept
         self._data = data = SimulatedData(
             self._time, routes.carrier(incarnation, kept, None if relaying is None else relaying.reached), mission.team,
-            self._bus, lambda: self.runs and self.incarnation == incarnation, self._note, kept, self._called,
+            self._bus, lambda: self.runs and self.incarnation == incarnation, self._note, kept,
+            self._called if self.name == mission.base_station.name else lambda _: None,
             None if relaying is None else self._carry,
         )  # fmt: skip
         if relaying is not None:

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from agents.mission import PersonTraits
 from agents.records import Advised, AnyRecord, Attended, Heeded, Hindered
+from agents.simulated.person.postures import Posture
 from planning.arrays import Bools, Floats
 
 
@@ -25,6 +26,7 @@ class PersonTrace:
     """What a simulated person who heeds did, with every change."""
     hindered: tuple[tuple[float, Hindered], ...]
     """When a simulated person began and ceased to wait for robots."""
+    postures: tuple[Posture, ...] = ()
 
     def is_inside(self, times_s: Floats) -> Bools:
         """Whether the person was in the building at mission times (t,): (t,) bool."""
@@ -44,4 +46,5 @@ class PersonTrace:
             advised=tuple((time_s, record) for time_s, record in own if isinstance(record, Advised)),
             heeded=tuple((time_s, record) for time_s, record in own if isinstance(record, Heeded)),
             hindered=tuple((time_s, record) for time_s, record in own if isinstance(record, Hindered)),
+            postures=traits.manners.postures,
         )

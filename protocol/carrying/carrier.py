@@ -35,7 +35,7 @@ from protocol.carrying.packets import (
 )
 from protocol.carrying.routes import KnownLinks, next_hop
 from protocol.carrying.streams import Inflow, Outflow
-from protocol.keys import is_name
+from protocol.keys import AGENT, is_name
 
 LOOK_S: Final = 0.05
 """While messages wait, it looks so often for a route, and for packets without an answer."""
@@ -73,9 +73,9 @@ class Arrival(NamedTuple):
     """At the base station of a crew: the person whose peer has sent it."""
 
     @property
-    def is_call_for_help(self) -> bool:
-        """Whether it is a mayday of a person of a crew that has reached the base station."""
-        return bool(self.agent) and self.datum.channel == channels.MAYDAY
+    def caller(self) -> str:
+        """At the base station: the person whose mayday it is; empty if it is none."""
+        return (self.agent or AGENT) if self.datum.channel == channels.MAYDAY else ""
 
 
 class MaydayTaken(NamedTuple):

@@ -22,7 +22,16 @@ from protocol.messages.bodies import (
     BodyWaypoints,
     body_key,
 )
-from protocol.messages.contact import Advice, ContactProbe, LinkReport, Mayday, MeasuredLink, ProbedPeer, ProbeReply
+from protocol.messages.contact import (
+    Advice,
+    ContactProbe,
+    LinkReport,
+    LyingReport,
+    Mayday,
+    MeasuredLink,
+    ProbedPeer,
+    ProbeReply,
+)
 from protocol.messages.coverage import CoverageReport, LearnedRadio
 from protocol.messages.envelope import (
     BODIES,
@@ -116,6 +125,7 @@ from protocol.messages.ranging import (
     Ring,
     SharedError,
     SharedRange,
+    Slant,
     TagRadios,
     TagRange,
     TagRanges,
@@ -257,6 +267,7 @@ __all__ = [
     "LinkReport",
     "LinkVerdict",
     "LinkView",
+    "LyingReport",
     "MalformedMessage",
     "MapArea",
     "MapBuilding",
@@ -317,6 +328,7 @@ __all__ = [
     "SharedRange",
     "Sighting",
     "SilentRobot",
+    "Slant",
     "State",
     "TagRadios",
     "TagRange",

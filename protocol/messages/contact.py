@@ -57,6 +57,16 @@ class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):
     """The persons whose calls have reached the base station. The team now keeps them first."""
 
 
+class LyingReport(MessageBody, frozen=True, kw_only=True, tag="lying"):
+    """Says that a person may be lying on the floor. Robots keep a body's length until they see the person walk."""
+
+    agent: Name
+    why: Literal["mayday", "low_tag"]
+    """``low_tag``: the sender's ranges are too short for a tag at its stated height."""
+    since_s: float
+    """Mission time of the call, or of the last such range."""
+
+
 class ProbedPeer(msgspec.Struct, frozen=True, kw_only=True):
     """A peer from which a probe has come back."""
 

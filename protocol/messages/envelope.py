@@ -19,7 +19,7 @@ import msgspec
 from protocol.keys import AGENT
 from protocol.messages.acting import ActingGrants, ActingTasks
 from protocol.messages.batteries import BatteryReport, ReliefReport
-from protocol.messages.contact import Advice, ContactProbe, LinkReport, Mayday, ProbeReply
+from protocol.messages.contact import Advice, ContactProbe, LinkReport, LyingReport, Mayday, ProbeReply
 from protocol.messages.coverage import CoverageReport
 from protocol.messages.ground import Grants
 from protocol.messages.layers import NeedsDigits, NoLayer, in_layers, to_plane
@@ -82,6 +82,7 @@ AnyBody: TypeAlias = (
     | CoverageReport
     | Advice
     | Mayday
+    | LyingReport
     | ContactProbe
     | ProbeReply
     | BatteryReport
@@ -128,6 +129,7 @@ BODIES: dict[str, type[MessageBody]] = {
         CoverageReport,
         Advice,
         Mayday,
+        LyingReport,
         ContactProbe,
         ProbeReply,
         BatteryReport,
@@ -147,6 +149,7 @@ PERIODIC_KINDS: Final = frozenset(
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
         "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
         "grants", "coverage", "tag_radios", "pressure", "acting_tasks", "acting_grants", "probe", "probe_reply",
+        "lying",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""
@@ -222,7 +225,9 @@ def addressee_of(body: MessageBody) -> str:
 
 def subject_of(body: MessageBody) -> str:
     """The person whom a body is about, named in the key behind the kind; empty: the key names nobody."""
-    if isinstance(body, Ranges | RangeDigest | EstimateReport | Advice | RangeRequest | RangeBase | TagRadios):
+    if isinstance(
+        body, Ranges | RangeDigest | EstimateReport | Advice | RangeRequest | RangeBase | TagRadios | LyingReport
+    ):
         return "" if body.agent == AGENT else body.agent
     return ""
 

@@ -48,6 +48,14 @@ class RangeReply(MessageBody, frozen=True, kw_only=True, tag="range_reply"):
     """The true distance lies in [range_m - bound_m, range_m + bound_m]."""
 
 
+class Slant(msgspec.Struct, frozen=True, kw_only=True):
+    """A distance in space between a radio and a person's tag."""
+
+    range_m: Extent
+    rise_m: Annotated[float, msgspec.Meta(ge=-200, le=200)]
+    """How much higher the tag is than the radio, while the person stands."""
+
+
 class TagRange(msgspec.Struct, frozen=True, kw_only=True):
     """A range that a person's tag has measured."""
 
@@ -56,6 +64,8 @@ class TagRange(msgspec.Struct, frozen=True, kw_only=True):
     range_m: Extent
     bound_m: Extent
     """The range is too short by at most this. Walls and the wearer's body can make it much too long."""
+    slant: Slant | None = None
+    """The measured distance in space, if ``range_m`` is made from one."""
 
 
 class TagRanges(MessageBody, frozen=True, kw_only=True, tag="tag_ranges"):

@@ -58,6 +58,9 @@ TRAFFIC: Final = {
         "once, then repeated until the team replies",
     ),
     "mayday": Traffic(Urgency.EMERGENCY, Audience.VOTERS, "base station", "when a crew member calls for help"),
+    "lying": Traffic(
+        Urgency.EMERGENCY, Audience.VOTERS, "base station, robots", "once a second, while a person may be lying",
+    ),
     "ledger": Traffic(
         Urgency.EMERGENCY, Audience.VOTERS, "base station, robots",
         "once there is an order: with every change, and every 2 s",

@@ -70,13 +70,13 @@ class _Listener:
 
     def take(self, sensor_pose: SensorPose, after_s: float, now_s: float) -> Iterator[Ranged]:
         newest = {one.to: one for said in self.messages() for one in self._new.read(said, after_s, now_s)}
-        for to, range_m, bound_m, stamp_s in newest.values():
+        for to, range_m, bound_m, stamp_s, slant in newest.values():
             stamp = {"sec": int(stamp_s), "nanosec": int(stamp_s % 1.0 * 1e9)}
             pose = sensor_pose(message("sensor_msgs/Range", header={"stamp": stamp}), (*self._topic.at, 0.0))
             if pose is None:
                 self._complain(f"the ranges on {self._topic.topic} have no pose of their time; publish poses, too")
             else:
-                yield Ranged((pose.x_m, pose.y_m), range_m, bound_m, to, max(now_s - stamp_s, 0.0))
+                yield Ranged((pose.x_m, pose.y_m), range_m, bound_m, to, max(now_s - stamp_s, 0.0), slant)
 
     def messages(self) -> list[Any]:
         """Take those that have come, oldest first."""

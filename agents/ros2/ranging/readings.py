@@ -8,8 +8,9 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
 from agents.hardware.failure_codes import is_failure_code
-from agents.hardware.slant import horizontal
 from agents.ros2.ranging.topics import RANGE, RangeTopic
+from agents.slant import horizontal
+from protocol.messages import Slant
 
 STALE_S: Final = 0.3
 """An older range is not used. The team's estimate allows for this age."""
@@ -25,6 +26,7 @@ class NewRange(NamedTuple):
     range_m: float
     bound_m: float
     stamp_s: float
+    slant: Slant | None = None
 
 
 class NewRanges:
@@ -52,9 +54,14 @@ class NewRanges:
             is_new = self._is_fresh(to, stamp_s, after_s, now_s) if stamp_s else self._differs(to, value)
             measured_s = stamp_s or after_s
             if is_new and now_s - measured_s <= STALE_S and (measured := self._metres(message, value)) is not None:
-                level = horizontal(*measured, self._topic.targets[to])
-                if level is not None:
-                    yield NewRange(to, *level, measured_s)
+                yield self._level(to, *measured, measured_s)
+
+    def _level(self, to: str, range_m: float, bound_m: float, measured_s: float) -> NewRange:
+        if not (rise_m := self._topic.targets[to]):  # the topic's ranges are horizontal already
+            return NewRange(to, range_m, bound_m, measured_s)
+        antenna_m = max(self._topic.antenna_m, -rise_m)
+        level = horizontal(range_m, bound_m, antenna_m, antenna_m + rise_m)
+        return NewRange(to, level.range_m, level.bound_m, measured_s, level.slant)
 
     def _values_by_target(self, message: Any) -> list[tuple[str, float]]:
         topic = self._topic

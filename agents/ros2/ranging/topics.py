@@ -11,6 +11,7 @@ import msgspec
 
 from agents.ros2.messages import DEFINITIONS, Field, OwnType, fields, is_message
 from agents.ros2.ranging.definition import NUMBERS, read_definition
+from agents.slant import USUAL_ANTENNA_M
 
 RANGE: Final = OwnType("sensor_msgs/Range", fields("sensor_msgs/Range")[:-1])
 """Without its last field, the variance, which Humble lacks. So the messages of every release can be read."""
@@ -38,6 +39,7 @@ class _Table(msgspec.Struct, forbid_unknown_fields=True):
     bound_m: Annotated[float, msgspec.Meta(gt=0.0, le=100.0)] = 0.2
     height_m: _Height | dict[str, _Height] = 0.0
     at: tuple[_Offset, _Offset] = (0.0, 0.0)
+    antenna_m: Annotated[float, msgspec.Meta(ge=0.0, le=30.0)] = USUAL_ANTENNA_M
 
 
 @dataclass(frozen=True)
@@ -58,6 +60,8 @@ class RangeTopic:
     """Name of a person or teammate → the height of that radio above this one, in metres."""
     bound_m: float
     at: tuple[float, float]
+    antenna_m: float = USUAL_ANTENNA_M
+    """The height of this radio above the floor."""
     """The radio's place on the robot: metres ahead and to the left."""
 
 
@@ -107,7 +111,9 @@ def _range_topic(table: _Table, topic: str) -> RangeTopic:
     heights_m = _heights_m(table.height_m, [*tags.values()] or [table.to or "agent"])
     tag_path = _tag_path(table, kind, steps) if tags else ()
     path = tuple(step.name for step in steps)
-    return RangeTopic(topic, kind, path, METRES[table.unit], tags, tag_path, heights_m, table.bound_m, table.at)
+    return RangeTopic(
+        topic, kind, path, METRES[table.unit], tags, tag_path, heights_m, table.bound_m, table.at, table.antenna_m
+    )
 
 
 def _kind(table: _Table) -> str:

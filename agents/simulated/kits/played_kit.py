@@ -72,7 +72,7 @@ class PlayedKit:
         for address, (radio, person) in self._pairs.items():
             anchor, position, answering = self._place_of(radio), self._place_of(person), self._radios[person]
             if anchor and position and (read_m := answering.read_m(radio, anchor, position)) is not None:
-                errors_m[address] = read_m - answering.distance_m(anchor, position)
+                errors_m[address] = read_m - answering.slant_m(anchor, position)
         self._errors_m, was_logged, self._is_logged = errors_m, self._is_logged, True
         text = f"a stand-in plays the {self._kit}, because the person is simulated"
         return () if was_logged else (Record(LogLine(level="info", text=text)),)
@@ -92,8 +92,7 @@ class PlayedKit:
             radio, person = self._pairs[address]
             if (anchor := self._place_of(radio)) and (position := self._place_of(person)):
                 low, high = self._lines[radio], self._lines[person]
-                rise_m = (high.height_m or 0.0) - (low.height_m or 0.0)
-                slant_m = math.hypot(self._radios[person].distance_m(anchor, position), rise_m)
+                slant_m = self._radios[person].slant_m(anchor, position, (low.height_m or 0.0, high.height_m or 0.0))
                 jitter_m = self._jitter.uniform(-JITTER_M, JITTER_M)
                 ranges_m[address] = slant_m + error_m + jitter_m + low.offset_m + high.offset_m
         return ranges_m

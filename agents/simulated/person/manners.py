@@ -7,6 +7,8 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
+from agents.simulated.person.postures import Posture
+
 Spacing = Annotated[float, Meta(ge=1, le=10_000)]
 
 
@@ -27,3 +29,5 @@ class Manners(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Gap that the person leaves between their body and that of a robot. They do not squeeze through a smaller one."""
     steps_aside: bool = True
     """Whether the person steps aside for a robot that bars the way. Otherwise they wait until it makes way."""
+    postures: Annotated[tuple[Posture, ...], Meta(max_length=1000)] = ()
+    """When the person kneels, crawls or lies."""

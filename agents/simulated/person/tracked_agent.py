@@ -28,6 +28,7 @@ from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
+from agents.simulated.person.postures import pace_at
 from agents.simulated.person.routine import Routine
 from agents.simulated.person.storey_walk import StoreyWalk
 from agents.simulated.person.straying import Straying
@@ -194,6 +195,9 @@ class TrackedAgent:
                 self._trail.back(position) if self._heeding and self._heeding.counsel == "back" else self._follower
             )
             self._leg, rides_to = self._storeys.slow(self._leg, position), self._storeys.ride(follower, position, now_s)
+        if (pace := pace_at(self._person.manners.postures, self._person.speed_m_s, now_s)) < 1.0:
+            (x_m_s, y_m_s), lasts_s = self._leg.velocity, self._leg.lasts_s
+            self._leg = Leg((pace * x_m_s, pace * y_m_s), lasts_s / pace) if pace else STANDING
         if self._waits != waited:
             self._logs.append(Record(Hindered(waits=self._waits, position=position)))
         if self._mode == "moving" and self._follower.arrived:

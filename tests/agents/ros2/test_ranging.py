@@ -142,12 +142,12 @@ def test_the_index_of_an_array_is_a_tag() -> None:
     assert radio.ranges(5.0, said) == {"anna": 2.0}
 
 
-def test_the_bound_holds_the_distance_along_the_floor() -> None:
+def test_the_bound_holds_the_distance_along_the_floor_for_a_tag_at_any_height() -> None:
     radio, chance = Radio({"topic": "range", "to": "anna", "height_m": {"anna": 1.2}}), Random(1)
     for now_s in range(1, 200):
-        true_m = 4.0 * chance.random() ** 2
-        (one,) = radio.take(now_s, ranged(now_s, math.hypot(true_m, 1.2) + chance.uniform(-0.199, 0.199)))
-        assert abs(one.range_m - true_m) <= one.bound_m < 0.75
+        true_m, rise_m = 0.65 + 4.0 * chance.random() ** 2, chance.choice((-0.3, 0.4, 1.2))
+        (one,) = radio.take(now_s, ranged(now_s, math.hypot(true_m, rise_m) + chance.uniform(-0.199, 0.199)))
+        assert abs(one.range_m - true_m) <= one.bound_m <= 1.2 + 0.2
 
 
 def test_a_definition_has_the_hash_and_the_bytes_that_ros_gives_it() -> None:

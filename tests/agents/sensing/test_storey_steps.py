@@ -6,6 +6,7 @@ import shapely
 
 from agents.briefing import Ranging
 from agents.sensing.sighted_set import AgentSight
+from agents.slant import horizontal
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
 from planning.plane import all_beside
@@ -84,3 +85,21 @@ def test_the_first_range_of_a_radio_that_ends_at_walls_holds_whatever_it_sees_ac
                 assert shapely.dwithin(held.region, shapely.Point(person), 1e-6), (anchor, person)
                 pairs += 1
     assert pairs > 60
+
+
+@pytest.mark.parametrize(("antenna_m", "tag_m"), [(0.3, 1.7), (0.3, 0.1), (2.0, 0.1), (2.0, 1.7)])
+@pytest.mark.parametrize("seed", [0, 1])
+def test_a_distance_in_space_keeps_the_person_on_any_storey_or_flight(seed, antenna_m, tag_m):
+    floor = house(seed)
+    building, room = floor.building, floor.inflated(0.15)
+    sight = AgentSight(floor, room, ranging=Ranging(rise_m=max(antenna_m, 1.7 - antenna_m)), speed_m_s=1.3)
+    gate = building.gates[0]
+    pairs = [(building.place((4.5, 5.0), one), building.place((4.5, 5.0), 1 - one)) for one in (0, 1)]
+    pairs += [(gate.at(gate.storey, -0.5), gate.at(gate.flight, along_m)) for along_m in (0.5, 1.5, 2.5, 3.5)]
+    for anchor, position in [*pairs, *(pair[::-1] for pair in pairs)]:
+        climb_m = float(np.diff(building.elevations_m([anchor, position]))[0])
+        level_m = np.hypot(*(all_beside(position, anchor) - anchor))
+        range_m, bound_m, _ = horizontal(np.hypot(level_m, climb_m + tag_m - antenna_m), 0.01, antenna_m, 1.7)
+        held = sight.begin()
+        held.measure(anchor, range_m, bound_m)
+        assert shapely.dwithin(held.region, shapely.Point(position), 1e-6), (anchor, position)

@@ -30,7 +30,7 @@ class Fork(Row):
         self._carry_out(name, [])
 
     def _carry_out(self, name, effects):
-        self.calls += [(name, one.agent) for one in effects if isinstance(one, Arrival) and one.is_call_for_help]
+        self.calls += [(name, one.caller) for one in effects if isinstance(one, Arrival) and one.agent and one.caller]
         super()._carry_out(name, effects)
 
 

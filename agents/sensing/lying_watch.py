@@ -1,0 +1,127 @@
+"""Whether a person may be lying on the floor, so that robots keep a body's length from the tag.
+
+A person may be lying if they have called mayday, or if ranges are too short for a tag at its stated height. The voter
+that finds that tells the others. Each voter ends it by itself, when it sees the person walk faster than anybody crawls.
+
+From farther away, ranges do not tell a low tag from a high one. So a robot without a scanner takes everybody for lying
+who does not walk, and whose tag is near enough in space for the body to be in its way.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Iterable
+from typing import Final
+
+from agents.briefing import Person, RobotTraits
+from agents.records import LogLine
+from agents.role import Called, Effect, Event, Heard, Publish, Record, Woken
+from planning.plane import step_m
+from protocol.messages import LyingReport, Point, Slant
+
+BODY_M: Final = 1.6
+"""The body of a person who lies reaches so far from the tag, besides their radius."""
+
+WALKS_M_S, WALKED_S = 0.5, 4.0
+"""A person walks who has got on at this speed in each part of so long a time. One leap of the estimate is no walk."""
+
+CALLED_S: Final = 120.0
+"""A person who walks on after a mayday may still collapse within so long."""
+
+SHORTER_M, SHORT_IN_A_ROW = 0.1, 2
+"""A tag is low if so many ranges are so much shorter than that to a person who stands against the robot."""
+
+WARY_M, WARY_S = 1.0, 1.0
+"""A robot without a scanner is wary from so far beyond a body's reach, and for so long after a range."""
+
+LOOK_S, AGAIN_S = 0.25, 1.0
+"""Times between two looks at the person, and between two reports."""
+
+
+class LyingWatch:
+    """One voter's view of one person. It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        person: whom it watches.
+        robot: the traits of this voter; None for the base station.
+        position: returns where the person probably is at a mission time; None unless that is fresh.
+    """
+
+    hears = frozenset({"lying"})
+    next_s = math.inf
+
+    def __init__(self, person: Person, robot: RobotTraits | None, position: Callable[[float], Point | None]) -> None:
+        self._person, self._position = person.name, position
+        self._touch_m = 0.0 if robot is None else robot.radius_m + person.radius_m
+        self._is_blind = robot is not None and not robot.scanner
+        self._until_s = -math.inf
+        """The person may be lying until they have walked after this time."""
+        self._walked_s = self._looks_s = self._tells_s = self._near_s = self._slant_s = -math.inf
+        self._own: LyingReport | None = None
+        self._shorts, self._walks = 0, False
+        self._trail: deque[tuple[float, Point]] = deque()
+
+    def may_lie(self, now_s: float) -> bool:
+        """Whether the person may be lying."""
+        return not self._walks and (self._walked_s < self._until_s or now_s < self._near_s + WARY_S)
+
+    def note_slant(self, slant: Slant | None, now_s: float) -> None:
+        """Take this voter's distance to the tag; None if its range is horizontal, and so says nothing of heights."""
+        if slant is None:
+            return
+        if self._is_blind:
+            self._slant_s = now_s
+            self._near_s = now_s if slant.range_m < self._touch_m + BODY_M + WARY_M else self._near_s
+        self._shorts = self._shorts + 1 if slant.range_m < math.hypot(self._touch_m, slant.rise_m) - SHORTER_M else 0
+        if self._shorts >= SHORT_IN_A_ROW:
+            self._find(LyingReport(agent=self._person, why="low_tag", since_s=now_s))
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Take calls and reports, look whether the person walks, and repeat what this voter has found."""
+        if isinstance(event, Heard):
+            said = event.envelope.body
+            if isinstance(said, LyingReport) and said.agent == self._person:
+                self._until_s = max(self._until_s, _until_s(said, now_s))
+        elif isinstance(event, Called) and event.person == self._person:
+            self._find(LyingReport(agent=self._person, why="mayday", since_s=now_s))
+            return self._tell(now_s)
+        elif isinstance(event, Woken) and now_s >= self._looks_s:
+            self._looks_s, self._walks = now_s + LOOK_S, False
+            if self._walked_s < self._until_s or now_s < self._slant_s + WALKED_S:
+                self._look(now_s)
+                return self._tell(now_s)
+        return ()
+
+    def _find(self, found: LyingReport) -> None:
+        if (until_s := _until_s(found, math.inf)) > self._until_s:
+            self._own, self._until_s = found, until_s
+
+    def _tell(self, now_s: float) -> Iterable[Effect]:
+        if self._own is None or now_s < self._tells_s:
+            return ()
+        is_news, self._tells_s = now_s > self._tells_s + AGAIN_S, now_s + AGAIN_S
+        why = "has called mayday" if self._own.why == "mayday" else "has a low tag"
+        text = f"{self._person} {why}, so robots keep a body's length until the person walks"
+        return (Publish(self._own), *([Record(LogLine(level="info", text=text))] if is_news else []))
+
+    def _look(self, now_s: float) -> None:
+        trail = self._trail
+        if (position := self._position(now_s)) is None:
+            return
+        while trail and trail[0][0] < now_s - 1.25 * WALKED_S:
+            trail.popleft()
+        trail.append((now_s, position))
+        if now_s < trail[0][0] + WALKED_S:
+            return
+        first, middle, lately, last = (trail[round(share * (len(trail) - 1))] for share in (0.0, 0.5, 0.8, 1.0))
+        legs = (first, middle), (middle, last), (first, last), (lately, last)
+        self._walks = all(step_m(start[1], end[1]) >= WALKS_M_S * (end[0] - start[0]) for start, end in legs)
+        if self._walks:
+            self._walked_s = middle[0]  # a fall at the end of the walk shows only later
+            self._own = self._own if self._walked_s < self._until_s else None
+
+
+def _until_s(report: LyingReport, now_s: float) -> float:
+    """A report from the future counts from now."""
+    return min(report.since_s, now_s) + CALLED_S * (report.why == "mayday")

@@ -1,0 +1,81 @@
+"""A simulated person kneels, crawls or lies: how fast they move then, how high their tag is, and where their body is.
+
+The person's position is that of the tag. A body on the floor trails behind it, along the way that it has come.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Annotated, Final, Literal
+
+import msgspec
+from msgspec import Meta
+
+from protocol.messages import Point
+
+TRAILS_M: Final = 1.5
+"""From the tag of a person on the floor to their feet. Somebody who falls while walking gets so much farther."""
+
+CRAWLS_M_S: Final = 0.35
+
+CHANGES_S: Final = 1.0
+"""The tag takes so long to come down, or up again."""
+
+_HIGHEST_M: Final = {"kneel": 0.9, "crawl": 0.5, "lie": 0.1}
+"""Of the tag."""
+
+
+class Posture(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """A time for which the simulated person does not stand upright."""
+
+    at_s: Annotated[float, Meta(ge=0, le=86400)]
+    """Mission time."""
+    posture: Literal["kneel", "crawl", "lie"]
+    for_s: Annotated[float, Meta(gt=0, le=86400)] | None = None
+    """None: for the rest of the mission."""
+
+    @property
+    def until_s(self) -> float:
+        """When the person is upright again."""
+        return math.inf if self.for_s is None else self.at_s + self.for_s
+
+
+def posture_at(postures: Sequence[Posture], now_s: float) -> Posture | None:
+    """The one that has begun last among those that last; None: the person is upright."""
+    return max((one for one in postures if one.at_s <= now_s < one.until_s), key=lambda one: one.at_s, default=None)
+
+
+def pace_at(postures: Sequence[Posture], speed_m_s: float, now_s: float) -> float:
+    """The share of their speed at which the person moves."""
+    if (one := posture_at(postures, now_s)) is None:
+        return 1.0
+    if one.posture == "crawl":
+        return min(CRAWLS_M_S / speed_m_s, 1.0)
+    return float(one.posture == "lie" and now_s < one.at_s + TRAILS_M / speed_m_s)
+
+
+def tag_height_m(postures: Sequence[Posture], upright_m: float, now_s: float) -> float:
+    """The height above the floor of a tag that is at ``upright_m`` while the person stands."""
+    drops_m = (
+        (upright_m - _HIGHEST_M[one.posture]) * min(now_s - one.at_s, one.until_s - now_s, CHANGES_S) / CHANGES_S
+        for one in postures
+        if one.at_s <= now_s < one.until_s
+    )
+    return upright_m - max((0.0, *drops_m))
+
+
+class TrailingBody:
+    """Follows one person's positions, and knows where their body lies."""
+
+    def __init__(self, postures: Sequence[Posture]) -> None:
+        self._postures = postures
+        self._trail: list[Point] = []
+
+    def follow(self, position: Point, now_s: float) -> list[Point]:
+        """Note where the tag is. Return points along the body behind it; none unless the person crawls or lies."""
+        if (one := posture_at(self._postures, now_s)) is None or one.posture == "kneel":
+            self._trail = []
+        elif not self._trail or math.dist(self._trail[-1], position) >= 0.1:
+            self._trail = [*(before for before in self._trail if math.dist(before, position) <= TRAILS_M), position]
+        return self._trail

@@ -1,0 +1,43 @@
+"""The one place where a distance in space becomes a range along the floor."""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+from protocol.messages import Slant
+
+USUAL_ANTENNA_M: Final = 0.3
+"""The height of a robot's antenna above the floor, unless a scenario gives it."""
+
+
+class LevelRange(NamedTuple):
+    """A range along the floor, metres. The fields are those of :class:`agents.driver.Ranged`."""
+
+    range_m: float
+    bound_m: float
+    slant: Slant | None = None
+
+
+def horizontal(slant_m: float, bound_m: float, antenna_m: float, tag_m: float, longer_m: float = 0.0) -> LevelRange:
+    """The range to a tag that is anywhere between the floor and its stated height.
+
+    The range is that of a tag at its stated height, and its bound covers all other heights. Range and bound add up to
+    at least the distance in space, which bounds the distance to a person on another storey.
+
+    Args:
+        slant_m: the measured distance between the two antennas.
+        bound_m: its greatest error.
+        antenna_m: the height of the radio's antenna above the floor.
+        tag_m: that of the tag while its wearer stands.
+        longer_m: by how much more than ``bound_m`` the distance may be too long. Whoever uses the result subtracts it.
+    """
+    rise_m = tag_m - antenna_m
+    level_m = _along_floor_m(slant_m, rise_m)
+    least_m = _along_floor_m(slant_m - bound_m - longer_m, max(abs(rise_m), antenna_m))
+    level_bound_m = max(slant_m + bound_m - level_m, level_m - longer_m - least_m)
+    return LevelRange(level_m, level_bound_m, Slant(range_m=slant_m, rise_m=rise_m))
+
+
+def _along_floor_m(slant_m: float, rise_m: float) -> float:
+    return math.sqrt(max(max(slant_m, 0.0) ** 2 - rise_m**2, 0.0))

@@ -1,0 +1,37 @@
+"""What follows from the heights of the antennas and tags that a scenario gives."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from msgspec import structs
+
+from agents.mission import Mission
+from agents.slant import USUAL_ANTENNA_M
+
+USUAL_TAG_M: Final = 1.7
+"""Of a person who is real, or has postures, unless the scenario gives the height."""
+
+
+def with_heights(mission: Mission) -> Mission:
+    """A mission whose simulated persons' tags have heights where that matters, and whose team knows the greatest rise.
+
+    The built-in radio ranges a tag at the height of the person's ranging sensor, so a simulation is like a live run.
+    """
+    persons, lines = mission.person_traits, mission.sensors.items()
+    stated_m = {peer: [one.height_m for one in own.values() if one.height_m is not None] for peer, own in lines}
+    usual_m = {name: USUAL_TAG_M for name, one in persons.items() if one.manners.postures or not one.simulated}
+    tags_m = {
+        name: one.tag_height_m or max(stated_m.get(name, ()), default=usual_m.get(name))
+        for name, one in persons.items()
+    }
+    if not (highest_m := max(filter(None, tags_m.values()), default=0.0)):
+        return mission
+    antennas_m = [height_m for peer, own_m in stated_m.items() if peer not in persons for height_m in own_m]
+    rise_m = max(max(one_m, highest_m - one_m) for one_m in antennas_m or [USUAL_ANTENNA_M])
+    return structs.replace(
+        mission,
+        ranging=structs.replace(mission.ranging, rise_m=rise_m),
+        tag_height_m=None if mission.crew else tags_m[mission.tracked_agent.name],
+        crew={name: structs.replace(one, tag_height_m=tags_m[name]) for name, one in mission.crew.items()},
+    )
