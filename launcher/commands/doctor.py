@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -49,7 +50,7 @@ def doctor(
 
 
 def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
-    """The scenario, and what it needs of machine, network and robots. What cannot run at all ends the command."""
+    """The scenario, and what it needs of network, kit and robots. What cannot run at all ends the command."""
     from launcher.hosts.finding import Finding
     from launcher.scenario_file.keys import key_folder
     from launcher.starter.first_scenario import is_bare_map
@@ -63,6 +64,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         fault, _, remedy = str(problem).removeprefix(f"{file}: ").rpartition("; ")
         yield Finding("keys", fault, remedy)
         keys_fit = False
+    from launcher.hosts.kit.checks import check_kit
     from launcher.hosts.network_checks import check_network
     from launcher.hosts.robot_checks import check_robots
     from launcher.live.admission import check_network_table, on_network
@@ -76,10 +78,12 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     mission = on_network(file, preparation)
     yield Finding("scenario", f"{file} is sound")
     if preparation.scenario.network.hosts:
-        yield from check_network(mission, preparation.environment, wait_s)
+        yield from check_network(mission, preparation.environment, wait_s, partial(check_kit, preparation, mission))
     else:
         yield Finding("ports", f"{len(mission.processes)} are free on this machine")
     yield from check_robots(preparation, wait_s)
+    if not preparation.scenario.network.hosts:  # last, because by now the robots have appeared
+        yield from check_kit(preparation, mission)
 
 
 def _tell_all(findings: Iterable[Finding]) -> int:

@@ -45,6 +45,8 @@ class GuestBook:
         """Set when it ends."""
         self.gauges = False
         """Set while the hosts shall measure their links."""
+        self.surveys = False
+        """Set while they shall survey their kits."""
         self.hampered: Callable[[], tuple[dict[str, dict[str, int]], dict[str, float]]] = lambda: ({}, {})
         """What is lost on links, and the paces of bodies."""
         self.refused: dict[str, str] = {}
@@ -93,7 +95,7 @@ class GuestBook:
             begins = structs.replace(begins, incarnations=incarnations)
         return structs.replace(
             word, missing=tuple(self.missing(now_s)), begins=begins, over=self.over, lost=lost, paces=paces,
-            awaited=tuple(self.awaited(now_s)) if self.over else (), gauges=self.gauges,
+            awaited=tuple(self.awaited(now_s)) if self.over else (), gauges=self.gauges, surveys=self.surveys,
             commands=tuple(sorted(commands, key=lambda command: command.number)),
         )  # fmt: skip
 

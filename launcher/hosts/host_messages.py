@@ -13,6 +13,7 @@ from typing import Annotated, Final, Literal
 
 import msgspec
 
+from launcher.hosts.kit.survey import HostSurvey
 from protocol.messages import Name, Point
 
 ASK_EVERY_S: Final = 0.2
@@ -90,6 +91,8 @@ class HostReport(msgspec.Struct, frozen=True, kw_only=True):
     """For how long the answer may wait for news."""
     links: tuple[GaugedLink, ...] | None = None
     """None until it has measured them for ``doctor``."""
+    kit: HostSurvey | None = None
+    """None until it has surveyed its kit for ``doctor``."""
 
 
 class RunBegins(msgspec.Struct, frozen=True, kw_only=True):
@@ -142,6 +145,8 @@ class HostWord(msgspec.Struct, frozen=True, kw_only=True):
     """Bodies that drive another share of their speed than all of it."""
     gauges: bool = False
     """Whether the hosts shall measure their links."""
+    surveys: bool = False
+    """Whether they shall survey their kits."""
 
 
 def meeting_key(team: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import Final
 
@@ -29,13 +29,19 @@ SETTLE_S: Final = 3.0
 """Links that are not up so long after the team is connected count as missing."""
 
 
-def check_network(mission: Mission, environment: Environment, within_s: float) -> Iterator[Finding]:
+def check_network(
+    mission: Mission,
+    environment: Environment,
+    within_s: float,
+    then: Callable[[Meeting], Iterable[Finding]] = lambda _: (),
+) -> Iterator[Finding]:
     """Stand in for `sightline run` until all other hosts have joined and are connected, or the time is over.
 
     Args:
         mission: with endpoints on several hosts.
         environment: its map.
         within_s: longest wait.
+        then: further checks with the hosts that have joined.
     """
     address, port = address_of(mission.meeting)
     here = next(iter(hosts_of(mission).values()))
@@ -81,6 +87,9 @@ def check_network(mission: Mission, environment: Environment, within_s: float) -
             meeting.book.gauges = is_whole
         if is_whole:
             yield from _gauge(mission, meeting, sounding, apart)
+        sounding.gauge(False)
+        sounding.rest(False)  # cards measure signals only on frames
+        yield from then(meeting)
     finally:
         sounding.close()
         meeting.close()

@@ -44,6 +44,7 @@ from launcher.hosts.host_messages import (
     PeerThere,
     meeting_key,
 )
+from launcher.hosts.kit.surveyor import Surveyor
 from launcher.hosts.knocking import SILENT_S, distrust
 from launcher.hosts.parcels import parcel_key, send
 from launcher.hosts.places import address_of, elsewhere
@@ -130,6 +131,7 @@ class _Guest:
         self._clock = ClockMatch()
         self._team: GuestTeam | None = None
         self._sounding: Sounding | None = None
+        self._surveyor = Surveyor(mission, environment, names)
         self._uplink: Uplink | None = None
         self._meeting, self._reports = "", 0
         self._answered_s = self._changed_s = -math.inf
@@ -177,6 +179,7 @@ class _Guest:
             return 130
         finally:
             stopping.cancel()
+            self._surveyor.work(False)
             if self._team is not None:
                 self._tell("Stopping ...")
                 await self._meanwhile(asyncio.ensure_future(self._team.stop()))
@@ -191,8 +194,9 @@ class _Guest:
                     open_one.close()
 
     def _gauge(self, sounding: Sounding, word: HostWord | None, asked_s: float) -> None:
-        """Measure the links while ``doctor`` asks for that. One lost answer does not end it."""
+        """Measure the links and the kit while ``doctor`` asks for that. One lost answer does not end it."""
         if word is not None or asked_s > self._answered_s + GONE_AFTER_S:
+            self._surveyor.work(word is not None and word.surveys)  # so the devices are free before a run begins
             try:
                 sounding.gauge(word is not None and word.gauges)
             except BusUnavailable as problem:
@@ -279,6 +283,7 @@ class _Guest:
         report = HostReport(
             waits_s=CALM_S if may_wait and is_calm else 0.0,
             links=None if self._sounding is None else self._sounding.links(),
+            kit=self._surveyor.survey(),
             joined=self._joined,
             peers=peers,
             version=version("sightline"),
