@@ -56,7 +56,8 @@ class DriverSensor:
             taken += [SlantRange(one.to, one.range_m) for one in ranges]
             self._trouble = self._trouble or wrong
         if unplaced and self._device.must_range:
-            self._trouble = f"{unplaced}, so no range of it counts; localise the robot"
+            why, _, remedy = unplaced.partition("; ")
+            self._trouble = f"{why}, so none of its ranges counts; {remedy or 'start the robot, and localise it'}"
         return taken
 
     def range_only(self, radios: Sequence[str]) -> None:
@@ -81,7 +82,7 @@ class DriverSensor:
             self._ask("pose", None)
             return ""
         if not isinstance(pose := self._ask("pose", None), Pose):
-            return pose.partition("; ")[0] if isinstance(pose, Wrong) else "pose() gives no pose"
+            return pose if isinstance(pose, Wrong) else "pose() gives no pose"
         self._place = pose.x_m, pose.y_m
         return ""
 

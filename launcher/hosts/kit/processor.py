@@ -12,11 +12,12 @@ from typing import Final
 
 from launcher.hosts.kit.survey import ProcessorSurvey
 
-REFERENCE_S: Final = 0.0113
+REFERENCE_S: Final = 0.00106
 """What :func:`_time_work` takes with Python 3.11 on the reference: the Xeon of 2 GHz in docs/measurements.md."""
 
 WATCHES_S: Final = 1.0
-TRIALS: Final = 12
+TRIALS: Final = 200
+"""The quickest counts. Each is short, so that some are disturbed by no other thread."""
 
 PROC: Final = Path("/proc")
 CGROUPS: Final = Path("/sys/fs/cgroup")
@@ -29,7 +30,7 @@ def survey_processor() -> ProcessorSurvey:
     time.sleep(WATCHES_S)
     busy = max(_busy_s(cores) - time.process_time() - others_s, 0.0) / (time.monotonic() - began_s)
     usable = min(len(cores), quota())
-    speed = REFERENCE_S / max(min(_time_work() for _ in range(TRIALS)), 1e-4)
+    speed = REFERENCE_S / max(min(_time_work() for _ in range(TRIALS)), 1e-5)
     return ProcessorSurvey(cores=usable, busy=min(max(busy - (len(cores) - usable), 0.0), usable), speed=speed)
 
 
@@ -60,7 +61,7 @@ def _busy_s(cores: Collection[int]) -> float:
 def _time_work() -> float:
     """The processor time of a fixed piece of interpreted work, which is what a peer mostly does; seconds."""
     began_s, nearest = time.thread_time(), dict[int, float]()
-    for number in range(20_000):
+    for number in range(2_000):
         point = (number * 0.5, number % 97)
         nearest[number % 512] = min(math.dist(point, (3.0, 4.0)), nearest.get(number % 512, math.inf))
     return time.thread_time() - began_s
