@@ -4,17 +4,17 @@ Two barometers differ by what many metres of height would cause, and weather mov
 from their difference, less what that difference was where the team knew the storey: at the person's start, and whenever
 the feasible set lies on one storey alone. Such a height is good to 0.29 m (arXiv 2601.02184).
 
-The height only narrows down what the set allows. It is ignored where it agrees with no part of the set, as in a
-stairwell that is kept under pressure.
+The height only narrows down what the set allows, and is ignored where it agrees with no part of the set.
+:mod:`agents.sensing.barometer_offset` allows for drift and for jumps of the pressure. Every working barometer is noisy,
+so a value that is repeated counts as no reading.
 """
 
 from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Callable, Iterable, Sequence
-from statistics import median
-from typing import Final
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import Final, NamedTuple
 
 import numpy as np
 import shapely
@@ -22,6 +22,8 @@ import shapely
 from agents.briefing import Person
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Publish, Woken
+from agents.sensing.barometer_offset import LEAST_READINGS, LEVEL_M, WITHIN_M, BarometerOffset, Reach
+from agents.wording import PERSON
 from planning.arrays import Bools, Floats
 from planning.building import Building
 from protocol.messages import AirPressure, Point
@@ -32,9 +34,6 @@ PA_PER_M: Final = 11.8
 PERIOD_S: Final = 0.5
 """Between two readings of a barometer."""
 
-WITHIN_M: Final = 1.2
-"""The bound of the error of a height: three standard deviations of a reading and of the difference together."""
-
 RISES_M_S: Final = 1.5
 """How fast a person's height may change after the last reading, in a lift."""
 
@@ -44,8 +43,40 @@ BASE_HOLDS_S: Final = 30.0
 AT_START_S: Final = 2.0
 """A person who has just come in is taken to be at the height of their start for so long."""
 
-KNOWN_READINGS, LEAST_READINGS = 120, 3
-"""The difference of the barometers is the median of readings on a known storey: at most and at least so many."""
+FROZEN_S: Final = 4.0
+"""A barometer that repeats itself for so long is reported."""
+
+APART_M: Final = 1.8
+"""Barometers whose two offsets differ by so much are reported. Noise alone makes 0.4 m."""
+
+
+class BarometerFault(NamedTuple):
+    """What is wrong with the barometer of a peer, and what an operator can do."""
+
+    peer: str
+    text: str
+    remedy: str
+
+
+class _Repeats:
+    """Tells the new readings of one barometer from those that a frozen one repeats."""
+
+    def __init__(self) -> None:
+        self._last_pa: deque[float] = deque(maxlen=2)  # a frozen sensor's last digit may still flicker
+        self._new_s = self._heard_s = -math.inf
+        self._count = 0
+
+    def is_new(self, pressure_pa: float, now_s: float) -> bool:
+        self._heard_s = now_s
+        if pressure_pa in self._last_pa:
+            self._count += 1
+            return False
+        self._last_pa.append(pressure_pa)
+        self._new_s, self._count = now_s, 0
+        return True
+
+    def is_frozen(self, now_s: float) -> bool:
+        return self._count >= LEAST_READINGS and self._new_s + FROZEN_S <= self._heard_s > now_s - FROZEN_S
 
 
 class Barometer:
@@ -97,49 +128,68 @@ class HeightWatch:
         self.building, self._person, self._base, self._outlines = building, person, base, outlines
         self._cabins = [cabin for lift in building.lifts for cabin in building.cabins(lift)]
         self._at_base = math.nan, -math.inf
-        self._latest = math.nan, -math.inf
-        """The pressure at the base station, pascals, and the height above it that the barometers say; with times."""
-        self._offsets_m: deque[float] = deque(maxlen=KNOWN_READINGS)
-        self._offset_m: float | None = None
-        self._spanned: tuple[object, list[tuple[float, float]]] = None, []
-        """The rings of the last set, and the lowest and the highest elevation of each."""
+        """The pressure at the base station, pascals, and its time."""
+        self._storeys_m = [storey.elevation_m for storey in building.storeys]
+        self._offset, self._read_s = BarometerOffset(self._storeys_m), -math.inf
+        self._repeats = {base: _Repeats(), person.name: _Repeats()}
+        self._reached: tuple[object, Reach] = None, Reach(())
+        """The rings of the last set, and what they say of the height."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take the readings of both barometers."""
         if isinstance(event, Heard) and isinstance(reading := event.envelope.body, AirPressure):
             if event.envelope.sender == self._base:
                 self.note_base(reading.pressure_pa, now_s)
-            elif event.envelope.sender == self._person.name and now_s < self._at_base[1] + BASE_HOLDS_S:
-                self._note((self._at_base[0] - reading.pressure_pa) / PA_PER_M, now_s)
+            elif event.envelope.sender == self._person.name:
+                self._note_person(reading.pressure_pa, now_s)
         return ()
 
     def note_base(self, pressure_pa: float, now_s: float) -> None:
         """Take a reading of the base station."""
-        self._at_base = pressure_pa, now_s
+        if self._repeats[self._base].is_new(pressure_pa, now_s):
+            self._at_base = pressure_pa, now_s
 
-    def _note(self, height_m: float, now_s: float) -> None:
-        self._latest, building = (height_m, now_s), self.building
-        layers = {building.layer_of(ring[0]) for ring in self._outlines()}
-        if now_s < self._person.enters_s + AT_START_S + LEAST_READINGS * PERIOD_S:
-            layers = {building.layer_of(self._person.start)}
-        if len(layers) == 1 and building.flight_of(layer := layers.pop()) is None:
-            self._offsets_m.append(height_m - building.heights_m(layer)[0])
-            self._offset_m = median(self._offsets_m) if len(self._offsets_m) >= LEAST_READINGS else None
+    def _note_person(self, pressure_pa: float, now_s: float) -> None:
+        person, (base_pa, base_s) = self._person, self._at_base
+        if not self._repeats[person.name].is_new(pressure_pa, now_s) or now_s >= base_s + BASE_HOLDS_S:
+            return
+        is_at_start = now_s < person.enters_s + AT_START_S + LEAST_READINGS * PERIOD_S
+        reach = self._reach_of([[person.start]]) if is_at_start else self._reach()
+        self._offset.note((base_pa - pressure_pa) / PA_PER_M, reach, now_s)
+        self._read_s = now_s
+
+    def faults(self, now_s: float) -> Iterator[BarometerFault]:
+        """What is wrong with the barometers at present; at most one fault for each."""
+        name = self._person.name
+        called = name if self._person.is_named else PERSON
+        whose, ask = f"the barometer of {called}", f"ask {called} for the storey"
+        frozen = [peer for peer, repeats in self._repeats.items() if repeats.is_frozen(now_s)]
+        for peer in frozen:
+            text = f"the barometer of {called if peer == name else peer} repeats one value, and is ignored"
+            yield BarometerFault(peer, text, f"{ask}; restart or replace the barometer")
+        if frozen or now_s > self._read_s + FROZEN_S:
+            return
+        if self._offset.is_refuted:
+            text = f"{whose} has contradicted the ranges, and is ignored until it follows a change of storey"
+            yield BarometerFault(name, text, f"{ask}; check that air reaches the barometer")
+        elif (both_m := self._offset.elevations_m) is not None and abs(both_m[0] - both_m[1]) > APART_M:
+            text = (
+                f"{whose} has shifted by {PA_PER_M * abs(both_m[0] - both_m[1]):.0f} Pa against that of {self._base}, "
+                "as from heat, a pressurised stairwell or a fall; the storey may be uncertain"
+            )
+            yield BarometerFault(name, text, f"{ask}; shield both barometers from heat, cold and draughts")
 
     def bounds_m(self, now_s: float) -> tuple[float, float]:
         """The lowest and the highest elevation of the floor under the person; infinite without a barometer."""
-        if self._offset_m is None:
+        if (both_m := self._offset.elevations_m) is None:
             return -math.inf, math.inf
-        (height_m, read_s), offset_m = self._latest, self._offset_m
-        within_m = WITHIN_M + RISES_M_S * max(now_s - read_s - 1.5 * PERIOD_S, 0.0)
-        return height_m - offset_m - within_m, height_m - offset_m + within_m
+        within_m = WITHIN_M + RISES_M_S * max(now_s - self._read_s - 1.5 * PERIOD_S, 0.0)
+        return min(both_m) - within_m, max(both_m) + within_m
 
     def trusted_bounds_m(self, now_s: float) -> tuple[float, float]:
         """:meth:`bounds_m` if they agree with some part of the feasible set, and else infinite ones."""
-        rings, (low_m, high_m) = self._outlines(), self.bounds_m(now_s)
-        if rings is not self._spanned[0]:
-            self._spanned = rings, [self._span_m(ring) for ring in rings]
-        agrees = any(low <= high_m and low_m <= high for low, high in self._spanned[1])
+        low_m, high_m = self.bounds_m(now_s)
+        agrees = any(low <= high_m and low_m <= high for low, high in self._reach().spans_m)
         return (low_m, high_m) if agrees else (-math.inf, math.inf)
 
     def allows(self, positions: Floats, now_s: float) -> Bools:
@@ -151,7 +201,7 @@ class HeightWatch:
     def narrow(self, rings: Sequence[Sequence[Point]], now_s: float) -> list[tuple[Sequence[Point], float, float]]:
         """The rings of a set in the layers that agree with the barometers, each with the elevations left to it."""
         spans = [(ring, *self._span_m(ring)) for ring in rings]
-        low_m, high_m = self.bounds_m(now_s)
+        low_m, high_m = self._to_storeys(*self.bounds_m(now_s))
         left = [one if self._is_in_lift(one[0]) else (one[0], max(one[1], low_m), min(one[2], high_m)) for one in spans]
         return [one for one in left if one[1] <= one[2]] or spans
 
@@ -165,6 +215,29 @@ class HeightWatch:
                 [layer] if flight is None else [flight.foot] * (low_m < middle_m) + [flight.head] * (high_m >= middle_m)
             )
         return tuple(building.storeys[storey].name for storey in dict.fromkeys(found))
+
+    def _to_storeys(self, low_m: float, high_m: float) -> tuple[float, float]:
+        """Bounds that reach the storeys around a height which is level with none.
+
+        The person is then on stairs, or lies on the floor, or has entered a pressurised stairwell unnoticed.
+        """
+        if (both_m := self._offset.elevations_m) is None:
+            return low_m, high_m
+        followed_m, storeys_m = both_m[1], self._storeys_m
+        if any(abs(followed_m - storey_m) <= LEVEL_M for storey_m in storeys_m):
+            return low_m, high_m
+        below_m = max((storey_m for storey_m in storeys_m if storey_m < followed_m), default=-math.inf)
+        above_m = min((storey_m for storey_m in storeys_m if storey_m > followed_m), default=math.inf)
+        return min(low_m, below_m), max(high_m, above_m)
+
+    def _reach(self) -> Reach:
+        if (rings := self._outlines()) is not self._reached[0]:
+            self._reached = rings, self._reach_of(rings)
+        return self._reached[1]
+
+    def _reach_of(self, rings: Sequence[Sequence[Point]]) -> Reach:
+        has_stairs = any(self.building.flight_of(self.building.layer_of(ring[0])) is not None for ring in rings)
+        return Reach([self._span_m(ring) for ring in rings], has_stairs, any(map(self._is_in_lift, rings)))
 
     def _is_in_lift(self, ring: Sequence[Point]) -> bool:
         """A person in a lift may be at another storey before the next reading."""

@@ -14,6 +14,7 @@ from agents.briefing import Ranging
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.height import HeightWatch
 from agents.sensing.shared_estimate import SharedEstimate
+from agents.situation.alarm_book import Concern
 from planning.arrays import Bools
 from planning.links.link_model import LinkModel
 from protocol.messages import Point
@@ -53,6 +54,9 @@ class AgentInView(Protocol):
 
     def answered(self, peer: str, now_s: float) -> float:
         """The share of a peer's recent ranges that the person has answered."""
+
+    def concerns(self, now_s: float) -> list[Concern]:
+        """What is wrong with the sensors that locate the person."""
 
 
 class AnnouncedInView:
@@ -95,6 +99,10 @@ class AnnouncedInView:
     def answered(self, peer: str, now_s: float) -> float:  # noqa: ARG002 - nobody ranges them
         """None of them."""
         return 0.0
+
+    def concerns(self, now_s: float) -> list[Concern]:  # noqa: ARG002 - the person says where they are
+        """Nothing."""
+        return []
 
 
 class RangedInView:
@@ -158,6 +166,11 @@ class RangedInView:
     def answered(self, peer: str, now_s: float) -> float:
         """The share of a peer's recent ranges that the person has answered."""
         return self._estimate.answered(peer, now_s)
+
+    def concerns(self, now_s: float) -> list[Concern]:
+        """What is wrong with the barometers."""
+        faults = () if self._height is None else self._height.faults(now_s)
+        return [Concern("barometer_faulty", fault.text, fault.remedy, fault.peer) for fault in faults]
 
 
 def _enclosed_m2(rings: tuple[tuple[Point, ...], ...]) -> float:

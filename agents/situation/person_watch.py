@@ -149,7 +149,7 @@ class PersonWatch:
         is_planned = order is not None and not scarce and (not order.branches or order.branch(self.name) is not None)
         plan = self._own if is_planned and not own_gap else None  # the robots that close a gap follow no deployment
         found = chain_concerns(self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap)
-        found += scarce
+        found += [*scarce, *self._in_view.concerns(now_s)]
         if self._called != PERSON:
             found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
         return [*found, *way_concerns(standing, order, self._called, last, rooms, instructions)]

@@ -166,9 +166,9 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
     ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
-    ``no_relief``, ``battery_low`` or ``battery_empty``. Later versions may add more."""
+    ``no_relief``, ``battery_low``, ``battery_empty`` or ``barometer_faulty``. Later versions may add more."""
     who: Name | None = None
-    """The robot, or the person of a crew, that has the problem; null: it concerns the team."""
+    """The robot, the person of a crew, or the barometer's peer that has the problem; null: it concerns the team."""
     text: Text
     """What is wrong. Numbers in it may change while the alarm lasts."""
     remedy: Text

@@ -1,0 +1,164 @@
+"""What two barometers differ by at the same height: their offset, in metres of height.
+
+The offset is measured where the team knows the storey. It does not stay: a sensor drifts with its temperature (a BMP280
+by 1.5 Pa/K), and the door of a pressurised stairwell adds as much as a storey does. So there are two offsets:
+
+- The *calibrated* offset takes every change of pressure for a change of height.
+- The *followed* offset takes up each change that no walk explains: one that is quicker than a climb, one that is
+  slower, and one that leads over stairs which the feasible set does not cover.
+
+Either may be the wrong one, so the person is anywhere between the two heights that they give. If the set contradicts
+both, the barometers count for nothing until they have followed the person from one known storey to another.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Sequence
+from statistics import median
+from typing import Final, NamedTuple
+
+WITHIN_M: Final = 1.2
+"""The bound of the error of a height: three standard deviations of a reading and of the offset together."""
+
+KNOWN_READINGS, LEAST_READINGS = 120, 3
+"""The calibrated offset is the median of readings on a known storey: at most and at least so many."""
+
+CLIMBS_M_S, NOISE_M, RECENT_S = 0.7, 0.7, 3.0
+"""On stairs, a height changes at most so fast. A change that exceeds this by more than the noise, within so long, is a
+jump of the pressure."""
+
+SETTLES_S: Final = 1.1
+"""Changes belong to a jump for so long after it is noticed."""
+
+DRIFTS_M_S: Final = 0.1
+"""The quickest drift that is followed near stairs: 1.2 Pa/s, or a BMP280 that warms by 0.8 K/s."""
+
+LEVEL_M: Final = 0.9
+"""A height that is so near to a storey is taken for that storey's."""
+
+GAP_S: Final = 2.0
+"""Between readings that are farther apart, the person may have taken stairs unnoticed."""
+
+
+class Reach(NamedTuple):
+    """What the feasible set says of the person's height."""
+
+    spans_m: Sequence[tuple[float, float]]
+    """The lowest and the highest elevation of each part."""
+    has_stairs: bool = False
+    has_lift: bool = False
+
+
+class BarometerOffset:
+    """Follows the offset between the barometers of one person and of the base station.
+
+    Args:
+        storeys_m: the elevation of each storey.
+    """
+
+    def __init__(self, storeys_m: Sequence[float]) -> None:
+        self._storeys_m = storeys_m
+        self._known_m: deque[float] = deque(maxlen=KNOWN_READINGS)
+        self._calibrated_m = self._followed_m = self._height_m = math.nan
+        self._recent: deque[tuple[float, float]] = deque()
+        """The times of the last readings, and their elevations by the followed offset."""
+        self._jumped_s, self._contradictions = -math.inf, 0
+        self._proven_m: set[float] | None = None
+        """The known elevations at which the barometers have been right since the set refuted them."""
+
+    @property
+    def is_refuted(self) -> bool:
+        """Whether the set has contradicted the barometers, and they have not proven right since."""
+        return self._proven_m is not None and len(self._proven_m) < 2
+
+    @property
+    def elevations_m(self) -> tuple[float, float] | None:
+        """The person's elevation at the last reading, by the calibrated and the followed offset; None: unknown."""
+        if math.isnan(self._calibrated_m) or self.is_refuted:
+            return None
+        return self._height_m - self._calibrated_m, self._height_m - self._followed_m
+
+    def note(self, height_m: float, reach: Reach, now_s: float) -> None:
+        """Take the height of the person above the base station that the barometers say, offset included."""
+        self._height_m = height_m
+        if not math.isnan(self._calibrated_m):
+            if not reach.has_lift:
+                self._take_up_jump(now_s)
+            if self._is_contradicted(reach):
+                self._remember(now_s)
+                return
+        if not reach.has_stairs and len(levels_m := {low_m for low_m, _ in reach.spans_m}) == 1:
+            self._calibrate(*levels_m)
+        if math.isnan(self._calibrated_m):
+            return
+        if self._recent:
+            self._take_up_drift(now_s - self._recent[-1][0])
+        if reach.spans_m and not reach.has_lift:
+            self._keep_to_set(reach, now_s)
+        self._remember(now_s)
+
+    def _calibrate(self, elevation_m: float) -> None:
+        self._known_m.append(self._height_m - elevation_m)
+        if len(self._known_m) < LEAST_READINGS:
+            return
+        is_first, self._calibrated_m = math.isnan(self._calibrated_m), median(self._known_m)
+        self._followed_m = self._calibrated_m if is_first else self._followed_m
+        if self._proven_m is not None:
+            self._proven_m.add(elevation_m)
+
+    def _take_up_jump(self, now_s: float) -> None:
+        elevation_m = self._height_m - self._followed_m
+        excess_m, before_m = max((abs(elevation_m - m) - CLIMBS_M_S * (now_s - at_s), m) for at_s, m in self._recent)
+        if now_s < self._jumped_s + SETTLES_S:
+            before_m = self._recent[-1][1]
+        elif excess_m > NOISE_M:
+            self._jumped_s = now_s
+        else:
+            return
+        self._followed_m = self._height_m - before_m
+        self._recent = deque([(now_s, before_m)])
+
+    def _take_up_drift(self, passed_s: float) -> None:
+        off_m = min((self._height_m - self._followed_m - storey_m for storey_m in self._storeys_m), key=abs)
+        if abs(off_m) <= LEVEL_M:
+            self._followed_m += math.copysign(min(abs(off_m), DRIFTS_M_S * passed_s), off_m)
+
+    def _keep_to_set(self, reach: Reach, now_s: float) -> None:
+        """A person cannot skip the elevations that the set lacks, unless readings were missing meanwhile."""
+        elevation_m = self._height_m - self._followed_m
+        before_m = self._recent[-1][1] if self._recent and now_s < self._recent[-1][0] + GAP_S else elevation_m
+        low_m, high_m = min(_joined(reach.spans_m), key=lambda span_m: max(span_m[0] - before_m, before_m - span_m[1]))
+        slack_m = NOISE_M if high_m > low_m else 0.0  # the set is a moment old
+        self._followed_m = self._height_m - min(max(elevation_m, low_m - slack_m), high_m + slack_m)
+
+    def _is_contradicted(self, reach: Reach) -> bool:
+        """Whether no part of the set is at the height. If that lasts, the offsets are measured anew."""
+        low_m, high_m = sorted((self._height_m - self._calibrated_m, self._height_m - self._followed_m))
+        agrees = any(low <= high_m + WITHIN_M and low_m - WITHIN_M <= high for low, high in reach.spans_m)
+        self._contradictions = 0 if agrees or reach.has_lift or not reach.spans_m else self._contradictions + 1
+        if self._contradictions < LEAST_READINGS:
+            return self._contradictions > 0
+        self._known_m.clear()
+        self._calibrated_m, self._proven_m, self._contradictions = math.nan, set(), 0
+        return True
+
+    def _remember(self, now_s: float) -> None:
+        if math.isnan(self._calibrated_m):
+            self._recent.clear()
+            return
+        self._recent.append((now_s, self._height_m - self._followed_m))
+        while self._recent[0][0] < now_s - RECENT_S:
+            self._recent.popleft()
+
+
+def _joined(spans_m: Sequence[tuple[float, float]]) -> list[tuple[float, float]]:
+    """The same elevations in spans that are more than a few steps apart."""
+    joined: list[tuple[float, float]] = []
+    for low_m, high_m in sorted(spans_m):
+        if joined and low_m <= joined[-1][1] + NOISE_M:
+            joined[-1] = joined[-1][0], max(joined[-1][1], high_m)
+        else:
+            joined.append((low_m, high_m))
+    return joined
