@@ -54,6 +54,8 @@ class Woken(msgspec.Struct, frozen=True):
     """What the body can do if its driver takes velocities; None: it takes none."""
     signals_dbm: Mapping[str, float] | None = None
     """What the driver says of its radio's signals (:meth:`agents.driver.Driver.signal_strengths`); None: nothing."""
+    neighbours: Mapping[str, float] | None = None
+    """Peer → the delivery of its direct link by a sensor, or 0 without one. Of other peers the sensors know nothing."""
 
 
 class Heard(msgspec.Struct, frozen=True):

@@ -63,8 +63,15 @@ class Sensor(Protocol):
         return {}
 
     def neighbours(self) -> Collection[str] | None:
-        """All peers that the radio reaches without a relay; None while that is unknown. Others have no link."""
+        """All peers that the radio reaches without a relay; None while that is unknown. Others have no link.
+
+        A dict also gives the share of each one's packets that arrive, from 0 to 1.
+        """
         return None
+
+    def addresses(self) -> Collection[str]:
+        """The addresses by which the other peers' sensors of this name know this peer. The peers exchange them."""
+        return ()
 
     def air_pressure(self) -> float | None:
         """The barometer's newest reading in pascals; None if there is no new one."""

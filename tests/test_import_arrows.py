@@ -59,6 +59,7 @@ MAY_USE = {
     "agents": "agents/hardware agents/peer agents/simulated planning/environment planning/links"
     " planning/radio planning/world protocol protocol/buses protocol/carrying protocol/credentials"
     " protocol/election protocol/messages protocol/tree",
+    "agents/linux": "agents/hardware",
     "agents/hardware": "agents planning/environment planning/mapping protocol/buses protocol/credentials"
     " protocol/messages",
     "agents/ros2": "agents agents/hardware agents/situation planning/environment planning/map_files protocol/messages",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any, Final
 
 from agents.briefing import Ranging, Team
@@ -22,6 +22,9 @@ LONGEST_M: Final = 1e4
 
 OLDEST_S: Final = 10.0
 """No range is older."""
+
+WEAKEST_DBM: Final = -130.0
+"""No radio receives a weaker signal."""
 
 BLOCKED: Final = "the robot is blocked"
 """Begins the sentence about an obstacle."""
@@ -81,33 +84,46 @@ def checked_obstacle(answer: Any) -> str:
 
 
 def checked_qualities(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
-    """An answer of :meth:`agents.driver.Driver.link_qualities` in plain numbers, and what is wrong with it."""
-    return _checked_links("link_qualities()", answer, peers, (0.0, 1.0), "a share from 0 to 1")
+    """The possible values of :meth:`agents.driver.Driver.link_qualities`, and what is wrong with the others."""
+    return _checked_links("link_qualities()", answer, peers, lambda share: 0.0 <= share <= 1.0, "a share from 0 to 1")
 
 
 def checked_signals(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
-    """An answer of :meth:`agents.driver.Driver.signal_strengths` in plain numbers, and what is wrong with it."""
-    return _checked_links("signal_strengths()", answer, peers, (-130.0, 0.0), "a power from -130 to 0 dBm")
+    """The possible values of :meth:`agents.driver.Driver.signal_strengths`, and what is wrong with the others."""
+    return _checked_links("signal_strengths()", answer, peers, is_signal, f"a power between {WEAKEST_DBM:g} and 0 dBm")
+
+
+def is_signal(signal_dbm: float) -> bool:
+    """Whether a radio can have received this power. Some drivers say 0 where they have none."""
+    return WEAKEST_DBM <= signal_dbm < 0.0
+
+
+def as_number(value: Any) -> float:
+    """A plain number; NaN, which keeps no bound, if the value is none."""
+    try:
+        return float(value)
+    except (TypeError, ValueError, OverflowError):
+        return math.nan
 
 
 def _checked_links(
-    method: str, answer: Any, peers: Collection[str], bounds: tuple[float, float], wanted: str
+    method: str, answer: Any, peers: Collection[str], can_be: Callable[[float], bool], wanted: str
 ) -> tuple[dict[str, float], str]:
     if isinstance(answer, Wrong):
         return {}, answer
     if not isinstance(answer, Mapping):
         is_missing = isinstance(answer, tuple) and not answer
         return {}, "" if is_missing else f"{method} returned {_kind(answer)} instead of a dict"
-    try:
-        values = {str(name): float(value) for name, value in answer.items()}
-    except (TypeError, ValueError):
-        return {}, f"{method} returned values that are not numbers: {str(answer)[:200]}"
-    for name, value in values.items():
-        if name not in peers:
-            return {}, f"{method} named {name[:32]!r}, which is not another peer of the team"
-        if not bounds[0] <= value <= bounds[1]:
-            return {}, f"{method} returned {value:g} for {name}, which is not {wanted}"
-    return values, ""
+    values, wrong = {}, ""
+    for key, value in answer.items():
+        if (name := str(key)) not in peers:
+            wrong = wrong or f"{method} named {name[:32]!r}, which is not another peer of the team"
+        elif can_be(number := as_number(value)):
+            values[name] = number
+        else:
+            shown = f"{value!r:.40}" if math.isnan(number) else f"{number:g}"
+            wrong = wrong or f"{method} returned {shown} for {name}, which is not {wanted}"
+    return values, wrong
 
 
 class RangeCheckpoint:

@@ -10,7 +10,7 @@ from time import monotonic
 from typing import Any, Final
 
 from agents.hardware.call_thread import CallThread
-from agents.hardware.checked_answers import LONGEST_M, OLDEST_S, Wrong, said
+from agents.hardware.checked_answers import LONGEST_M, OLDEST_S, WEAKEST_DBM, Wrong, as_number, is_signal, said
 from agents.hardware.checked_pressure import checked_pressure
 from agents.hardware.failure_codes import is_failure_code
 from agents.sensor import Sensor, SlantRange
@@ -21,8 +21,8 @@ BUILDS_EVERY_S: Final = 2.0
 HANGS_S: Final = 2.0
 """A look that takes longer counts as hanging."""
 
-WEAKEST_DBM: Final = -130.0
-"""No radio receives a weaker signal."""
+MOST_ADDRESSES, LONGEST_ADDRESS = 8, 64
+"""Limits for one sensor, which keep the message ``addresses`` short."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,10 +33,12 @@ class Readings:
     """When the look ended, by :func:`time.monotonic`."""
     ranges: tuple[SlantRange, ...] = ()
     signals_dbm: Mapping[str, float] = field(default_factory=dict)
-    neighbours: frozenset[str] | None = None
+    neighbours: Mapping[str, float] | None = None
+    """Neighbour → the share of its packets that arrive; NaN if the sensor says an impossible one."""
     pressure_pa: float | None = None
     trouble: str = ""
     """What is wrong, as the sensor says it or as its answers show; empty if nothing is."""
+    addresses: tuple[str, ...] = ()
 
 
 class CheckedSensor:
@@ -92,10 +94,11 @@ class CheckedSensor:
             self._told = radios
         signals = [*_checked_signals(self._try("signal_strengths"))]
         neighbours = _checked_neighbours(self._try("neighbours"))
+        addresses = _checked_addresses(self._try("addresses"))
         pressure = checked_pressure(self._try("air_pressure"))
         ranges, at_s = [*_checked_ranges(self._try("ranges"))], monotonic()
         own = self._try("trouble")
-        wrong = [one for one in (choice, *ranges, *signals, neighbours, pressure) if isinstance(one, Wrong)]
+        wrong = [one for one in (choice, *ranges, *signals, neighbours, addresses, pressure) if isinstance(one, Wrong)]
         trouble = own if isinstance(own, str) and own else f"{wrong[0]}; that answer is ignored" if wrong else ""
         return Readings(
             at_s,
@@ -104,6 +107,7 @@ class CheckedSensor:
             None if isinstance(neighbours, Wrong) else neighbours,
             None if isinstance(pressure, Wrong) else pressure,
             " ".join(trouble.split())[:300],
+            () if isinstance(addresses, Wrong) else addresses,
         )
 
     def _try(self, method: str, *arguments: Any) -> Any:
@@ -119,14 +123,6 @@ def _misfit(method: str, answer: Any, wanted: str) -> Wrong:
     return answer if isinstance(answer, Wrong) else Wrong(f"{method}() returned {answer!r:.80} instead of {wanted}")
 
 
-def _number(value: Any) -> float:
-    """A plain number; NaN, which keeps no bound, if the value is none."""
-    try:
-        return float(value)
-    except (TypeError, ValueError, OverflowError):
-        return math.nan
-
-
 def _checked_ranges(answer: Any) -> Iterator[SlantRange | Wrong]:
     if not isinstance(answer, list | tuple | None):
         yield _misfit("ranges", answer, "a list")
@@ -135,7 +131,7 @@ def _checked_ranges(answer: Any) -> Iterator[SlantRange | Wrong]:
         if not isinstance(one, SlantRange):
             yield _misfit("ranges", one, "a SlantRange")
             continue
-        range_m, bound_m, age_s = map(_number, (one.range_m, one.bound_m, one.age_s))
+        range_m, bound_m, age_s = map(as_number, (one.range_m, one.bound_m, one.age_s))
         if is_failure_code(range_m):
             continue
         if 0.0 <= range_m <= LONGEST_M and 0.0 <= bound_m <= LONGEST_M and 0.0 <= age_s <= OLDEST_S:
@@ -149,13 +145,23 @@ def _checked_signals(answer: Any) -> Iterator[tuple[str, float] | Wrong]:
         yield _misfit("signal_strengths", answer, "a dict")
         return
     for peer, value in (answer or {}).items():
-        if WEAKEST_DBM <= (signal_dbm := _number(value)) < 0.0:
+        if is_signal(signal_dbm := as_number(value)):
             yield str(peer), signal_dbm
         else:
             yield _misfit("signal_strengths", value, f"a power between {WEAKEST_DBM:g} and 0 dBm")
 
 
-def _checked_neighbours(answer: Any) -> frozenset[str] | Wrong | None:
+def _checked_neighbours(answer: Any) -> dict[str, float] | Wrong | None:
     if isinstance(answer, str) or not isinstance(answer, Collection | None):
         return _misfit("neighbours", answer, "a list")
-    return None if answer is None else frozenset(map(str, answer))
+    if not isinstance(answer, Mapping):
+        return None if answer is None else dict.fromkeys(map(str, answer), 1.0)
+    return {str(peer): share if 0.0 <= (share := as_number(one)) <= 1.0 else math.nan for peer, one in answer.items()}
+
+
+def _checked_addresses(answer: Any) -> tuple[str, ...] | Wrong:
+    if not isinstance(answer, str) and isinstance(answer, Collection | None):
+        addresses = tuple(sorted({str(one).lower() for one in answer or ()}))
+        if len(addresses) <= MOST_ADDRESSES and all(len(one) <= LONGEST_ADDRESS for one in addresses):
+            return addresses
+    return _misfit("addresses", answer, f"a list of up to {MOST_ADDRESSES} short texts")

@@ -6,6 +6,7 @@ whose, and how high each antenna is.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from time import monotonic
@@ -14,9 +15,10 @@ from typing import Final, NamedTuple
 from msgspec.structs import replace
 
 from agents.driver import Ranged
+from agents.hardware.address_book import AddressBook
 from agents.hardware.checked_answers import RangeCheckpoint
 from agents.hardware.checked_sensor import CheckedSensor, Readings
-from agents.hardware.sensor_loading import build_sensor
+from agents.hardware.sensor_loading import build_sensor, load_sensor, offers
 from agents.hardware.troubles import Troubles
 from agents.mission import Mission, brief
 from agents.plug_ins import SensorChoice
@@ -86,6 +88,14 @@ class PeerSensors:
             if line.address and sensor in choices and peer != name
         }
         """Each name and address, in lower case, by which a sensor may mean another peer → that peer."""
+        self._addressed = {
+            sensor: [peer for peer in briefing.team.peers if peer != name and sensor in mission.sensors.get(peer, {})]
+            for sensor, one in choices.items()
+            if offers(load_sensor(one), "addresses")
+        }
+        """Each sensor that knows its own addresses → the other peers that carry one."""
+        self.address_book = AddressBook(name, self._addressed)
+        """The component that exchanges these addresses."""
         self._name, self._team, self._lines = name, briefing.team, mission.sensors
         self._sensors = {
             sensor: CheckedSensor(f"{sensor} of {name}", partial(build_sensor, one, name, sensor_team(mission, sensor)))
@@ -144,6 +154,7 @@ class PeerSensors:
             is_ranging = self._lines[self._name][name].height_m is not None
             if (readings := sensor.take(WAITS_S if is_ranging else 0.0)) is not None:
                 self._latest[name] = readings
+                self.address_book.note_own(name, readings.addresses)
                 silence = self._take_pressure(name) or self._lateness(name)
                 self._troubles[name].judge("sensor", readings.trouble or silence, now_s)
                 yield name
@@ -170,7 +181,7 @@ class PeerSensors:
         """The usable ranges of a sensor's last look, along the floor and from the body's present place."""
         readings, own = self._latest[sensor], self._lines[self._name][sensor]
         for slant in readings.ranges:
-            to, age_s = self.owners.get(slant.to.lower(), ""), slant.age_s + monotonic() - readings.at_s
+            to, age_s = self._owners(sensor).get(slant.to.lower(), ""), slant.age_s + monotonic() - readings.at_s
             line = self._lines.get(to, {}).get(sensor)
             if line is None or line.height_m is None or own.height_m is None or age_s > STALE_S:
                 continue
@@ -185,18 +196,36 @@ class PeerSensors:
         """Whether the team uses this peer's range to another. Ranges between two radios show their errors."""
         return self._locates if self._is_tag != (to in self._team.persons) else not self._is_tag
 
+    def _owners(self, sensor: str) -> Mapping[str, str]:
+        """Each name and address by which a sensor may mean another peer → that peer."""
+        return {**self.address_book.owners(sensor), **self.owners}
+
+    def _judge_links(self, sensor: str, neighbours: Mapping[str, float]) -> dict[str, float]:
+        """Peer → delivery. A peer whose address is not known yet may well be among the neighbours, and is left out."""
+        owners = self._owners(sensor)
+        known = {*self._team.peers} - {self._name}
+        if sensor in self._addressed:
+            stated = {peer for peer, lines in self._lines.items() if sensor in lines and lines[sensor].address}
+            known &= stated | {*self.address_book.owners(sensor).values()}
+        shares = dict.fromkeys(sorted(known), 0.0)
+        for other, share in neighbours.items():
+            if (peer := owners.get(other.lower())) in shares and not share < shares[peer]:
+                shares[peer] = share
+        return {peer: share for peer, share in shares.items() if not math.isnan(share)}
+
     def _with_links(self, woken: Woken) -> Woken:
         signals_dbm: dict[str, float] = {}
-        qualities: dict[str, float] = {}
-        for readings in self._latest.values():
+        neighbours: dict[str, float] = {}
+        for sensor, readings in self._latest.items():
             if monotonic() > readings.at_s + FRESH_S:
                 continue
-            heard = {self.owners.get(other.lower()): value for other, value in readings.signals_dbm.items()}
-            signals_dbm |= {peer: value for peer, value in heard.items() if peer is not None}
+            if readings.signals_dbm:
+                owners = self._owners(sensor)
+                heard = {owners.get(other.lower()): value for other, value in readings.signals_dbm.items()}
+                signals_dbm |= {peer: value for peer, value in heard.items() if peer is not None}
             if readings.neighbours is not None:
-                near = {self.owners.get(other.lower()) for other in readings.neighbours}
-                others = (peer for peer in self._team.peers if peer != self._name)
-                qualities = {peer: float(peer in near or qualities.get(peer, 0.0)) for peer in others}
+                shares = self._judge_links(sensor, readings.neighbours)
+                neighbours |= {peer: max(share, neighbours.get(peer, 0.0)) for peer, share in shares.items()}
         if signals_dbm:
             woken = replace(woken, signals_dbm={**signals_dbm, **(woken.signals_dbm or {})})
-        return replace(woken, link_qualities={**qualities, **(woken.link_qualities or {})}) if qualities else woken
+        return replace(woken, neighbours=neighbours) if neighbours else woken

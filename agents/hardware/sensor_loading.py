@@ -15,6 +15,9 @@ BUILT_IN: Final[Mapping[str, str]] = {
     "dwm1001": "agents.uwb.kit_sensors:Dwm1001Sensor",
     "linktrack": "agents.uwb.kit_sensors:LinkTrackSensor",
     "mauwb": "agents.uwb.kit_sensors:MaUwbSensor",
+    "wifi": "agents.linux.wifi:WifiSignals",
+    "batman": "agents.linux.batman:BatmanNeighbours",
+    "barometer": "agents.linux.barometer:IioBarometer",
 }
 """Sensors that come with Sightline, by their short names."""
 

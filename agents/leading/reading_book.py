@@ -96,7 +96,8 @@ class ReadingBook:
         """The least and the greatest loss. What is heard over routers shows only that the direct link is no better."""
         radio, silences = self._radio, self._silences
         silences[peer, link.to] = 0 if link.delivery else silences.get((peer, link.to), 0) + 1
-        if link.signal_dbm is not None and link.delivery:  # a radio may go on telling the last signal of a lost link
+        # A radio may go on telling the last signal of a lost link, and some tell 0 for none.
+        if link.signal_dbm and link.delivery:
             self.signals.note(peer, link.to, link.signal_dbm)
             if peer in self.signals.odd:
                 return None  # the other end tells more than this one's delivery

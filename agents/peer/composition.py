@@ -169,6 +169,7 @@ class Casting:
             parts = self._with_radios(briefing, name, voter, has_kit=has_kits)
         parts += () if equipment is None else equipment.played
         body = body or self._make_body(briefing, name, incarnation, parts)
+        parts += [] if sensors is None else [sensors.address_book]
         if sensors is not None and (side := next((part for part in parts if isinstance(part, TagSide)), None)):
             sensors.chosen = lambda: side.radios
         if self._has_real_barometer(name):
@@ -191,7 +192,11 @@ class Casting:
     def _has_real_barometer(self, name: str) -> bool:
         """Whether a real person, or the base station for such a person, has a driver or sensor for the pressure."""
         mission = self._mission
-        real = [person for person, one in mission.person_traits.items() if one.barometer and not one.simulated]
+        real = [
+            person
+            for person, one in mission.person_traits.items()
+            if not one.simulated and (one.barometer or self._senses(person, "air_pressure"))
+        ]
         is_needed = name in real or (name == mission.base_station.name and bool(real))
         has_one = name in mission.drivers or self._senses(name, "air_pressure")
         return is_needed and has_one and self.environment.building is not None

@@ -3,7 +3,7 @@
 Each link is judged by the first of these that covers it:
 
 1. A peer that is not heard directly has no link, where peers relay.
-2. The driver's report of the link's quality, once it has named that peer.
+2. The driver's report of the link's quality, once it has named that peer; else a sensor's table of direct neighbours.
 3. The messages that are heard directly, where peers relay.
 4. Ranges to that peer, if they need line of sight and the radio has measured them steadily.
 
@@ -88,12 +88,14 @@ class LinkMeter:
         signals_dbm = event.signals_dbm or self.built_in_signals_dbm
         routed = event.hears if event.delivery is None else None
         self.is_routed = routed is not None
-        if (inputs := (event.delivery, event.link_qualities, ranged, signals_dbm, routed)) != self._inputs:
-            links = self._judge(event.delivery, event.link_qualities or {}, ranged)
+        if (
+            inputs := (event.delivery, event.link_qualities, event.neighbours, ranged, signals_dbm, routed)
+        ) != self._inputs:
+            links = self._judge(event.delivery, event.link_qualities or {}, event.neighbours or {}, ranged)
             for other in signals_dbm.keys() & set(routed or ()) - links.keys():  # the radio's own table of neighbours
                 links[other] = MeasuredLink(to=other, by="driver", delivery=1.0)
             for other in links.keys() & signals_dbm.keys():
-                links[other] = structs.replace(links[other], signal_dbm=float(round(signals_dbm[other])))
+                links[other] = structs.replace(links[other], signal_dbm=float(min(round(signals_dbm[other]), -1)))
             self._inputs, self.links = inputs, links
             holding = self._holding()
             if (self.links or self._told) and holding != self._told:
@@ -133,7 +135,11 @@ class LinkMeter:
         return shares
 
     def _judge(
-        self, heard: Mapping[str, float] | None, qualities: Mapping[str, float], ranged: Mapping[str, float]
+        self,
+        heard: Mapping[str, float] | None,
+        qualities: Mapping[str, float],
+        neighbours: Mapping[str, float],
+        ranged: Mapping[str, float],
     ) -> dict[str, MeasuredLink]:
         self._named.update(qualities)
         links = {
@@ -143,7 +149,8 @@ class LinkMeter:
             assert heard is not None
             share = max(round(heard[other], 2), LEAST_SHARE) if other in heard else 0.0
             links[other] = MeasuredLink(to=other, by="heard", delivery=share)
-        for other in sorted(self._named):
+        reported = {**neighbours, **dict.fromkeys(self._named, 0.0), **qualities}
+        for other in sorted(reported):
             if heard is None or other in heard or other not in self._peers:
-                links[other] = MeasuredLink(to=other, by="driver", delivery=round(qualities.get(other, 0.0), 2))
+                links[other] = MeasuredLink(to=other, by="driver", delivery=round(reported[other], 2))
         return links

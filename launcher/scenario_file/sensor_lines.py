@@ -56,8 +56,9 @@ def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoi
             raise ScenarioFault(f"{place} measures distances in space and lacks height_m; {_WANTED['height_m']}")
         for key in () if offers(made, "ranges") else sorted(line.keys() & {"height_m", "offset_m"}):
             raise ScenarioFault(f"{place}.{key} is given and that sensor measures no ranges; remove {key}")
-    if fault := _unheard(scenario, sensors) or _unpaired(scenario, sensors) or _ambiguous(scenario, sensors):
-        raise ScenarioFault(f"{file}: {fault}")
+    for check in _unheard, _unpaired, _lone_barometer, _ambiguous:
+        if fault := check(scenario, sensors):
+            raise ScenarioFault(f"{file}: {fault}")
     return sensors
 
 
@@ -170,6 +171,22 @@ def _unpaired(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoic
                 return (
                     f"{_place(scenario, peer, name)} has no other end to range; add a line sensors.{name} to "
                     f"[{table}], with the height_m of that antenna"
+                )
+    return ""
+
+
+def _lone_barometer(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
+    """Which real person's barometer lacks the one at the base station."""
+
+    def barometers(peer: str) -> list[str]:
+        return [name for name, line in sensors.get(peer, {}).items() if offers(load_sensor(line), "air_pressure")]
+
+    if scenario.base.driver is None and not barometers(BASE):
+        for person, table in scenario.persons.items():
+            for name in () if table.simulated else barometers(person):
+                return (
+                    f"{_place(scenario, person, name)} tells a height only against a barometer at the base station; "
+                    f"add a line sensors.{name} to [{BASE}]"
                 )
     return ""
 

@@ -31,6 +31,8 @@ from protocol.messages.contact import (
     MeasuredLink,
     ProbedPeer,
     ProbeReply,
+    SensorAddress,
+    SensorAddresses,
 )
 from protocol.messages.coverage import CoverageReport, LearnedRadio
 from protocol.messages.envelope import (
@@ -323,6 +325,8 @@ __all__ = [
     "Router",
     "ScannedTile",
     "Seconds",
+    "SensorAddress",
+    "SensorAddresses",
     "Share",
     "SharedError",
     "SharedRange",

@@ -9,7 +9,7 @@ from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
-from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Seconds, Share, Signal, Text
+from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Seconds, Share, Text
 
 MOST_RAYS: Final = 10000
 """Of one scan."""
@@ -49,8 +49,8 @@ class BodyLink(msgspec.Struct, frozen=True, kw_only=True):
     """The peer at the other end."""
     delivery: Share
     """The share of packets that get through at present."""
-    signal_dbm: Signal | None = None
-    """The power with which the robot receives that peer, if its radio says."""
+    signal_dbm: float | None = None
+    """The power with which the robot receives that peer, if its radio says. Only values below 0 count, down to -130."""
 
 
 class BodyScan(msgspec.Struct, frozen=True, kw_only=True):

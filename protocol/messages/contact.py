@@ -28,6 +28,23 @@ class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):
     links: Annotated[tuple[MeasuredLink, ...], msgspec.Meta(max_length=64)]
 
 
+class SensorAddress(msgspec.Struct, frozen=True, kw_only=True):
+    """One address of a sensor."""
+
+    sensor: Text
+    """The name of the sensor's line in the scenario."""
+    address: Text
+    """Upper and lower case are alike."""
+
+
+class SensorAddresses(MessageBody, frozen=True, kw_only=True, tag="addresses"):
+    """The addresses by which the other peers' sensors know the sender, such as the MAC address of its Wi-Fi card."""
+
+    addresses: Annotated[tuple[SensorAddress, ...], msgspec.Meta(max_length=128)]
+    lacks: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
+    """The peers whose addresses the sender does not know. They answer with theirs."""
+
+
 class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     """What the person should do to stay in contact."""
 

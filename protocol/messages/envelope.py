@@ -19,7 +19,7 @@ import msgspec
 from protocol.keys import AGENT
 from protocol.messages.acting import ActingGrants, ActingTasks
 from protocol.messages.batteries import BatteryReport, ReliefReport
-from protocol.messages.contact import Advice, ContactProbe, LinkReport, LyingReport, Mayday, ProbeReply
+from protocol.messages.contact import Advice, ContactProbe, LinkReport, LyingReport, Mayday, ProbeReply, SensorAddresses
 from protocol.messages.coverage import CoverageReport
 from protocol.messages.ground import Grants
 from protocol.messages.layers import NeedsDigits, NoLayer, in_layers, to_plane
@@ -79,6 +79,7 @@ AnyBody: TypeAlias = (
     | OrderReply
     | LedgerReport
     | LinkReport
+    | SensorAddresses
     | CoverageReport
     | Advice
     | Mayday
@@ -126,6 +127,7 @@ BODIES: dict[str, type[MessageBody]] = {
         OrderReply,
         LedgerReport,
         LinkReport,
+        SensorAddresses,
         CoverageReport,
         Advice,
         Mayday,
@@ -149,7 +151,7 @@ PERIODIC_KINDS: Final = frozenset(
         "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
         "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
         "grants", "coverage", "tag_radios", "pressure", "acting_tasks", "acting_grants", "probe", "probe_reply",
-        "lying",
+        "lying", "addresses",
     }
 )  # fmt: skip
 """Kinds of which only the latest message matters: it replaces all earlier ones."""

@@ -82,6 +82,8 @@ from protocol.messages import (
     RobotDuty,
     RobotTask,
     ScannedTile,
+    SensorAddress,
+    SensorAddresses,
     SharedRange,
     SilentRobot,
     State,
@@ -368,6 +370,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
             MeasuredLink(to="robot5", by="heard", delivery=0.0),
         )
     ),
+    SensorAddresses(addresses=(SensorAddress(sensor="wifi", address="02:5c:10:4e:7a:21"),), lacks=("robot4",)),
     CoverageReport(
         epoch=3,
         learned=LearnedRadio(

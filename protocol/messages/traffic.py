@@ -169,6 +169,10 @@ TRAFFIC: Final = {
         Urgency.REPORTS, Audience.VOTERS, "the leader; any voter that knows more",
         "every 2 s, if links are by radio",
     ),
+    "addresses": Traffic(
+        Urgency.REPORTS, Audience.EVERYBODY, "peers with a sensor that has an address",
+        "at the start, when another peer lacks them, and once a minute",
+    ),
     "map_observation": Traffic(
         Urgency.REPORTS, Audience.VOTERS, "robots",
         "while their senses contradict the map, at most 2.5 times a second",

@@ -151,7 +151,7 @@ def test_signals_neighbours_and_pressure_arrive_by_name_or_address(answers: dict
     answers |= {"signals": {"aa:01": -60, "robot2": 0, "bb:02": -50}, "neighbours": ["AA:01"], "pressure": 101_000}
     sensors = opened("robot1")
     sensed = sensors.add_to(HERE, (), 0.0)
-    assert (sensed.woken.signals_dbm, sensed.woken.link_qualities) == ({"base": -60.0}, {"base": 1.0, "robot2": 0.0})
+    assert (sensed.woken.signals_dbm, sensed.woken.neighbours) == ({"base": -60.0}, {"base": 1.0, "robot2": 0.0})
     assert "signal_strengths() returned 0 instead of" in said(sensed)
     assert [sensors.read_pressure(HERE.position, 0.0) for _ in range(2)] == [101_000.0, None]
 

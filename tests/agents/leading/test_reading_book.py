@@ -8,6 +8,7 @@ from random import Random
 
 import pytest
 
+from agents.hardware.checked_answers import checked_qualities, checked_signals
 from agents.leading.reading_book import ReadingBook
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
@@ -98,3 +99,15 @@ def test_real_signals_are_predicted_better_and_stay_within_the_margin():
         learned = signals.judge(signals.learn_from(learned_on), judged_on)
         assert learned.error_db < signals.judge(signals.BLUETOOTH.known, judged_on).error_db
         assert learned.held >= 0.95
+
+
+def test_a_signal_of_zero_is_none(book):
+    tell(book, "base", "robot1", signal_dbm=-60.0)
+    assert tell(book, "robot1", "base", signal_dbm=0.0)[0][1] > RADIO.power_dbm + 60.0
+
+
+def test_one_impossible_value_of_a_driver_spoils_only_itself():
+    for absurd in 0, 3.0, math.nan, -math.inf, None, "weak", 10**400:
+        signals_dbm, wrong = checked_signals({"base": absurd, "robot1": -60, "stranger": -50}, PLACES)
+        assert signals_dbm == {"robot1": -60.0} and "for base, which is not a power" in wrong
+    assert checked_qualities({"base": 1.5, "robot1": 0.5}, PLACES)[0] == {"robot1": 0.5}

@@ -1,0 +1,110 @@
+"""Peers tell each other the addresses by which their sensors know them, such as MAC addresses: message ``addresses``.
+
+A peer tells its addresses when it learns them, and then at pauses that double up to a minute. Each message also names
+the peers whose addresses the sender lacks, and these answer. So a process that starts late knows them all in a moment.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import Final
+
+from agents.records import LogLine
+from agents.role import Effect, Event, Heard, Publish, Record, Woken
+from protocol.buses.bus import PeerAppeared, PeerVanished
+from protocol.messages import SensorAddress, SensorAddresses
+
+SHORTEST_S, LONGEST_S = 2.0, 60.0
+"""The pauses between two messages of a peer."""
+
+ASKS_S: Final = 8.0
+"""The longest pause while it lacks the addresses of a peer that is there."""
+
+Addresses = Mapping[str, tuple[str, ...]]
+"""Name of a sensor → its addresses, in lower case."""
+
+NONE: Final[Addresses] = {}
+
+
+class AddressBook:
+    """Tells this peer's addresses, and keeps those of the others.
+
+    It needs no wake-ups of its own: every body wakes its mind often.
+
+    Args:
+        name: of this peer.
+        carriers: each of its sensors that has addresses → the other peers with a sensor of that name.
+    """
+
+    hears = frozenset({"addresses"})
+    next_s = math.inf
+
+    def __init__(self, name: str, carriers: Mapping[str, Collection[str]]) -> None:
+        self._name, self._carriers = name, carriers
+        self._told: dict[str, Addresses] = {name: NONE}
+        self._owners: dict[str, dict[str, str]] = {}
+        self._shared: list[tuple[str, ...]] = []
+        """Each sensor and address that several peers claim, followed by these peers."""
+        self._reported: set[tuple[str, ...]] = set()
+        self._present: set[str] = set()
+        self._said_s, self._pause_s, self._is_wanted = -math.inf, SHORTEST_S, False
+
+    def owners(self, sensor: str) -> Mapping[str, str]:
+        """Address → the other peer that has told it for a sensor. One that several peers claim is nobody's."""
+        return self._owners.get(sensor, {})
+
+    def note_own(self, sensor: str, addresses: tuple[str, ...]) -> None:
+        """Take the addresses of one of this peer's sensors. A sensor that has failed keeps its last ones."""
+        if addresses and addresses != self._told[self._name].get(sensor):
+            self._enter(self._name, {**self._told[self._name], sensor: addresses})
+            self._pause_s, self._is_wanted = SHORTEST_S, True
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Take the others' addresses, and tell this peer's when that is due."""
+        if isinstance(event, Heard) and isinstance(said := event.envelope.body, SensorAddresses):
+            told: dict[str, tuple[str, ...]] = {}
+            for one in said.addresses:
+                told[one.sensor] = (*told.get(one.sensor, ()), one.address.lower())
+            self._enter(event.envelope.sender, told)
+            self._is_wanted |= self._name in said.lacks
+        elif isinstance(event, PeerAppeared):
+            self._present.add(event.peer)
+            self._pause_s = SHORTEST_S if event.peer in self._lacking() else self._pause_s
+        elif isinstance(event, PeerVanished):
+            self._present.discard(event.peer)
+        elif isinstance(event, Woken):
+            return (*self._tell(now_s), *self._report())
+        return ()
+
+    def _lacking(self) -> list[str]:
+        told = self._told
+        return sorted({p for sensor, peers in self._carriers.items() for p in peers if sensor not in told.get(p, NONE)})
+
+    def _tell(self, now_s: float) -> Iterator[Effect]:
+        own = self._told[self._name]
+        if own and now_s >= self._said_s + (SHORTEST_S if self._is_wanted else self._pause_s):
+            lacks = tuple(self._lacking())
+            most_s = LONGEST_S if self._present.isdisjoint(lacks) else ASKS_S
+            self._said_s, self._pause_s, self._is_wanted = now_s, min(2.0 * self._pause_s, most_s), False
+            said = tuple(SensorAddress(sensor=sensor, address=one) for sensor in own for one in own[sensor])
+            yield Publish(SensorAddresses(addresses=said, lacks=lacks))
+
+    def _report(self) -> Iterator[Effect]:
+        for shared in self._shared:
+            sensor, address, *peers = shared
+            if peers[0] == self._name and shared not in self._reported:
+                self._reported.add(shared)
+                text = f"the sensors {sensor} of {' and '.join(peers)} have the same address {address}, so their links"
+                yield Record(LogLine(level="warning", text=f"{text} are not measured; give each card its own address"))
+
+    def _enter(self, peer: str, addresses: Addresses) -> None:
+        self._told[peer], self._shared = addresses, []
+        for sensor in self._carriers:
+            claims: dict[str, list[str]] = {}
+            for other, told in sorted(self._told.items()):
+                for address in set(told.get(sensor, ())):
+                    claims.setdefault(address, []).append(other)
+            self._shared += [(sensor, address, *peers) for address, peers in claims.items() if len(peers) > 1]
+            alone = {address: peers[0] for address, peers in claims.items() if len(peers) == 1}
+            self._owners[sensor] = {address: other for address, other in alone.items() if other != self._name}

@@ -1,0 +1,1 @@
+"""How does a peer read the sensors that Linux has drivers for?"""

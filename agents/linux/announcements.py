@@ -1,0 +1,51 @@
+"""Which nodes of a batman-adv mesh are direct neighbours, and how well they are heard.
+
+Each node announces itself once an interval, by a broadcast that is not repeated. The kernel's table says when each
+neighbour was last heard, and keeps a lost one for minutes. So the gaps between these times give the link's delivery.
+The table's ``tq`` is of no use for that: it rates a whole route, and lags behind a robot.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Mapping
+from itertools import pairwise
+from typing import Final
+
+GONE: Final = 2.5
+"""A node that has not been heard for so many intervals is no neighbour."""
+
+COUNTED: Final = 8.5
+"""The delivery is counted over so many intervals."""
+
+SAME: Final = 0.4
+"""Two times that are fewer intervals apart are those of one announcement."""
+
+
+class Announcements:
+    """Counts the announcements of the neighbours.
+
+    Args:
+        interval_s: between two announcements of a node. The table must be read more often.
+    """
+
+    def __init__(self, interval_s: float) -> None:
+        self.interval_s = interval_s
+        self._heard_s: dict[str, deque[float]] = {}
+        self._began_s: float | None = None
+
+    def note(self, silences_s: Mapping[str, float], now_s: float) -> dict[str, float] | None:
+        """Take address → time since it was last heard. Return address → delivery of each neighbour; None at first."""
+        self._began_s = now_s if self._began_s is None else self._began_s
+        self._heard_s = {address: self._heard_s.get(address, deque()) for address in silences_s}
+        shares = {}
+        for address, times_s in self._heard_s.items():
+            heard_s = now_s - silences_s[address]
+            if not times_s or heard_s > times_s[-1] + SAME * self.interval_s:
+                times_s.append(heard_s)
+            while times_s[0] < times_s[-1] - COUNTED * self.interval_s:
+                times_s.popleft()
+            if len(times_s) > 1 and silences_s[address] <= GONE * self.interval_s:  # a single one may be luck
+                sent = sum(max(round((later - one) / self.interval_s), 1) for one, later in pairwise(times_s))
+                shares[address] = (len(times_s) - 1) / sent
+        return shares if now_s >= self._began_s + GONE * self.interval_s else None

@@ -1,0 +1,59 @@
+"""Which signal strengths of a Wi-Fi card's station table can be believed.
+
+Some drivers report 0 or a positive power now and then, and a station that has left stays in the table for a minute.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final, NamedTuple
+
+FRESH_S: Final = 1.2
+"""An older signal is dropped. An idle station of an 802.11s mesh sends a beacon once a second."""
+
+WEAKEST_DBM: Final = -120
+"""No Wi-Fi card receives a weaker signal. -128 is the least that the kernel can say."""
+
+USELESS_S: Final = 3.0
+"""A card that hears stations, and gives no possible signal for so long, is reported."""
+
+
+class Station(NamedTuple):
+    """A row of the table."""
+
+    address: str
+    inactive_s: float
+    """Time since the last frame."""
+    signal_dbm: int | None
+    """Of the last frame; None: the driver does not say."""
+
+
+class StationSignals:
+    """Keeps the last possible signal of each station, so that an impossible one does not make a link come and go."""
+
+    def __init__(self) -> None:
+        self._last: dict[str, tuple[float, float]] = {}
+        """Address → signal, dBm, and the time of its frame."""
+        self._useless_since_s: float | None = None
+
+    def note(self, stations: Iterable[Station], now_s: float) -> None:
+        """Take the table as it is now."""
+        active = [one for one in stations if one.inactive_s <= FRESH_S]
+        possible = {
+            one.address: (float(one.signal_dbm), now_s - one.inactive_s)
+            for one in active
+            if one.signal_dbm is not None and WEAKEST_DBM <= one.signal_dbm < 0
+        }
+        self._last = {one.address: self._last[one.address] for one in active if one.address in self._last} | possible
+        if possible or not active:
+            self._useless_since_s = None
+        elif self._useless_since_s is None:
+            self._useless_since_s = now_s
+
+    def signals_dbm(self, now_s: float) -> dict[str, float]:
+        """Address → signal, of each station that has been heard lately."""
+        return {address: signal_dbm for address, (signal_dbm, at_s) in self._last.items() if now_s <= at_s + FRESH_S}
+
+    def is_useless(self, now_s: float) -> bool:
+        """Whether the card hears stations, and has long given no possible signal of any."""
+        return self._useless_since_s is not None and now_s >= self._useless_since_s + USELESS_S
