@@ -68,6 +68,21 @@ def sensor_team(mission: Mission, sensor: str) -> SensorTeam:
     )
 
 
+def senses(mission: Mission, peer: str, method: str) -> bool:
+    """Whether one of a peer's sensors has this method."""
+    return any(offers(load_sensor(choice), method) for choice in mission.sensors.get(peer, {}).values())
+
+
+def needs_pressure(mission: Mission, peer: str) -> bool:
+    """Whether the team reads this peer's barometer: a real person's, and then also the base station's."""
+    real = [
+        name
+        for name, one in mission.person_traits.items()
+        if not one.simulated and (one.barometer or senses(mission, name, "air_pressure"))
+    ]
+    return peer in real or (peer == mission.base_station.name and bool(real))
+
+
 class PeerSensors:
     """The sensors of a live peer.
 

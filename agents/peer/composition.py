@@ -19,8 +19,7 @@ from agents.hardware.base_radio import BaseRadio
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.loading import build
-from agents.hardware.peer_sensors import PeerSensors
-from agents.hardware.sensor_loading import load_sensor, offers
+from agents.hardware.peer_sensors import PeerSensors, needs_pressure, senses
 from agents.hardware.tag_radio import TagRadio
 from agents.mind import Mind, Part
 from agents.mission import Mission, brief
@@ -173,7 +172,7 @@ class Casting:
         if sensors is not None and (side := next((part for part in parts if isinstance(part, TagSide)), None)):
             sensors.chosen = lambda: side.radios
         if self._has_real_barometer(name):
-            source = sensors if self._senses(name, "air_pressure") else body
+            source = sensors if senses(self._mission, name, "air_pressure") else body
             if isinstance(source, BaseRadio | PeerSensors):
                 parts.append(Barometer(source.read_pressure, partial(_tell_heights, parts)))
         return Mind(parts), body
@@ -192,18 +191,8 @@ class Casting:
     def _has_real_barometer(self, name: str) -> bool:
         """Whether a real person, or the base station for such a person, has a driver or sensor for the pressure."""
         mission = self._mission
-        real = [
-            person
-            for person, one in mission.person_traits.items()
-            if not one.simulated and (one.barometer or self._senses(person, "air_pressure"))
-        ]
-        is_needed = name in real or (name == mission.base_station.name and bool(real))
-        has_one = name in mission.drivers or self._senses(name, "air_pressure")
-        return is_needed and has_one and self.environment.building is not None
-
-    def _senses(self, name: str, method: str) -> bool:
-        """Whether one of a peer's sensors has this method."""
-        return any(offers(load_sensor(choice), method) for choice in self._mission.sensors.get(name, {}).values())
+        has_one = name in mission.drivers or senses(mission, name, "air_pressure")
+        return has_one and needs_pressure(mission, name) and self.environment.building is not None
 
     def _person_parts(
         self, briefing: Briefing, person: Person, incarnation: int, now_s: float, *, has_kit: bool
@@ -211,7 +200,7 @@ class Casting:
         """The person's device, and the person too if they are simulated. With ``has_kit``, a stand-in is the tag."""
         device = Device(briefing.team, person, briefing.rates, now_s)
         parts: list[Part] = [device]
-        has_radio = person.name in self._mission.drivers or self._senses(person.name, "ranges")
+        has_radio = person.name in self._mission.drivers or senses(self._mission, person.name, "ranges")
         if has_radio and self._mission.ranging.at_tag and (has_kit or not person.simulated):
             parts.append(TagSide(briefing.team, briefing.ranging, person.name, 1.0 / briefing.rates.control_hz))
         if not person.simulated:

@@ -9,6 +9,7 @@ from typing import Any, cast
 from agents.driver import Driver
 from agents.hardware.checked_answers import AGENT
 from agents.hardware.loading import BUILT_IN, load, range_targets
+from agents.hardware.peer_sensors import needs_pressure
 from agents.hardware.sensor_loading import load_sensor, offers
 from agents.mission import Mission, brief
 from agents.uwb.kits import KITS
@@ -56,12 +57,6 @@ def stated_owners(mission: Mission, sensor: str) -> Mapping[str, str]:
     lines = {peer: own[sensor] for peer, own in mission.sensors.items() if sensor in own}
     names = {entry.name.lower(): entry.name for entry in mission.roster}
     return names | {line.address.lower(): peer for peer, line in lines.items() if line.address}
-
-
-def needs_pressure(mission: Mission, peer: str) -> bool:
-    """Whether the team reads this peer's barometer: a real person's, and then also the base station's."""
-    real = [name for name, one in mission.person_traits.items() if one.barometer and not one.simulated]
-    return peer in real or (peer == mission.base_station.name and bool(real))
 
 
 def _far_ends(mission: Mission, peer: str) -> list[str]:

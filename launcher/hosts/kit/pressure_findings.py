@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
+from agents.hardware.peer_sensors import needs_pressure
 from agents.sensing.height import PA_PER_M, PERIOD_S
 from launcher.hosts.finding import Finding
-from launcher.hosts.kit.devices import Device, needs_pressure
+from launcher.hosts.kit.devices import Device
 from launcher.hosts.kit.starts import Starts
 from launcher.hosts.kit.survey import DeviceSurvey
 from launcher.wording import in_prose, table_of
@@ -45,7 +46,7 @@ def judge_pressure(starts: Starts, device: Device, surveys: Mapping[Device, Devi
             text += f"; it is {off_pa:+.0f} Pa off that of {base}, so compare both with a weather station"
             return Finding(WHAT, text, careful=True)
     if not needs_pressure(mission, device.peer) or starts.environment.building is None:
-        text += "; the team reads it only at the base station and a real person, with storeys and barometer = true"
+        text += "; the team reads it only at the base station and a real person with a barometer, in a building"
         return Finding(WHAT, text, careful=True)
     return Finding(WHAT, text)
 

@@ -59,6 +59,7 @@ class Tally:
             stale=sum(one.age_s > STALE_S for look in looks for one in look.ranges),
             signals_dbm={_plain(other): series(signals_dbm[other], span_s) for other in _commonest(signals_dbm)},
             neighbours=tuple(_plain(other) for other, _ in neighbours.most_common(MOST_ENDS)) if told else None,
+            addresses=tuple(map(_plain, next((look.addresses for look in reversed(looks) if look.addresses), ()))),
             pressure_pa=series(pressures_pa, span_s) if pressures_pa else None,
             trouble=_plain(trouble, 300),
             troubled=sum(for_s for look, for_s, _ in self._looks if look.trouble) / span_s if span_s else 0.0,

@@ -8,11 +8,13 @@ import pytest
 
 from agents.hardware import checked_sensor, peer_sensors
 from agents.hardware.address_book import AddressBook
-from agents.hardware.peer_sensors import PeerSensors
+from agents.hardware.peer_sensors import PeerSensors, needs_pressure
 from agents.leading.reading_book import ReadingBook
+from agents.linux.wifi import WifiSignals
 from agents.mission import brief
 from agents.role import Heard, Publish, Record, Woken
 from agents.team.link_meter import LinkMeter
+from launcher.hosts.kit.tally import Tally
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import PeerAppeared
@@ -108,6 +110,21 @@ def test_signals_of_wifi_cards_become_the_losses_of_the_direct_links(mesh):
 def test_a_wrong_line_is_refused_with_a_remedy(line, said):
     with pytest.raises(ScenarioFault, match=said):
         mission_of(f"{SCENARIO.replace('sensors.card', '# sensors.card')}device = true\n{line}")
+
+
+def test_a_line_at_the_person_and_one_at_the_base_station_are_all_that_the_pressure_needs():
+    lines = SCENARIO.replace("sensors.card", "# sensors.card").replace("[robots]", "sensors.barometer = {}\n[robots]")
+    assert not needs_pressure(mission_of(lines), "base")
+    mission = mission_of(f"{lines}device = true\nsensors.barometer = {{}}")
+    assert [peer for peer in ("base", "robot1", "agent") if needs_pressure(mission, peer)] == ["base", "agent"]
+
+
+def test_doctor_learns_the_address_of_a_card(kernel):
+    kernel.interfaces, kernel.stations = [interface(3, "wlan0", MACS["base"])], {3: [station(MACS["robot1"], -61)]}
+    sensor, tally = checked_sensor.CheckedSensor("wifi", lambda: WifiSignals("base")), Tally(5.0, -1.0)
+    sensor.ask()
+    tally.add(sensor.take(60.0))
+    assert (tally.survey().addresses, [*tally.survey().signals_dbm]) == ((MACS["base"],), [MACS["robot1"]])
 
 
 def make_book(name, peers, address=None):
