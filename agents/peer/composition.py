@@ -19,12 +19,12 @@ from agents.hardware.base_radio import BaseRadio
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.loading import build
-from agents.hardware.peer_sensors import PeerSensors, needs_pressure, senses
 from agents.hardware.tag_radio import TagRadio
 from agents.mind import Mind, Part
 from agents.mission import Mission, brief
 from agents.peer.equipment import Equipment
 from agents.peer.floor_files import load_floors, load_scenery
+from agents.peer.peer_sensors import PeerSensors, needs_pressure, senses
 from agents.peer.voter_factory import VoterFactory, VoterParts
 from agents.policies.roadmap import Roadmap
 from agents.role import Role

@@ -12,8 +12,8 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.hardware.peer_sensors import PeerSensors, sensor_team
 from agents.mission import Mission
+from agents.peer.peer_sensors import PeerSensors, sensor_team
 from agents.peer.stand_in import StandIn
 from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.kits.played_kit import PlayedKit

@@ -29,8 +29,8 @@ from agents.driver import (
     WayDriver,
 )
 from agents.hardware.localising_turn import TurningBody
-from agents.hardware.peer_sensors import PeerSensors
 from agents.hardware.simulated_battery import SimulatedBattery
+from agents.peer.peer_sensors import PeerSensors
 from agents.records import AnyRecord, JobFailure, LogLine, Told, Track
 from agents.role import (
     RETRY_S,

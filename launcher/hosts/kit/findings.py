@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from agents.hardware.peer_sensors import needs_pressure
+from agents.peer.peer_sensors import needs_pressure
 from launcher.hosts.finding import Finding
 from launcher.hosts.kit.devices import Device, devices_of, played_kits
 from launcher.hosts.kit.pressure_findings import judge_pressure, lacking_barometer

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from agents.hardware.peer_sensors import needs_pressure
+from agents.peer.peer_sensors import needs_pressure
 from agents.sensing.height import PA_PER_M, PERIOD_S
 from launcher.hosts.finding import Finding
 from launcher.hosts.kit.devices import Device

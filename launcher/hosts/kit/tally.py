@@ -9,7 +9,7 @@ from statistics import median
 from typing import Final
 
 from agents.hardware.checked_sensor import Readings
-from agents.hardware.peer_sensors import STALE_S
+from agents.peer.peer_sensors import STALE_S
 from launcher.hosts.kit.survey import DeviceSurvey, Series
 
 MOST_ENDS: Final = 64

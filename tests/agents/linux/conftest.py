@@ -4,8 +4,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from agents.hardware import checked_sensor, peer_sensors
+from agents.hardware import checked_sensor
 from agents.linux import barometer, batman, wifi
+from agents.peer import peer_sensors
 from tests.agents.linux.stand_ins import Kernel
 
 

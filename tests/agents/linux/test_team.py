@@ -6,12 +6,13 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from agents.hardware import checked_sensor, peer_sensors
+from agents.hardware import checked_sensor
 from agents.hardware.address_book import AddressBook
-from agents.hardware.peer_sensors import PeerSensors, needs_pressure
 from agents.leading.reading_book import ReadingBook
 from agents.linux.wifi import WifiSignals
 from agents.mission import brief
+from agents.peer import peer_sensors
+from agents.peer.peer_sensors import PeerSensors, needs_pressure
 from agents.role import Heard, Publish, Record, Woken
 from agents.team.link_meter import LinkMeter
 from launcher.hosts.kit.tally import Tally
@@ -20,8 +21,8 @@ from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import PeerAppeared
 from protocol.keys import Address
 from protocol.messages import Envelope, LinkReport, decode, encode
-from tests.agents.hardware.test_peer_sensors import SCENARIO, mission_of
 from tests.agents.linux.stand_ins import Batctl, interface, station
+from tests.agents.peer.test_peer_sensors import SCENARIO, mission_of
 
 MACS = {"base": "02:00:00:00:00:0b", "robot1": "02:00:00:00:00:01", "robot2": "02:00:00:00:00:02"}
 RADIO = RadioModel(model="path-loss", links="radio")

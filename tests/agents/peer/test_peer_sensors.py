@@ -12,9 +12,10 @@ import pytest
 from msgspec import structs
 
 from agents.driver import Ranged
-from agents.hardware import checked_sensor, peer_sensors
-from agents.hardware.peer_sensors import PeerSensors, Sensed
+from agents.hardware import checked_sensor
 from agents.mission import Mission, read_mission, write_mission
+from agents.peer import peer_sensors
+from agents.peer.peer_sensors import PeerSensors, Sensed
 from agents.role import Woken
 from agents.sensor import SensorTeam, SlantRange
 from launcher.scenario_file.drivers import checked_drivers
