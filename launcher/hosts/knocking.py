@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import socket
 import ssl
+import time
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
@@ -13,11 +14,15 @@ from agents.mission import Mission
 from launcher.hosts.finding import Finding
 from launcher.hosts.places import address_of, doors_of
 from protocol.credentials.certificates import AUTHORITY
+from protocol.credentials.key_folder import describe_clock
 
 SILENT_S: Final = 10.0
 """Whoever waits for a host knocks after this time."""
 
 KNOCK_S: Final = 2.0
+
+OUT_OF_DATE: Final = (9, 10)
+"""OpenSSL's codes for a certificate that is not yet valid, and for one that has expired."""
 
 ANEW: Final = "run `sightline prepare` again, and copy the new folder to that host"
 
@@ -58,7 +63,8 @@ def _doubt(door: socket.socket, keys: Path) -> str:
         with trust.wrap_socket(door):
             return ""
     except ssl.SSLCertVerificationError as problem:
-        return problem.verify_message
+        clock = f" {describe_clock(time.time())}" if problem.verify_code in OUT_OF_DATE else ""
+        return problem.verify_message + clock
     except OSError:
         return "it has none"
 

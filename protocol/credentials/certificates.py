@@ -25,8 +25,9 @@ from protocol.credentials.holders import Holder, KeyFault, Office
 
 AUTHORITY: Final = "authority"
 
-CLOCKS_APART: Final = timedelta(days=1)
-"""Certificates count from so long before they were made, for hosts whose clocks are behind."""
+VALID_FROM: Final = datetime(1970, 1, 1, tzinfo=UTC)
+"""A computer without a battery clock wakes at any earlier date, and TLS judges certificates by that date. A later
+beginning would protect nothing, because no key exists before its certificate."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,6 +142,6 @@ def _builder(
         .issuer_name(issuer)
         .public_key(key)
         .serial_number(now_ns)
-        .not_valid_before(now - CLOCKS_APART)
+        .not_valid_before(VALID_FROM)
         .not_valid_after(now + timedelta(days=days))
     )

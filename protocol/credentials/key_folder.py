@@ -101,6 +101,9 @@ class KeyFolder:
         """Key and certificate of a name. Raises KeyFault also if they are void at ``now_s``, seconds since 1970."""
         credential = self._read(name)
         if doubt := self.doubt(name, now_s):
+            certificate = credential.certificate
+            if not certificate.not_valid_before_utc.timestamp() <= now_s <= certificate.not_valid_after_utc.timestamp():
+                doubt += f" {describe_clock(now_s)}"
             raise KeyFault(f"{self.path}: {doubt}", f"`sightline keys add {name} {self.path}` makes a new one")
         return credential
 
@@ -171,6 +174,11 @@ class KeyFolder:
             new.replace(self.path / file)
         except OSError as problem:
             raise KeyFault(f"{self.path / file} cannot be written ({problem.strerror})") from problem
+
+
+def describe_clock(now_s: float) -> str:
+    """A remark for a certificate that is void by this host's clock, which shows ``now_s``, seconds since 1970."""
+    return f"(this host's clock says {as_day(now_s)}; if that is wrong, set it with `sudo date -s YYYY-MM-DD`)"
 
 
 def as_day(time_s: float) -> str:

@@ -19,10 +19,12 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from protocol.credentials.certificate_files import CertificateBundle
-from protocol.credentials.certificates import CLOCKS_APART
 from protocol.credentials.holders import KeyFault
 
 VALID = timedelta(days=365)
+
+CLOCKS_APART = timedelta(days=1)
+"""A certificate counts from so long before it was made. Phones refuse one that is valid for many years."""
 
 RENEWED = timedelta(days=2)
 """A kept certificate is replaced so long before its end, so that it does not run out during a mission."""

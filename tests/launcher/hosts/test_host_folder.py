@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 import sys
+import time
 from pathlib import Path
 
 import msgspec
@@ -114,7 +115,7 @@ def test_a_driver_of_an_installed_package_has_to_be_installed_there_too(
     assert packages_to_install(mission, ["robot2"]) == []
 
 
-def test_a_host_gets_the_private_keys_of_its_own_peers_alone(tmp_path: Path) -> None:
+def test_a_host_gets_the_private_keys_of_its_own_peers_alone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     keys = KeyFolder(tmp_path / "keys")
     keys.create()
     for name in ("base", "agent", "robot1", "robot2"):
@@ -131,6 +132,12 @@ def test_a_host_gets_the_private_keys_of_its_own_peers_alone(tmp_path: Path) -> 
     check_keys(there, ["robot1"])
     with pytest.raises(ScenarioFault, match="was prepared for robot1, and has no key of robot2"):
         check_keys(there, ["robot2"])
+    with monkeypatch.context() as clock:
+        clock.setattr(time, "time", lambda: 86400.0)
+        check_keys(there, ["robot1"])
+        clock.setattr(time, "time", lambda: 4102444800.0)
+        with pytest.raises(ScenarioFault, match=r"has expired \(this host's clock says 2100-01-01; .*sudo date"):
+            check_keys(there, ["robot1"])
     keys.revoke("robot1")
     shutil.copy(keys.path / REVOKED, there.keys)
     with pytest.raises(ScenarioFault, match=r"robot1 was revoked; on the main host.* run `sightline prepare` again"):

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack
 from itertools import count
 from pathlib import Path
+from types import SimpleNamespace
 
 import msgspec
 import pytest
@@ -120,3 +121,12 @@ def test_a_host_in_between_cannot_speak_for_either_end(diamond: Diamond, monkeyp
     assert carry(carried[0]) == [], "a report counts once"
     assert diamond.ask("robot3", diamond.report("robot3", meeting="of an earlier run")) is not None
     assert book.guest("robot3", last.heard_s) is last
+
+
+def test_hosts_whose_clocks_are_years_behind_their_keys_reach_the_run(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    later = SimpleNamespace(time_ns=lambda: time.time_ns() + 3 * 365 * 86400 * 10**9)
+    monkeypatch.setattr("protocol.credentials.key_folder.time", later)
+    with ExitStack() as stack:
+        assert Diamond(stack, tmp_path, monkeypatch).settle() in ("robot1", "robot2")
