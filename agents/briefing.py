@@ -68,6 +68,8 @@ class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
     """Its pace on stairs, as seen from above; None if it takes none."""
     has_driver: bool = False
     """Whether a user's driver moves it, and not a built-in body."""
+    reverses: bool = True
+    """Whether it may drive backwards, if it has wheels."""
 
     @property
     def margin_m(self) -> float:

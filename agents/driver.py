@@ -181,6 +181,10 @@ class Driver(Protocol):
         """What keeps the body from going on, in a few words; empty if nothing does."""
         return ""
 
+    def bumped(self) -> bool:
+        """Whether a bumper or a cliff sensor has just stopped the body. The team then maps an obstacle ahead of it."""
+        return False
+
 
 @runtime_checkable
 class ClockedDriver(Driver, Protocol):
@@ -284,6 +288,15 @@ class SensingDriver(Protocol):
 
     def scan(self) -> Scanned | None:
         """The newest scan; None if there is none since the last call."""
+
+
+@runtime_checkable
+class BumpingDriver(Protocol):
+    """A body that may feel what its scanner does not show."""
+
+    @property
+    def has_bumped(self) -> bool:
+        """The last answer of :meth:`Driver.bumped`."""
 
 
 @runtime_checkable

@@ -136,6 +136,8 @@ class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
     """The position on the map that lies there."""
     bearing_deg: Annotated[float, msgspec.Meta(ge=-360, le=360)] = 0.0
     """Where the map's y axis points, clockwise from true north."""
+    height_m: Annotated[float, msgspec.Meta(ge=-1e4, le=1e4)] | None = None
+    """Height above the ellipsoid of the floor, or in a building of the elevation 0; None: it is not known."""
 
 
 class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -203,6 +205,7 @@ class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     ranging_errors_m: tuple[float, float] | None = None
     """``bound_m`` and ``noise_m`` of its ranging radio; None: those of :attr:`Mission.ranging`."""
     door_margin_m: float | None = None
+    reverses: bool = True
 
     @property
     def margin_m(self) -> float:
@@ -342,6 +345,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     hold for all of them (:meth:`with_crew`), and :attr:`person_traits` has those of each."""
     ranges: bool = True
     """Whether robots have ranging radios. The base station always has one."""
+    reverses: bool = True
+    """Whether robots on wheels may drive backwards."""
     climb_m_s: float | None = None
     """The pace on stairs, as seen from above; None for robots that take none."""
     battery_s: float | None = None
@@ -592,7 +597,7 @@ def _traits_of(mission: Mission, robot: str) -> RobotTraits:
         range_bound_m=mission.ranging_errors_m(robot)[0],
         has_driver=robot in mission.drivers,
         **_take(build, ("pose_error_m", "tracking_error_m", "braking_s", "braking_m", "door_margin_m")),
-        **_take(build, ("scanner", "ranges", "battery_s", "charge_s", "climb_m_s")),
+        **_take(build, ("scanner", "ranges", "battery_s", "charge_s", "climb_m_s", "reverses")),
     )
 
 

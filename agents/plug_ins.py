@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import platform
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -10,8 +11,11 @@ from typing import Any, Final
 
 import msgspec
 
+_NO_DDS_WHEEL: Final = "no wheel fits this machine, so build it or use rmw_zenoh (docs/hosts.md#a-robots-computer)"
+_HAS_DDS_WHEEL: Final = platform.machine() == "x86_64" and sys.version_info < (3, 14)
+
 EXTRAS: Final[Mapping[str, str]] = {
-    "cyclonedds": "pip install 'cyclonedds>=11.0.1'",
+    "cyclonedds": "pip install 'cyclonedds>=11.0.1'" if _HAS_DDS_WHEEL else _NO_DDS_WHEEL,
     "pytak": "pip install 'pytak>=7.6'",
 }
 """Modules that only some need, and the command that installs them."""

@@ -56,6 +56,8 @@ class Woken(msgspec.Struct, frozen=True):
     """What the driver says of its radio's signals (:meth:`agents.driver.Driver.signal_strengths`); None: nothing."""
     neighbours: Mapping[str, float] | None = None
     """Peer → the delivery of its direct link by a sensor, or 0 without one. Of other peers the sensors know nothing."""
+    bumped: bool = False
+    """Whether the body has just met something that no scanner shows (:meth:`agents.driver.Driver.bumped`)."""
 
 
 class Heard(msgspec.Struct, frozen=True):

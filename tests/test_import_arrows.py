@@ -115,7 +115,7 @@ MAY_USE = {
     " protocol/messages",
     "launcher/hosts": "agents/peer agents/simulated"
     " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
-    " agents/sensing agents/uwb planning/radio"
+    " agents/sensing agents/uwb planning/radio planning/map_files"
     " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",
     "launcher/live": "launcher launcher/faults launcher/scenario_file launcher/hosts agents agents/*"
     " planning/environment planning/radio protocol protocol/*",

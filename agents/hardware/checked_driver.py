@@ -111,6 +111,7 @@ class _Look:
     laser_scan: Any
     battery: Any
     caveat: Any
+    bumped: Any
 
 
 class CheckedDriver:
@@ -163,6 +164,8 @@ class CheckedDriver:
         self._scan: Scanned | None = None
         self.is_blocked = False
         """Whether the driver says that something keeps the body from going on."""
+        self.has_bumped = False
+        """Whether it says that a bumper or a cliff sensor has just stopped the body."""
         self._near_m = robot.clear_radius_m
         self._built_s = -math.inf
         """When it was last tried to build the driver."""
@@ -361,6 +364,8 @@ class CheckedDriver:
         obstacle = checked_obstacle(seen.blocked)
         self.is_blocked = obstacle.startswith(BLOCKED)
         self._troubles.judge("blocked", obstacle, now_s)
+        self.has_bumped = not isinstance(seen.bumped, Wrong) and bool(seen.bumped)
+        self._troubles.judge("bumped", seen.bumped if isinstance(seen.bumped, Wrong) else "", now_s)
         self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
         self._troubles.judge("links", f"{wrong}; that answer is ignored" if wrong else "", now_s)
         self.signal_strengths, wrong = checked_signals(seen.signal_strengths, self._others)

@@ -34,6 +34,8 @@ def checked_limits(answer: Any, driver: object, pose: Pose) -> WheelLimits | Wro
             continue
         if not (isinstance(value, Real) and least <= float(value) <= most):
             return Wrong(f"wheel_limits() gave {field} = {value!r:.40}, which is not from {least:g} to {most:g}")
+    if answer.reverses not in (True, False):
+        return Wrong(f"wheel_limits() gave reverses = {answer.reverses!r:.40}, which is neither True nor False")
     if (answer.wheel_m_s is None) != (answer.axle_m is None):
         return Wrong("wheel_limits() gave only one of wheel_m_s and axle_m")
     if getattr(type(driver), "set_velocity", Driver.set_velocity) is Driver.set_velocity:

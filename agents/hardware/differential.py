@@ -9,6 +9,7 @@ from __future__ import annotations
 import math
 from collections import deque
 from collections.abc import Sequence
+from dataclasses import replace
 from random import Random
 from typing import Final
 
@@ -51,6 +52,7 @@ class DifferentialDriver:
         seed: decides on the slip.
         scanner: None if it has none.
         passes: None if there are no things.
+        reverses: whether it drives backwards. Otherwise it takes such a command for one to turn on the spot.
     """
 
     wheel_limits = BUILT_IN_LIMITS
@@ -66,7 +68,9 @@ class DifferentialDriver:
         seed: str = "",
         scanner: SimulatedScanner | None = None,
         passes: Passes | None = None,
+        reverses: bool = True,
     ) -> None:
+        self._limits = replace(BUILT_IN_LIMITS, reverses=reverses)
         self._scanner, self._passes = scanner, passes
         self._bumped_s = -math.inf
         self.pace = 1.0
@@ -158,7 +162,8 @@ class DifferentialDriver:
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
         """As :meth:`agents.driver.VelocityDriver.turn_wheels`, from the last :meth:`advance` on."""
         speed_m_s = max(-self._speed_limit_m_s, min(speed_m_s, self._speed_limit_m_s))
-        self._way, self._told, self._until_s = (), Wheels(speed_m_s, turning_rad_s), self._now_s + for_s
+        told = Wheels(*self._limits.within_wheels(speed_m_s, turning_rad_s))
+        self._way, self._told, self._until_s = (), told, self._now_s + for_s
 
     def _turn_wheels(self, now_s: float) -> Wheels:
         """Decide, and return what the wheels do in the tick that begins now."""
@@ -208,4 +213,4 @@ class DifferentialDriver:
             if fastest_m_s == 0.0:
                 self._way = ()
                 return REST
-        return steer(self._way, place, heading_rad, fastest_m_s)
+        return steer(self._way, place, heading_rad, fastest_m_s, self._limits)

@@ -42,7 +42,7 @@ ASIDE_RAD: Final = 0.7
 """With a greater error of its heading it turns on the spot."""
 
 BACK_M: Final = 0.3
-"""To a point behind it that is no farther than this, it drives backwards."""
+"""To a point behind it that is no farther than this, it drives backwards if it may."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,7 +117,7 @@ def steer(
         return REST
     aim = _aim(ahead, here)
     error, forth = _wrap(math.atan2(aim[1] - here[1], aim[0] - here[0]) - heading_rad), 1.0
-    if abs(error) > 0.5 * math.pi and math.dist(here, aim) < BACK_M:
+    if limits.reverses and abs(error) > 0.5 * math.pi and math.dist(here, aim) < BACK_M:
         error, forth = _wrap(error + math.pi), -1.0
     fastest_rad_s = min(limits.turning_rad_s, math.sqrt(2.0 * limits.turn_gain_rad_s2 * abs(error)))
     turning = max(-fastest_rad_s, min(fastest_rad_s, PER_S * error))

@@ -8,11 +8,14 @@ turtlebot3    The Burger. Speed and turning: what its wheels can do, 0.16 m apar
               ROBOTIS-GIT/OpenCR, ``turtlebot3_diagnosis.cpp``.
 turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.yaml``. Speed with the cliff sensors
               on, turning and braking: those of its base, the Create 3, in iRobotEducation/create3_sim,
-              ``irobot_create_common/irobot_create_control/config/control.yaml``.
+              ``irobot_create_common/irobot_create_control/config/control.yaml``. That base reverses 0.15 m at most,
+              and then refuses the whole command. This, its timeout and its limit for each wheel are in
+              ``irobot_create_nodes/src/motion_control_node.cpp`` there.
 jackal        clearpathrobotics/clearpath_nav2_demos, ``config/j100/nav2.yaml``: the circle around its ``footprint``
               of 0.508 m by 0.432 m, the speed of its velocity smoother, and the braking of its controller.
               Odometry and scan are those of that file. Turning: half of the 4 rad/s in clearpath_control's
               ``config/j100/control.yaml``, at which it would take bends too fast to stay within 0.1 m of its path.
+              Its timeout is the default of ros2_control's ``diff_drive_controller``.
 ============  ======================================================================================================
 
 No maker bounds the error of the pose. All three localise by AMCL, and their scans bound its error.
@@ -39,6 +42,9 @@ BURGER_WHEEL_M_S: Final = 0.205
 """A Burger's servo rejects a higher speed and keeps its last one, although the robot is sold with 0.22 m/s
 (ROBOTIS-GIT/turtlebot3, issue 765)."""
 
+CREATE_3_WHEEL_M_S: Final = 0.306
+"""With its cliff sensors on. A Create 3 scales a command down, turn included, until both wheels keep this."""
+
 ROS_LATENCY_S: Final = 0.3
 """Time until a ROS 2 robot obeys. No maker gives it. It is one period of the peer (0.1 s), one of the driver (0.05 s),
 and the 0.15 s that the driver assumes for link and base."""
@@ -60,6 +66,16 @@ class RobotProfile:
     pose_error_m: float = AMCL_ERROR_M
     scanned_error_m: float = AMCL_ERROR_M
     """Takes the place of that for a ROS 2 robot, whose scans have to prove it."""
+    reverses: bool = True
+    """Whether the robot, as it is sold, obeys commands to drive backwards."""
+    unlocked_m_s: float | None = None
+    """The limit of its wheels for an owner who states more than ``speed_m_s``, and so has unlocked it; None: none."""
+    timeout_s: float | None = None
+    """Its base stops after so long without a command; None: it drives on, and needs the watchdog."""
+    bringup: str = ""
+    """Package and launch file that start its base; empty if the robot does that when it is switched on."""
+    prefixes_frames: bool = False
+    """Whether a namespace goes before its frames, on the common ``/tf``. Otherwise it goes before the topic ``tf``."""
     ros2: Mapping[str, Any]
     """Options of the ROS 2 driver that differ from its defaults, with topics relative to the robot's namespace."""
 
@@ -71,6 +87,8 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         speed_m_s=BURGER_WHEEL_M_S,
         deceleration_m_s2=2.5,
         scanned_error_m=SHORT_SIGHTED_ERROR_M,
+        bringup="turtlebot3_bringup robot.launch.py",
+        prefixes_frames=True,
         ros2={
             "turning_rad_s": 2.56,
             "wheel_m_s": BURGER_WHEEL_M_S,
@@ -85,15 +103,27 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
     "turtlebot4": RobotProfile(
         model="TurtleBot 4",
         radius_m=0.175,
-        speed_m_s=0.306,
+        speed_m_s=CREATE_3_WHEEL_M_S,
         deceleration_m_s2=0.9,
-        ros2={"turning_rad_s": 1.9, "turning_rad_s2": NAV2_TURNING_RAD_S2, "scan": "scan", "battery": "battery_state"},
+        reverses=False,
+        unlocked_m_s=0.46,
+        timeout_s=0.5,
+        ros2={
+            "turning_rad_s": 1.9,
+            "wheel_m_s": CREATE_3_WHEEL_M_S,
+            "axle_m": 0.233,
+            "turning_rad_s2": NAV2_TURNING_RAD_S2,
+            "scan": "scan",
+            "battery": "battery_state",
+            "hazards": "hazard_detection",
+        },
     ),
     "jackal": RobotProfile(
         model="Clearpath Jackal",
         radius_m=0.334,
         speed_m_s=2.0,
         deceleration_m_s2=3.0,
+        timeout_s=0.5,
         ros2={
             "turning_rad_s": 2.0,
             "odometry": "platform/odom/filtered",

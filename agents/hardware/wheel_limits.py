@@ -31,9 +31,12 @@ class WheelLimits:
     """Greatest speed of each wheel; None: only the body's own speed is limited."""
     axle_m: float | None = None
     """Distance between the wheels, which that limit needs."""
+    reverses: bool = True
+    """Whether the body may drive backwards."""
 
     def within_wheels(self, speed_m_s: float, turning_rad_s: float) -> tuple[float, float]:
-        """The speed and the turning rate, slowed so that no wheel is too fast. Turning goes first."""
+        """The speed and the turning rate, slowed so that the body can have them. Turning goes first."""
+        speed_m_s = speed_m_s if self.reverses else max(speed_m_s, 0.0)
         if self.wheel_m_s is None or self.axle_m is None:
             return speed_m_s, turning_rad_s
         most_rad_s = 2.0 * self.wheel_m_s / self.axle_m

@@ -277,7 +277,7 @@ class ZenohDriver(Driver):
             return None
 
 
-def _read_wheels(wheels: Mapping[str, float] | None) -> WheelLimits | None:
+def _read_wheels(wheels: Mapping[str, Any] | None) -> WheelLimits | None:
     if wheels is None:
         return None
     if not isinstance(wheels, Mapping) or not RANGES.keys() - OPTIONAL <= wheels.keys() <= RANGES.keys():

@@ -2,7 +2,7 @@
 
 Scans stay on the robot. It publishes only the tiles that contradict the revision in force, and repeats them, ever more
 seldom, until a revision agrees. So an observation outlives lost messages and a change of leader. A robot without a
-scanner tells where it was blocked.
+scanner tells where it was blocked, and any robot where its bumper or a cliff sensor has stopped it.
 """
 
 from __future__ import annotations
@@ -95,7 +95,7 @@ class Surveyor:
         self._tell_own, self._strangers = tell_own, strangers
         self._grid: ScanGrid | None = None
         """None before the first scan."""
-        self._added_s = self._told_s = -math.inf
+        self._added_s = self._told_s = self._blocked_s = -math.inf
         self._told: dict[Index, _Told] = {}
 
     def _follow_map(self) -> None:
@@ -110,7 +110,8 @@ class Surveyor:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take in a scan, or that the body is blocked."""
         if isinstance(event, Woken):
-            return self._tell_blocked(event.position, now_s) if event.blocked and self._grid is None else ()
+            is_unseen = event.bumped or (event.blocked and self._grid is None)
+            return self._tell_blocked(event.position, now_s) if is_unseen else ()
         return self._take(event, now_s) if isinstance(event, Scanned) else ()
 
     def _take(self, scan: Scanned, now_s: float) -> Iterator[Effect]:
@@ -191,8 +192,8 @@ class Surveyor:
     def _tell_blocked(self, position: Point, now_s: float) -> Iterator[Effect]:
         """The last report has the velocity that was stopped, but a position of one period ago."""
         state = self._robot.state
-        if state is not None and state.velocity != (0.0, 0.0) and now_s >= self._told_s + TELL_S:
-            self._told_s = now_s
+        if state is not None and state.velocity != (0.0, 0.0) and now_s >= self._blocked_s + TELL_S:
+            self._blocked_s = now_s
             blocked = position, state.velocity
             yield self._tell(MapObservation(revision=self._present().corrections.revision, blocked=blocked), now_s)
 

@@ -20,6 +20,7 @@ from typing import Final, Literal, TypeAlias, TypeVar
 from msgspec import structs
 
 from agents.driver import (
+    BumpingDriver,
     FallibleDriver,
     MeasuringDriver,
     RidingBody,
@@ -191,6 +192,7 @@ class PeerShell:
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
         self._measuring = driver if isinstance(driver, MeasuringDriver) else None
         self._sensing = driver if isinstance(driver, SensingDriver) else None
+        self._bumping = driver if isinstance(driver, BumpingDriver) else None
         self._turning = driver if isinstance(driver, TurningBody) else None
         self._delivery, self._send_data, self._battery = delivery, send_data, battery
         self._bus, self._middle_x_m = bus, None if building is None else building.middle_x_m
@@ -292,8 +294,9 @@ class PeerShell:
         lost, heading_rad = self._fallible.lost, self._fallible.heading_rad
         signals_dbm = None if measuring is None else measuring.signal_strengths
         return Woken(
-            pose, lost, self._hears(), self._delivery(), qualities, blocked, battery, heading_rad, wheels, signals_dbm
-        )
+            pose, lost, self._hears(), self._delivery(), qualities, blocked, battery, heading_rad, wheels, signals_dbm,
+            bumped=self._bumping is not None and self._bumping.has_bumped,
+        )  # fmt: skip
 
     def _listen(self, key: str) -> Address | None:
         """The address of a new key, if its messages are for this peer."""

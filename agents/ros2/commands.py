@@ -13,7 +13,8 @@ from agents.hardware.path_control import REST, Wheels, foresee, steer
 from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.messages import message
 from agents.ros2.transport import Node
-from agents.ros2.twists import CommandHeader, TwistPublisher
+from agents.ros2.twists import CommandHeader
+from agents.ros2.velocity_outlet import VelocityOutlet
 from protocol.messages import Point
 
 TICK_S: Final = 0.05
@@ -62,6 +63,7 @@ class VelocityCommands:
         latency_s: time from a command until a pose shows what it does.
         limits: of the robot.
         header: gives stamp and frame; None: the stamps are zero.
+        monitored_at: the topic on which a collision monitor would subscribe; empty: none is looked for.
     """
 
     def __init__(
@@ -72,11 +74,14 @@ class VelocityCommands:
         latency_s: float,
         limits: WheelLimits,
         header: CommandHeader | None = None,
+        monitored_at: str = "",
     ) -> None:
+        self.outlet = VelocityOutlet(node, topic, stamped, header or CommandHeader(), monitored_at)
+        self.may_advance = True
+        """Whether the robot may drive forwards. It may always turn."""
         self._limits = limits
         self._wheels, self._decided = REST, deque([REST] * max(1, round(latency_s / TICK_S)))
         """What the wheels do, by what they were told; and what has yet to take effect."""
-        self._twists = TwistPublisher(node, topic, stamped, header or CommandHeader())
 
     def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
         """Publish the velocity that leads along the path."""
@@ -94,14 +99,15 @@ class VelocityCommands:
 
     def unheard(self) -> str:
         """Why no node receives the velocities; empty if a node does."""
-        return self._twists.unheard()
+        return self.outlet.unheard()
 
     def publish(self, wanted: Wheels) -> None:
         """Publish a velocity, slowed to what each wheel can do."""
-        wanted = Wheels(*self._limits.within_wheels(wanted.speed_m_s, wanted.turning_rad_s))
+        speed_m_s = wanted.speed_m_s if self.may_advance else min(wanted.speed_m_s, 0.0)
+        wanted = Wheels(*self._limits.within_wheels(speed_m_s, wanted.turning_rad_s))
         self._decided.append(wanted)
         self._wheels = self._wheels.approach(self._decided.popleft(), TICK_S, self._limits)
-        self._twists.publish(wanted.speed_m_s, wanted.turning_rad_s)
+        self.outlet.publish(wanted)
 
 
 class WayCommands:

@@ -48,20 +48,21 @@ class _Discovery:
     def __init__(self, participant: Any, *, publishes: bool) -> None:
         topic = BuiltinTopicDcpsPublication if publishes else BuiltinTopicDcpsSubscription
         self._changes, self._publishes, self._own = BuiltinDataReader(participant, topic), publishes, participant.guid
-        self._alive: dict[Any, tuple[Endpoint, bool]] = {}
+        self._alive: dict[Any, Endpoint] = {}
 
-    def endpoints(self, *, own: bool) -> list[Endpoint]:
-        """The endpoints on ROS topics, including those of this node if ``own`` is set."""
+    def endpoints(self) -> list[Endpoint]:
+        """The endpoints of other nodes on ROS topics."""
         while changes := self._changes.take(64):
             for one in changes:
+                is_foreign = one.sample_info.valid_data and one.participant_key != self._own
                 if one.sample_info.instance_state != InstanceState.Alive:
                     self._alive.pop(one.key, None)
-                elif one.sample_info.valid_data and one.topic_name.startswith("rt/"):
+                elif is_foreign and one.topic_name.startswith("rt/"):
                     reliable = Policy.Reliability.BestEffort not in one.qos
                     latched = Policy.Durability.TransientLocal in one.qos
                     endpoint = Endpoint(one.topic_name[2:], ros_name(one.type_name), self._publishes, reliable, latched)
-                    self._alive[one.key] = endpoint, one.participant_key == self._own
-        return [endpoint for endpoint, is_own in self._alive.values() if own or not is_own]
+                    self._alive[one.key] = endpoint
+        return list(self._alive.values())
 
 
 class Ros2Node:
@@ -106,13 +107,13 @@ class Ros2Node:
         return Subscription(DataReader(self._participant, self._topic(topic, kind), wanted))
 
     def subscribed_types(self, topic: str) -> set[str]:
-        """The message types with which nodes subscribe to a topic now."""
-        return {one.kind for one in self._readers.endpoints(own=True) if one.topic == topic}
+        """The message types with which other nodes subscribe to a topic now."""
+        return {one.kind for one in self._readers.endpoints() if one.topic == topic}
 
     def endpoints(self) -> list[Endpoint]:
         """The publishers and subscriptions of other nodes that have been discovered."""
         writers = _Discovery(self._participant, publishes=True)  # a new reader gets all that Cyclone knows
-        return writers.endpoints(own=False) + self._readers.endpoints(own=False)
+        return writers.endpoints() + self._readers.endpoints()
 
     def other_domains(self) -> set[int]:
         """None are known: each domain of DDS has its own ports."""

@@ -20,6 +20,9 @@ LAST_DOMAIN: Final = 232
 ESTIMATES: Final = ("amcl_pose", "pose")
 """Where AMCL and slam_toolbox publish their poses with a covariance."""
 
+MONITORED: Final = "cmd_vel_smoothed"
+"""The default input of Nav2's collision monitor, whose output is ``cmd_vel`` (``collision_monitor_node.cpp``)."""
+
 _TOPIC: Final = re.compile(r"/?\w+(/\w+)*", re.ASCII)
 _ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
 
@@ -35,7 +38,7 @@ class Ros2Options:
             slam_toolbox, if there is one.
         command: ``twist`` for ``geometry_msgs/Twist``, ``twist_stamped`` for ``geometry_msgs/TwistStamped``, ``auto``
             for that of the two which is subscribed, ``path`` for ``nav_msgs/Path``.
-        command_topic: if not given, ``cmd_vel``, or ``way`` for paths.
+        command_topic: if not given, ``way`` for paths, and else ``cmd_vel`` or the input of Nav2's collision monitor.
         frame: that of the map.
         latency_s: time from a command until a pose shows what it does.
         acceleration_m_s2: what the robot can do, and brake.
@@ -60,6 +63,8 @@ class Ros2Options:
         wheel_m_s: the greatest speed of each wheel; None: only the robot's own speed is limited.
         axle_m: the distance between the wheels, which that limit needs.
         pressure: for the base station, the topic of ``sensor_msgs/FluidPressure``; empty: none.
+        reverses: whether the robot may be told to drive backwards.
+        hazards: topic of ``irobot_create_msgs/HazardDetectionVector``; empty: none.
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -100,9 +105,11 @@ class Ros2Options:
     wheel_m_s: float | None = None
     axle_m: float | None = None
     pressure: str = ""
+    reverses: bool = True
+    hazards: str = ""
 
     def __post_init__(self) -> None:
-        topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure"
+        topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards"
         for key in (*topics, "command", "frame", "base_frame", "interface", "zenoh_router"):
             if not isinstance(value := getattr(self, key), str):
                 raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")
@@ -140,6 +147,11 @@ class Ros2Options:
         return self.resolve(self.command_topic or self.TOPICS[self.command])
 
     @property
+    def monitored_at(self) -> str:
+        """The full name of the topic on which a collision monitor may take velocities; empty if none is looked for."""
+        return "" if self.command_topic or self.command == "path" else self.resolve(MONITORED)
+
+    @property
     def stamped(self) -> bool | None:
         """Whether velocities are ``TwistStamped``; None if the subscribers decide."""
         return None if self.command == "auto" else self.command == "twist_stamped"
@@ -149,8 +161,9 @@ class Ros2Options:
         """What the driver takes the base to be able to do."""
         turn_gain_rad_s2 = self.turning_rad_s2 or 4.0 * self.turning_rad_s
         return WheelLimits(
-            self.acceleration_m_s2, self.turning_rad_s, turn_gain_rad_s2, self.latency_s, self.wheel_m_s, self.axle_m
-        )
+            self.acceleration_m_s2, self.turning_rad_s, turn_gain_rad_s2, self.latency_s, self.wheel_m_s, self.axle_m,
+            self.reverses,
+        )  # fmt: skip
 
     def _check_namespace(self) -> None:
         given = self.namespace
@@ -169,7 +182,7 @@ class Ros2Options:
         if not (isinstance(self.battery_empty, int | float) and 0.0 <= self.battery_empty < self.battery_full):
             remedy = f"give a number from 0 to below battery_full = {self.battery_full:g}"
             raise ValueError(f"battery_empty = {self.battery_empty!r} is invalid; {remedy}")
-        for key in ("use_sim_time", "turn_to_localise"):
+        for key in ("use_sim_time", "turn_to_localise", "reverses"):
             if not isinstance(value := getattr(self, key), bool):
                 raise ValueError(f"{key} = {value!r} is invalid; write true or false")
         if self.domain is not None and not (type(self.domain) is int and 0 <= self.domain <= LAST_DOMAIN):

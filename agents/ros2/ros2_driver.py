@@ -13,6 +13,7 @@ from agents.hardware.frames import Place
 from agents.hardware.path_control import Wheels
 from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.battery_state import battery_of
+from agents.ros2.bumpers import Bumpers
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
 from agents.ros2.laser import LaserReader
 from agents.ros2.locating import locator
@@ -35,6 +36,8 @@ TURNING_RAD_S: Final = 0.5
 
 STRAYS_M: Final = 0.05
 """A robot that moves farther than this while it turns on the spot stops."""
+
+TAKEN: Final = "a joystick or another node drives the robot, and Sightline sends no velocities meanwhile"
 
 TOPICS: Final = Ros2Options.TOPICS
 """Kinds of commands, and their default topics."""
@@ -74,6 +77,7 @@ class Ros2Driver(Driver):
         self._batteries = node.subscription(charges, "sensor_msgs/BatteryState") if charges else None
         air = options.resolve(options.pressure)
         self._pressures = node.subscription(air, "sensor_msgs/FluidPressure") if air else None
+        self._bumpers = Bumpers(node, options.resolve(options.hazards))
         self._storey_topic = options.resolve("storey")
         self._storeys: Publisher | None = None
         self._commands: Commands
@@ -82,7 +86,9 @@ class Ros2Driver(Driver):
             self._commands = WayCommands(node, topic, options.frame, f"{topic}/speed")
         else:
             limits, header = options.limits, self._locator.header
-            self._commands = VelocityCommands(node, topic, options.stamped, options.latency_s, limits, header)
+            self._commands = VelocityCommands(
+                node, topic, options.stamped, options.latency_s, limits, header, options.monitored_at
+            )
         self._ended = threading.Event()
         threading.Thread(target=self._live, name=f"ROS 2 of {name}", daemon=True).start()
 
@@ -173,9 +179,10 @@ class Ros2Driver(Driver):
         return {to for topic in range_topics(options.ranges, options.resolve) for to in topic.targets}
 
     def caveat(self) -> str:
-        """What is wrong with the simulator's clock or a topic of the pose; empty if nothing is."""
+        """That another node drives the robot, or what is wrong with the clock or a topic of the pose; else empty."""
         with self._lock:
-            return self._locator.caveat(time.monotonic())
+            is_taken = isinstance(self._commands, VelocityCommands) and self._commands.outlet.is_taken
+            return TAKEN if is_taken else self._locator.caveat(time.monotonic())
 
     def battery(self) -> Battery | None:
         """The latest state of the battery, if it is new.
@@ -203,9 +210,15 @@ class Ros2Driver(Driver):
                 self._storeys.write(message("std_msgs/String", data=text))
 
     def blocked(self) -> str:
-        """Why no node receives the commands, with a remedy; empty if a node does."""
+        """What the base has felt, or why no node receives the commands; else empty."""
         with self._lock:
-            return "" if self._ended.is_set() or time.monotonic() < self._discovered_s else self._commands.unheard()
+            is_known = not self._ended.is_set() and time.monotonic() >= self._discovered_s
+            return self._bumpers.hazard(time.monotonic()) or (self._commands.unheard() if is_known else "")
+
+    def bumped(self) -> bool:
+        """Whether the bumper, a cliff sensor or a stalled wheel has just stopped the robot."""
+        with self._lock:
+            return self._bumpers.has_bumped(time.monotonic())
 
     def close(self) -> None:
         """Stop the robot, and publish nothing more."""
@@ -229,10 +242,7 @@ class Ros2Driver(Driver):
 
     def _tick(self, now_s: float) -> None:
         """Listen, and say how to move: not at all without a fresh pose."""
-        self._locator.listen(now_s)
-        try:
-            pose = self._locator.pose(now_s)
-        except (LookupError, ValueError):
+        if (pose := self._listen(now_s)) is None:
             self._until_s = 0.0
         else:
             if now_s < self._until_s and self._way:
@@ -245,6 +255,20 @@ class Ros2Driver(Driver):
                 self._commands.turn(TURNING_RAD_S)
                 return
         self._commands.stand()
+
+    def _listen(self, now_s: float) -> Pose | None:
+        """Take in what has arrived. Returns the pose, if there is a fresh one."""
+        self._locator.listen(now_s)
+        self._bumpers.listen(now_s)
+        try:
+            pose = self._locator.pose(now_s)
+        except (LookupError, ValueError):
+            pose = None
+        if isinstance(self._commands, VelocityCommands):
+            place = None if pose is None else self._locator.odometry or (pose.x_m, pose.y_m, pose.heading_rad or 0.0)
+            self._commands.outlet.listen(place, now_s)
+            self._commands.may_advance = not self._bumpers.hazard(now_s)
+        return pose
 
     def _has_strayed(self) -> bool:
         """Whether the robot is not on the spot where it began to turn, or was not told to turn."""

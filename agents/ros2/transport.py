@@ -42,7 +42,7 @@ class Node(Protocol):
         """
 
     def subscribed_types(self, topic: str) -> set[str]:
-        """The message types with which nodes subscribe to a topic now."""
+        """The message types with which other nodes subscribe to a topic now."""
 
     def close(self) -> None:
         """End the use of this node."""

@@ -77,7 +77,7 @@ class ZenohNode:
         return _Subscription(self._graph, topic, kind, latched, depth)
 
     def subscribed_types(self, topic: str) -> set[str]:
-        """The message types with which nodes subscribe to a topic now. A type with other fields is marked."""
+        """The message types with which other nodes subscribe to a topic. A type with other fields is marked."""
         return {marked_kind(kind, hashed) for kind, hashed in self._graph.types(topic, SUBSCRIPTION)}
 
     def endpoints(self) -> list[Endpoint]:
@@ -120,10 +120,10 @@ class _Graph:
         self._hashed_only.append(endpoint)
 
     def types(self, topic: str, role: str) -> set[tuple[str, str]]:
-        """Types and hashes of the publishers, or of the subscriptions, of a topic."""
+        """Types and hashes of other nodes' publishers, or of their subscriptions, of a topic."""
         if (topic, role) not in self._watches:
             self._watches[topic, role] = _Watch(self._session, tokens_on(self._node.domain, topic, role))
-        return self._watches[topic, role].types()
+        return {type_in(token) for token in self._watches[topic, role].tokens() if not self._node.owns(token)}
 
     def serve_humble(self) -> None:
         """Give an endpoint a second key once a node of Humble, whose keys have no type hash, is on its topic."""
@@ -148,13 +148,13 @@ class _Watch:
         self._changes = session.liveliness().declare_subscriber(expression, changes, history=True)
         self._alive: set[str] = set()
 
-    def types(self) -> set[tuple[str, str]]:
+    def tokens(self) -> set[str]:
         while (change := self._changes.try_recv()) is not None:
             if change.kind == zenoh.SampleKind.PUT:
                 self._alive.add(str(change.key_expr))
             else:
                 self._alive.discard(str(change.key_expr))
-        return {type_in(token) for token in self._alive}
+        return self._alive
 
 
 class _Endpoint(ABC):

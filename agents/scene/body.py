@@ -74,10 +74,11 @@ class SteeredBody(Body):
             limits.within_wheels(top_m_s, 0.0)[0],
             limits.within_wheels(0.0, limits.turning_rad_s)[1],
         )
+        reverses = takes == "velocities" and robot.reverses and limits.reverses
         return cls(
             takes=takes,
             dynamics=Dynamics(
-                float(top_m_s), REVERSE * top_m_s * (takes == "velocities"), float(gain_m_s2), float(gain_m_s2),
+                float(top_m_s), REVERSE * top_m_s * reverses, float(gain_m_s2), float(gain_m_s2),
                 float(turning_rad_s), float(limits.turn_gain_rad_s2), period_s,
             ),
             wheel_m_s=math.inf if limits.wheel_m_s is None or limits.axle_m is None else float(limits.wheel_m_s),

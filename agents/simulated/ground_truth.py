@@ -145,9 +145,11 @@ class GroundTruth:
         )
         scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast) if build.scanner else None
         if physics is not None:
-            body = SimulatorBody(entry.start, build.robot_speed_m_s, None, localisation, scanner=scanner)
+            body = SimulatorBody(
+                entry.start, build.robot_speed_m_s, None, localisation, scanner=scanner, reverses=build.reverses
+            )
             return physics.adopt(name, body)
-        kind = DifferentialDriver if build.body == "differential" else DiscDriver
+        kind = partial(DifferentialDriver, reverses=build.reverses) if build.body == "differential" else DiscDriver
         room = self.room(build.robot_radius_m, entry.start)
         return kind(
             entry.start, build.robot_speed_m_s, room, localisation, slip=build.slip, seed=f"{seed}/slip",

@@ -36,6 +36,7 @@ def prepare(
                 f'{file} names no other host: add them as [network.hosts], like robot1 = "10.0.0.11" (docs/hosts.md)'
             )
         from launcher.hosts.host_folder import packages_to_install, write_host_folders
+        from launcher.hosts.services.units import SERVICES, write_services
         from launcher.live.admission import check_network_table, on_network
         from launcher.scenario_file.drivers import check_real_time
         from launcher.scenario_file.preparation import prepare as check
@@ -54,6 +55,8 @@ def prepare(
             todo = f"copy it to {network.hosts[peers[0]]}, "
             todo += f"install {install} there as it is here, " if install else ""
             tell(f"{folder / name}: {todo}and run there: sightline join {name} {' '.join(peers)}")
+            services = ", ".join(write_services(folder / name, preparation, peers))
+            tell(f"  To start {services} at each boot, run there instead: sh {name}/{SERVICES}/install.sh")
 
 
 def join(

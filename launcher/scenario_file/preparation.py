@@ -355,6 +355,7 @@ def _build_of(scenario: Scenario) -> RobotBuild:
         charge_s=robots.charge_s,
         charge=robots.charge,
         door_margin_m=scenario.door_margin_m,
+        reverses=robots.reverses,
     )
 
 

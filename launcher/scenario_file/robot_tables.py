@@ -61,6 +61,7 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     scanner: bool | None = None
     latency_s: Latency | None = None
     deceleration_m_s2: Deceleration | None = None
+    reverses: bool | None = None
     climbs: bool | None = None
     climb_m_s: Speed | None = None
     ranges: bool | None = None
@@ -118,6 +119,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """With drivers: time until a body begins to obey; if not given, as of the built-in body."""
     deceleration_m_s2: Deceleration | None = None
     """With drivers: how fast a body can lose speed; likewise."""
+    reverses: bool = True
+    """Whether robots on wheels may drive backwards."""
     climbs: bool = False
     """Whether the robots take stairs."""
     climb_m_s: Speed = CLIMB_M_S
@@ -172,6 +175,7 @@ def _keys_of(name: object) -> dict[str, Any]:
         "body": "differential",
         "deceleration_m_s2": profile.deceleration_m_s2,
         "pose_error_m": profile.pose_error_m,
+        "reverses": profile.reverses,
     }
 
 
@@ -207,16 +211,19 @@ def drivers_of(robots: Robots, own: Mapping[str, OwnTable]) -> dict[str, tuple[s
 
 
 def _stock_options(robot: Robots, *, alone: bool) -> dict[str, Any]:
-    """The options of the ROS 2 driver that a robot's profile stands for.
+    """The options of the ROS 2 driver that a robot's keys and its profile stand for.
 
     Args:
         robot: ``[robots]`` with the values of that robot.
         alone: whether no other robot is in its ROS domain. It then needs no namespace, and is sold without one.
     """
+    options: dict[str, Any] = {} if robot.reverses else {"reverses": False}
     if robot.profile is None:
-        return {}
+        return options
     profile = PROFILES[robot.profile]
-    options = {**profile.ros2, "acceleration_m_s2": robot.deceleration_m_s2 or profile.deceleration_m_s2}
+    options |= {**profile.ros2, "acceleration_m_s2": robot.deceleration_m_s2 or profile.deceleration_m_s2}
+    if profile.unlocked_m_s is not None and robot.speed_m_s > profile.speed_m_s:
+        options["wheel_m_s"] = profile.unlocked_m_s
     return options | ({} if robot.scanner else {"scan": ""}) | ({"namespace": ""} if alone else {})
 
 

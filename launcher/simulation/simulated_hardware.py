@@ -196,6 +196,11 @@ class TrueCheckedBody(TrueWayBody):
         """What the driver has last said of its battery."""
         return self._checked.battery
 
+    @property
+    def has_bumped(self) -> bool:
+        """Whether a bumper or a cliff sensor has just stopped the body."""
+        return self._checked.has_bumped
+
     def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What has gone wrong, and what is over, since the last call."""
         return self._checked.mishaps()

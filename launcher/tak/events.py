@@ -52,15 +52,16 @@ class GlobePoint(NamedTuple):
     latitude_deg: float
     longitude_deg: float
     height_m: float | None = None
-    """In a building, the elevation of the floor or the step; else it is not known."""
+    """Of the floor or the step, above the ellipsoid; None if the anchor has no height."""
 
 
 def on_globe(anchor: GeographicAnchor, position: Point, building: Building | None) -> GlobePoint:
     """Where a position of the map frame is, or one of a building's plane."""
     if building is None:
-        return GlobePoint(*to_degrees(anchor, position))
+        return GlobePoint(*to_degrees(anchor, position), anchor.height_m)
     in_frame = structs.replace(anchor, position=building.in_frame(anchor.position))
-    return GlobePoint(*to_degrees(in_frame, building.in_frame(position)), float(building.elevations_m([position])[0]))
+    height_m = None if anchor.height_m is None else anchor.height_m + float(building.elevations_m([position])[0])
+    return GlobePoint(*to_degrees(in_frame, building.in_frame(position)), height_m)
 
 
 def describe_status(
@@ -73,8 +74,7 @@ def describe_status(
 ) -> list[bytes]:
     """The events of one moment, each an XML document. Whose position is not known has none, and goes stale in TAK.
 
-    ``calling`` names the persons whose mayday stands. In a ``building``, events have a height, and remarks name the
-    storey.
+    ``calling`` names the persons whose mayday stands. In a ``building``, remarks name the storey.
     """
     places = {peer.name: peer.position for peer in status.peers if peer.up and peer.position is not None}
     errors_m = {robot.name: mission.build_of(robot.name).pose_error_m for robot in mission.robots}

@@ -141,6 +141,7 @@ def test_a_robot_is_driven_as_the_design_says(router: Any, endpoint: str, hashed
         found = {re.sub(r"^@ros2_lv/7/\w+/0/\d+/", "", token) for token in tokens}
         assert found == {
             f"NN/{node}",
+            f"MS/{node}/%robot2%cmd_vel/{typed(STAMPED, STAMPED_HASH)}/::,1:,:,:,,",
             *(f"MS/{node}/%robot2%odom/{typed(ODOMETRY, one)}/::,1:,:,:,," for one in ("", hashed)),
             *(f"MP/{node}/%robot2%cmd_vel/{typed(STAMPED, one or STAMPED_HASH)}/::,1:,:,:,," for one in ("", hashed)),
         }

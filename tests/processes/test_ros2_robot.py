@@ -169,3 +169,25 @@ def test_a_latched_message_reaches_a_later_subscription() -> None:
     publisher = Ros2Node().publisher("/latched", "std_msgs/Float64", latched=True)
     publisher.write(message("std_msgs/Float64", data=1.5))
     assert wait_for(Ros2Node().subscription("/latched", "std_msgs/Float64", latched=True).take).data == 1.5
+
+
+@pytest.mark.long
+def test_commands_pass_a_collision_monitor_and_give_way_to_a_joystick() -> None:
+    node, twist = Ros2Node(), "geometry_msgs/Twist"
+    base, monitor = node.subscription("/robot5/cmd_vel", twist), node.subscription("/robot5/cmd_vel_smoothed", twist)
+    odometry, joystick = node.publisher("/robot5/odom", "nav_msgs/Odometry"), node.publisher("/robot5/cmd_vel", twist)
+
+    def is_commanded(receiver: Any) -> bool:
+        odometry.write(
+            message("nav_msgs/Odometry", header={"frame_id": "map"}, pose={"pose": {"orientation": {"w": 1}}})
+        )
+        robot.set_velocity(0.2, 0.0, 1.0)
+        return (said := receiver.take()) is not None and said.linear.x == 0.2
+
+    with contextlib.closing(Ros2Driver("robot5")) as robot:
+        wait_for(lambda: is_commanded(monitor))
+        base.take()
+        assert not any(is_commanded(base) for _ in range(20))
+        assert "another node" not in robot.caveat()
+        wait_for(lambda: joystick.write(message(twist, linear={"x": -0.1})) or "another node" in robot.caveat())
+        wait_for(lambda: is_commanded(monitor) and "another node" not in robot.caveat())

@@ -7,6 +7,7 @@ from typing import Final, NamedTuple
 
 from agents.ros2.battery_state import battery_of
 from agents.ros2.body_place import FITS_S
+from agents.ros2.bumpers import HAZARDS
 from agents.ros2.graph import Endpoint
 from agents.ros2.locating.locator import ESTIMATE
 from agents.ros2.ranging.topics import range_topics
@@ -46,6 +47,12 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     ):
         if one.topic:
             yield _find_publisher(name, one, survey) or _judge_messages(setup, one, survey)
+    if (hazards := options.resolve(options.hazards)) and HAZARDS not in {
+        one.kind for one in survey.publishers(hazards)
+    }:
+        text = f"no node publishes {hazards}, so the team does not map what bumper and cliff sensors find"
+        remedy = "on a TurtleBot 4, add that topic to config/republisher.yaml of turtlebot4_bringup"
+        yield Finding(name, f"{text}; {remedy}", careful=True)
     if setup.scanner and not options.scan:
         remedy = f"{_offer(survey, 'scan', {SCAN}) or 'name the topic of its scans as scan'}, or set scanner = false"
         yield Finding(name, "has scanner = true and no topic of scans, so it would never drive", remedy)
@@ -75,14 +82,19 @@ def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         yield Finding(name, fault, "make that subscription volatile")
     else:
         yield Finding(name, f"{topic} is subscribed as {listed({one.kind for one in fitting})}")
+    is_monitored = bool(survey.subscriptions(options.monitored_at))
+    if is_monitored:
+        yield Finding(
+            name, f"velocities will pass the collision monitor on {options.monitored_at}, which must be active"
+        )
     others = listed({one.node for one in survey.publishers(topic) if one.node}) or "another node"
     if survey.commanded:
-        remedy = "end that teleoperation, Nav2 goal or mission, or put twist_mux between the two and the base"
+        remedy = "end that teleoperation, Nav2 goal or mission, because Sightline gives way to it"
         yield Finding(name, f"is being driven on {topic}, which {others} publishes", remedy)
     elif survey.heard.get(topic, Traffic()).last is not None:
-        text = f"gets zero velocities on {topic} from {others}; a watchdog may do that, any other node brakes the robot"
+        text = f"gets zero velocities on {topic} from {others}; a watchdog may do that, any other node holds the robot"
         yield Finding(name, text, careful=True)
-    elif survey.publishers(topic):
+    elif survey.publishers(topic) and not is_monitored:
         yield Finding(name, f"{others} can also publish on {topic}; give Nav2 no goal during a mission", careful=True)
 
 

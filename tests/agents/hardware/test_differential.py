@@ -124,3 +124,16 @@ def test_walls_stop_it() -> None:
     body.follow([(9.0, 1.0)], SPEED_M_S, 9.0)
     body.advance(9.0)
     assert body.place[0] == pytest.approx(4.0, abs=1e-6), "at the wall, up to the map's tolerance"
+
+
+@pytest.mark.parametrize("reverses", [True, False])
+def test_a_body_that_cannot_reverse_turns_round(reverses: bool) -> None:
+    body = DifferentialDriver((0.0, 0.0), SPEED_M_S, reverses=reverses)
+    body.advance(0.0)
+    body.follow([(-0.2, 0.0)], 0.3, 5.0)
+    assert math.dist(body.place_at(5.0), (-0.2, 0.0)) < 0.03
+    assert (math.cos(body.heading_rad) > 0.0) == reverses
+    body = DifferentialDriver((0.0, 0.0), SPEED_M_S, reverses=reverses)
+    body.advance(0.0)
+    body.turn_wheels(-0.3, 0.0, 1.0)
+    assert (body.place_at(1.0)[0] < 0.0) == reverses

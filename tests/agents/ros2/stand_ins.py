@@ -63,6 +63,16 @@ class Domain:
 
         return SimpleNamespace(take=take)
 
+    def subscribed_types(self, topic: str) -> set[str]:
+        return {kind for (own, kind), queues in self._queues.items() if own == topic and queues}
+
+    def forget_subscriptions(self, topic: str) -> None:
+        for kind in self.subscribed_types(topic):
+            self._queues[topic, kind].clear()
+
+    def close(self) -> None:
+        """The other nodes live on."""
+
     def endpoints(self) -> list[Endpoint]:
         return [Endpoint(*key, True, latched=bool(kept.maxlen)) for key, all_ in self._kept.items() for kept in all_]
 

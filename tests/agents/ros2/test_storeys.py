@@ -40,7 +40,6 @@ def test_markers_show_a_storey_and_its_flights(storey, shown) -> None:
 
 def test_the_driver_latches_the_storey_and_reads_the_pressure() -> None:
     domain = Domain()
-    domain.subscribed_types, domain.close = lambda _: set(), lambda: None
     with patch.object(ros2_driver, "open_node", lambda *_: domain):
         driver = ros2_driver.Ros2Driver("robot1", pressure="air", zenoh_router="tcp/127.0.0.1:7447")
     try:

@@ -11,7 +11,6 @@ from unittest.mock import patch
 from agents.hardware.profiles import PROFILES
 from agents.ros2 import ros2_driver
 from agents.ros2.ros2_driver import Ros2Driver
-from agents.ros2.twists import TWIST_STAMPED
 from planning.environment import Environment
 from tests.agents.ros2.stand_ins import Domain
 from tests.places import ROOT
@@ -36,16 +35,18 @@ def virtual_time():
 class VirtualTurtleBot(Ros2Driver):
     """``floor`` is the true floor, or the name of its map."""
 
+    PROFILE = "turtlebot3"
     built = None
     check_options = staticmethod(lambda *_, **__: None)
 
-    def __init__(self, name, floor):
+    def __init__(self, name, floor, **own):
         _own.now_s, _own.node = 0.0, Domain()
-        _own.node.subscribed_types, _own.node.close = lambda _: {TWIST_STAMPED}, lambda: None
+        self.domain, profile = _own.node, PROFILES[self.PROFILE]
         self.floor = Environment.load(floor) if isinstance(floor, str) else floor
         self.robot, self.track, self._lived_s = None, [], -math.inf
-        options = {"namespace": "", "zenoh_router": "tcp/127.0.0.1:7447", "acceleration_m_s2": 2.5}
-        super().__init__(name, **PROFILES["turtlebot3"].ros2, **options)
+        options = {"namespace": "", "zenoh_router": "tcp/127.0.0.1:7447"}
+        options |= {"acceleration_m_s2": profile.deceleration_m_s2, "reverses": profile.reverses}
+        super().__init__(name, **{**profile.ros2, **options, **own})
         self.built.append(self)
 
     def begin(self, x_m, y_m):

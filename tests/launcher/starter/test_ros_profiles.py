@@ -110,3 +110,12 @@ def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late
 def test_at_a_crawl_it_needs_half_of_its_door_margin(profile: str, late_s: float) -> None:
     off_m, _ = drive_bends(profile, late_s, min(CRAWL_M_S, PROFILES[profile].speed_m_s))
     assert off_m <= 0.5 * DOOR_MARGIN_M
+
+
+def test_a_turtlebot_4_has_the_limits_of_its_base_unless_its_owner_has_lifted_them() -> None:
+    scenario = read(
+        'profile = "turtlebot4"\ndriver = "ros2"\nrobot2 = { speed_m_s = 0.46, reverses = true }\n'
+        'robot3 = { profile = "jackal" }\n'
+    )
+    limits = [one.limits for one in options_of(scenario)]
+    assert [(one.reverses, one.wheel_m_s) for one in limits] == [(False, 0.306), (True, 0.46), (True, None)]

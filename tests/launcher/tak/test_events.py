@@ -59,8 +59,11 @@ def test_in_a_building_events_lie_above_each_other_and_name_the_storey():
     status = Status(peers, None, None, "base", PersonDisc((1014.0, 0.0), 1.21, storeys=("first",)), Contact(True, 0.0))
     anchor = GeographicAnchor(latitude_deg=0.0, longitude_deg=0.0)
     events = [*map(fromstring, describe_status(status, mission, anchor, 0.0, building=HOUSE))]
+    assert {event.find("point").get("hae") for event in events} == {"9999999.0"}, "elevations start at the ground floor"
+    anchor = GeographicAnchor(latitude_deg=0.0, longitude_deg=0.0, height_m=120.0)
+    events = [*map(fromstring, describe_status(status, mission, anchor, 0.0, building=HOUSE))]
     points = [(event.find("point").get("lon"), event.find("point").get("hae")) for event in events]
-    assert points == [("0.0000449", "0.0"), ("0.0000719", "3.5"), ("0.0000449", "3.5")]
+    assert points == [("0.0000449", "120.0"), ("0.0000719", "123.5"), ("0.0000449", "123.5")]
     assert [event.find("detail/remarks").text for event in events] == [
         "team base is on storey ground.",
         "team robot1 is on storey first.",

@@ -116,6 +116,7 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
         {"options": {"ranges": "uwb"}, "more": (RANGE,), "heard": {"/uwb": Traffic(last=1)}},
         "note ... no new range to agent",
     ),
+    ({"options": {"hazards": "hazard_detection"}}, "note no node publishes /hazard_detection ... republisher.yaml"),
     ({"without": "/cmd_vel"}, "wrong no node subscribes to /cmd_vel: start the robot's base"),
     ({"options": {"command_topic": "cmd"}}, "wrong ... set the option command_topic to /cmd_vel"),
     ({"options": {"command": "twist"}}, "wrong /cmd_vel is subscribed as geometry_msgs/TwistStamped, not ... remove"),

@@ -1,0 +1,66 @@
+"""Reads the bumper, the cliff sensors and the wheel switches of a Create 3, the base of a TurtleBot 4.
+
+Source: ``HazardDetection.msg`` of iRobotEducation/irobot_create_msgs.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from agents.ros2.messages import Field, OwnType
+from agents.ros2.transport import Node
+
+_HEADER: Final = Field("header", "std_msgs/Header", None)
+_DETECTION: Final = OwnType("irobot_create_msgs/HazardDetection", [_HEADER, Field("type", "uint8", None)])
+HAZARDS: Final = OwnType("irobot_create_msgs/HazardDetectionVector", [_HEADER, Field("detections", _DETECTION, 0)])
+
+BUMP, CLIFF, STALL, WHEEL_DROP = 1, 2, 3, 4
+MEANINGS: Final = {
+    BUMP: "its bumper has touched something",
+    CLIFF: "its cliff sensors see a drop; close that place by an order",
+    STALL: "its wheels have stalled",
+    WHEEL_DROP: "a wheel has left the floor",
+}
+"""The types of detection that stop a robot. The limit of reversing and a mere nearness do not."""
+
+HOLDS_S: Final = 1.0
+"""A detection counts for so long. The base's own reflex backs away at once, and the map needs time to follow."""
+
+NEW_S: Final = 0.3
+"""For so long the robot is still about where it has met the obstacle."""
+
+MOST_KEPT: Final = 16
+"""A Create 3 reports 62 times a second, and a touch may be in only one report."""
+
+
+class Bumpers:
+    """Follows what a base feels. Times are seconds of one monotonic clock.
+
+    Args:
+        node: in the robot's ROS domain.
+        topic: the full name of its ``hazard_detection``; empty if it has none.
+    """
+
+    def __init__(self, node: Node, topic: str) -> None:
+        self._reports = node.subscription(topic, HAZARDS, depth=MOST_KEPT) if topic else None
+        self._type, self._felt_s = WHEEL_DROP, -math.inf
+
+    def listen(self, now_s: float) -> None:
+        """Take in the reports that have arrived."""
+        for report in () if self._reports is None else iter(self._reports.take, None):
+            if types := MEANINGS.keys() & {one.type for one in report.detections}:
+                self._type, self._felt_s = max(types, key=_urgency), now_s
+
+    def hazard(self, now_s: float) -> str:
+        """What keeps the robot from driving forwards; empty if nothing does."""
+        return MEANINGS[self._type] if now_s < self._felt_s + HOLDS_S else ""
+
+    def has_bumped(self, now_s: float) -> bool:
+        """Whether the robot has just met something that belongs into the map. A lifted robot has not."""
+        return now_s < self._felt_s + NEW_S and self._type != WHEEL_DROP
+
+
+def _urgency(kind: int) -> tuple[bool, bool]:
+    """A lifted robot sees cliffs, too, and wheels stall at a cliff as well."""
+    return kind == WHEEL_DROP, kind == CLIFF

@@ -1,0 +1,113 @@
+"""Decides whether and where a velocity is published, so that the robot's own safeguards keep the last word.
+
+=================================  ================================================================================
+while                              the outlet
+=================================  ================================================================================
+a collision monitor has been seen  publishes to the monitor, for good. Zeros go to the base, too, in case it dies
+another node drives the robot      publishes nothing, after one zero that ends its own last command
+the robot is told to stand         publishes zeros until the robot has stood for :data:`RESTS_S`, and then nothing
+=================================  ================================================================================
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from agents.hardware.frames import Place
+from agents.hardware.path_control import REST, Wheels
+from agents.ros2.takeover import TakeoverWatch
+from agents.ros2.transport import Node, Receiver
+from agents.ros2.twists import TWIST, TWIST_STAMPED, CommandHeader, TwistPublisher
+
+RESTS_S: Final = 1.0
+
+STILL_M, STILL_RAD = 0.01, 0.02
+"""A robot stands while its pose changes by no more."""
+
+MOST_KEPT: Final = 32
+"""So many commands are kept from one look to the next."""
+
+
+class VelocityOutlet:
+    """Publishes the velocities of one robot. Call :meth:`listen` in each tick.
+
+    Args:
+        node: in the robot's ROS domain.
+        topic: of the base.
+        stamped: True for ``TwistStamped``, False for ``Twist``, None for the type that is subscribed.
+        header: gives stamp and frame.
+        monitored_at: the topic on which a collision monitor would subscribe; empty: none is looked for.
+    """
+
+    def __init__(
+        self, node: Node, topic: str, stamped: bool | None, header: CommandHeader, monitored_at: str = ""
+    ) -> None:
+        self._node, self._topic, self._header, self._monitored_at = node, topic, header, monitored_at
+        self._base = TwistPublisher(node, topic, stamped, header)
+        self._monitor: TwistPublisher | None = None
+        self._heard: dict[str, Receiver] = {}
+        self._watch, self._last = TakeoverWatch(), REST
+        self._now_s = self._stirred_s = 0.0
+        """The time of the last look, and the last time at which the robot was not known to rest."""
+        self._rests_at: Place | None = None
+
+    @property
+    def is_taken(self) -> bool:
+        """Whether another node drives the robot."""
+        return self._watch.is_taken(self._now_s)
+
+    def listen(self, place: Place | None, now_s: float) -> None:
+        """Look at the graph and at the base's commands. ``place`` is the robot's; None if it is not known."""
+        before_s, self._now_s = self._now_s, now_s
+        kinds = self._node.subscribed_types(self._topic) & {TWIST, TWIST_STAMPED}
+        self._heard = {  # a subscription of any other type would pass for the base's, as the watchdog sees it
+            kind: self._heard.get(kind) or self._node.subscription(self._topic, kind, depth=MOST_KEPT) for kind in kinds
+        }
+        for receiver in self._heard.values():
+            for said in iter(receiver.take, None):
+                twist = getattr(said, "twist", said)
+                self._watch.hear(Wheels(twist.linear.x, twist.angular.z), before_s, now_s)
+        if self._monitor is None and self._monitored_at and self._node.subscribed_types(self._monitored_at):
+            self._end_command()
+            self._monitor = TwistPublisher(self._node, self._monitored_at, None, self._header)
+        if not (kinds and _is_still(self._rests_at, place)) or self.is_taken:
+            self._rests_at, self._stirred_s = place, now_s
+
+    def publish(self, wheels: Wheels) -> None:
+        """Publish a velocity, unless the outlet is to be silent."""
+        if self.is_taken:
+            self._end_command()
+            return
+        if wheels != REST:
+            self._stirred_s = self._now_s
+        elif self._now_s > self._stirred_s + RESTS_S and self._last == REST:
+            return
+        self._last = wheels
+        if self._monitor is not None:
+            self._send(self._monitor, wheels)
+        if self._monitor is None or wheels == REST:
+            self._send(self._base, wheels)
+
+    def unheard(self) -> str:
+        """Why no node receives the velocities, with a remedy; empty if a node does."""
+        if self._monitor is not None and self._monitor.unheard():
+            remedy = 'start it again, or set command_topic = "cmd_vel" to do without'
+            return f"no collision monitor takes velocities on {self._monitored_at}; {remedy}"
+        return self._base.unheard()
+
+    def _end_command(self) -> None:
+        """A base without a timeout would obey the last command for ever."""
+        if self._last != REST:
+            self._last = REST
+            self._send(self._base, REST)
+
+    def _send(self, publisher: TwistPublisher, wheels: Wheels) -> None:
+        self._watch.note_sent(wheels, self._now_s, is_monitored=publisher is self._monitor)
+        publisher.publish(wheels.speed_m_s, wheels.turning_rad_s)
+
+
+def _is_still(before: Place | None, now: Place | None) -> bool:
+    if before is None or now is None:
+        return False
+    return math.dist(before[:2], now[:2]) <= STILL_M and abs(math.remainder(now[2] - before[2], math.tau)) <= STILL_RAD

@@ -1,0 +1,1 @@
+"""What does a host start when it is switched on?"""

@@ -1,0 +1,153 @@
+"""A collision monitor, a joystick and the base's own senses go before the driver. Virtual time, no middleware."""
+
+import math
+from collections import deque
+
+import pytest
+from rosbags.typesys import Stores, get_types_from_msg, get_typestore
+
+from agents.ros2 import cdr
+from agents.ros2.bumpers import HAZARDS
+from agents.ros2.messages import message
+from agents.ros2.rmw_zenoh import type_hash
+from agents.ros2.twists import TWIST_STAMPED
+from planning.environment import Environment
+from tests.agents.ros2.virtual_turtlebot import VirtualTurtleBot, virtual_time
+
+ROOM = Environment([(0, 0), (30, 0), (30, 6), (0, 6)])
+
+
+def twist(speed_m_s, turning_rad_s=0.0):
+    return message(TWIST_STAMPED, twist={"linear": {"x": speed_m_s}, "angular": {"z": turning_rad_s}})
+
+
+class Bench:
+    """A TurtleBot 3 whose base has no timeout, and the nodes around it. Each is called twenty times a second."""
+
+    def __init__(self):
+        self.driver, self.now_s, self.nodes = VirtualTurtleBot("robot1", ROOM, hazards="hazard_detection"), 0.0, []
+        self.driver.begin(2.0, 3.0)
+        self.domain, self.base = self.driver.domain, self.driver.robot.base
+        self.base._timeout_s, self.driver.robot.lidar.publish = math.inf, lambda: None
+        self.to_base = self.domain.publisher("/cmd_vel", TWIST_STAMPED)
+        self.run(2.0)
+
+    def run(self, for_s, speed_m_s=0.0):
+        """Command a speed as a peer does. Returns the mean speed of the base, and whether it was ever taken over."""
+        began, was_taken = self.base.at, False
+        for step in range(round(for_s / 0.05)):
+            if step % 2 == 0:
+                self.driver.set_velocity(speed_m_s, 0.0, 0.13) if speed_m_s else self.driver.stop()
+            for node in self.nodes:
+                node()
+            self.now_s += 0.05
+            self.driver.advance(self.now_s)
+            was_taken |= "another node" in self.driver.caveat()
+        return pytest.approx((self.base.at - began).real / for_s, abs=0.012), was_taken
+
+    def add_joystick(self, speed_m_s):
+        self.nodes.append(lambda: self.to_base.write(twist(speed_m_s)))
+
+    def add_monitor(self, share):
+        """Passes each command on, a tenth of a second late, and slowed to a share."""
+        commands, late = self.domain.subscription("/cmd_vel_smoothed", TWIST_STAMPED, depth=10), deque([[], []])
+
+        def pass_on():
+            late.append(list(iter(commands.take, None)))
+            for said in late.popleft():
+                self.to_base.write(twist(share() * said.twist.linear.x, share() * said.twist.angular.z))
+
+        self.nodes.append(pass_on)
+        self.run(0.1)
+
+
+@pytest.fixture
+def bench():
+    with virtual_time():
+        yield Bench()
+
+
+def test_a_robot_at_rest_gets_no_commands_until_it_moves(bench):
+    assert bench.run(2.0, 0.2) == (0.2, False)
+    bench.run(1.5)
+    heard = bench.domain.subscription("/cmd_vel", TWIST_STAMPED)
+    assert bench.run(2.0) == (0.0, False)
+    assert heard.take() is None
+    bench.base._told = twist(0.1).twist  # a command that no zero has ended, as after a restart of the peer
+    bench.run(0.5)
+    assert bench.run(1.0) == (0.0, False)
+
+
+@pytest.mark.parametrize("is_monitored", [False, True])
+@pytest.mark.parametrize("wished_m_s", [0.0, 0.2])
+@pytest.mark.parametrize("joystick_m_s", [-0.1, 0.0, 0.1])
+def test_a_joystick_has_the_robot_for_as_long_as_it_is_held(bench, is_monitored, wished_m_s, joystick_m_s):
+    if is_monitored:
+        bench.add_monitor(lambda: 1.0)
+    bench.run(1.5, wished_m_s)
+    bench.add_joystick(joystick_m_s)
+    bench.run(1.5 if not joystick_m_s else 0.5, wished_m_s)
+    assert bench.run(3.0, wished_m_s) == (joystick_m_s, True)
+    bench.nodes.pop()  # its last command is not a zero
+    bench.run(2.5, wished_m_s)
+    assert bench.run(1.0, wished_m_s) == (wished_m_s, False)
+
+
+def test_a_collision_monitor_slows_and_stops_the_robot_and_is_never_bypassed(bench):
+    shares = [1.0]
+    bench.add_monitor(lambda: shares[-1])
+    for share in (1.0, 0.3, 0.0, 1.0):
+        shares.append(share)
+        assert not bench.run(0.5, 0.2)[1]
+        assert bench.run(2.0, 0.2) == (0.2 * share, False)
+    bench.nodes.clear()
+    bench.domain.forget_subscriptions("/cmd_vel_smoothed")
+    bench.run(0.3)
+    assert bench.run(2.0, 0.2) == (0.0, False)
+    assert "no collision monitor takes velocities on /cmd_vel_smoothed" in bench.driver.blocked()
+
+
+@pytest.mark.parametrize("is_monitored", [False, True])
+def test_the_zeros_of_a_watchdog_take_nothing_over(bench, is_monitored):
+    if is_monitored:
+        bench.add_monitor(lambda: 1.0)
+    commands, heard_s = bench.domain.subscription("/cmd_vel", TWIST_STAMPED), [0.0]
+
+    def watch():
+        if commands.take() is not None:
+            heard_s.append(bench.now_s)
+        elif bench.now_s >= heard_s[-1] + 0.5:
+            bench.to_base.write(twist(0.0))
+
+    bench.nodes.append(watch)
+    for ticks in range(40, 52):  # the robot sets off at each phase of the watchdog
+        assert not bench.run(0.05 * ticks)[1]
+        assert not bench.run(0.5, 0.2)[1]
+
+
+@pytest.mark.parametrize(
+    ("types", "said", "is_mapped"),
+    [([1], "bumper", True), ([3, 2, 0], "cliff", True), ([2, 4], "left the floor", False), ([0, 5], "", False)],
+)
+def test_what_the_base_feels_once_keeps_it_from_driving_on_for_a_second(bench, types, said, is_mapped):
+    bench.run(2.0, 0.2)
+    reports = bench.domain.publisher("/hazard_detection", HAZARDS)
+    for detections in ([], [{"type": one} for one in types], []):
+        reports.write(message(HAZARDS, detections=detections))
+    bench.run(0.2, 0.2)
+    assert (said in bench.driver.blocked(), bool(bench.driver.blocked())) == (True, bool(said))
+    assert bench.driver.bumped() == is_mapped
+    assert bench.run(0.6, 0.2) == (0.0 if said else 0.2, False)
+    bench.run(0.6, 0.2)
+    assert (bench.run(1.0, 0.2), bench.driver.blocked()) == ((0.2, False), "")
+
+
+def test_hazards_travel_as_another_library_has_them():
+    store, name = get_typestore(Stores.ROS2_JAZZY), "irobot_create_msgs/msg/HazardDetection"
+    store.register(get_types_from_msg("uint8 BUMP=1\nstd_msgs/Header header\nuint8 type", name))
+    store.register(get_types_from_msg("std_msgs/Header header\nHazardDetection[] detections", f"{name}Vector"))
+    report = message(HAZARDS, detections=[{"header": {"frame_id": "bump_left"}, "type": 1}, {"type": 2}])
+    theirs = store.deserialize_cdr(cdr.encode(HAZARDS, report), f"{name}Vector")
+    assert [(one.header.frame_id, one.type) for one in theirs.detections] == [("bump_left", 1), ("", 2)]
+    assert cdr.decode(HAZARDS, bytes(store.serialize_cdr(theirs, f"{name}Vector"))) == report
+    assert type_hash(HAZARDS) == store.hash_rihs01(f"{name}Vector")

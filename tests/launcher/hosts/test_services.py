@@ -1,0 +1,107 @@
+"""The services of a prepared folder start all that its host needs. The installer runs with a stand-in for sudo."""
+
+import shutil
+import subprocess
+from xml.etree.ElementTree import parse
+
+import pytest
+from typer.testing import CliRunner
+
+from launcher.cli import app
+from tests.places import ROOT
+
+SCENARIO = """
+map = "hall.json"
+[base]
+position = [1.0, 1.0]
+[agent]
+start = [8.0, 3.0]
+[robots]
+starts = [[2.5, 3.0], [4.5, 1.5], [4.5, 4.5]]
+profile = "turtlebot3"
+robot1 = { driver = "ros2", options = { zenoh_router = "tcp/127.0.0.1:7447", namespace = "red" } }
+robot2 = { driver = "ros2", profile = "turtlebot4", options = { zenoh_router = "tcp/127.0.0.1:7447", domain = 7 } }
+[network]
+keys = "keys"
+address = "127.0.0.1"
+hosts = { robot1 = "127.0.0.2", robot2 = "127.0.0.3", robot3 = "127.0.0.4" }
+"""
+
+SUDO = """#!/bin/sh
+if [ "$1" = tee ]; then cat > "$HOME/${2##*/}"; else echo "$@" >> "$HOME/calls"; fi
+"""
+
+
+@pytest.fixture(scope="module")
+def prepared(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("services")
+    (folder / "hall.json").write_text('{"units": "metres", "outer": [[0, 0], [10, 0], [10, 6], [0, 6]], "holes": []}')
+    (file := folder / "trial.toml").write_text(SCENARIO)
+    for words in (["keys", "init", file], ["prepare", file, folder / "for $my robots"]):
+        result = CliRunner().invoke(app, [*map(str, words)])
+        assert result.exit_code == 0, result.output
+    return folder / "for $my robots"
+
+
+def install(folder, home, programs=("sightline", "ros2"), **variables):
+    (home / "bin").mkdir()
+    for name, text in {"sudo": SUDO, **dict.fromkeys(programs, "#!/bin/sh\n")}.items():
+        (home / "bin" / name).write_text(text)
+        (home / "bin" / name).chmod(0o755)
+    shell = {"HOME": str(home), "PATH": f"{home}/bin:/usr/bin:/bin", **variables}
+    return subprocess.run(["sh", folder / "services" / "install.sh"], env=shell, capture_output=True, text=True)
+
+
+def settings_in(home):
+    """The environment file as a shell reads it; systemd reads double quotes alike."""
+    lines = subprocess.check_output(["sh", "-ac", ". ./sightline; /usr/bin/env"], cwd=home, env={}, text=True)
+    return dict(line.split("=", 1) for line in lines.splitlines())
+
+
+@pytest.mark.long
+def test_each_host_starts_what_its_robot_lacks(prepared):
+    def services(host):
+        return {file.stem.removeprefix("sightline-") for file in (prepared / host / "services").glob("*.service")}
+
+    assert services("robot1") == {"sightline", "base", "router", "watchdog", "localiser"}
+    assert services("robot2") == {"sightline", "localiser"}
+    assert services("robot3") == {"sightline"}
+    own = prepared / "robot1" / "services"
+    assert (own / "ros2_watchdog.py").read_text() == (ROOT / "examples" / "ros2_watchdog.py").read_text()
+    assert "-r __ns:=/red\n" in (own / "sightline-watchdog.service").read_text()
+    amcl = {one.get("name"): one.get("value") for one in parse(own / "localiser.launch.xml").iter("param")}
+    assert (amcl["odom_frame_id"], amcl["scan_topic"], amcl["initial_pose.x"]) == ("red/odom", "/red/scan", "2.500")
+    assert (own / "map.pgm").is_file()
+
+
+@pytest.mark.long
+def test_the_services_get_the_settings_of_the_shell_that_installs_them(prepared, tmp_path):
+    ros = {"ROS_DOMAIN_ID": "30", "TURTLEBOT3_MODEL": "burger", "LDS_MODEL": "LDS-02", "CYCLONEDDS_URI": '<a b="c"/>'}
+    result = install(prepared / "robot1", tmp_path, **ros, PASSWORD="mine")
+    assert result.returncode == 0, result.stderr
+    settings = settings_in(tmp_path)
+    assert settings.items() >= (ros | {"SIGHTLINE_FOLDER": str(prepared / "robot1")}).items()
+    assert "PASSWORD" not in settings
+    units = sorted(tmp_path.glob("*.service"))
+    assert len(units) == (tmp_path / "calls").read_text().count("systemctl enable") == 5
+    assert not any("nobody" in unit.read_text() for unit in units)
+    if shutil.which("systemd-analyze"):
+        verdict = subprocess.run(["systemd-analyze", "verify", *units], capture_output=True, text=True)
+        assert "sightline" not in verdict.stderr
+
+
+@pytest.mark.long
+def test_the_domain_of_the_scenario_goes_first(prepared, tmp_path):
+    assert install(prepared / "robot2", tmp_path, ROS_DOMAIN_ID="30").returncode == 0
+    assert settings_in(tmp_path)["ROS_DOMAIN_ID"] == "7"
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("programs", "said"),
+    [((), "sightline is not found"), (("sightline",), "ros2 is not found"), (("sightline", "ros2"), "LDS_MODEL")],
+)
+def test_a_shell_that_lacks_something_installs_nothing(prepared, tmp_path, programs, said):
+    result = install(prepared / "robot1", tmp_path, programs)
+    assert (result.returncode, said in result.stderr) == (1, True)
+    assert [file.name for file in tmp_path.iterdir()] == ["bin"]
