@@ -111,6 +111,7 @@ message of each of these kinds, if that is at most {stands_for:g} seconds old: {
 
 ```python
 config = zenoh.Config()
+config.insert_json5("scouting/multicast/enabled", "false")
 config.insert_json5("connect/endpoints", json.dumps([peer["endpoint"] for peer in mission["roster"]]))
 with zenoh.open(config) as session:
     for reply in session.get(f"{{mission['team']}}/{version}/**", target=zenoh.QueryTarget.ALL, timeout=1.0):
