@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -29,6 +30,9 @@ def record_simulation(
         preparation: of the mission.
         seed: tells the recording from those of other missions.
         live: simulates the mission with the recorder that it is given.
+
+    Raises:
+        OSError: the file cannot be written, or not all of it.
     """
     if file is None:
         return live(None)
@@ -47,4 +51,6 @@ def record_simulation(
         record_hops(trace, recorder)
     finally:
         recorder.close()
+    if recorder.is_cut_short:
+        raise OSError(errno.EIO, "the recording is cut short, probably because the disk is full", str(file))
     return trace

@@ -342,7 +342,9 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
     except msgspec.ValidationError as problem:
         raise ScenarioFault(f"{path}: {_explain(str(problem), place)}") from problem
     except (FaultyTimetable, BadBuilding) as problem:
-        raise ScenarioFault(f"{path}: {problem}") from problem
+        # A misspelt table, such as [stories.ground], is the cause of what seems to be missing.
+        unknown = [key for key in raw if key not in Scenario.__struct_fields__]
+        raise ScenarioFault(f"{path}: {_unknown_key(unknown[0], '') if unknown else problem}") from problem
     fault = _contradiction(scenario)
     if fault:
         raise ScenarioFault(f"{path}: {fault}")

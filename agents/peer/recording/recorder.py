@@ -335,6 +335,11 @@ class RerunRecorder:
         """Finish the file. Safe to call twice, at exit and from a signal's handler on the main thread."""
         self._file.close()
 
+    @property
+    def is_cut_short(self) -> bool:
+        """Whether the closed file could not take all, as on a full disk."""
+        return self._file.is_cut_short
+
     def _log(self, entity: str, *values: Any) -> None:
         self._file.log(entity, *values)
 

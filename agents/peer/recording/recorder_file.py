@@ -66,6 +66,9 @@ class RecordingFile:
         self._stream.send_recording_name(team)
         self.open = True
         """Whether the file is still open for writing."""
+        self.is_cut_short = False
+        """Whether the file could not take all, as on a full disk. That is known once it is closed."""
+        self._has_file = isinstance(file, Path)
         self.panels = Panels()
         """Says where positions are drawn."""
         self._now_ns = 0
@@ -121,4 +124,9 @@ class RecordingFile:
         if self.open:
             self.open = False
             self.flush(now=True)
+            try:
+                if self._has_file:  # a frozen viewer would block
+                    self._stream.flush()
+            except RuntimeError:  # rerun reports a failed write nowhere else
+                self.is_cut_short = True
             self._stream.disconnect()
