@@ -2,7 +2,7 @@
 
 No real kit can range a simulated person. So with simulated persons only, each kit is played by a stand-in. That needs
 the true positions, which only a team on one machine shares, and persons who do not announce theirs. Otherwise the kits
-stay closed, and the built-in radio plays.
+stay closed, and the built-in radio plays. The sensors of the network stay closed while the team is on one machine.
 """
 
 from __future__ import annotations
@@ -22,6 +22,9 @@ from agents.uwb.kits import KITS, role_of
 PORTS: Final = "ports"
 """The folder of a run that holds the ports of the stand-ins."""
 
+OF_THE_NETWORK: Final = ("wifi", "batman")
+"""These sensors measure the links between hosts."""
+
 
 class Equipment:
     """The sensors of a live peer, and the stand-ins behind them. Call :meth:`close` at the end.
@@ -34,7 +37,8 @@ class Equipment:
     """
 
     def __init__(self, mission: Mission, name: str, truth: GroundTruth, folder: Path) -> None:
-        choices = dict(mission.sensors.get(name, {}))
+        own = mission.sensors.get(name, {})
+        choices = {sensor: one for sensor, one in own.items() if mission.meeting or one.driver not in OF_THE_NETWORK}
         is_simulated = all(person.simulated for person in mission.person_traits.values())
         has_kits = any(one.driver in KITS for lines in mission.sensors.values() for one in lines.values())
         self.plays_kits = has_kits and is_simulated and not mission.announces and not mission.meeting

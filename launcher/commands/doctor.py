@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -17,7 +18,9 @@ if TYPE_CHECKING:
 
 
 def doctor(
-    scenario: Annotated[str | None, typer.Argument(help=SCENARIOS)] = None,
+    scenario: Annotated[
+        str | None, typer.Argument(help=f"{SCENARIOS} On a robot's host, the folder that `sightline prepare` wrote.")
+    ] = None,
     wait_s: Annotated[
         float,
         typer.Option("--wait", help="Seconds to wait for other hosts, and for ROS 2 robots; 0 to 600."),
@@ -36,15 +39,20 @@ def doctor(
         if stop_test is not None:
             if scenario is None:
                 raise ScenarioFault("--stop-test needs the scenario that names the robot's topics; give its file")
+            from launcher.hosts.host_folder import SCENARIO, is_host_folder
             from launcher.hosts.robot_checks import check_stopping
 
-            wrong = _tell_all(check_stopping(find_scenario(scenario), stop_test, wait_s))
+            file = Path(scenario, SCENARIO) if is_host_folder(scenario) else find_scenario(scenario)
+            wrong = _tell_all(check_stopping(file, stop_test, wait_s))
         else:
             from launcher.hosts.machine_checks import check_machine
 
             wrong = _tell_all(check_machine())
             if scenario is not None:
-                wrong += _tell_all(check_scenario(scenario, wait_s))
+                from launcher.hosts.host_folder import is_host_folder
+
+                check = check_host_folder if is_host_folder(scenario) else check_scenario
+                wrong += _tell_all(check(scenario, wait_s))
         if wrong:
             raise typer.Exit(1)
 
@@ -81,9 +89,19 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         yield from check_network(mission, preparation.environment, wait_s, partial(check_kit, preparation, mission))
     else:
         yield Finding("ports", f"{len(mission.processes)} are free on this machine")
-    yield from check_robots(preparation, wait_s)
+    yield from check_robots(preparation.scenario, preparation.mission, preparation.environment, wait_s)
     if not preparation.scenario.network.hosts:  # last, because by now the robots have appeared
         yield from check_kit(preparation, mission)
+
+
+def check_host_folder(folder: str, wait_s: float) -> Iterator[Finding]:
+    """The ROS 2 robots of this host. The main host checks network and kit, because only it has the launcher's key."""
+    from agents.peer.floor_files import load_floors
+    from launcher.hosts.host_folder import SCENARIO, read_host_folder
+    from launcher.hosts.robot_checks import check_robots
+
+    mission = read_host_folder(home := Path(folder))
+    return check_robots(read_scenario(home / SCENARIO), mission, load_floors(home, mission)[0], wait_s)
 
 
 def _tell_all(findings: Iterable[Finding]) -> int:

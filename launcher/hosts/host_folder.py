@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import os
 import shutil
 import time
 from collections.abc import Mapping, Sequence
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 MISSION: Final = "mission.json"
+SCENARIO: Final = "scenario.toml"
 DRIVERS: Final = "drivers"
 KEYS: Final = "keys"
 
@@ -66,7 +68,7 @@ def write_host_folders(
                 continue
             home = folder / names[0]
             home.mkdir(parents=True, exist_ok=True)
-            (home / "scenario.toml").write_bytes(scenario.read_bytes())
+            (home / SCENARIO).write_bytes(scenario.read_bytes())
             save_floors(home, mission, environment, true_floor, scenery)
             own = _take_plug_ins(mission, names, home / DRIVERS)
             if mission.keys:
@@ -90,6 +92,11 @@ def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]
     if mission.policy is not None and mission.policy.policy not in SOCKET.built_in:
         named.append((mission.policy.folder, mission.policy.policy))
     return sorted({installed_package(Path(folder), plug_in.partition(":")[0]) for folder, plug_in in named} - {""})
+
+
+def is_host_folder(name: str) -> bool:
+    """Whether what a user has typed is a folder that was written for a host."""
+    return all(os.path.isfile(Path(name, file)) for file in (MISSION, SCENARIO))  # noqa: PTH113 - it raises nothing
 
 
 def find_host_folder(folder: Path, peer: str) -> Path:

@@ -8,6 +8,8 @@ from contextlib import closing
 from pathlib import Path
 
 from agents.hardware.own_layer import OwnLayer
+from agents.mission import Mission
+from agents.peer.peer_sensors import senses
 from agents.ros2.options import Ros2Options
 from agents.ros2.stopping import SILENCE_S, SPEED_M_S, Inconclusive, try_stopping
 from agents.ros2.transport import NoRosDomain, open_node
@@ -16,41 +18,45 @@ from launcher.hosts.ros2.findings import judge
 from launcher.hosts.ros2.listening import survey_robots
 from launcher.hosts.ros2.survey import RobotSetup, wrong
 from launcher.scenario_file.drivers import checked_drivers
-from launcher.scenario_file.preparation import Preparation
 from launcher.scenario_file.robot_tables import ROS_2
-from launcher.scenario_file.scenario import BASE, ScenarioFault, read_scenario
+from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault, read_scenario
+from planning.environment import Environment
 
 
-def check_robots(preparation: Preparation, wait_s: float) -> Iterator[Finding]:
+def check_robots(scenario: Scenario, mission: Mission, plan: Environment, wait_s: float) -> Iterator[Finding]:
     """Listen to the ROS 2 robots whose peers run on this machine. Nothing is published, so nothing moves.
 
     Args:
-        preparation: of the scenario.
+        scenario: describes the robots and their hosts.
+        mission: has their drivers, sensors and starts.
+        plan: the team's map.
         wait_s: longest wait for the robots to appear.
     """
-    hosts, robots = preparation.scenario.network.hosts, []
-    for name, choice in preparation.mission.drivers.items():
+    hosts, robots = scenario.network.hosts, []
+    for name, choice in mission.drivers.items():
         if choice.driver not in ROS_2 or name == BASE:
             continue
         if name in hosts and not _is_here(hosts[name]):
-            yield Finding(name, f"has its peer on {hosts[name]}; run this command there to check it", careful=True)
+            text = f"has its peer on {hosts[name]}; to check it, run `sightline doctor` there with its prepared folder"
+            yield Finding(name, text, careful=True)
         else:
             robots.append(Ros2Options(name, **choice.options))
     for options, survey in zip(robots, survey_robots(robots, wait_s), strict=True):
         if isinstance(survey, str):
             yield wrong(options.name, survey)
         else:
-            yield from judge(_setup_of(preparation, options, robots), survey)
+            yield from judge(_setup_of(scenario, mission, plan, options, robots), survey)
     if robots:
         text = "whether a base stops without commands is not known; test each once with --stop-test ROBOT"
         yield Finding("robots", text, careful=True)
 
 
-def _setup_of(preparation: Preparation, options: Ros2Options, robots: list[Ros2Options]) -> RobotSetup:
-    scenario, graph = preparation.scenario, (options.domain, options.zenoh_router)
-    own = scenario.by_robot[options.name]
+def _setup_of(
+    scenario: Scenario, mission: Mission, plan: Environment, options: Ros2Options, robots: list[Ros2Options]
+) -> RobotSetup:
+    own, graph = scenario.by_robot[options.name], (options.domain, options.zenoh_router)
     is_silent = any(not (one.simulated or one.is_announcing) for one in scenario.persons.values())
-    start, plan = preparation.mission.entry(options.name).start, preparation.environment
+    start = mission.entry(options.name).start
     layer = OwnLayer(None if scenario.map is None and plan.building is None else plan, start, climbs=False)
     return RobotSetup(
         options=options,
@@ -62,7 +68,7 @@ def _setup_of(preparation: Preparation, options: Ros2Options, robots: list[Ros2O
         pose_error_m=own.robots.pose_bound_m,
         floor=layer.plan,
         scanner=own.robots.scanner,
-        must_range=is_silent and own.robots.ranges,
+        must_range=is_silent and own.robots.ranges and not senses(mission, options.name, "ranges"),
         teammates=[one for one in robots if one is not options and (one.domain, one.zenoh_router) == graph],
     )
 

@@ -41,7 +41,7 @@ class RobotSetup:
     """The name of that storey; empty on a single floor."""
     scanner: bool = False
     must_range: bool = False
-    """Whether the team relies on its ranges: the robot has a ranging radio, and a real person announces nothing."""
+    """Whether a topic has to give its ranges: a real person announces nothing, and no sensor of the robot ranges."""
     teammates: Sequence[Ros2Options] = ()
     """The other robots in its ROS domain."""
 

@@ -74,7 +74,7 @@ def test_each_robot_is_told_its_own_fault_and_none_is_commanded(router: str) -> 
         thread.start()
         stack.callback(thread.join)
         stack.callback(ended.set)
-        found = list(check_robots(preparation, 30.0))
+        found = list(check_robots(scenario, preparation.mission, preparation.environment, 30.0))
         assert commands.take() is None
     # Rates depend on the load of this machine.
     faults = [(one.what, f"{one.text}: {one.remedy}") for one in found if one.remedy and " arrives at " not in one.text]

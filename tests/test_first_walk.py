@@ -1,0 +1,76 @@
+"""docs/lab.md holds: its scenario tells its story, and its changes for real hardware give a sound team."""
+
+import math
+import re
+
+import numpy as np
+import pytest
+from typer.testing import CliRunner
+
+from launcher.cli import app
+from launcher.hosts import robot_checks
+from launcher.review.report import measure
+from launcher.scenario_file.preparation import prepare
+from launcher.scenario_file.scenario import find_scenario
+from launcher.simulation.simulation import simulate
+from tests.places import ROOT
+
+pytestmark = pytest.mark.long
+
+PAGE = (ROOT / "docs" / "lab.md").read_text(encoding="utf-8")
+MAP = "image: map.pgm\nresolution: 0.1\norigin: [0, 10, 0]\nnegate: 0\noccupied_thresh: 0.65\nfree_thresh: 0.25\n"
+
+
+def test_the_person_falls_a_metre_from_a_robot_stays_in_the_set_and_is_not_touched():
+    ready = prepare(find_scenario("lab"), lambda _: None)
+    trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=ready.mission.duration_s)
+    metrics, places = measure(trace, ready.environment), {trail.peer: trail.position_at for trail in trace.trails}
+    (fall,) = ready.mission.manners.postures
+    lies_s = fall.at_s + 1.6
+    assert places["agent"](lies_s) == pytest.approx(places["agent"](trace.duration_s))
+    assert 0.8 < math.dist(places["agent"](lies_s), places["robot1"](lies_s)) < 1.2
+    assert fall.at_s < min(at_s for at_s, _, line in trace.logs if "has a low tag" in line.text) < lies_s + 1.0
+    assert (metrics.estimate.contained, metrics.agent_contacts, metrics.robot_drove) == (1.0, (), ())
+    assert (ready.warnings, metrics.failures) == ((), ())
+    assert not [line.text for _, _, line in trace.logs if line.level in ("warning", "error")]
+
+
+def real_scenario():
+    """The packaged scenario with the page's changes."""
+    lines, place = find_scenario("lab").read_text(encoding="utf-8").splitlines(), 0
+    for change in re.search(r"```diff\n(.*?)```", PAGE, re.DOTALL)[1].splitlines():
+        sign, line = change[0], change[1:]
+        if sign != "+":
+            place = lines.index(line, place)
+            del lines[place]
+        if sign != "-":
+            lines.insert(place, line)
+            place += 1
+    return "\n".join(lines)
+
+
+def test_the_changes_for_real_hardware_give_a_folder_that_each_host_can_check(tmp_path, monkeypatch):
+    def sightline(*words):
+        return " ".join(CliRunner().invoke(app, words, catch_exceptions=False).output.split())
+
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "lab.toml").write_text(real_scenario().replace('"10.0.0.', '"127.0.0.'))
+    (tmp_path / "map.yaml").write_text(MAP)
+    (tmp_path / "map.pgm").write_bytes(b"P5 152 82 255\n" + np.pad(np.full((80, 150), 254, np.uint8), 1).tobytes())
+    sightline("keys", "init", "lab.toml")
+    assert "is for `sightline run` only: 2 robots, 2 of them with drivers" in sightline("check", "lab.toml")
+    said = sightline("prepare", "lab.toml", "prepared")
+    assert (said.count("Warning"), said.count("no robot drives faster")) == (1, 1), said
+    assert {folder.name for folder in (tmp_path / "prepared").iterdir()} == {"robot1", "robot2", "agent"}
+
+    (tmp_path / "map.yaml").unlink()  # a robot has only its folder
+    monkeypatch.chdir("prepared")
+    judged = []
+    monkeypatch.setattr(robot_checks, "_is_here", "127.0.0.12".__eq__)
+    monkeypatch.setattr(robot_checks, "survey_robots", lambda robots, _: [None] * len(robots))
+    monkeypatch.setattr(robot_checks, "judge", lambda setup, _: judged.append(setup) or ())
+    sightline("doctor", "robot2")
+    (setup,) = judged
+    assert (setup.options.domain, setup.options.commands_to, setup.start) == (2, "/cmd_vel", (3.0, 14.6))
+    assert not setup.must_range, "its kit gives the ranges"
+    assert "robot1 runs on 127.0.0.11" in sightline("doctor", "robot2", "--stop-test", "robot1")
