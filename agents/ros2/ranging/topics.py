@@ -60,9 +60,9 @@ class RangeTopic:
     """Name of a person or teammate → the height of that radio above this one, in metres."""
     bound_m: float
     at: tuple[float, float]
+    """The radio's place on the robot: metres ahead and to the left."""
     antenna_m: float = USUAL_ANTENNA_M
     """The height of this radio above the floor."""
-    """The radio's place on the robot: metres ahead and to the left."""
 
 
 def range_topics(option: object, resolve: Callable[[str], str]) -> tuple[RangeTopic, ...]:
