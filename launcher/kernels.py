@@ -1,8 +1,8 @@
 """Compiling the numerical kernels once, before a team of processes needs them all at the same time.
 
 Each package with kernels has a module ``warm_up`` whose `PARTS` run them with the types of real use. What they compile
-is kept in the user's cache (`maps.compilation.kernel_cache`), where everybody finds it. A list beside it names the
-kernels that a part has run, by the digest of all sources: while these are there, nothing is to do.
+is kept in the user's cache (`maps.compilation.kernel_files`), where everybody finds it. A list beside it names the
+kernels that a part needs, by the digest of all sources: while these are there and whole, nothing is to do.
 
 It takes minutes of processor time, so as many processes as there are processors take one step after the other. A second
 process waits for the one that compiles. Kernels of no part that was asked for are compiled when they are first used.
@@ -18,11 +18,12 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cache
 from importlib import import_module
 from itertools import zip_longest
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 PARTS: tuple[str, ...] = (
     "planning.mission",
@@ -103,36 +104,46 @@ def warm_up(announce: Callable[[str], None] = lambda _: None, parts: Sequence[st
     Raises:
         CompilationFailed: it cannot be done.
     """
-    from maps.compilation.kernel_cache import drop_oldest, kernel_folder, write_whole
+    from maps.compilation.host_kind import host_kind
+    from maps.compilation.kernel_files import drop_oldest, keep_file
 
-    parts = [part for part in PARTS if not parts or part in parts or part.split(".")[0] in parts]
-    folder = kernel_folder()
-    if folder is None:
-        _compile_here("there is no home folder", parts, announce)
-        return True
-    lists = {part: folder / f"{part}-{_digest(part)}.list" for part in parts}
-    if all(map(_is_complete, lists.values())):
+    parts = [part for part in PARTS if not parts or part in parts or _package(part) in parts]
+    lists = _name_lists(parts, host_kind())
+    if not _find_lacking(lists):
         return False
     try:
-        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        with (folder / "compiling.lock").open("w") as lock:
-            _take(lock.fileno(), announce)
-            wanted = [part for part, file in lists.items() if not _is_complete(file)]
-            for part, names in _compile(wanted, announce).items():
-                write_whole(lists[part], "\n".join(sorted(names)).encode())
+        with _compiling_alone(announce):
+            wanted = _find_lacking(lists)
+            used = _compile(wanted, announce)
+            for part in wanted:
+                keep_file(lists[part], "\n".join(sorted(used[_package(part)])).encode())
             drop_oldest()
     except OSError as problem:
-        _compile_here(f"{folder}: {problem.strerror or problem}", parts, announce)
+        announce(f"Compiled kernels cannot be kept ({problem}): compiling them takes minutes at every start ...")
+        _compile_here(parts, announce)
         return True
     return bool(wanted)
 
 
 def are_compiled(parts: Sequence[str]) -> bool:
     """Whether the kernels of these parts are kept, so that :func:`warm_up` has nothing to do."""
-    from maps.compilation.kernel_cache import kernel_folder
+    from maps.compilation.host_kind import host_kind
 
-    folder = kernel_folder()
-    return folder is not None and all(_is_complete(folder / f"{part}-{_digest(part)}.list") for part in parts)
+    return not _find_lacking(_name_lists(parts, host_kind()))
+
+
+def read_compiled(parts: Sequence[str], kind: str) -> dict[str, bytes]:
+    """The files that are kept here of these parts for a kind of host, by their names. None of them is loaded.
+
+    Args:
+        parts: of `PARTS`.
+        kind: as :func:`maps.compilation.host_kind.host_kind` names it on such a host.
+    """
+    from maps.compilation.kernel_files import read_file
+
+    lists = _name_lists(parts, kind).values()
+    names = {name for one in lists for name in (one, *(_read_list(one) or ()))}
+    return {name: content for name in sorted(names) if (content := read_file(name)) is not None}
 
 
 def load(parts: Sequence[str]) -> None:
@@ -145,15 +156,17 @@ def load(parts: Sequence[str]) -> None:
         step()
 
 
-def run_steps(parts: Sequence[str], queue: int) -> None:
+def run_steps(parts: Sequence[str], queue: int, folders: Sequence[str]) -> None:
     """Take steps until none is left, and write the names of the kernels that they use; an empty name ends a step.
 
     Args:
         parts: whose steps are to be run.
         queue: file descriptor that other processes read from too: a byte for each step that is left.
+        folders: hold kernels, besides the cache.
     """
-    from maps.compilation.callee import treat_numpy_as_callees
     from maps.compilation.kernel_cache import observers
+    from maps.compilation.kernel_files import other_folders
+    from maps.compilation.shortcuts import take_shortcuts
 
     part = ""
 
@@ -162,45 +175,13 @@ def run_steps(parts: Sequence[str], queue: int) -> None:
 
     gc.disable()  # collecting garbage would take a twentieth of the time
     observers.append(tell)
-    _shorten_errors()
-    _optimise_once()
-    treat_numpy_as_callees()
+    other_folders.extend(map(Path, folders))
+    take_shortcuts()
     steps = list(_steps(parts))
     while number := os.read(queue, 1):
         part, step = steps[number[0]]
         step()
         tell("", "")
-
-
-def _shorten_errors() -> None:
-    """Have numba say "cannot assign slice from input of different size" in this process, and leave out the sizes.
-
-    To put them into words, it compiles its strings into every kernel that assigns arrays: a seventh of all the time.
-    Where numba has changed inside, nothing happens.
-    """
-    from numba.core.typing.templates import builtin_registry
-    from numba.np import arrayobj
-
-    with_sizes = getattr(arrayobj, "ol_raise_with_shape_context_cpu", None)
-    without = getattr(arrayobj, "ol_raise_with_shape_context_generic", None)
-    if with_sizes is None or without is None:
-        return
-    for template in builtin_registry.functions:
-        if getattr(template, "_overload_func", None) is with_sizes:
-            template._overload_func = staticmethod(without)
-
-
-def _optimise_once() -> None:
-    """Have numba optimise each kernel as a whole in this process, and not each of its functions before that, too.
-
-    The kernels run as fast, and compile in a tenth less time. Where numba has changed inside, nothing happens.
-    """
-    from numba.core.codegen import CPUCodeLibrary
-
-    def set_layout(library: Any, module: Any) -> None:
-        module.data_layout = library._codegen._data_layout
-
-    CPUCodeLibrary._optimize_functions = set_layout
 
 
 def _steps(parts: Sequence[str]) -> Iterator[tuple[str, Callable[[], object]]]:
@@ -210,13 +191,17 @@ def _steps(parts: Sequence[str]) -> Iterator[tuple[str, Callable[[], object]]]:
 
 
 def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str, set[str]]:
-    """Run steps in several processes; the names of all kernels that each part uses.
+    """Run steps in several processes; the names of the kernels that they use, for each package.
+
+    A process names a kernel only at its first use, so it cannot tell which other parts of the package need it too.
 
     Raises:
         CompilationFailed: a process has failed.
         OSError: a kernel could not be written.
     """
-    found: dict[str, set[str]] = {part: set() for part in parts}
+    from maps.compilation.kernel_files import other_folders
+
+    found: dict[str, set[str]] = {_package(part): set() for part in parts}
     if not parts:
         return found
     count = len(list(_steps(parts)))
@@ -224,7 +209,8 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
     os.write(entry, bytes(range(count)))
     os.close(entry)
     names, said = os.pipe()
-    code = f"from launcher.kernels import run_steps; run_steps({list(parts)!r}, {queue})"
+    folders = list(map(str, other_folders))
+    code = f"from launcher.kernels import run_steps; run_steps({list(parts)!r}, {queue}, {folders!r})"
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(path or "." for path in sys.path)}
     progress = CompilationProgress(count, announce)
     problems, steps_done = set(), 0
@@ -241,7 +227,7 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
             for line in lines:
                 part, name, problem = line.rstrip("\n").split("\t")
                 if name:
-                    found[part].add(name)
+                    found[_package(part)].add(name)
                     problems.add(problem)
                 else:
                     steps_done += 1
@@ -278,49 +264,87 @@ class CompilationProgress:
         self._announce(f"Compiling kernels: {steps_done} of {self._steps} steps are done ({kernels_done} kernels)")
 
 
-def _take(lock: int, announce: Callable[[str], None]) -> None:
-    """Wait until nobody else compiles. The system opens the lock when this process dies."""
-    try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        announce("Another process compiles the numerical kernels: waiting for it ...")
-        fcntl.flock(lock, fcntl.LOCK_EX)
+@contextlib.contextmanager
+def _compiling_alone(announce: Callable[[str], None]) -> Iterator[None]:
+    """Wait until nobody else compiles. The system opens the lock when this process dies.
+
+    Raises:
+        OSError: no folder can be written.
+    """
+    from maps.compilation.host_kind import host_kind
+    from maps.compilation.kernel_files import keep_file
+
+    # Each write makes a new file, so the lock is another one beside it.
+    with keep_file(f"{host_kind()}/compiling.trial", b"").with_suffix(".lock").open("w") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            announce("Another process compiles the numerical kernels: waiting for it ...")
+            fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
 
 
-def _compile_here(problem: str, parts: Sequence[str], announce: Callable[[str], None]) -> None:
+def _compile_here(parts: Sequence[str], announce: Callable[[str], None]) -> None:
     """Run all steps in this process, whose forks inherit what has been compiled."""
-    announce(f"Compiled kernels cannot be kept ({problem}): compiling them takes minutes at every start ...")
-    load(parts)
+    from maps.compilation.kernel_cache import observers
 
+    steps = list(_steps(parts))
+    progress = CompilationProgress(len(steps), announce)
+    steps_done = kernels_done = 0
 
-def _is_complete(file: Path) -> bool:
-    """Whether the kernels of a list are all there; then they count as used now."""
+    def count(*_: str) -> None:
+        nonlocal kernels_done
+        kernels_done += 1
+        progress.show(steps_done, kernels_done)
+
+    observers.append(count)
     try:
-        names = file.read_text(encoding="utf-8").splitlines()
-    except OSError:
-        return False
-    complete = all((file.parent / name).exists() for name in names)
-    if complete:
-        with contextlib.suppress(OSError):
-            os.utime(file)
-    return complete
+        for _, step in steps:
+            step()
+            steps_done += 1
+    finally:
+        observers.remove(count)
+
+
+def _name_lists(parts: Sequence[str], kind: str) -> dict[str, str]:
+    """The name of each part's list for a kind of host. Any host can tell it, since only the sources decide on it."""
+    from maps.compilation.digest import digest
+
+    root = Path(__file__).parents[1]
+    digests = {}
+    for package in set(map(_package, parts)):
+        sources = sorted([*(root / package).rglob("*.py"), *(root / "maps" / "compilation").glob("*.py")])
+        digests[package] = digest(*(source.read_bytes() for source in sources))
+    return {part: f"{kind}/{part}-{digests[_package(part)]}.list" for part in parts}
+
+
+def _find_lacking(lists: Mapping[str, str]) -> list[str]:
+    """The parts whose list, or one of whose kernels, is missing or damaged."""
+    from maps.compilation.kernel_files import read_file
+
+    is_whole = cache(lambda name: read_file(name) is not None)
+    return [part for part, one in lists.items() if (names := _read_list(one)) is None or not all(map(is_whole, names))]
+
+
+def _read_list(name: str) -> list[str] | None:
+    """The kernels that a list names; None if it is missing or damaged, or names a file outside its own folder."""
+    from maps.compilation.kernel_files import read_file
+
+    content = read_file(name)
+    if content is None:
+        return None
+    kernels = content.decode(errors="replace").splitlines()
+    return kernels if all(Path(kernel).parent == Path(name).parent for kernel in kernels) else None
+
+
+def _package(part: str) -> str:
+    return part.partition(".")[0]
 
 
 def _read_part(part: str) -> Sequence[Callable[[], object]]:
     package, name = part.split(".")
     found: Sequence[Callable[[], object]] = import_module(f"{package}.warm_up").PARTS[name]
     return found
-
-
-def _digest(part: str) -> str:
-    """What decides on which kernels a part uses."""
-    import llvmlite.binding
-
-    from maps.compilation.digest import digest, digest_platform
-
-    sources = sorted((Path(__file__).parents[1] / part.split(".")[0]).rglob("*.py"))
-    processor = llvmlite.binding.get_host_cpu_name(), llvmlite.binding.get_host_cpu_features().flatten()
-    return digest(digest_platform(), *processor, *(source.read_bytes() for source in sources))
 
 
 if __name__ == "__main__":

@@ -175,10 +175,11 @@ def test_kernels_that_cannot_be_kept_are_compiled_for_this_process_and_its_forks
 ) -> None:
     (sampled.parent / "file").touch()
     monkeypatch.setattr(numba.config, "CACHE_DIR", str(sampled.parent / "file"))
+    monkeypatch.setattr(launcher.kernels, "SAY_EVERY_S", 0.0)
     said: list[str] = []
     assert launcher.kernels.warm_up(said.append)
-    assert len(said) == 1
     assert "cannot be kept" in said[0]
+    assert said[-1] == "Compiling kernels: 1 of 2 steps are done (2 kernels)"
     module = import_module("sampled.warm_up")
     assert len(module.one.overloads) == len(module.two.overloads) == 1
 

@@ -18,7 +18,7 @@ def prepare(
     scenario: ScenarioName,
     folder: Annotated[Path, typer.Argument(help="Where to write a folder for each host.")],
 ) -> None:
-    """Write a small folder for each other host of a scenario. Copy it to that host, and run `sightline join` there."""
+    """Write a folder for each other host of a scenario. Copy it to that host, and run `sightline join` there."""
     with plainly():
         from launcher.scenario_file.ground import read_with_map
         from launcher.starter.first_scenario import is_bare_map
@@ -36,9 +36,11 @@ def prepare(
                 f'{file} names no other host: add them as [network.hosts], like robot1 = "10.0.0.11" (docs/hosts.md)'
             )
         from launcher.hosts.host_folder import packages_to_install, write_host_folders
+        from launcher.hosts.host_kernels import take_kernels
         from launcher.hosts.services.units import SERVICES, write_services
         from launcher.live.admission import check_network_table, on_network
         from launcher.scenario_file.drivers import check_real_time
+        from launcher.scenario_file.preparation import kernel_parts
         from launcher.scenario_file.preparation import prepare as check
 
         check_real_time(read[0], f"{file}: ")
@@ -48,15 +50,19 @@ def prepare(
         for warning in preparation.warnings:
             tell(f"Warning: {warning}", style="yellow")
         mission = on_network(file, preparation)
+        kinds: set[str] = set()
         for name, peers in write_host_folders(
             folder, file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery
         ).items():
+            kinds.update(take_kernels(folder / name, kernel_parts(mission, preparation.environment)))
             install = " and ".join(packages_to_install(mission, peers))
             todo = f"copy it to {network.hosts[peers[0]]}, "
             todo += f"install {install} there as it is here, " if install else ""
             tell(f"{folder / name}: {todo}and run there: sightline join {name} {' '.join(peers)}")
             services = ", ".join(write_services(folder / name, preparation, peers))
             tell(f"  To start {services} at each boot, run there instead: sh {name}/{SERVICES}/install.sh")
+        if kinds:
+            tell(f"The folders hold kernels for {' and '.join(sorted(kinds))}. A host of another kind compiles once.")
 
 
 def join(

@@ -33,6 +33,7 @@ from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
 from launcher.hosts.clock_match import ClockMatch
 from launcher.hosts.host_folder import check_keys, digest_mission, find_host_folder, read_host_folder
+from launcher.hosts.host_kernels import provide_kernels
 from launcher.hosts.host_messages import (
     ANSWER_WITHIN_S,
     ASK_EVERY_S,
@@ -50,7 +51,7 @@ from launcher.hosts.parcels import parcel_key, send
 from launcher.hosts.places import address_of, elsewhere
 from launcher.hosts.sounding import Sounding
 from launcher.hosts.uplink import Uplink
-from launcher.kernels import load, warm_up
+from launcher.kernels import load
 from launcher.live.fork_server import ForkServer
 from launcher.live.guest_team import GuestTeam
 from launcher.scenario_file.preparation import kernel_parts, rehearse_planning
@@ -97,7 +98,7 @@ def join_team(
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the sensor {sensor} of {name} {problem}") from problem
     parts = kernel_parts(mission, load_floors(home, mission)[0])
-    warm_up(lambda text: tell(text, console), parts)
+    provide_kernels(home, parts, lambda text: tell(text, console))
     with busy("Preparing ..."):
         casting = Casting.load(mission, home)
         rehearse_planning(mission, casting)

@@ -7,16 +7,13 @@ comment or a neighbour does.
 from __future__ import annotations
 
 import hashlib
-import platform
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache
-from importlib.metadata import version
 from types import BuiltinFunctionType, CodeType, FunctionType, ModuleType
 from typing import Any
 
 import numpy as np
-from numba.core import config
 from numba.core.dispatcher import Dispatcher
 
 _PLAIN = (bool, int, float, complex, str, bytes, type(None), type(Ellipsis), np.generic)
@@ -44,14 +41,6 @@ def digest_function(function: FunctionType) -> str:
                 found[called] = _describe_function(called)
                 waiting.append(called)
     return digest(*(description.text for description in found.values()))
-
-
-@cache
-def digest_platform() -> str:
-    """What else decides on the machine code, besides the processor: versions and numba's settings."""
-    settings = [getattr(config, name, None) for name in ("OPT", "LOOP_VECTORIZE", "SLP_VECTORIZE", "BOUNDSCHECK")]
-    versions = [version(library) for library in ("numba", "llvmlite", "numpy")]
-    return digest(platform.python_implementation(), platform.python_version(), *versions, *settings)
 
 
 @dataclass(frozen=True)

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from maps.compilation import kernel_cache
+from maps.compilation import kernel_files
 from maps.compilation.digest import digest_function
 from maps.compilation.kernel import callee
 
@@ -144,11 +144,23 @@ def test_a_damaged_kernel_is_compiled_again(package: Path, tmp_path: Path, forks
     files = sorted((tmp_path / "cache").rglob("*.kernel"))
     assert len(files) == 2
     whole = files[1].read_bytes()
-    for damaged in (whole[: len(whole) // 2], whole[:100] + b"?" + whole[101:]):
+    for damaged in (whole[: len(whole) // 2], whole[:100] + b"??" + whole[102:], files[0].read_bytes()):
         files[1].write_bytes(damaged)
         assert forks.use(package, tmp_path / "cache") == ["9.0", "outer"]
     assert files[1].read_bytes() != damaged
     assert forks.use(package, tmp_path / "cache") == ["9.0"]
+
+
+def test_a_kernel_of_another_processor_is_not_loaded_from_any_place(
+    package: Path, tmp_path: Path, forks: Forks
+) -> None:
+    forks.use(package, tmp_path / "cache")
+    (own,) = (tmp_path / "cache" / "sightline" / "kernels").iterdir()
+    assert len(forks.use(package, tmp_path / "other", {"NUMBA_CPU_NAME": "generic"})) == 3
+    (other,) = (tmp_path / "other" / "sightline" / "kernels").iterdir()
+    for mine, theirs in zip(sorted(own.iterdir()), sorted(other.iterdir()), strict=True):
+        theirs.replace(mine)
+    assert forks.use(package, tmp_path / "cache") == ["9.0", "outer", "inner"]
 
 
 def test_a_callee_is_compiled_once_for_all_constants_and_callers(package: Path, tmp_path: Path, forks: Forks) -> None:
@@ -181,20 +193,20 @@ def test_kernels_work_on_a_full_disk(package: Path, tmp_path: Path, forks: Forks
         assert forks.use(package, tmp_path / "cache") == ["9.0", "outer", "inner"]
     finally:
         resource.prlimit(forks.process.pid, resource.RLIMIT_FSIZE, (least, most))
-    assert not list((tmp_path / "cache").rglob("*.*"))
+    assert not any(file.is_file() for file in (tmp_path / "cache").rglob("*"))
 
 
 def test_only_the_kernels_used_last_are_kept(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kernel_cache.config, "CACHE_DIR", str(tmp_path))
-    kernel_cache.drop_oldest()
-    folder = kernel_cache.kernel_folder()
+    monkeypatch.setattr(kernel_files.config, "CACHE_DIR", str(tmp_path))
+    kernel_files.drop_oldest()
+    folder = kernel_files.cache_folder()
     assert folder == tmp_path / "sightline-kernels"
     for age, name in enumerate("abc"):
-        kernel_cache.write_whole(folder / name, bytes(100))
-        os.utime(folder / name, (1000 - age, 1000 - age))
-    monkeypatch.setattr(kernel_cache, "MOST_BYTES", 200)
-    kernel_cache.drop_oldest()
-    assert sorted(file.name for file in folder.iterdir()) == ["a", "b"]
+        kernel_files.write_file(folder, f"kind/{name}", bytes(100))
+        os.utime(folder / "kind" / name, (1000 - age, 1000 - age))
+    monkeypatch.setattr(kernel_files, "MOST_BYTES", 250)
+    kernel_files.drop_oldest()
+    assert sorted(file.name for file in folder.glob("*/*")) == ["a", "b"]
 
 
 SOURCE = """

@@ -93,7 +93,8 @@ def prepare_hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     prepared = CliRunner().invoke(app, ["prepare", str(tmp_path / "trial.toml"), str(tmp_path / "prepared")])
     assert prepared.exit_code == 0, prepared.output
     assert "copy it to 10.77.0.3, install somebodys_robots there" in " ".join(prepared.output.split())
-    for file in (tmp_path / "prepared").rglob("*.*"):
+    assert "The folders hold kernels for" in prepared.output
+    for file in filter(Path.is_file, (tmp_path / "prepared").rglob("*")):
         assert str(tmp_path).encode() not in file.read_bytes(), f"{file} would not be right on another machine"
     for host, peer in GUESTS.items():
         shutil.move(tmp_path / "prepared" / peer, tmp_path / f"copied{host}")

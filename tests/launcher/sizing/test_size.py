@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import html
 import json
 import math
@@ -166,8 +167,8 @@ def test_the_rough_answer_waits_for_no_compilation_of_missions(monkeypatch: pyte
     def compile_parts(*_: object) -> None:
         raise Compiles
 
-    monkeypatch.setattr("launcher.kernels._is_complete", lambda _: False)
-    monkeypatch.setattr("launcher.kernels._take", lambda *_: None)
+    monkeypatch.setattr("launcher.kernels._find_lacking", list)
+    monkeypatch.setattr("launcher.kernels._compiling_alone", contextlib.nullcontext)
     monkeypatch.setattr("launcher.kernels._compile", compile_parts)
     for words in (["map", FLOOR], ["size", FLOOR, "--time", "0"]):
         assert "Rough answer" in sightline(*words).stdout

@@ -1,0 +1,60 @@
+"""The compiled kernels in a host's folder: ``prepare`` takes them along, and ``join`` uses those that fit its host.
+
+The main host cannot know the kind of another host, so it takes along every kind that its cache holds.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Final
+
+from launcher.kernels import are_compiled, read_compiled, warm_up
+from maps.compilation.host_kind import host_kind
+from maps.compilation.kernel_files import cache_folder, kernel_folders, other_folders, write_file
+
+KERNELS: Final = "kernels"
+
+
+def take_kernels(home: Path, parts: Sequence[str]) -> list[str]:
+    """Replace the kernels in a host's folder by those that this machine keeps of these parts. Return their kinds.
+
+    Raises:
+        OSError: the folder cannot be written.
+    """
+    shutil.rmtree(home / KERNELS, ignore_errors=True)
+    for kind in _list_kinds(cache_folder()):
+        for name, content in read_compiled(parts, kind).items():
+            write_file(home / KERNELS, name, content)
+    return _list_kinds(home / KERNELS)
+
+
+def provide_kernels(home: Path, parts: Sequence[str], announce: Callable[[str], None]) -> None:
+    """Have this process and its forks use the kernels in a host's folder, and compile those that are still lacking.
+
+    Raises:
+        CompilationFailed: it cannot be done.
+    """
+    other_folders.append((home / KERNELS).absolute())
+    if are_compiled(parts):
+        return
+    kind, brought = host_kind(), _list_kinds(home / KERNELS)
+    if kind in brought:
+        announce(f"Some kernels in {home / KERNELS} are missing, damaged, or of another version of Sightline.")
+    else:
+        others = f", only for {' and '.join(brought)}" if brought else ""
+        announce(f"{home} has no kernels for this kind of host ({kind}){others}.")
+    warm_up(announce, parts)
+    kept = next((folder / kind for folder in kernel_folders() if os.access(folder / kind, os.W_OK)), None)
+    if kept is not None and are_compiled(parts):
+        announce(
+            f"The kernels are compiled. To spare other hosts of this kind the wait, copy the folder {kept} into "
+            "~/.cache/sightline/kernels on the main host, and run `sightline prepare` again."
+        )
+
+
+def _list_kinds(folder: Path | None) -> list[str]:
+    """The kinds of hosts for which a folder has kernels."""
+    return [] if folder is None else sorted({file.parent.name for file in folder.glob("*/*.kernel")})
