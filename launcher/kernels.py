@@ -4,8 +4,8 @@ Each package with kernels has a module ``warm_up`` whose `PARTS` run them with t
 is kept in the user's cache (`maps.compilation.kernel_files`), where everybody finds it. A list beside it names the
 kernels that a part needs, by the digest of all sources: while these are there and whole, nothing is to do.
 
-It takes minutes of processor time, so as many processes as there are processors take one step after the other. A second
-process waits for the one that compiles. Kernels of no part that was asked for are compiled when they are first used.
+It takes minutes of processor time, so as many processes as processors and memory allow take one step after the other.
+A second process waits for the one that compiles. Kernels of no part that was asked for are compiled at their first use.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ import contextlib
 import fcntl
 import gc
 import os
+import resource
 import subprocess
 import sys
 import tempfile
@@ -44,6 +45,12 @@ PARTS: tuple[str, ...] = (
 
 SAY_EVERY_S: Final = 8.0
 """How often it is said how far the compilation is."""
+
+WORKER_BYTES: Final = 800_000_000
+"""Each compiling process gets at least this share of the memory, if there are several."""
+
+STEP_BYTES: Final = 300_000_000
+"""The room that a process leaves in its share for its next step."""
 
 
 class CompilationFailed(RuntimeError):
@@ -177,11 +184,14 @@ def run_steps(parts: Sequence[str], queue: int, folders: Sequence[str]) -> None:
     observers.append(tell)
     other_folders.extend(map(Path, folders))
     take_shortcuts()
-    steps = list(_steps(parts))
+    steps, (_, share_bytes) = list(_steps(parts)), _share_memory()
     while number := os.read(queue, 1):
         part, step = steps[number[0]]
         step()
         tell("", "")
+        resident_pages = int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1])
+        if resident_pages * resource.getpagesize() + STEP_BYTES > share_bytes:
+            os.execv(sys.executable, sys.orig_argv)  # the process grows with each kernel, so it starts anew
 
 
 def _steps(parts: Sequence[str]) -> Iterator[tuple[str, Callable[[], object]]]:
@@ -219,7 +229,7 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
             subprocess.Popen(
                 [sys.executable, "-c", code], env=environment, pass_fds=[queue], stdout=said, stderr=errors
             )
-            for _ in range(min(count, len(os.sched_getaffinity(0))))
+            for _ in range(min(count, _share_memory()[0]))
         ]
         os.close(queue)
         os.close(said)
@@ -238,6 +248,13 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
     if problems := problems - {""}:
         raise OSError(min(problems))
     return found
+
+
+def _share_memory() -> tuple[int, int]:
+    """How many processes may compile at once, and the bytes for each. Half of the memory is left to other programs."""
+    usable_bytes = os.sysconf("SC_PHYS_PAGES") * resource.getpagesize() // 2
+    workers = max(min(len(os.sched_getaffinity(0)), usable_bytes // WORKER_BYTES), 1)
+    return workers, usable_bytes // workers
 
 
 class CompilationProgress:

@@ -184,6 +184,22 @@ def test_kernels_that_cannot_be_kept_are_compiled_for_this_process_and_its_forks
     assert len(module.one.overloads) == len(module.two.overloads) == 1
 
 
+@pytest.mark.long
+def test_a_computer_with_little_memory_takes_each_step_in_a_new_process(
+    sampled: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    starts = sampled.parent / "starts.log"
+    (sampled.parent / "sitecustomize.py").write_text(
+        f"import os\nos.sysconf = lambda _: 1000\nwith open({str(starts)!r}, 'a') as f: print(os.getpid(), file=f)\n"
+    )
+    monkeypatch.setattr(os, "sysconf", lambda _: 1000)
+    assert launcher.kernels.warm_up()
+    assert (sampled / "warm_up.log").read_text() == "12"
+    assert launcher.kernels.are_compiled(["sampled.part"])
+    processes = starts.read_text().split()
+    assert (len(processes), len(set(processes))) == (3, 1)
+
+
 def test_progress_is_said_now_and_then(monkeypatch: pytest.MonkeyPatch) -> None:
     now_s = 0.0
     monkeypatch.setattr(launcher.kernels.time, "monotonic", lambda: now_s)

@@ -36,11 +36,10 @@ def prepare(
                 f'{file} names no other host: add them as [network.hosts], like robot1 = "10.0.0.11" (docs/hosts.md)'
             )
         from launcher.hosts.host_folder import packages_to_install, write_host_folders
-        from launcher.hosts.host_kernels import take_kernels
+        from launcher.hosts.host_kernels import parts_of_host, take_kernels
         from launcher.hosts.services.units import SERVICES, write_services
         from launcher.live.admission import check_network_table, on_network
         from launcher.scenario_file.drivers import check_real_time
-        from launcher.scenario_file.preparation import kernel_parts
         from launcher.scenario_file.preparation import prepare as check
 
         check_real_time(read[0], f"{file}: ")
@@ -54,7 +53,7 @@ def prepare(
         for name, peers in write_host_folders(
             folder, file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery
         ).items():
-            kinds.update(take_kernels(folder / name, kernel_parts(mission, preparation.environment)))
+            kinds.update(take_kernels(folder / name, parts_of_host(mission, preparation.environment, peers)))
             install = " and ".join(packages_to_install(mission, peers))
             todo = f"copy it to {network.hosts[peers[0]]}, "
             todo += f"install {install} there as it is here, " if install else ""

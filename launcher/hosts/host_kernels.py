@@ -9,13 +9,27 @@ import os
 import shutil
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from launcher.kernels import are_compiled, read_compiled, warm_up
+from launcher.scenario_file.preparation import kernel_parts
 from maps.compilation.host_kind import host_kind
 from maps.compilation.kernel_files import cache_folder, kernel_folders, other_folders, write_file
 
+if TYPE_CHECKING:
+    from agents.mission import Mission
+    from planning.environment import Environment
+
 KERNELS: Final = "kernels"
+
+
+def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) -> list[str]:
+    """The parts of :mod:`launcher.kernels` that the host of these peers needs.
+
+    Every robot needs all those of the mission, because it may have to lead. The device of a real person needs none.
+    """
+    real_persons = {name for name, person in mission.person_traits.items() if not person.simulated}
+    return [] if real_persons.issuperset(names) else kernel_parts(mission, floor)
 
 
 def take_kernels(home: Path, parts: Sequence[str]) -> list[str]:

@@ -33,7 +33,7 @@ from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
 from launcher.hosts.clock_match import ClockMatch
 from launcher.hosts.host_folder import check_keys, digest_mission, find_host_folder, read_host_folder
-from launcher.hosts.host_kernels import provide_kernels
+from launcher.hosts.host_kernels import parts_of_host, provide_kernels
 from launcher.hosts.host_messages import (
     ANSWER_WITHIN_S,
     ASK_EVERY_S,
@@ -54,7 +54,7 @@ from launcher.hosts.uplink import Uplink
 from launcher.kernels import load
 from launcher.live.fork_server import ForkServer
 from launcher.live.guest_team import GuestTeam
-from launcher.scenario_file.preparation import kernel_parts, rehearse_planning
+from launcher.scenario_file.preparation import rehearse_planning
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, tell
@@ -97,11 +97,12 @@ def join_team(
                 check_sensor(line, name, sensor_team(mission, sensor))
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the sensor {sensor} of {name} {problem}") from problem
-    parts = kernel_parts(mission, load_floors(home, mission)[0])
+    parts = parts_of_host(mission, load_floors(home, mission)[0], names)
     provide_kernels(home, parts, lambda text: tell(text, console))
     with busy("Preparing ..."):
         casting = Casting.load(mission, home)
-        rehearse_planning(mission, casting)
+        if parts:  # else no peer here ever plans
+            rehearse_planning(mission, casting)
         import_all()
         load(parts)
     forks = ForkServer(casting)  # before there are threads
