@@ -27,6 +27,7 @@ from pathlib import Path
 from typing import Final
 
 PARTS: tuple[str, ...] = (
+    "planning.maps",
     "planning.mission",
     "estimation.mission",
     "planning.steering",
@@ -79,6 +80,7 @@ def parts_for(
         storeys: whether the map is a building with storeys.
     """
     needed = {
+        "planning.maps": True,
         "planning.mission": True,
         "planning.steering": True,
         "planning.stages": stages,

@@ -371,6 +371,8 @@ def _weights() -> np.ndarray[tuple[int, int], np.dtype[np.float64]]:
 
 
 PARTS: Final = {
+    # for reading a map, which is all that the device of a real person does
+    "maps": (_rooms,),
     # for a team whose relays stand at points
     "mission": (look, find_ways, weigh_moves, time_sight, check_view, pass_walls, measure_paths),
     # for such a team, if its robots steer themselves

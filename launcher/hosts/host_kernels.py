@@ -22,14 +22,17 @@ if TYPE_CHECKING:
 
 KERNELS: Final = "kernels"
 
+MAP_PARTS: Final = ("planning.maps",)
+"""Every host needs these parts, to read its map."""
 
-def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) -> list[str]:
+
+def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) -> Sequence[str]:
     """The parts of :mod:`launcher.kernels` that the host of these peers needs.
 
-    Every robot needs all those of the mission, because it may have to lead. The device of a real person needs none.
+    A robot needs all those of the mission, since it may have to lead. A real person's device only reads the map.
     """
     real_persons = {name for name, person in mission.person_traits.items() if not person.simulated}
-    return [] if real_persons.issuperset(names) else kernel_parts(mission, floor)
+    return MAP_PARTS if real_persons.issuperset(names) else kernel_parts(mission, floor)
 
 
 def take_kernels(home: Path, parts: Sequence[str]) -> list[str]:
@@ -45,13 +48,17 @@ def take_kernels(home: Path, parts: Sequence[str]) -> list[str]:
     return _list_kinds(home / KERNELS)
 
 
-def provide_kernels(home: Path, parts: Sequence[str], announce: Callable[[str], None]) -> None:
-    """Have this process and its forks use the kernels in a host's folder, and compile those that are still lacking.
+def use_kernels(home: Path) -> None:
+    """Have this process and its forks use the kernels in a host's folder. Call it before anything runs a kernel."""
+    other_folders.append((home / KERNELS).absolute())
+
+
+def compile_lacking(home: Path, parts: Sequence[str], announce: Callable[[str], None]) -> None:
+    """Compile the kernels that neither the cache nor the host's folder has. Say why, and how others can share them.
 
     Raises:
         CompilationFailed: it cannot be done.
     """
-    other_folders.append((home / KERNELS).absolute())
     if are_compiled(parts):
         return
     kind, brought = host_kind(), _list_kinds(home / KERNELS)

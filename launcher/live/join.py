@@ -33,7 +33,7 @@ from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
 from launcher.hosts.clock_match import ClockMatch
 from launcher.hosts.host_folder import check_keys, digest_mission, find_host_folder, read_host_folder
-from launcher.hosts.host_kernels import parts_of_host, provide_kernels
+from launcher.hosts.host_kernels import MAP_PARTS, compile_lacking, parts_of_host, use_kernels
 from launcher.hosts.host_messages import (
     ANSWER_WITHIN_S,
     ASK_EVERY_S,
@@ -51,7 +51,7 @@ from launcher.hosts.parcels import parcel_key, send
 from launcher.hosts.places import address_of, elsewhere
 from launcher.hosts.sounding import Sounding
 from launcher.hosts.uplink import Uplink
-from launcher.kernels import load
+from launcher.kernels import load, warm_up
 from launcher.live.fork_server import ForkServer
 from launcher.live.guest_team import GuestTeam
 from launcher.scenario_file.preparation import rehearse_planning
@@ -81,6 +81,7 @@ def join_team(
         BusUnavailable: a port is taken, or the address is not this machine's.
     """
     home = find_host_folder(folder, names[0])
+    use_kernels(home)
     mission = read_host_folder(home)
     for name in names:
         if name not in elsewhere(mission):
@@ -97,11 +98,12 @@ def join_team(
                 check_sensor(line, name, sensor_team(mission, sensor))
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the sensor {sensor} of {name} {problem}") from problem
+    warm_up(lambda text: tell(text, console), MAP_PARTS)
     parts = parts_of_host(mission, load_floors(home, mission)[0], names)
-    provide_kernels(home, parts, lambda text: tell(text, console))
+    compile_lacking(home, parts, lambda text: tell(text, console))
     with busy("Preparing ..."):
         casting = Casting.load(mission, home)
-        if parts:  # else no peer here ever plans
+        if parts != MAP_PARTS:  # else no peer here ever plans
             rehearse_planning(mission, casting)
         import_all()
         load(parts)

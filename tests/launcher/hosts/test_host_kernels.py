@@ -1,4 +1,4 @@
-"""A host compiles at most once. Each host here is a process with a cache of its own, and the kernels are tiny."""
+"""A host compiles at most once. Each host here is a process with a cache of its own."""
 
 from __future__ import annotations
 
@@ -14,8 +14,10 @@ from pathlib import Path
 
 import numba
 import pytest
+from typer.testing import CliRunner
 
 import launcher.kernels
+from launcher.cli import app
 from launcher.hosts.host_kernels import take_kernels
 from maps.compilation.host_kind import host_kind
 from maps.compilation.kernel_files import write_file
@@ -38,12 +40,13 @@ import json, os, sys
 from pathlib import Path
 from numba.core import event
 from launcher import kernels
-from launcher.hosts.host_kernels import provide_kernels
+from launcher.hosts.host_kernels import compile_lacking, use_kernels
 
 os.sched_getaffinity = lambda _: {0}
 kernels.PARTS, kernels.__file__ = ("sampled.first", "sampled.second"), "install/launcher/kernels.py"
 said, (home, *parts) = [], sys.argv[1:]
-provide_kernels(Path(home), parts, said.append)
+use_kernels(Path(home))
+compile_lacking(Path(home), parts, said.append)
 with event.install_recorder("numba:compile") as late:
     kernels.load(parts)
 from sampled.warm_up import common, own
@@ -155,3 +158,50 @@ def test_a_damaged_list_does_not_pass_for_a_complete_one(damage: str, lab: Lab) 
     assert not launcher.kernels.are_compiled(SECOND)
     assert take_kernels(lab.folder / "robot1", SECOND) == []
     assert not list((lab.folder / "robot1").rglob("*.kernel"))
+
+
+UNTIL_READY = """
+import sys
+from pathlib import Path
+from numba.core import event
+from launcher.live import join
+from launcher.terminal import out
+
+join.ForkServer = lambda _: sys.exit(len(compiled.buffer))
+with event.install_recorder("numba:compile") as compiled:
+    join.join_team(Path(sys.argv[1]), sys.argv[2:], out)
+"""
+"""Runs ``join`` up to where it would report to the launcher, and fails if it has compiled anything."""
+
+TEAM = """
+map = "room3"
+[base]
+position = [10.0, 36.0]
+sensors.uwb = { driver = "silent_radio:Radio", height_m = 0.3 }
+[agent]
+start = [14.0, 36.0]
+simulated = false
+device = true
+sensors.uwb = { driver = "silent_radio:Radio", height_m = 1.5 }
+[robots]
+count = 1
+sensors.uwb = { driver = "silent_radio:Radio", height_m = 0.3 }
+[network.hosts]
+robot1 = "127.0.0.2"
+agent = "127.0.0.3"
+"""
+
+
+@pytest.mark.long
+def test_prepared_hosts_with_empty_caches_join_without_compiling(tmp_path: Path) -> None:
+    (tmp_path / "team.toml").write_text(TEAM)
+    (tmp_path / "silent_radio.py").write_text("class Radio:\n def __init__(self, name): ...\n def ranges(self): ...\n")
+    prepared = CliRunner().invoke(app, ["prepare", str(tmp_path / "team.toml"), str(tmp_path)])
+    assert prepared.exit_code == 0, prepared.output
+    assert len(list((tmp_path / "agent").rglob("*.list"))) == 1
+    for peer in ("agent", "robot1"):
+        settings = os.environ | {"NUMBA_CACHE_DIR": str(tmp_path / "cache")}
+        command = [sys.executable, "-c", UNTIL_READY, str(tmp_path), peer]
+        done = subprocess.run(command, cwd=ROOT, env=settings, capture_output=True, text=True, check=False)
+        assert (done.returncode, done.stdout) == (0, ""), done.stderr
+    assert not (tmp_path / "cache").exists()
