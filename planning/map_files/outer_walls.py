@@ -7,6 +7,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.map_files.wall_lines import widen
 
@@ -67,6 +68,22 @@ def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening
                 openings += [WideOpening(float(w), it.x, it.y) for w, it in zip(widths_m, middles, strict=True)]
         footprint = _filled(shapely.union_all([footprint, *inner]))
     return widen(footprint, -1e-5), openings  # or hairlines of floor would be left along the outer faces
+
+
+@np.errstate(invalid="ignore", divide="ignore")
+def find_bays(footprint: shapely.Geometry, floor: shapely.Geometry) -> list[BaseGeometry]:
+    """The areas beside a footprint that its walls nearly enclose, and to which a door leads from its floor.
+
+    Each is a yard, or a room whose window is not drawn. All shapes are in metres.
+    """
+    beside = shapely.buffer(footprint, _TOUCHING_M, join_style="mitre")
+    return [
+        pocket
+        for pocket in shapely.get_parts(shapely.difference(_sealed(footprint, _GATES_M[1]), footprint))
+        if not pocket.buffer(-DOOR_M / 2).is_empty
+        and pocket.exterior.difference(beside).length <= _MOST_OPEN * pocket.exterior.length
+        and pocket.dwithin(floor, 5 * _TOUCHING_M)
+    ]
 
 
 def describe_openings(openings: list[WideOpening]) -> list[str]:

@@ -22,7 +22,9 @@ _DARK: Final = 0.3
 _HAIRLINE: Final = 0.13
 """and a hairline this share more than what lies on both sides of it."""
 _FAINT: Final = 0.06
-"""A line that takes less is noise."""
+"""A line that takes less is noise,"""
+_FAINTEST: Final = 0.02
+"""and on clean paper, as a program has drawn it, a line that takes less than this."""
 _COLOURED: Final = 0.27
 """Least difference between the shares of red, green and blue that coloured ink gives back."""
 _GREY: Final = 0.14
@@ -81,7 +83,10 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
     main[coloured] = np.cos(hues - edges[counts.argmax()] - np.pi / 24) > np.cos(np.pi / 6)
     is_blue = coloured.copy()
     is_blue[coloured] = blue - red > _COLOURED
-    return Ink((is_ink | beside_colour) & ~coloured, coloured, main, is_blue, ridges > _FAINT, greys)
+    on_paper = ridges[~grown(is_ink, 3)]
+    is_clean = np.count_nonzero(on_paper > _FAINTEST / 4) < 0.01 * len(on_paper)
+    faint = ridges > (_FAINTEST if is_clean else _FAINT)
+    return Ink((is_ink | beside_colour) & ~coloured, coloured, main, is_blue, faint, greys)
 
 
 def _has_light_lines(colours: Bytes, cell_m: float) -> bool:

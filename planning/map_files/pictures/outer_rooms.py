@@ -34,7 +34,8 @@ def find_outer_rooms(
         footprint: what the walls enclose.
     """
     built = grid.cells(footprint) | walls
-    lines = closed(lines | built, 1)
+    ends = grown(lines & ~grown(built, 2), 3) & grown(walls, 3)  # a hairline fades just before it meets a wall
+    lines = closed(lines | built | ends, 1)
     paper = Blots(~lines, diagonal=False)
     box = grid.cells(shapely.oriented_envelope(footprint).buffer(1.0, join_style="mitre"))
     outside = paper.cells((paper.shares(box) < 0.9) | paper.at_border())

@@ -8,7 +8,7 @@ from typing import Final
 import shapely
 from shapely.geometry.base import BaseGeometry
 
-from planning.map_files.outer_walls import WideOpening, enclose
+from planning.map_files.outer_walls import WideOpening, enclose, find_bays
 from planning.map_files.pictures.outer_rooms import find_outer_rooms
 from planning.map_files.pictures.shut_rooms import find_swung_doors, find_thin_doors
 from planning.map_files.pictures.strokes import grown
@@ -65,6 +65,8 @@ def floor_within(walls: PrintedWalls, solid: BaseGeometry) -> PrintedFloor:
         grid, walls.ink.black, walls.cells, sorted(shapely.get_parts(space), key=lambda it: -it.area)
     )
     space = shapely.union_all([space, *(door for door, _ in thin)])
+    known = shapely.union_all([*rooms, *beside])
+    beside += [bay for bay in find_bays(footprint, space) if bay.intersection(known).area < 0.5 * bay.area]
     inner = widen(shapely.union_all(rooms), GAP_M)
     openings = [it for it in openings if not inner.contains(shapely.Point(it.x, it.y))]
     return PrintedFloor(space, openings, beside, doors, thin)

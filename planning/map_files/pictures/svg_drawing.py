@@ -15,6 +15,7 @@ from PIL import Image
 
 from planning.arrays import Floats
 from planning.map_files.floor_polygon import Label
+from planning.map_files.pictures.svg_colours import find_unknown_colour, with_plain_colours
 from planning.map_files.text_file import UnreadableMap, read_text
 
 _PIXELS_PER_INCH: Final = 96.0
@@ -37,6 +38,9 @@ class SvgDrawing:
     def __init__(self, path: Path) -> None:
         self._path = path
         self._text = read_text(path, "save the drawing again as plain SVG").content.lstrip()
+        self._text = with_plain_colours(self._text)
+        if colour := find_unknown_colour(self._text):
+            raise self._refusal(f"what has the colour {colour} would be missing")
         try:
             self._root = ElementTree.fromstring(self._text)
         except ElementTree.ParseError as fault:

@@ -67,6 +67,19 @@ def test_a_room_that_is_filled_like_the_walls_is_solid_and_in_doubt(tmp_path: Pa
     ]
 
 
+def test_a_room_behind_a_pale_window_is_floor() -> None:
+    floor = example("pale_window_loses_room.png", 0.04)
+    assert (floor.area, floor.doubts) == (pytest.approx(172, abs=1), ())
+
+
+def test_a_room_whose_window_is_not_drawn_at_all_is_in_doubt(tmp_path: Path) -> None:
+    picture = Image.open(Path(__file__).with_name("hard_plans") / "pale_window_loses_room.png").convert("L")
+    picture.point(lambda grey: 255 if grey > 200 else grey).save(tmp_path / "plan.png")
+    (doubt,) = Environment.load(f"{tmp_path}/plan.png#resolution=0.04").doubts
+    assert doubt.size == pytest.approx(25, abs=2)
+    assert shapely.box(9.5, 5, 17, 9).contains(shapely.Point(doubt.position))
+
+
 def test_grey_walls_stay_beside_an_escape_route() -> None:
     floor = example("wall_beside_colour_dropped.jpg", 0.04)
     assert_corridor(floor, 8.2, [7.0, 9.4], [2.5, 5, 6, 10, 14, 18, 22, 27.5], [4])
