@@ -56,8 +56,18 @@ def text_of(point: Point, building: Building | None = None) -> str:
     """A place as scenario files write it; in a building, with its storey."""
     if building is not None:
         x, y = building.in_frame(point)
-        return f'[{x:g}, {y:g}, "{building.storeys[building.storey_of(point)].name}"]'
-    return f"[{point[0]:g}, {point[1]:g}]"
+        return f'[{text_of_metres(x)}, {text_of_metres(y)}, "{building.storeys[building.storey_of(point)].name}"]'
+    return f"[{text_of_metres(point[0])}, {text_of_metres(point[1])}]"
+
+
+def text_of_bounds(x0: float, y0: float, x1: float, y1: float) -> str:
+    """The extent of a map; metres."""
+    return f"x {text_of_metres(x0)} to {text_of_metres(x1)}, y {text_of_metres(y0)} to {text_of_metres(y1)}"
+
+
+def text_of_metres(value: float) -> str:
+    """Six digits, and centimetres also far from the origin, as in a survey's coordinates."""
+    return f"{value:.2f}" if 1e4 <= abs(value) < 1e9 else f"{value:g}"
 
 
 def printable(text: str) -> str:

@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from launcher.commands.map_facts import DoubtFacts, MapFacts, name_rooms, tell_files
 from launcher.terminal import tell
-from launcher.wording import counted, text_of, text_of_size
+from launcher.wording import counted, text_of, text_of_bounds, text_of_metres, text_of_size
 from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from planning.map_files.storeys.stacking import find_bounds, unstack
 
@@ -76,11 +76,10 @@ def tell_building(whole: MapFacts, facts: BuildingFacts, floor: BuildingFloor, p
     """Say in lines what was read, and what was assumed in reading it."""
     from planning.environment.plan_doubts import describe_doubts
 
-    x0, y0, x1, y1 = whole.bounds
     tell(f"{whole.name}  ({facts.file})")
     for assumption in facts.assumptions:
         tell(f"  assumed    {assumption}")
-    tell(f"  size       {text_of_size(floor.sides_m)}, x {x0:g} to {x1:g}, y {y0:g} to {y1:g}")
+    tell(f"  size       {text_of_size(floor.sides_m)}, {text_of_bounds(*whole.bounds)}")
     tell(f"  free       {whole.area_m2:.1f} m² on {counted(len(facts.storeys), 'storey')}")
     for storey, drawn in zip(facts.storeys, floor.drawn, strict=True):
         rooms = f"; {name_rooms(storey.rooms)}" if storey.rooms else ""
@@ -88,7 +87,7 @@ def tell_building(whole: MapFacts, facts: BuildingFacts, floor: BuildingFloor, p
         for line in describe_doubts(drawn.doubts):
             tell(f"  in doubt   {storey.name}: {line.removeprefix('doubt ')}", style="yellow")
     for stairs in facts.stairs:
-        foot, head = (f'[{x:g}, {y:g}, "{name}"]' for x, y, name in stairs.ends)
+        foot, head = (f'[{text_of_metres(x)}, {text_of_metres(y)}, "{name}"]' for x, y, name in stairs.ends)
         turns = f", with {counted(len(stairs.turns), 'turn')}" if stairs.turns else ""
         tell(f"  stairs     from {foot} up to {head}, {stairs.width_m:g} m wide{turns}")
     if not facts.stairs:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Literal
 from msgspec import Struct
 
 from launcher.terminal import tell
-from launcher.wording import counted, text_of_size
+from launcher.wording import counted, text_of_bounds, text_of_size
 
 if TYPE_CHECKING:
     from launcher.offline.team_demand import TeamDemand
@@ -131,7 +131,7 @@ def _tell_floor(facts: MapFacts, file: str, environment: Environment) -> None:
     tell(f"{facts.name}  ({file})")
     for assumption in environment.assumptions:
         tell(f"  assumed    {assumption}")
-    tell(f"  size       {text_of_size(environment.sides_m)}, x {x0:g} to {x1:g}, y {y0:g} to {y1:g}")
+    tell(f"  size       {text_of_size(environment.sides_m)}, {text_of_bounds(x0, y0, x1, y1)}")
     tell(f"  free       {facts.area_m2:.1f} m²")
     if environment.see_through:
         tell(f"  obstacles  {counted(len(environment.see_through), 'see-through area')}, which sight passes")

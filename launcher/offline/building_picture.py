@@ -1,4 +1,4 @@
-"""A picture of a building: its storeys side by side, all to one scale, with their stairs and lifts."""
+"""A picture of a building: its storeys side by side, all to one scale, with their stairs, lifts and doubts."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import numpy as np
 import shapely
 from shapely.affinity import translate
 
-from launcher.offline.picture import BASE, RELAY, ROUTER, SIGHT, WALL, check_format, write_picture
+from launcher.offline.picture import AGENT, BASE, RELAY, ROUTER, SIGHT, WALL, check_format, write_picture
 from launcher.wording import printable
 from planning.environment.room_labels import find_spaces, fit_labels
 from planning.map_files.storeys.stacking import find_bounds
@@ -61,10 +61,13 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
                 rotation=90 * label.is_upright, parse_math=False,
             )  # fmt: skip
         _draw_joints(axes, building, number)
+        for index, doubt in enumerate(floor.drawn[number].doubts, 1):
+            _fill(axes, doubt.shape, (AGENT, 0.5))
+            axes.annotate(f"?{index}", doubt.position, (3, 3), textcoords="offset points", fontsize=_TEXT_PT)
     figure.suptitle(printable(f"{title}; x and y in metres"), fontsize=11, parse_math=False)
-    kinds = ((SIGHT, "stairs up"), (BASE, "stairs down"), (RELAY, "lift"))
+    kinds = ((SIGHT, "stairs up"), (BASE, "stairs down"), (RELAY, "lift"), (AGENT, "in doubt"))
     patches = [Patch(facecolor=(colour, 0.5), label=label) for colour, label in kinds]
-    figure.legend(handles=patches, loc="outside lower center", ncols=3, frameon=False, fontsize=8)
+    figure.legend(handles=patches, loc="outside lower center", ncols=4, frameon=False, fontsize=8)
     write_picture(figure, file)
 
 

@@ -32,7 +32,7 @@ from launcher.review.figures_in_words import (
 from launcher.review.verdict import counted_shares
 from launcher.trace.maydays import describe_mayday
 from launcher.wording import counted
-from planning.environment.plan_doubts import describe_doubts
+from planning.environment.plan_doubts import describe_all_doubts
 
 if TYPE_CHECKING:
     from launcher.review.conclusion import MeasuredRun
@@ -181,7 +181,7 @@ class RunPage:
         yield "<section class='map'><h2>Paths</h2>"
         if found is not None:
             yield f"<p>{found.describe()}</p>"
-        if doubts := describe_doubts(self._run.environment.doubts):
+        if doubts := describe_all_doubts(self._run.environment):
             yield f"<p><b>The map may differ from its plan:</b> {escape('; '.join(doubts))}.</p>"
         yield f"<figure>{picture.draw(self._breaks)}</figure>{found.key() if found else ''}"
         yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."

@@ -14,7 +14,7 @@ from msgspec import structs
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, read_scenario
 from launcher.scenario_file.storey_maps import join_storeys, read_storeys
 from launcher.scenario_file.storey_tables import misplanned_in_building
-from launcher.wording import text_of
+from launcher.wording import text_of, text_of_bounds
 from planning.map_files.grid_file import BadGrid
 from planning.map_files.map_file import read_map
 from planning.map_files.text_file import split_level
@@ -46,7 +46,7 @@ class Ground:
         what = f"{clearance:.2f} m from a wall, closer than {length} of {radius_m:g} m"
         if not inside:
             x0, y0, x1, y1 = self._drawn_at(point).bounds
-            what = f"inside a wall or off the map (x {x0:g} to {x1:g}, y {y0:g} to {y1:g})"
+            what = f"inside a wall or off the map ({text_of_bounds(x0, y0, x1, y1)})"
             unwalled = self.environment.unwalled
             if building is not None and building.step_on(point) != point:
                 what = "on the stairs"

@@ -153,7 +153,7 @@ def _check_start(file: Path, agent: Agent, first: Floats, free: Environment, rea
     if math.dist(first, agent.start) > (repair.STRAY_M if free.contains([first])[0] else reach_m):
         raise ScenarioFault(
             f"{file}: agent.start {text_of(agent.start)} is not where {agent.track} begins; make it "
-            f"[{first[0]:g}, {first[1]:g}]"
+            f"{text_of((first[0], first[1]))}"
         )
 
 

@@ -24,10 +24,10 @@ if TYPE_CHECKING:
     from planning.environment import Environment
     from protocol.messages import Point
 
-MAP_SUFFIXES: Final = (".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip")
+MAP_SUFFIXES: Final = (".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip", ".ifc", ".osm")
 """Of map files, besides pictures."""
 
-_MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".gpkg", ".osm", ".kml", *BY_SUFFIX)
+_MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".gpkg", ".kml", *BY_SUFFIX)
 """Of files that are meant as maps. The reader of maps says what to do with them."""
 
 SPARE_ROOM: Final = 12

@@ -1,14 +1,20 @@
-"""Places at which a map may differ from the picture that it was read from."""
+"""Places at which a map may differ from the picture or the building that it was read from."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Final, Literal, TypeAlias
+from typing import TYPE_CHECKING, Final, Literal, TypeAlias
 
 import shapely
 
-DoubtKind: TypeAlias = Literal["line", "stairs", "shade", "swing", "thin", "door", "area", "obstacle", "thing"]
+if TYPE_CHECKING:
+    from planning.environment.environment import Environment
+
+DoubtKind: TypeAlias = Literal[
+    "line", "stairs", "shade", "swing", "thin", "door", "area", "obstacle", "thing",
+    "unsupported", "element", "storey", "flight", "entrance", "lift", "drop", "apart",
+]  # fmt: skip
 
 _SENTENCES: Final[dict[DoubtKind, str]] = {
     "line": "a line of {:.1f} m may be a wall, and was taken for floor",
@@ -20,31 +26,43 @@ _SENTENCES: Final[dict[DoubtKind, str]] = {
     "area": "an area of {:.0f} m² may be a room, and was left out",
     "obstacle": "a line of {:.1f} m may be furniture or a mark, and was taken for a wall",
     "thing": "an obstacle of {:.1f} m² may be lettering or furniture, and was taken for a pillar",
+    "unsupported": "{:.0f} m² of rooms have no slab under them, and were taken for floor",
+    "element": "{detail} may stand in the way, and was taken for floor",
+    "storey": "no stairs and no lift lead to this storey of {:.0f} m²",
+    "flight": "stairs were left out, as {detail}",
+    "entrance": "these stairs have no door, and were taken to be open towards the corridor",
+    "lift": "a lift was left out, as {detail}",
+    "drop": "{:.0f} m² of {detail} have no floor at the height of this storey, and were left out",
+    "apart": "{:.0f} m² of floor are not connected to the rest, and were left out",
 }
 
 MOST_NAMED: Final = 8
 """Doubts that a text lists. Pictures and the editor show all."""
 
+_SETTLE: Final = "`sightline new` with this map asks about each doubt"
+
 
 @dataclass(frozen=True, slots=True)
 class PlanDoubt:
-    """A question "wall or not?" about an area of a plan.
+    """A question about an area of a map, such as "wall or not?".
 
     Attributes:
         kind: what the reader saw there.
         shape: the area that the answer turns into wall or into floor; metres, map frame. For a room without a door,
             it is the likeliest place of that door.
         size: of what is in doubt: metres for the kinds ``line`` and ``obstacle``, else square metres.
+        detail: the name or the reason that the sentence of some kinds has.
     """
 
     kind: DoubtKind
     shape: shapely.Polygon | shapely.MultiPolygon
     size: float
+    detail: str = ""
 
     @property
     def is_floor(self) -> bool:
         """Whether the reader has taken the area for floor."""
-        return self.kind in ("line", "stairs", "shade", "swing", "thin")
+        return self.kind in ("line", "stairs", "shade", "swing", "thin", "unsupported", "element", "storey")
 
     @property
     def position(self) -> tuple[float, float]:
@@ -55,7 +73,7 @@ class PlanDoubt:
     @property
     def text(self) -> str:
         """The doubt as a sentence without its position, and without a full stop."""
-        return _SENTENCES[self.kind].format(self.size)
+        return _SENTENCES[self.kind].format(self.size, detail=self.detail)
 
 
 def describe_doubts(doubts: Sequence[PlanDoubt]) -> list[str]:
@@ -64,4 +82,13 @@ def describe_doubts(doubts: Sequence[PlanDoubt]) -> list[str]:
     lines = [f"doubt {number} at ({x:.1f}, {y:.1f}): {text}" for number, ((x, y), text) in enumerate(named, 1)]
     if len(doubts) > MOST_NAMED:
         lines.append(f"there are {len(doubts)} doubts in all")
-    return [*lines, "`sightline new` with this map asks about each doubt"] if doubts else []
+    return [*lines, _SETTLE] if doubts else []
+
+
+def describe_all_doubts(floor: Environment) -> list[str]:
+    """As :func:`describe_doubts` for a map. In a building, each line begins with the name of its storey."""
+    if floor.building is None:
+        return describe_doubts(floor.doubts)
+    storeys = zip(floor.building.storeys, floor.drawn, strict=False)  # a derived floor has none drawn
+    lines = [f"{storey.name}: {line}" for storey, drawn in storeys for line in describe_doubts(drawn.doubts)[:-1]]
+    return [*lines, _SETTLE] if lines else []

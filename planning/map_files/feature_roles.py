@@ -28,6 +28,8 @@ class FeatureRole(Enum):
     """A door, as a line, a point or a polygon."""
     OTHER = auto()
     """What IMDF says besides, such as sections and amenities."""
+    OUTDOORS = auto()
+    """What OpenStreetMap has around a building, such as lawns, streets and car parks."""
 
 
 class Climb(Enum):
@@ -70,6 +72,15 @@ _INDOOR: Final = {
     "level": FeatureRole.OUTLINE,
 }
 
+_OUTDOORS: Final = frozenset({"landuse", "landcover", "natural", "water", "waterway", "boundary", "place"})
+"""Keys of OpenStreetMap for the ground itself."""
+
+_OUTDOORS_WITHOUT_LEVEL: Final = frozenset(
+    {"aeroway", "amenity", "area:highway", "barrier", "highway", "historic", "leisure", "man_made", "parking"}
+    | {"power", "public_transport", "railway", "route", "tourism"}
+)
+"""Keys for what is indoors only if it has a level."""
+
 _MOST_LEVELS: Final = 200
 """A wider range, such as 2019-4711, is a name."""
 
@@ -98,7 +109,14 @@ def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
         "entrance",
     }:  # door=no is a doorway without a leaf
         return FeatureRole.OPENING
-    return FeatureRole.OUTLINE if words.keys() & {"building", "building:part"} else FeatureRole.FLOOR
+    if words.keys() & {"building", "building:part"}:
+        return FeatureRole.OUTLINE
+    outdoors = _OUTDOORS if "level" in properties else _OUTDOORS | _OUTDOORS_WITHOUT_LEVEL
+    if "indoor" in words:
+        return FeatureRole.OUTDOORS if words["indoor"] == "no" else FeatureRole.FLOOR
+    is_square = words.get("highway") in ("pedestrian", "footway") and words.keys().isdisjoint({"tunnel", "covered"})
+    is_square &= str(properties.get("level")) == "0"
+    return FeatureRole.OUTDOORS if is_square or not outdoors.isdisjoint(words) else FeatureRole.FLOOR
 
 
 def find_climb(feature_type: str, properties: dict[str, Any]) -> Climb | None:
@@ -133,10 +151,15 @@ def find_levels(level: Any, properties: dict[str, Any]) -> tuple[str, ...]:
     for value in (level, properties.get("repeat_on")):
         text = ";".join(map(str, value)) if isinstance(value, list) else "" if value is None else str(value)
         for entry in filter(None, map(str.strip, text.split(";"))):
-            ends = re.fullmatch(r"(-?\d{1,4}) *- *(-?\d{1,4})", entry)
+            ends = re.fullmatch(r"([-+]?\d{1,4}) *(?:-|to|\.\.) *([-+]?\d{1,4})", with_hyphens(entry))
             lowest, highest = sorted(map(int, ends.groups())) if ends else (0, _MOST_LEVELS)
             levels += map(str, range(lowest, highest + 1)) if highest - lowest < _MOST_LEVELS else [entry]
     return tuple(dict.fromkeys(levels))
+
+
+def with_hyphens(text: str) -> str:
+    """A text with a hyphen for each minus sign and dash."""
+    return re.sub("[−–—]", "-", text)
 
 
 def find_width(properties: dict[str, Any]) -> float | None:

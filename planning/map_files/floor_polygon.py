@@ -45,3 +45,5 @@ class FloorPolygon:
     see_through: tuple[shapely.Polygon, ...] = ()
     """What stops wheels but not sight. It may overlap the rings."""
     doubts: tuple[PlanDoubt, ...] = ()
+    is_of_rooms: bool = False
+    """Whether all floor that is drawn is meant to be entered, so that what is cut off is in doubt."""

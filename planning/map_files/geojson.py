@@ -84,6 +84,8 @@ class FloorFeature:
     """Whether it is there once more on each of its levels, and does not span them."""
     spot: list[float] | None = None
     """Where it is, if it is a point that is no door."""
+    building_id: str = ""
+    """Of a level of IMDF."""
 
 
 def find_features(node: Any, name: str) -> list[FloorFeature]:
@@ -150,6 +152,7 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
         incline=find_incline(properties),
         is_repeated=properties.get("repeat_on") is not None,
         spot=None if doors else _find_spot(geometry),
+        building_id=str(ids[0]) if isinstance(ids := properties.get("building_ids"), list) and ids else "",
     )
 
 

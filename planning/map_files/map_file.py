@@ -82,7 +82,13 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
 
         if (building := read_levels(features, choices, containing, partial(_bound, file))) is not None:
             return building
-    return _bound(file, read_polygon_file(file, containing, level), containing)
+    polygon = read_polygon_file(file, containing, level)
+    floor = _bound(file, polygon, containing)
+    if not polygon.is_of_rooms:
+        return floor
+    from planning.map_files.storeys.building_doubts import with_parts_in_doubt
+
+    return with_parts_in_doubt(floor)
 
 
 def _find_building(file: Path) -> dict[str, Any] | None:

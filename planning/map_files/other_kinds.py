@@ -13,9 +13,13 @@ _BAG: Final = f"a ROS 1 bag: {_SAVE_MAP.format('rosrun map_server map_saver')}"
 _SAVE_IN_ROS_2: Final = _SAVE_MAP.format("ros2 run nav2_map_server map_saver_cli")
 _BAG_2: Final = f"a ROS 2 bag: {_SAVE_IN_ROS_2}"
 _MCAP: Final = f"a recording in MCAP, such as a ROS 2 bag: {_SAVE_IN_ROS_2}"
-_IFC: Final = "a building model in IFC: name it on the command line or in a scenario, as a plain file that ends in .ifc"
+_IFC: Final = "a building model in IFC: unpack it or export it as a plain file that ends in .ifc"
+_PACKED_OSM: Final = "OpenStreetMap in a binary format: convert it, as with `osmium cat FILE -o building.osm`"
 
-BY_SUFFIX: Final = {".bag": _BAG, ".db3": _BAG_2, ".mcap": _MCAP, ".ifc": _IFC, ".ifcxml": _IFC, ".ifczip": _IFC}
+BY_SUFFIX: Final = {
+    ".bag": _BAG, ".db3": _BAG_2, ".mcap": _MCAP, ".ifcxml": _IFC, ".ifczip": _IFC, ".pbf": _PACKED_OSM,
+    ".o5m": _PACKED_OSM,
+}  # fmt: skip
 """The kinds that their names tell. They are often too large to be read or sent."""
 
 _BY_BEGINNING: Final = (
@@ -23,6 +27,12 @@ _BY_BEGINNING: Final = (
     (rb"\x89MCAP", _MCAP),
     (rb"\s*rosbag2_bagfile_information:", _BAG_2),
     (rb"(?:\xef\xbb\xbf)?\s*ISO-10303-21;.*FILE_SCHEMA\s*\(\s*\(\s*'IFC", _IFC),
+    (rb".{0,400}<(\w+:)?(ifcXML|iso_10303_28)\b", _IFC),
+    (rb"\0\0\0.\n\tOSMHeader|\xff\xe0\x04o5m2", _PACKED_OSM),
+    (
+        rb".{0,400}<(\w+:)?(CityModel|IndoorFeatures|kml)\b",
+        "CityGML, IndoorGML or KML: save its rooms as GeoJSON in a GIS",
+    ),
     (rb"AC10\d\d|AC1\.", "a drawing in DWG: save it as DXF in the CAD program"),
     (
         rb"\x89PNG|P[1-6]\s|\xff\xd8\xff|GIF8|BM....\0\0\0\0|II\*\0|MM\0\*",

@@ -102,10 +102,11 @@ def _read_doubts(path: Path, entries: Any) -> tuple[PlanDoubt, ...]:
     doubts = []
     for entry in entries if isinstance(entries, list) else [None]:
         match entry:
-            case {"kind": kind, "size": int(size) | float(size), "areas": [_, *_] as areas} if (
+            case {"kind": kind, "size": int(size) | float(size), "areas": [_, *_] as areas, **rest} if (
                 kind in get_args(DoubtKind) and 0 <= size < 1e9
             ):
-                doubts.append(PlanDoubt(kind, shapely.MultiPolygon(_read_areas(path, "doubts", areas)), size))
+                shape = shapely.MultiPolygon(_read_areas(path, "doubts", areas))
+                doubts.append(PlanDoubt(kind, shape, size, str(rest.get("detail", ""))))
             case _:
                 raise UnreadableMap(f'{path}: the field "doubts" is not as Sightline has written it: delete it')
     return tuple(doubts)
@@ -134,6 +135,7 @@ def write_own_text(path: Path, environment: Environment) -> str:
     if environment.doubts:
         doubts = (
             {"kind": it.kind, "size": round(it.size, 2), "areas": [*map(_write_area, shapely.get_parts(it.shape))]}
+            | ({"detail": it.detail} if it.detail else {})
             for it in environment.doubts
         )
         text += _write_list("doubts", doubts)

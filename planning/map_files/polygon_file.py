@@ -1,4 +1,4 @@
-"""Reads polygon maps: the project's own JSON, GeoJSON and well-known text (WKT).
+"""Reads polygon maps: the project's own JSON, GeoJSON, OpenStreetMap's files and well-known text (WKT).
 
 GeoJSON may be a Polygon, MultiPolygon, GeometryCollection, Feature or FeatureCollection, and WKT may contain several
 geometries. Their coordinates are metres, or those of a reference system that
@@ -8,6 +8,7 @@ geometries. Their coordinates are metres, or those of a reference system that
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -22,24 +23,34 @@ from planning.map_files.choices import Choices
 from planning.map_files.feature_roles import FeatureRole
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import BadGeoJson, FloorFeature, find_features, members, text_of
+from planning.map_files.level_spellings import with_agreed_levels
+from planning.map_files.osm_file import BadOsm, is_osm_xml, is_overpass_json, parse_osm_xml, to_geojson
 from planning.map_files.own_json import read_own_map
 from planning.map_files.reference_systems import Conversion, UnsuitableSystem, find_conversion, name_system
-from planning.map_files.rooms import ADD_DOORS, LevelDrawing, choose_level, list_levels, make_floor, shape_of
+from planning.map_files.rooms import (
+    ADD_DOORS,
+    LevelDrawing,
+    choose_level,
+    count_outdoors,
+    list_levels,
+    make_floor,
+    shape_of,
+)
 from planning.map_files.storeys.level_choice import tell_of_others
 from planning.map_files.text_file import MOST_CORNERS, DecodedText, UnreadableMap, check_points, read_text
 from planning.map_files.well_known_text import BadText, is_well_known_text, parse
 from planning.map_files.zipped_file import find_units, size_of
 
 FORMATS = (
-    "name a .json, .geojson or .wkt file with polygons, an archive of IMDF, a plan as .dxf, .pdf, .svg or .png, "
-    "or the .yaml of an occupancy grid or a building"
+    "name a .json, .geojson or .wkt file with polygons, an archive of IMDF, OpenStreetMap's .osm, a model as .ifc, a "
+    "plan as .dxf, .pdf, .svg or .png, or the .yaml of an occupancy grid or a building"
 )
 """What is a map, for whoever named another file."""
 
-_BESIDE_UNITS = ("opening", "level", "fixture", "kiosk")
+_BESIDE_UNITS = ("opening", "level", "building", "fixture", "kiosk")
 """The other files of IMDF that matter for a floor."""
 
-_OF_ROOMS = (FeatureRole.FLOOR, FeatureRole.ROOM, FeatureRole.AREA)
+_OF_ROOMS = (FeatureRole.FLOOR, FeatureRole.ROOM, FeatureRole.AREA, FeatureRole.OUTDOORS)
 
 _OF_GEOJSON = frozenset({"type", "features", "geometry", "geometries", "coordinates"})
 """Members that only GeoJSON has."""
@@ -58,11 +69,26 @@ class FeatureFile:
     features: Sequence[FloorFeature]
     system: str
     """Their reference system; empty if the file names none."""
+    assumptions: tuple[str, ...] = ()
+    """What is left out on all levels."""
 
     @property
     def level_names(self) -> dict[str, str]:
-        """The names of the levels of IMDF, by their ids."""
-        return {it.id: it.name for it in self.features if it.kind == "level"}
+        """The names of the levels of IMDF, by their ids. Levels of one name also get that of their building."""
+        levels = [it for it in self.features if it.kind == "level"]
+        buildings = {it.id: it.name.replace(",", "") for it in self.features if it.kind == "building"}
+        counts, seen = Counter(it.name for it in levels), Counter[str]()
+        names = {}
+        for it in levels:
+            name = it.name if counts[it.name] == 1 else f"{buildings.get(it.building_id, '')[:18]} {it.name}".strip()
+            seen[name] += 1
+            names[it.id] = name if seen[name] == 1 else f"{name} ({seen[name]})"
+        return names
+
+    @property
+    def is_of_rooms(self) -> bool:
+        """Whether it draws rooms as IMDF or OpenStreetMap does, so that each one is meant to be entered."""
+        return any(it.kind == "unit" or it.role in (FeatureRole.ROOM, FeatureRole.AREA) for it in self.features)
 
     def find_conversion(self, features: Sequence[FloorFeature]) -> Conversion | None:
         """How coordinates become metres, with the origin in the middle of some features; None if they are metres."""
@@ -187,18 +213,29 @@ def _is_text(path: Path, text: DecodedText) -> bool:
 
 
 def _is_geojson(content: Any) -> bool:
-    return "outer" not in members(content) and not members(content).keys().isdisjoint(_OF_GEOJSON)
+    has = members(content)
+    return "outer" not in has and (not has.keys().isdisjoint(_OF_GEOJSON) or is_overpass_json(content))
 
 
 def _gather(path: Path, content: Any, named: Path) -> FeatureFile:
     """``path`` is the file that the user has ``named``, or lies in it if that is an archive."""
+    said = []
+    if is_overpass_json(content):
+        try:
+            content, incomplete = to_geojson(content)
+        except BadOsm as error:
+            raise UnreadableMap(f"{path}: {error}") from None
+        if incomplete:
+            said.append(f"left out: {incomplete:,} of its ways and areas, as the file lacks some of their nodes")
     features = _find_features(path, content)
     has = members(content)
     for kind in _BESIDE_UNITS if path.stem == "unit" else ():
         if size_of(file := path.with_name(f"{kind}.geojson")) is not None:
             features += _find_features(file, _parse_json(file, read_text(file, FORMATS)))
     name = (text_of(has.get("name")) or path.stem) if path == named else named.stem
-    return FeatureFile(path, name, features, name_system(has.get("crs")))
+    if count := count_outdoors(features):
+        said.append(f"not counted as floor: {count:,} outdoor area{'s' * (count > 1)}; give a room the tag indoor=room")
+    return FeatureFile(path, name, with_agreed_levels(features), name_system(has.get("crs")), tuple(said))
 
 
 def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: Choices) -> FloorPolygon:
@@ -207,7 +244,7 @@ def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: 
     features = choose_level(choices, file.features, file.level_names, choices.name)
     floor = file.make_floor(features, file.draw(features, file.find_conversion(features)), containing, choices)
     others = tell_of_others(choices, len(list_levels(file.features, file.level_names)))
-    return replace(floor, assumptions=(*floor.assumptions, *others))
+    return replace(floor, assumptions=(*floor.assumptions, *file.assumptions, *others), is_of_rooms=file.is_of_rooms)
 
 
 def _make_floor(
@@ -247,6 +284,13 @@ def _find_features(path: Path, content: Any) -> list[FloorFeature]:
 
 
 def _parse_json(path: Path, text: DecodedText) -> Any:
+    """The content of a JSON file. OpenStreetMap's XML is given as its JSON would be."""
+    if is_osm_xml(text.content):
+        check_points(path, text.content, "<node")
+        try:
+            return parse_osm_xml(text.content)
+        except BadOsm as error:
+            raise UnreadableMap(f"{path}: {error}") from None
     check_points(path, text.content, "[")
     try:
         return json.loads(text.content)

@@ -40,6 +40,8 @@ ADD_DOORS: Final = 'add the doors as lines, points or polygons with the property
 
 _COVERED: Final = "obstacles cover all its floor: draw the floor as a polygon"
 
+_AROUND_ROOMS: Final = (FeatureRole.OUTLINE, FeatureRole.OTHER, FeatureRole.OUTDOORS)
+
 _THICKEST_WALL_M: Final = 0.6
 """Openings lead through walls up to this thickness."""
 _TOUCHING_M: Final = 0.01
@@ -104,8 +106,17 @@ def _for_floors(features: Sequence[FloorFeature]) -> Sequence[FloorFeature]:
     if any(it.kind == "unit" and it.polygons for it in features):
         return [it for it in features if it.kind == "unit" or it.role in (FeatureRole.OPENING, FeatureRole.SOLID)]
     if any(it.role in (FeatureRole.ROOM, FeatureRole.AREA) and it.polygons for it in features):
-        return [it for it in features if it.role not in (FeatureRole.OUTLINE, FeatureRole.OTHER)]
+        return [it for it in features if it.role not in _AROUND_ROOMS]
     return features
+
+
+def count_outdoors(features: Sequence[FloorFeature]) -> int:
+    """The number of outdoor areas that are no floor, as the file has rooms."""
+    before, after = (
+        sum(it.role is FeatureRole.OUTDOORS and bool(it.polygons) for it in these)
+        for these in (features, _for_floors(features))
+    )
+    return before - after
 
 
 def find_openings(drawing: LevelDrawing) -> list[Floats]:

@@ -21,6 +21,9 @@ OLD_CODE_PAGE: Final = "cp1252"
 MOST_BYTES: Final = 20_000_000
 """Size of the largest file that is read, images aside: twenty times what the floor of a large airport needs."""
 
+MOST_IFC_BYTES: Final = 200_000_000
+"""A building model takes about ten times its size in memory."""
+
 MOST_CORNERS: Final = 20_000
 """Of a map. A hospital's floor has one to two thousand."""
 

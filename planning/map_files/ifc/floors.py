@@ -1,67 +1,87 @@
-"""Makes the floor of a storey of the meshes of a model: its spaces or slabs, less what stands on them."""
+"""Makes the floor of one level of a model: where a slab carries, no wall stands, and there is headroom."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from functools import cached_property
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
-import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
-from planning.map_files.ifc.meshes import footprint, section, tops
-from planning.map_files.ifc.treads import NEAR_STOREY_M
+from planning.environment.plan_doubts import PlanDoubt
+from planning.map_files.ifc.elements import Fittings, Structure
+from planning.map_files.ifc.levels import STEP_M, Levels, ModelLevel
+from planning.map_files.ifc.meshes import section, shadow
+from planning.map_files.ifc.stair_runs import NEAR_STOREY_M, StairRuns
+from planning.map_files.storeys.building_doubts import LEAST_ROOM_M2, doubt_at
 from planning.map_files.storeys.shafts import Shaft, find_shaft
 from planning.map_files.wall_lines import close_gaps, widen
 
-if TYPE_CHECKING:
-    from planning.map_files.ifc.model import Elements
-
-_STEP_M: Final = 0.3
-"""Slabs and the sills of doors that are so near to the elevation of a storey belong to its floor."""
 _CUTS_M: Final = (0.351, 1.201)
 """What a wall fills at one of these heights above the floor is an obstacle."""
-_HEADROOM_M: Final = 1.7
+_DOOR_M: Final = 1.7
+"""The least height of a door."""
+_HEADROOM_M: Final = 1.5
+"""There is no floor under a lower slab or roof."""
 _THICKEST_WALL_M: Final = 0.7
 _CRACK_M: Final = 0.01
 """Half the width of the gaps that rounding and finishes leave."""
-_LEAST_CARRIED: Final = 0.5
-"""If slabs lie under a smaller share of the spaces, the model does not show them."""
+_NOOK_M: Final = 0.3
+"""Half the width of a strip that is no room."""
+_MOSTLY, _HARDLY = 0.5, 0.02
+"""The shares of the rooms that slabs carry if the model shows them all, and if it shows none."""
+_CABINS_M2: Final = (1.2, 12.0)
+"""A hole of this size in a slab is the shaft of a lift, if a door leads into it."""
 
 
 class StoreyFloor:
-    """What the elements of a model leave free on one storey. Metres, frame of the model."""
+    """What the elements of a model leave free on one level. Metres, frame of the model."""
 
-    def __init__(self, elements: Elements, name: str, elevation_m: float) -> None:
-        self._elements, self._name, self._elevation_m = elements, name, elevation_m
-
-    @cached_property
-    def rooms(self) -> list[tuple[str, BaseGeometry]]:
-        """Its spaces with their names."""
-        return [(name, footprint(mesh)) for storey, name, mesh in self._elements.spaces if storey == self._name]
+    def __init__(
+        self, level: ModelLevel, levels: Levels, structure: Structure, stairs: StairRuns, fittings: Fittings
+    ) -> None:
+        self.level, self._levels, self._structure = level, levels, structure
+        self._runs, self._fittings = stairs, fittings
+        self._name, self._elevation_m = level.name, level.elevation_m
 
     @cached_property
     def space(self) -> BaseGeometry:
         """All its floor, with open doors. Stairs and lifts are no floor."""
-        faces = (tops(mesh) for mesh in self._elements.slabs)
-        slabs = _merge([footprint(it[np.abs(it[:, 0, 2] - self._elevation_m) <= _STEP_M]) for it in faces])
-        floor = _merge([shape for _, shape in self.rooms]) if self.rooms else slabs
-        if self.rooms and (carried := shapely.intersection(floor, slabs)).area >= _LEAST_CARRIED * floor.area:
-            floor = carried
-        cuts = [section(mesh, self._elevation_m + up_m) for mesh in self._elements.solids for up_m in _CUTS_M]
-        solid = _merge(cuts)
-        stairs = [
-            footprint(mesh)
-            for mesh in self._elements.stairs
-            if mesh[..., 2].min() - NEAR_STOREY_M <= self._elevation_m <= mesh[..., 2].max() + NEAR_STOREY_M
-        ]
-        no_floor = _merge([*stairs, *self._lifts])
-        floor = _without_slivers(shapely.difference(floor, shapely.union(solid, no_floor)))
+        no_floor = _merge([self._stairs, *self._lifts])
+        landings = (it.shape for it in self._runs.landings if abs(it.height_m - self._elevation_m) <= STEP_M)
+        floor = _merge([self._carried, self._unsupported, *self._find_unnamed(), *landings])
+        low = (
+            shadow(it.mesh, self._elevation_m + _CUTS_M[0], self._elevation_m + _HEADROOM_M)
+            for it in (*self._structure.slabs, *self._structure.roofs)
+        )
+        floor = _without_slivers(shapely.difference(floor, shapely.union_all([self._solid, no_floor, *low])))
         doors = shapely.union_all(self._doors)
-        through = shapely.union(doors, shapely.difference(widen(doors, 0.05), solid))
+        through = shapely.union(doors, shapely.difference(widen(doors, 0.05), self._solid))
         doorways = shapely.intersection(through, close_gaps(floor, _THICKEST_WALL_M / 2)).difference(no_floor)
         return _without_slivers(_merge([floor, doorways])).simplify(0.002)
+
+    def find_doubts(self) -> Iterator[PlanDoubt]:
+        """Where its floor has nothing under it, where its rooms have no floor, and what may stand in the way."""
+        if (unsupported := _without_nooks(self._unsupported.intersection(self.space))).area >= LEAST_ROOM_M2:
+            yield doubt_at("unsupported", unsupported)
+        known = shapely.union_all([self._slabs, self.space, self._solid, widen(self._stairs, _NOOK_M), *self._lifts])
+        wells = [hole for hole in _holes_of(self._slabs) if hole.intersection(self._stairs).area > 0.4 * hole.area]
+        known = shapely.union_all([known, *wells])
+        drops = [(room.name, room.shape.difference(known)) for room in self.level.rooms]
+        for name, shape in (*drops, *((room.name, room.shape) for room in self.level.strays)):
+            if (drop := _without_nooks(shape)).area >= LEAST_ROOM_M2:
+                yield doubt_at("drop", drop, f"'{name}'" if name else "a room")
+        for mesh, name, _ in self._fittings.unknown:
+            if (
+                self._spans(mesh)
+                and 0.05 < (cut := self._cut([mesh]).intersection(self.space)).area < 0.5 * self.space.area
+            ):
+                yield doubt_at("element", cut, name)
+        for name, (x, y, z) in self._fittings.lost:
+            if -NEAR_STOREY_M <= z - self._elevation_m <= _HEADROOM_M and self.space.dwithin(shapely.Point(x, y), 1.0):
+                yield doubt_at("element", shapely.Point(x, y), f"{name}, whose shape is faulty,")
 
     def find_shafts(self) -> list[Shaft]:
         """The lifts that pass it, with their doors."""
@@ -69,24 +89,106 @@ class StoreyFloor:
         return [find_shaft(self._name, shape, doors, self.space, is_walled=True) for shape in self._lifts]
 
     @cached_property
+    def _rooms(self) -> BaseGeometry:
+        return _merge([room.shape for room in self.level.rooms])
+
+    @cached_property
+    def _slabs(self) -> BaseGeometry:
+        """Those at its height, and those deeper down that carry its rooms."""
+        heights_m = {room.slab_m for room in self.level.rooms}
+        decks = self._levels.decks
+        return _merge([shape for z, shape in decks if abs(z - self._elevation_m) <= STEP_M or z in heights_m])
+
+    @cached_property
+    def _carried(self) -> BaseGeometry:
+        return shapely.intersection(self._rooms, self._slabs) if self.level.rooms else self._slabs
+
+    @cached_property
+    def _unsupported(self) -> BaseGeometry:
+        """The rooms that are floor without a slab, since the model seems to lack theirs."""
+        if not self.level.rooms or self._carried.area >= _MOSTLY * self._rooms.area:
+            return shapely.Polygon()
+        is_shown = self._carried.area >= _HARDLY * self._rooms.area
+        below = [
+            shape
+            for z, shape in self._levels.decks
+            if z - self._elevation_m < _HEADROOM_M and (is_shown or self._elevation_m - z < _HEADROOM_M)
+        ]
+        for level in self._levels.found.values() if is_shown else ():
+            below += [room.shape for room in level.rooms if room.height_m < self._elevation_m - STEP_M]
+        return self._rooms.difference(shapely.union_all([*below, *_holes_of(self._slabs)]))
+
+    def _find_unnamed(self) -> list[BaseGeometry]:
+        """The rooms without a space: slabs that walls and stairs enclose, and that one can walk onto."""
+        if not self.level.rooms:
+            return []
+        doors = shapely.union_all(self._doors)
+        around = close_gaps(shapely.union_all([self._solid, self._rooms, self._stairs, doors]), 5 * _CRACK_M)
+        enclosed = shapely.union_all(_holes_of(around)).difference(around)
+        others = [room.shape for level in self._levels.at(self._elevation_m) for room in level.rooms]
+        parts = shapely.get_parts(enclosed.intersection(self._slabs).difference(shapely.union_all(others)))
+        ways_in = shapely.union_all([doors, self._stairs, _without_slivers(self._rooms.difference(self._solid))])
+        return [it for it in parts if not _without_nooks(it).is_empty and it.dwithin(ways_in, 2 * _CRACK_M)]
+
+    @cached_property
+    def _solid(self) -> BaseGeometry:
+        return self._cut(self._fittings.solids)
+
+    def _cut(self, meshes: Iterable[Floats]) -> BaseGeometry:
+        return _merge([section(mesh, self._elevation_m + up_m) for mesh in meshes for up_m in _CUTS_M])
+
+    def _spans(self, mesh: Floats) -> bool:
+        """Whether a mesh stands on the floor, and is as high as a door."""
+        up_m = mesh[..., 2] - self._elevation_m
+        return bool(up_m.min() <= STEP_M and up_m.max() >= _DOOR_M)
+
+    @cached_property
+    def _stairs(self) -> BaseGeometry:
+        return _merge(
+            [
+                run.shape
+                for run in self._runs.runs
+                if self._name in run.stairway.levels or run.low_m - STEP_M <= self._elevation_m <= run.high_m + STEP_M
+            ]
+        )
+
+    @cached_property
     def _doors(self) -> list[BaseGeometry]:
-        heights_m = ((mesh, mesh[..., 2] - self._elevation_m) for mesh in self._elements.passages)
-        hulls = (_hull(mesh) for mesh, up_m in heights_m if up_m.min() <= _STEP_M and up_m.max() >= _HEADROOM_M)
+        hulls = (_hull(mesh) for mesh in self._fittings.passages if self._spans(mesh))
         return [hull for hull in hulls if hull.area > 0.0]
 
     @cached_property
     def _lifts(self) -> list[shapely.Polygon]:
         """Shafts that the model has here or on another storey, and cars, unless a room takes their place here."""
-        rooms = shapely.union_all([shape for _, shape in self.rooms])
-        meshes = sorted(self._elements.shafts, key=lambda it: abs(it[..., 2].min() - self._elevation_m))
+        meshes = sorted(self._structure.shafts, key=lambda it: abs(it[..., 2].min() - self._elevation_m))
         lifts: list[shapely.Polygon] = []
-        for mesh in (*meshes, *self._elements.cars):
+        for mesh in (*meshes, *self._fittings.cars):
             hull = _hull(mesh)
-            is_here = mesh[..., 2].min() - _STEP_M <= self._elevation_m < mesh[..., 2].max() - _STEP_M
-            taken = shapely.union_all(lifts if is_here else [*lifts, rooms])
+            is_here = mesh[..., 2].min() - STEP_M <= self._elevation_m < mesh[..., 2].max() - STEP_M
+            taken = shapely.union_all(lifts if is_here else [*lifts, self._rooms])
             if isinstance(hull, shapely.Polygon) and hull.intersection(taken).area < 0.5 * hull.area:
                 lifts.append(hull)
+        for hole in self._find_open_shafts():
+            if hole.intersection(shapely.union_all(lifts)).area < 0.5 * hole.area:
+                lifts.append(hole)
         return lifts
+
+    def _find_open_shafts(self) -> Iterator[shapely.Polygon]:
+        """The shafts that only their shape tells: walled, with a door, and under or in a hole of a slab."""
+        above = (shape for z, shape in self._levels.decks if STEP_M < z - self._elevation_m < 6.0)
+        holes = [hole for slabs in (self._slabs, *above) for hole in _holes_of(slabs)]
+        holes = [hole for hole in holes if _CABINS_M2[0] <= hole.area <= _CABINS_M2[1]]
+        doors = shapely.union_all(self._doors)
+        for inside in _holes_of(_merge([self._solid, doors])) if holes else ():
+            is_shaft = any(inside.intersection(hole).area > 0.7 * max(inside.area, hole.area) for hole in holes)
+            has_stairs = any(inside.intersection(it.shape).area > 0.1 * inside.area for it in self._runs.runs)
+            if is_shaft and not has_stairs and inside.dwithin(doors, 0.05) and not inside.buffer(-0.5).is_empty:
+                yield shapely.Polygon(shapely.get_coordinates(inside.convex_hull))
+
+
+def _holes_of(shape: BaseGeometry) -> list[shapely.Polygon]:
+    parts = (part for part in shapely.get_parts(shape) if isinstance(part, shapely.Polygon))
+    return [shapely.Polygon(ring) for part in parts for ring in part.interiors]
 
 
 def _hull(mesh: Floats) -> BaseGeometry:
@@ -106,3 +208,7 @@ def _merge(shapes: list[BaseGeometry]) -> BaseGeometry:
 
 def _without_slivers(shape: BaseGeometry) -> BaseGeometry:
     return widen(widen(shape, -2 * _CRACK_M), 2 * _CRACK_M)
+
+
+def _without_nooks(shape: BaseGeometry) -> BaseGeometry:
+    return widen(widen(shape, -_NOOK_M), _NOOK_M)

@@ -5,24 +5,29 @@ from __future__ import annotations
 from functools import partial
 from importlib.util import find_spec
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING
 
+import numpy as np
 import shapely
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.map_files.choices import Choices
+from planning.map_files.ifc.elements import Element
 from planning.map_files.ifc.floors import StoreyFloor
-from planning.map_files.ifc.treads import find_stairway
+from planning.map_files.ifc.levels import STEP_M, Levels
+from planning.map_files.ifc.stair_runs import StairRuns, Stairs
+from planning.map_files.ifc.treads import find_treads
 from planning.map_files.names.naming import with_named_polygons
 from planning.map_files.space_parts import NoSpace, find_part
-from planning.map_files.storeys.level_choice import choose_levels, ground_first, tell_of_others
+from planning.map_files.storeys.building_doubts import with_parts_in_doubt
+from planning.map_files.storeys.level_choice import choose_levels, ground_first, is_all, tell_of_others
 from planning.map_files.storeys.levels import Level, join_levels
 from planning.map_files.storeys.shafts import find_cabins
-from planning.map_files.text_file import UnreadableMap, check_corners, check_size
+from planning.map_files.text_file import MOST_IFC_BYTES, UnreadableMap, check_corners, check_size
 
-MOST_IFC_BYTES: Final = 200_000_000
-"""A model takes about ten times its size in memory."""
+if TYPE_CHECKING:
+    from planning.map_files.ifc.model import Model
 
 
 def read_ifc(path: Path, level: str | None, containing: Floats | None) -> Environment:
@@ -47,21 +52,49 @@ def read_ifc(path: Path, level: str | None, containing: Floats | None) -> Enviro
     from planning.map_files.ifc.model import Model
 
     choices, model = Choices(path, level), Model(path)
-    names = choose_levels(choices, ground_first(model.stated_m))
-    elements, elevations_m = model.read(names), model.elevations_m
-    floors = {name: StoreyFloor(elements, name, elevations_m[name]) for name in names}
-    said = [f"left out: {elements.failed} of its elements, whose shapes are faulty"] if elements.failed else []
-    if model.empty and choices.name not in elevations_m:
-        said.append(f"left out: the storeys without floor, {', '.join(model.empty)}; give them spaces if they have any")
+    structure = model.read_structure()
+    stairs = [Stairs(mesh, find_treads(mesh)) for mesh in structure.stairs]
+    ramps = [mesh for mesh in structure.ramps if np.ptp(mesh[..., 2]) > 2 * STEP_M]
+    structure.slabs += [Element(mesh) for mesh in structure.ramps if np.ptp(mesh[..., 2]) <= 2 * STEP_M]
+    if not structure.storeys or not (levels := Levels(structure, [it.treads for it in stairs])).found:
+        raise UnreadableMap(f"{path}: no storey of it has spaces or slabs: export the architectural model with rooms")
+    names = _choose(choices, levels)
+    elevations_m = {name: it.elevation_m for name, it in levels.found.items()}
+    runs, fittings = StairRuns(stairs, ramps, levels), model.read_fittings([elevations_m[name] for name in names])
+    floors = {name: StoreyFloor(levels.found[name], levels, structure, runs, fittings) for name in names}
+    empty = [name for name in structure.storeys if name not in levels.found]
+    if is_all(choices) and 0 < len(bare := [name for name in names if floors[name].space.buffer(-0.3).is_empty]) < len(
+        names
+    ):
+        empty, names = empty + bare, [name for name in names if name not in bare]
+    said = _tell_of_gaps(model, [] if choices.name in elevations_m else empty)
     if len(names) == 1:
-        floor = _bound(path, names[0], floors[names[0]], containing)
+        floor = with_parts_in_doubt(_bound(path, names[0], floors[names[0]], containing))
         drawn_m2 = floor.area + sum(part.area for part in floor.cut_off)
         choices.question_part(floor.area, drawn_m2, containing, "add the doors that are missing")
         return floor.with_assumptions((*floor.assumptions, *said, *tell_of_others(choices, len(elevations_m))))
-    levels = [Level(name, elevations_m[name], partial(_bound, path, name, floors[name])) for name in names]
-    stairways = [find_stairway(mesh, elevations_m) for mesh in elements.stairs]
-    cabins = find_cabins([shaft for floor in floors.values() for shaft in floor.find_shafts()], elevations_m)
-    return join_levels(choices, path.stem, levels, stairways, [*cabins], said, containing)
+    storeys = [Level(name, elevations_m[name], partial(_bound, path, name, floors[name])) for name in names]
+    cabins = find_cabins([shaft for name in names for shaft in floors[name].find_shafts()], elevations_m)
+    return join_levels(choices, path.stem, storeys, [it.stairway for it in runs.runs], [*cabins], said, containing)
+
+
+def _choose(choices: Choices, levels: Levels) -> list[str]:
+    """The names of the levels that are wanted. If only one storey has spaces, it need not be named."""
+    with_rooms = [name for name, it in levels.found.items() if it.rooms and it.is_stated]
+    if choices.name is None and len(with_rooms) == 1:
+        return with_rooms
+    return choose_levels(choices, ground_first({name: it.above_ground_m for name, it in levels.found.items()}))
+
+
+def _tell_of_gaps(model: Model, empty: list[str]) -> list[str]:
+    """What a model lacks. ``empty`` has the names of its storeys without floor."""
+    said = [f"left out: {model.failed} of its elements, whose shapes are faulty or missing"] if model.failed else []
+    if names := model.shapeless:
+        listed = ", ".join(f"'{name}'" for name in names[:3]) + (f" and {len(names) - 3} more" if names[3:] else "")
+        said.append(f"spaces without a shape: {listed}; they are floor where walls enclose a slab")
+    if empty:
+        said.append(f"left out: the storeys without floor, {', '.join(empty)}; give them spaces if they have any")
+    return said
 
 
 def _bound(path: Path, name: str, storey: StoreyFloor, containing: Floats | None) -> Environment:
@@ -71,7 +104,7 @@ def _bound(path: Path, name: str, storey: StoreyFloor, containing: Floats | None
         part = find_part(storey.space, containing, least_width_m=0.3)
     except NoSpace:
         raise UnreadableMap(f"{path}: the storey {name} has no floor: add its spaces, or name other storeys") from None
-    made_of = "spaces" if storey.rooms else "slabs less its walls"
+    made_of = "spaces" if storey.level.rooms else "slabs less its walls"
     said = [f"floor: the model's {made_of}; doors open, no furniture or railings"]
     if part.share < 0.995:
         said.append(f"{part.share:.0%} of the floor, the rest is not connected to it")
@@ -79,4 +112,5 @@ def _bound(path: Path, name: str, storey: StoreyFloor, containing: Floats | None
     floor = Environment(
         part.outer, part.holes, f"{path.stem} {name}", source=source, assumptions=said, cut_off=part.rest
     )
-    return with_named_polygons(floor, [(room, shape) for room, shape in storey.rooms if room])
+    named = with_named_polygons(floor, [(room.name, room.shape) for room in storey.level.rooms if room.name])
+    return named.with_doubts([*storey.find_doubts()])

@@ -6,7 +6,7 @@ triangle run counter-clockwise.
 
 from __future__ import annotations
 
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 import shapely
@@ -23,6 +23,13 @@ _SHEET_M: Final = 0.01
 """Half the thickness of an element that is a mere surface."""
 
 
+class Deck(NamedTuple):
+    """A level surface on which one can stand: the top of a slab, a tread or a landing."""
+
+    height_m: float
+    shape: BaseGeometry
+
+
 def footprint(mesh: Floats) -> BaseGeometry:
     """All that a mesh covers."""
     faces = np.asarray(shapely.polygons(mesh[:, :, :2])) if len(mesh) else np.empty(0, dtype=np.object_)
@@ -33,6 +40,34 @@ def tops(mesh: Floats) -> Floats:
     """The triangles of a mesh that are level and face up, as a mesh."""
     normals = np.cross(mesh[:, 1] - mesh[:, 0], mesh[:, 2] - mesh[:, 0])
     return np.asarray(mesh[normals[:, 2] > _LEVEL * np.linalg.norm(normals, axis=1)])
+
+
+def find_decks(mesh: Floats, apart_m: float) -> list[Deck]:
+    """The level tops of a mesh, from the lowest up. Tops that are less than ``apart_m`` above another are one."""
+    faces = tops(mesh)
+    heights_m = faces[..., 2].mean(axis=1)
+    faces, heights_m = faces[np.argsort(heights_m)], np.sort(heights_m)
+    starts: list[int] = []
+    for index, height_m in enumerate(heights_m):
+        if not starts or height_m - heights_m[starts[-1]] > apart_m:
+            starts.append(index)
+    groups = np.split(faces, starts[1:]) if starts else []
+    return [Deck(float(group[-1, :, 2].mean()), footprint(group)) for group in groups]
+
+
+def shadow(mesh: Floats, low_m: float, high_m: float) -> BaseGeometry:
+    """All that a mesh covers between two heights."""
+    starts = mesh[(mesh[..., 2].max(axis=1) > low_m) & (mesh[..., 2].min(axis=1) < high_m)]
+    if not len(starts):
+        return shapely.Polygon()
+    sides = np.roll(starts, -1, axis=1) - starts
+    rises_m = np.where(sides[..., 2] == 0.0, 1e-12, sides[..., 2])
+    shares = [np.clip((height_m - starts[..., 2]) / rises_m, 0.0, 1.0) for height_m in (low_m, high_m)]
+    points = np.concatenate([starts + share[..., None] * sides for share in shares], axis=1)  # each side, cut to size
+    is_within = (points[..., 2] > low_m - GRID_M) & (points[..., 2] < high_m + GRID_M)
+    hulls = shapely.convex_hull(shapely.multipoints(points[is_within][:, :2], indices=np.nonzero(is_within)[0]))
+    faces = np.asarray(hulls)[shapely.area(hulls) > GRID_M**2]
+    return shapely.union_all([*faces, section(mesh, 0.5 * (low_m + high_m))], grid_size=GRID_M).buffer(0.0)
 
 
 def section(mesh: Floats, height_m: float) -> BaseGeometry:

@@ -1,16 +1,14 @@
-"""Asks IfcOpenShell for the storeys of a model, and for the meshes of the elements that matter for their floors."""
+"""Asks IfcOpenShell for the storeys of a model, and for the elements that matter for their floors."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any, Final
 
 import ifcopenshell
-import ifcopenshell.geom
 import numpy as np
 from ifcopenshell.util.element import get_aggregate, get_container, get_predefined_type
 from ifcopenshell.util.placement import get_local_placement
@@ -18,142 +16,175 @@ from ifcopenshell.util.unit import calculate_unit_scale
 
 from planning.arrays import Floats
 from planning.environment.named_rooms import plain_name
+from planning.map_files.ifc.elements import Element, Fittings, StatedStorey, Structure
+from planning.map_files.ifc.mesher import Mesher
 from planning.map_files.text_file import UnreadableMap
 
-_SOLID: Final = ("IfcWall", "IfcColumn", "IfcCurtainWall", "IfcPlate", "IfcWindow")
+_SOLID: Final = ("IfcWall", "IfcColumn", "IfcCurtainWall", "IfcPlate", "IfcWindow", "IfcChimney")
 _LIFT: Final = re.compile(
-    r"(passenger |goods |service )?(lift|elevator|aufzug|ascenseur)( ?(shaft|schacht|car))?[\W\d]*\w?", re.I
+    r"((passenger|goods|service|freight|fire|personen|lasten)\W?)?"
+    r"(lift|elev(ator)?|elv|aufzugs?|fahrstuhl|ascenseur|ascensore?|elevador|hissi?|heis|winda|výtah|лифт|电梯|エレベーター?)"
+    r"(\W*(shaft|schacht|car|cab|hoistway))?[\W\d]*\w?\d*|hoistway[\W\d]*",
+    re.I,
 )
 """The name of a space that is a lift, unlike "Lift lobby"."""
 
+_REACH_M: Final = 2.0
+"""What lies farther above or below a floor does not matter for it."""
 
-@dataclass
-class Elements:
-    """Meshes (:mod:`planning.map_files.ifc.meshes`) in the frame of the model."""
-
-    spaces: list[tuple[str, str, Floats]] = field(default_factory=list)
-    """Each with the name of its storey and its own."""
-    slabs: list[Floats] = field(default_factory=list)
-    solids: list[Floats] = field(default_factory=list)
-    passages: list[Floats] = field(default_factory=list)
-    """Doors, and openings in walls that nothing else fills."""
-    stairs: list[Floats] = field(default_factory=list)
-    """Each with all its flights and landings."""
-    shafts: list[Floats] = field(default_factory=list)
-    """Spaces that are named as lifts."""
-    cars: list[Floats] = field(default_factory=list)
-    """Of lifts, each at some storey."""
-    failed: int = 0
-    """Number of elements whose shape could not be made."""
+_DAMAGE: Final = (ifcopenshell.Error, OSError, RuntimeError, AttributeError, LookupError, TypeError, ValueError)
 
 
 class Model:
-    """A file in IFC.
+    """A file in IFC. Which storey holds an element decides nothing here, as models often have that wrong.
 
     Attributes:
-        elevations_m: of the storeys that have spaces, or slabs if no storey has spaces; by name, in the model's frame.
-        stated_m: the same above what the model takes for the ground.
-        empty: the names of the other storeys.
+        shapeless: the names of the spaces without a shape.
+        failed: the number of the other elements so far whose shape is faulty or missing.
 
     Raises:
-        UnreadableMap: the file is damaged, or has no storey with floor.
+        UnreadableMap: the file is damaged, or of a version that is not read.
     """
 
     def __init__(self, path: Path) -> None:
         try:
             self._file = ifcopenshell.open(str(path))
             storeys = self._file.by_type("IfcBuildingStorey")
-            unit_m = calculate_unit_scale(self._file) if storeys else 1.0
-            stated_m = {it.id(): unit_m * float(it.Elevation or 0.0) for it in storeys}
-            self._heights_m = stated_m | {
-                it.id(): unit_m * float(get_local_placement(it.ObjectPlacement)[2, 3])
-                for it in storeys
-                if it.ObjectPlacement
-            }
-            floors = self._shaped("IfcSpace") or self._shaped("IfcSlab")
-            with_floor = {_storey_of(it) for it in floors}
-        except (ifcopenshell.Error, OSError, RuntimeError, AttributeError, LookupError, TypeError, ValueError):
-            raise UnreadableMap(f"{path}: this is no complete model in IFC: export it again") from None
-        called = {it.id(): plain_name(str(it.Name or "")).replace(",", "") or "storey" for it in storeys}
-        counts = Counter(called.values())
-        names = {id_: name if counts[name] == 1 else f"{name} ({id_})" for id_, name in called.items()}
-        self._names = {id_: name for id_, name in names.items() if id_ in with_floor}
-        self.elevations_m = {name: round(self._heights_m[id_], 3) for id_, name in self._names.items()}
-        self.stated_m = {
-            name: stated_m[id_] if any(stated_m.values()) else self._heights_m[id_] for id_, name in self._names.items()
-        }
-        self.empty = [name for id_, name in names.items() if id_ not in with_floor]
-        if not self._names:
+            self._unit_m = calculate_unit_scale(self._file) if storeys else 1.0
+            stated_m = {it: self._unit_m * float(it.Elevation or 0.0) for it in storeys}
+            heights_m = stated_m | {it: float(self._origin_of(it)[2]) for it in storeys if it.ObjectPlacement}
+            with_doors = {_storey_of(door) for door in self._file.by_type("IfcDoor")}
+        except ifcopenshell.SchemaError as error:
+            version = plain_name(str(error).rpartition(":")[2]) or "not stated"
             raise UnreadableMap(
-                f"{path}: no storey of it has spaces or slabs: export the architectural model with rooms"
-            )
-        self._settings = ifcopenshell.geom.settings()
-        self._settings.set("use-world-coords", True)
+                f"{path}: its version of IFC is {version}, which is not read: export it as IFC2X3, IFC4 or IFC4X3"
+            ) from None
+        except _DAMAGE:
+            raise UnreadableMap(f"{path}: this is no complete model in IFC: export it again") from None
+        called = {it: plain_name(str(it.Name or "")).replace(",", "") or "storey" for it in storeys}
+        counts = Counter(called.values())
+        self._names = {it: name if counts[name] == 1 else f"{name} ({it.id()})" for it, name in called.items()}
+        above_m = stated_m if any(stated_m.values()) else heights_m
+        self._storeys = {
+            name: StatedStorey(round(heights_m[it], 3), above_m[it], it in with_doors)
+            for it, name in self._names.items()
+        }
+        self._mesher = Mesher(self._file)
+        self._lost: list[tuple[str, Floats]] = []
+        self.shapeless: list[str] = []
+        self.failed = 0
 
-    def read(self, storeys: Sequence[str]) -> Elements:
-        """The elements of some storeys and of the storey below each, from which walls and stairs rise."""
-        wanted: set[int | None] = {None}
-        for id_ in (id_ for id_, name in self._names.items() if name in storeys):
-            lower = [other for other, height_m in self._heights_m.items() if height_m < self._heights_m[id_]]
-            wanted |= {id_, max(lower, key=self._heights_m.__getitem__, default=None)}
-        found = Elements()
-
-        def meshes(elements: Iterable[Any], *, anywhere: bool = False) -> list[Floats]:
-            made = [self._mesh(it) for it in elements if it.Representation and (anywhere or _storey_of(it) in wanted)]
-            found.failed += sum(not len(mesh) for mesh in made)
-            return [mesh for mesh in made if len(mesh)]
-
-        for space in self._shaped("IfcSpace"):
+    def read_structure(self) -> Structure:
+        """The spaces, slabs and stairs of the whole model."""
+        found = Structure(self._storeys)
+        for space, mesh in self._mesher.make(self._all("IfcSpace")).items():
             words = [plain_name(str(text or "")) for text in (space.LongName, space.Name)]
-            if any(map(_LIFT.fullmatch, words)):
-                found.shafts += meshes([space], anywhere=True)
-            elif (storey := self._names.get(_storey_of(space) or 0, "")) in storeys:
-                name = words[1] if words[0] in words[1] else " ".join(words).strip()
-                found.spaces += [(storey, name, it) for it in meshes([space])]
-        found.slabs = meshes(it for it in self._shaped("IfcSlab") if not _is_of_stairs(it))
-        found.solids = meshes(it for kind in _SOLID for it in self._shaped(kind))
-        found.passages = meshes(door for door in self._shaped("IfcDoor") if not door.FillsVoids)
-        for void in self._file.by_type("IfcRelVoidsElement"):
-            wall, opening = void.RelatingBuildingElement, void.RelatedOpeningElement
-            fillings = [it.RelatedBuildingElement for it in getattr(opening, "HasFillings", ())]
-            is_open = get_predefined_type(opening) != "RECESS" and all(it.is_a("IfcDoor") for it in fillings)
-            if wall.is_a("IfcWall") and is_open and _storey_of(wall) in wanted:
-                found.passages += meshes([opening], anywhere=True)
-        flights = [it for it in self._shaped("IfcStairFlight") if not _is_of_stairs(it)]
-        for stairs in (*self._file.by_type("IfcStair"), *flights):
-            parts = [it for relation in stairs.IsDecomposedBy for it in relation.RelatedObjects]
-            if made := meshes([it for it in parts if it.is_a("IfcStairFlight") or it.is_a("IfcSlab")] or [stairs]):
-                found.stairs.append(np.concatenate(made))
-        found.cars = meshes(filter(_is_lift, self._shaped("IfcTransportElement")), anywhere=True)
+            name = words[1] if words[0] in words[1] else " ".join(words).strip()
+            if not len(mesh):
+                self.shapeless += [] if space.IsDecomposedBy else [name or "unnamed"]
+            elif any(map(_LIFT.fullmatch, words)):
+                found.shafts.append(mesh)
+            else:
+                found.spaces.append(Element(mesh, name, self._name_storey(space)))
+        of_stairs: set[Any] = set()
+        for meshes, whole, flight in (
+            (found.stairs, "IfcStair", "IfcStairFlight"),
+            (found.ramps, "IfcRamp", "IfcRampFlight"),
+        ):
+            for stairs in self._all(whole, flight):
+                if stairs not in of_stairs:
+                    parts = [it for it in _parts_of(stairs) if not (it.is_a("IfcRailing") or it.is_a("IfcMember"))]
+                    of_stairs.update(parts)
+                    parts = [it for it in parts if it.Representation]
+                    is_whole = stairs.Representation and not any(it.is_a(flight) or it.is_a("IfcSlab") for it in parts)
+                    made = self._mesh([stairs] if is_whole or not parts else parts, is_solid=True)
+                    meshes += [np.concatenate([*made.values()])] if made else []
+        floorings = [it for it in self._all("IfcCovering") if get_predefined_type(it) == "FLOORING"]
+        slabs = [it for it in self._all("IfcSlab", "IfcRoof") if it not in of_stairs]
+        for slab, mesh in self._mesh(_bodies_of([*slabs, *floorings])).items():
+            is_roof = any(
+                it is not None and (it.is_a("IfcRoof") or get_predefined_type(it) == "ROOF")
+                for it in (slab, get_aggregate(slab))
+            )
+            (found.roofs if is_roof else found.slabs).append(Element(mesh, storey=self._name_storey(slab)))
         return found
 
-    def _shaped(self, kind: str) -> list[Any]:
-        return [it for it in self._file.by_type(kind) if it.Representation]
+    def read_fittings(self, elevations_m: Sequence[float]) -> Fittings:
+        """The walls, doors and lifts that matter for floors at some elevations."""
+        hosts = self._all(*_SOLID)
+        solids, unknown = [*_bodies_of(hosts)], self._all("IfcBuildingElementProxy")
+        passages = [door for door in self._all("IfcDoor") if not door.FillsVoids]
+        for host in (it for it in dict.fromkeys([*hosts, *solids]) if not it.is_a("IfcColumn")):
+            for opening in (void.RelatedOpeningElement for void in host.HasOpenings):
+                fillings = [it.RelatedBuildingElement for it in getattr(opening, "HasFillings", ())]
+                if get_predefined_type(opening) != "RECESS" and all(it.is_a("IfcDoor") for it in fillings):
+                    passages += [opening] if fillings or not host.is_a("IfcPlate") else []
+        with_openings = Mesher(self._file, cuts_openings=False).make(it for it in solids if it.HasOpenings)
+        far = {
+            wall
+            for wall, mesh in with_openings.items()
+            if len(mesh) and not any(mesh[..., 2].min() - _REACH_M < z < mesh[..., 2].max() for z in elevations_m)
+        }
+        proxies = self._mesher.make(unknown).items()
+        return Fittings(
+            solids=[*self._mesh((it for it in solids if it not in far), is_solid=True).values()],
+            passages=[*self._mesh(passages).values()],
+            cars=[*self._mesh(it for it in self._all("IfcTransportElement") if _is_lift(it)).values()],
+            unknown=[Element(mesh, _describe(it)) for it, mesh in proxies if len(mesh)],
+            lost=self._lost,
+        )
 
-    def _mesh(self, element: Any) -> Floats:
-        """The triangles of an element; none if its shape is faulty."""
-        try:
-            shape = ifcopenshell.geom.create_shape(self._settings, element)
-        except RuntimeError:
-            return np.empty((0, 3, 3))
-        corners = np.array(shape.geometry.verts, dtype=np.float64).reshape(-1, 3)
-        return np.asarray(corners[np.array(shape.geometry.faces, dtype=np.int64).reshape(-1, 3)])
+    def _mesh(self, elements: Iterable[Any], *, is_solid: bool = False) -> dict[Any, Floats]:
+        """The meshes that can be made. The other elements are counted, and the places of solid ones are kept."""
+        made = self._mesher.make(elements)
+        for element in (it for it, mesh in made.items() if not len(mesh)):
+            self.failed += 1
+            if is_solid and element.ObjectPlacement:
+                self._lost.append((_describe(element), self._origin_of(element)))
+        return {element: mesh for element, mesh in made.items() if len(mesh)}
+
+    def _all(self, *kinds: str) -> list[Any]:
+        known = (kind for kind in kinds if kind != "IfcChimney" or self._file.schema != "IFC2X3")
+        return [it for kind in known for it in self._file.by_type(kind)]
+
+    def _origin_of(self, element: Any) -> Floats:
+        return np.asarray(self._unit_m * get_local_placement(element.ObjectPlacement)[:3, 3])
+
+    def _name_storey(self, element: Any) -> str:
+        return self._names.get(_storey_of(element), "")
 
 
-def _storey_of(element: Any) -> int | None:
-    """The id of the storey that holds an element, or what it is a part of; None if there is none."""
+def _parts_of(element: Any) -> list[Any]:
+    """All that an element is made of, at any depth."""
+    found = [element]
+    for whole in found:
+        found += [it for relation in whole.IsDecomposedBy for it in relation.RelatedObjects if it not in found]
+    return [it for it in found[1:] if it.is_a("IfcElement")]
+
+
+def _bodies_of(elements: Iterable[Any]) -> Iterator[Any]:
+    """Each element, or the parts that have its shape, such as the layers of a wall. Doors are none of them."""
+    for element in elements:
+        forms = element.Representation.Representations if element.Representation else ()
+        has_body = any(it.RepresentationIdentifier not in ("Axis", "FootPrint", "Box") for it in forms)
+        parts = [] if has_body else [it for it in _parts_of(element) if it.Representation]
+        yield from (it for it in parts or [element] if not it.is_a("IfcDoor"))
+
+
+def _storey_of(element: Any) -> Any:
+    """The storey that holds an element, or what it is a part of; None if there is none."""
     seen = set()
     while element is not None and not element.is_a("IfcBuildingStorey"):
         if element.id() in seen:
             return None
         seen.add(element.id())
         element = get_aggregate(element) or get_container(element, should_get_direct=True)
-    return None if element is None else int(element.id())
+    return element
 
 
-def _is_of_stairs(element: Any) -> bool:
-    whole = get_aggregate(element)
-    return whole is not None and bool(whole.is_a("IfcStair"))
+def _describe(element: Any) -> str:
+    name = plain_name(str(element.Name or ""))
+    return f"the {element.is_a()} '{name}'" if name else f"an {element.is_a()} without a name"
 
 
 def _is_lift(element: Any) -> bool:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import copy
 import re
+import reprlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
@@ -25,13 +26,14 @@ from planning.map_files.choices import Choices
 from planning.map_files.feature_roles import Climb, FeatureRole
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import FloorFeature
+from planning.map_files.level_spellings import read_level_number
 from planning.map_files.polygon_file import FeatureFile
 from planning.map_files.reference_systems import Conversion
-from planning.map_files.rooms import LevelDrawing, choose_level, find_openings, list_levels, shape_of
+from planning.map_files.rooms import WALL_THICKNESS_M, LevelDrawing, choose_level, find_openings, list_levels, shape_of
 from planning.map_files.storeys.flight_lines import follow_line
-from planning.map_files.storeys.level_choice import ALL, choose_levels, ground_first
+from planning.map_files.storeys.level_choice import choose_levels, ground_first, is_all
 from planning.map_files.storeys.levels import Cabin, Level, Stairway, join_levels
-from planning.map_files.storeys.shafts import Shaft, find_cabins, find_shaft
+from planning.map_files.storeys.shafts import Shaft, find_cabins, find_shaft, open_towards
 from planning.map_files.storeys.stacking import LANDING_M
 from planning.map_files.storeys.stairwells import find_stairways
 from planning.map_files.text_file import UnreadableMap
@@ -63,11 +65,13 @@ def read_levels(
     ids = list_levels(file.features, file.level_names)
     if not ids or choices.name in ids or choices.name in ids.values():
         return None
-    numbers = _number_levels(file, ids)
+    numbers, called = _number_levels(file, ids), {id_: name for name, id_ in ids.items()}
+    choices = copy.copy(choices)
+    choices.name = ",".join(it if it in ids else called.get(it.strip(), it) for it in str(choices.name).split(","))
     names = choose_levels(choices, ground_first(numbers) if len(numbers) == len(ids) else sorted(ids))
     height_m = choices.number("height", "the metres from one level to the next")
     if not numbers.keys() >= set(names):
-        if len(names) > 1 and str(choices.name).strip().lower() == ALL:
+        if len(names) > 1 and is_all(choices):
             raise UnreadableMap(
                 f"{choices.path}: the names of its levels do not tell their order: list them from the lowest up, as "
                 f"in {choices.path.name}#{','.join(names)}"
@@ -96,12 +100,18 @@ def read_levels(
     for name in elevations_m:  # also those that are not chosen, so that no stairs pass through one
         on_it = [it for it in file.features if not it.levels or ids[name] in it.levels]
         find = partial(_find_shafts, file, conversion, name, drawings.get(name), spaces.get(name))
-        wells += find([it for it in on_it if it.climb is Climb.STAIRS])
+        found = find([it for it in on_it if it.climb is Climb.STAIRS])
+        if name in spaces and any(shapely.is_empty(it.entrances) for it in found):
+            corridors = shapely.intersection(
+                _find_corridors(file, conversion, on_it), spaces[name].buffer(WALL_THICKNESS_M)
+            )
+            found = [open_towards(it, corridors) for it in found]
+        wells += found
         shafts += find(_find_lifts(file, conversion, on_it))
-    called = {id_: name for name, id_ in ids.items() if name in elevations_m}
+    called = {id_: name for id_, name in called.items() if name in elevations_m}
     ways = _follow_ways(file, conversion, called, elevations_m, spaces)
     cabins = [*find_cabins(shafts, elevations_m), *_lifts_without_cabins(file, conversion, shafts)]
-    said = []
+    said = [*file.assumptions, *_tell_of_unknown_levels(file, ids)]
     if height_m is None:
         said.append(
             f"the levels are {STOREY_HEIGHT_M:g} m apart, as the file has no heights; otherwise write "
@@ -119,11 +129,36 @@ def _number_levels(file: FeatureFile, ids: Mapping[str, str]) -> dict[str, float
     numbers = {}
     for name, id_ in ids.items():
         text = ordinals.get(id_, name).strip()
-        if _GROUND.fullmatch(text):
+        if (number := read_level_number(text)) is not None:
+            numbers[name] = number
+        elif _GROUND.fullmatch(text):
             numbers[name] = 0.0
         elif found := _NUMBERED.fullmatch(text):
             numbers[name] = -float(found[2]) if found[1].lower().startswith(("b", "u")) else float(found[2])
     return numbers
+
+
+def _tell_of_unknown_levels(file: FeatureFile, ids: Mapping[str, str]) -> Iterator[str]:
+    """A sentence on the doors, walls, stairs and lifts whose level is neither a number nor one with floor."""
+    known = {*ids.values(), *file.level_names}
+    counting = (it for it in file.features if it.climb or it.role in (FeatureRole.OPENING, FeatureRole.SOLID))
+    unknown = [
+        it.level
+        for it in counting
+        if it.levels and known.isdisjoint(it.levels) and read_level_number(it.levels[0]) is None
+    ]
+    if unknown:
+        yield (
+            f"left out: {len(unknown)} of its doors, walls, stairs and lifts, as no floor has their level, such as "
+            f"{reprlib.repr(unknown[0])}; write levels as the rooms do, and several as in 0;1"
+        )
+
+
+def _find_corridors(
+    file: FeatureFile, conversion: Conversion | None, features: Sequence[FloorFeature]
+) -> shapely.Geometry:
+    corridors = (it for it in features if it.role is FeatureRole.AREA or it.category == "walkway")
+    return shapely.union_all([shape for it in corridors for shape in _shapes_of(file, conversion, it)])
 
 
 def _shapes_of(file: FeatureFile, conversion: Conversion | None, feature: FloorFeature) -> list[shapely.Polygon]:

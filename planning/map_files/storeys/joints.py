@@ -20,6 +20,10 @@ RAIL_M: Final = 0.05
 SHORTEST_M: Final = 2.0 * OVERLAP_M + 0.2
 """A shorter flight would let the floors of two flights above each other meet."""
 
+STRAIGHT_M: Final = 0.7
+"""A flight that turns runs straight for so long behind each gate. A robot heads so far beyond a gate, and the feasible
+set grows in shorter strides, so neither meets the turn while it is still in the layer of the storey."""
+
 LEAST_RISE_M: Final = 0.1
 """Storeys with less between them are at the same height."""
 
@@ -44,8 +48,8 @@ def number_building(drawn: DrawnBuilding) -> Building:
     west, _, east, _ = shapely.total_bounds([shapely.box(*one.floor.bounds) for one in drawn.storeys]).tolist()
     if east - west > WIDEST_M:
         raise BadBuilding(
-            f"the storeys reach from x = {west:g} to {east:g} m, which is more than the {WIDEST_M:g} m that a building "
-            "may have; draw all storeys in one frame"
+            f"the storeys reach from x = {west:.1f} to {east:.1f} m, which is more than the {WIDEST_M:g} m that a "
+            "building may have; draw all storeys in one frame"
         )
     flights = tuple(_number_flight(f"stairs[{index}]", one, storeys) for index, one in enumerate(drawn.stairs))
     for (index, one), (other_index, other) in combinations(enumerate(flights), 2):
@@ -98,8 +102,8 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[Storey]) -
     lengths_m = [math.dist(one, other) for one, other in pairwise(path)]
     if flight.length_m < SHORTEST_M:
         raise BadBuilding(
-            f"{place} is {flight.length_m:.1f} m long; give its first and its last step as ends, at least "
-            f"{SHORTEST_M:g} m apart, and its bends as turns"
+            f"{place} is {flight.length_m:.1f} m long; give its first and its last step as ends, and its bends as "
+            f"turns, and move the ends out onto the landings until it has {SHORTEST_M:g} m"
         )
     legs = [shapely.LineString(leg) for leg in pairwise(path)]
     is_tight = len(legs) > 2 and legs[0].distance(legs[2]) < stairs.width_m + 2.0 * RAIL_M - 1e-9
@@ -109,7 +113,7 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[Storey]) -
         for steps, other_leg in ((first_steps, legs[-1]), (last_steps, legs[0])):  # after a sharp turn, they meet
             is_tight |= steps.buffer(0.5 * stairs.width_m, cap_style="flat").distance(other_leg) < 0.5 * stairs.width_m
     if stairs.turns and (
-        is_tight or min(lengths_m[0], lengths_m[-1]) < OVERLAP_M + 0.5 * stairs.width_m or not min(lengths_m)
+        is_tight or min(lengths_m[0], lengths_m[-1]) < STRAIGHT_M + 0.5 * stairs.width_m or not min(lengths_m)
     ):
         raise BadBuilding(
             f"{place} turns too tightly for its width of {stairs.width_m:g} m; move its turns apart and away from its "

@@ -12,9 +12,14 @@ from planning.map_files.text_file import LevelNeeded, UnreadableMap
 ALL: Final = "all"
 
 
+def is_all(choices: Choices) -> bool:
+    """Whether the whole building is chosen."""
+    return choices.name is not None and choices.name.strip().lower() == ALL
+
+
 def may_be_several(choices: Choices) -> bool:
     """Whether what is chosen reads like more than one level. A level of that very name goes first."""
-    return choices.name is not None and (choices.name.strip().lower() == ALL or "," in choices.name)
+    return is_all(choices) or "," in (choices.name or "")
 
 
 def choose_levels(choices: Choices, names: Sequence[str]) -> list[str]:
@@ -33,7 +38,7 @@ def choose_levels(choices: Choices, names: Sequence[str]) -> list[str]:
     if choices.name is None:
         raise ask_for_level(choices, "it has several levels", names)
     wanted = [*dict.fromkeys(name.strip() for name in choices.name.split(","))]
-    if choices.name.strip().lower() == ALL:
+    if is_all(choices):
         wanted = [*names]
     if unknown := [name for name in wanted if name not in names]:
         raise ask_for_level(choices, f"it has no level '{unknown[0]}'", names)

@@ -17,16 +17,25 @@ from planning.building_limits import MOST_FLIGHTS, WIDEST_M
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.environment import Environment
 from planning.environment.named_rooms import plain_name
+from planning.environment.plan_doubts import DoubtKind, PlanDoubt
 from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.space_parts import find_part
+from planning.map_files.storeys.building_doubts import doubt_at, doubt_storey, with_parts_in_doubt
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey
 from planning.map_files.storeys.joints import LONGEST_NAME, number_building
+from planning.map_files.storeys.level_choice import is_all
 from planning.map_files.storeys.stacking import LANDING_M, lay_storey, stack
 from planning.map_files.text_file import UnreadableMap
 from planning.plane import PITCH_M
 
 _MOST_LOST: Final = 0.25
 """Stairs that would cut off a greater share of a storey are not as they were derived."""
+
+_ROOMY_M2: Final = 20.0
+"""A part of a level to which stairs lead is more than a shut stairwell if it is so large."""
+
+_BESIDE_M: Final = 1.5
+"""What is left out is a doubt of a storey if it lies so near to its floor."""
 
 _MOST_LISTED: Final = 4
 """Stairs or lifts that one sentence names."""
@@ -72,8 +81,10 @@ class Stairway:
     """The likeliest first."""
     fault: str = f"there are not {LANDING_M:g} m of connected floor in front of both ends, or the flight is too tight"
     """Why they are left out if none fits."""
-    guess: str = ""
+    guesses: tuple[str, ...] = ()
     """What is taken for granted if one does."""
+    is_open_by_guess: bool = False
+    """Whether the file shows walls and no door where one enters them."""
 
 
 @dataclass(frozen=True)
@@ -110,13 +121,15 @@ def join_levels(
     Raises:
         UnreadableMap: the levels are no building, or little of the first one is connected.
     """
+    if is_all(choices) and (far := _find_far_levels(levels, stairways, cabins)):
+        levels = [level for level in levels if level.name not in far]
+        said = [*said, f"left out: the levels of other buildings, {', '.join(far)}; name them behind # to read them"]
     names = [level.name for level in levels]
     stairways = [it for it in stairways if set(it.levels) <= set(names)]
     floors = _choose_parts(levels, stairways, cabins, containing)
-    west, _, east, _ = shapely.total_bounds([floor.polygon for floor in floors]).tolist()
-    if east - west > WIDEST_M:
+    if (width_m := _measure_width([floor.polygon for floor in floors])) > WIDEST_M:
         raise UnreadableMap(
-            f"{choices.path}: its levels {', '.join(names)} reach over {east - west:,.0f} m along x, and a building "
+            f"{choices.path}: its levels {', '.join(names)} reach over {width_m:,.0f} m along x, and a building "
             f"has at most {WIDEST_M:g} m: name the levels of one building, or cut it out of the file"
         )
     drawn_m2 = sum(part.area for part in levels[0].parts)
@@ -128,15 +141,34 @@ def join_levels(
     try:
         site = _Site(DrawnBuilding(name, tuple(storeys)), names)
         said = [*said, *_add_stairs(site, stairways), *_add_lifts(site, cabins)]
-        return stack(replace(site.drawn, assumptions=tuple(said)))
+        return stack(replace(site.with_doubts(), assumptions=tuple(said)))
     except BadBuilding as error:
         raise UnreadableMap(f"{choices.path}: {error}") from None
+
+
+def _measure_width(shapes: Sequence[shapely.Geometry]) -> float:
+    west, _, east, _ = shapely.total_bounds(shapes).tolist()
+    return float(east - west)
+
+
+def _find_far_levels(levels: Sequence[Level], stairways: Sequence[Stairway], cabins: Sequence[Cabin]) -> list[str]:
+    """The names of the levels that lie too far from the first one to be in one building with it."""
+    if _measure_width([part for level in levels for part in level.parts]) <= WIDEST_M:
+        return []
+    first, *others = (floor.polygon for floor in _choose_parts(levels, stairways, cabins, None))
+    kept, far = [first], []
+    for level, part in zip(levels[1:], others, strict=True):
+        if shapely.intersects(kept, part).any() or _measure_width([*kept, part]) <= WIDEST_M:
+            kept.append(part)
+        else:
+            far.append(level.name)
+    return far if _measure_width(kept) <= WIDEST_M else []
 
 
 def _choose_parts(
     levels: Sequence[Level], stairways: Sequence[Stairway], cabins: Sequence[Cabin], containing: Floats | None
 ) -> list[Environment]:
-    """Of each level a large part to which stairs or lifts lead from the parts chosen so far, or else the largest."""
+    """Of each level a roomy part to which stairs or lifts lead from the parts chosen so far, or else the largest."""
     joints: list[Mapping[str, shapely.Geometry]] = [cabin.doorways for cabin in cabins]
     for stairway in stairways:
         for flight, added in stairway.fits[:1]:
@@ -154,15 +186,22 @@ def _choose_parts(
             (level.name, part)
             for level in waiting
             for part in level.parts
-            if part.area >= LEAST_SHARE * level.parts[0].area
+            if part.area >= min(LEAST_SHARE * level.parts[0].area, _ROOMY_M2)
             and any(level.name in it and part.intersects(it[level.name]) for it in open_joints)
         )
-        name, part = next(reached, (waiting[0].name, waiting[0].parts[0]))
+        name, part = next(reached, None) or (waiting[0].name, _choose_unreached(waiting[0], [*chosen.values()]))
         chosen[name] = part
     return [
         level.largest if chosen[level.name] is level.parts[0] else level.read(_inside(chosen[level.name]))
         for level in levels
     ]
+
+
+def _choose_unreached(level: Level, chosen: Sequence[shapely.Polygon]) -> shapely.Polygon:
+    """The largest part of a level. If that is in another building, the largest above or below some chosen parts."""
+    if _measure_width([*chosen, level.parts[0]]) <= WIDEST_M:
+        return level.parts[0]
+    return next((part for part in level.parts if shapely.intersects(chosen, part).any()), level.parts[0])
 
 
 def _inside(shape: shapely.Polygon) -> Floats:
@@ -176,6 +215,22 @@ class _Site:
         number_building(drawn)
         self.drawn = drawn
         self.numbers = {name: number for number, name in enumerate(levels)}
+        self._doubts: defaultdict[str, list[PlanDoubt]] = defaultdict(list)
+
+    def doubt(self, kind: DoubtKind, shape: shapely.Geometry, levels: Sequence[str], detail: str = "") -> None:
+        """Note a doubt on the first of some levels, or else of all, whose floor lies beside a shape."""
+        for level in levels or self.numbers:
+            if self.storey(level).floor.polygon.dwithin(shape, _BESIDE_M):
+                self._doubts[level].append(doubt_at(kind, shape, detail))
+                return
+
+    def with_doubts(self) -> DrawnBuilding:
+        """The building with the doubts of each storey. Stacking settles those of the storeys that are reached."""
+        storeys = []
+        for level, storey in zip(self.numbers, self.drawn.storeys, strict=True):
+            doubts = (*storey.floor.doubts, *self._doubts[level], doubt_storey(storey.floor))
+            storeys.append(storey._replace(floor=with_parts_in_doubt(storey.floor.with_doubts(doubts))))
+        return replace(self.drawn, storeys=tuple(storeys))
 
     def storey(self, level: str) -> DrawnStorey:
         return self.drawn.storeys[self.numbers[level]]
@@ -200,15 +255,22 @@ class _Site:
 def _extend(floor: Environment, shapes: Sequence[shapely.Geometry]) -> Environment:
     if not shapes:
         return floor
-    part = find_part(shapely.union_all([floor.polygon, *shapes]), _inside(floor.polygon))
-    wider = Environment(part.outer, part.holes, floor.name, source=floor.source, assumptions=floor.assumptions)
-    return wider.with_rooms(floor.rooms)
+    added = shapely.union_all(shapes)
+    met = [part for part in floor.cut_off if part.intersects(added)]
+    others = [part for part in floor.cut_off if not part.intersects(added)]
+    part = find_part(shapely.union_all([floor.polygon, *met, *shapes]), _inside(floor.polygon))
+    wider = Environment(
+        part.outer, part.holes, floor.name, source=floor.source, assumptions=floor.assumptions,
+        cut_off=(*others, *part.rest),
+    )  # fmt: skip
+    return wider.with_rooms(floor.rooms).with_doubts(floor.doubts)
 
 
 def _add_stairs(site: _Site, stairways: Sequence[Stairway]) -> list[str]:
     """Add the first fit of each stairway, and say what was guessed and what is left out."""
     laid: defaultdict[tuple[str, ...], list[shapely.Geometry]] = defaultdict(list)
-    guesses, failed = [], []
+    guesses: list[str] = []
+    failed = []
 
     def is_laid(stairway: Stairway) -> bool:  # files show some stairs both as a way and as a room
         return any(shapely.intersects(flight, stairway.shape) for flight in laid[stairway.levels])
@@ -225,7 +287,9 @@ def _add_stairs(site: _Site, stairways: Sequence[Stairway]) -> list[str]:
             stairs = DrawnStairs(ends=ends, turns=tuple(turns), width_m=flight.width_m)
             if site.take(replace(site.drawn, stairs=(*site.drawn.stairs, stairs)), {foot: added[0], head: added[1]}):
                 laid[stairway.levels].append(flight.outline(-0.1))
-                guesses.append(stairway.guess)
+                guesses += stairway.guesses
+                if stairway.is_open_by_guess:
+                    site.doubt("entrance", stairway.shape, stairway.levels)
                 break
         else:
             apart = [
@@ -233,7 +297,11 @@ def _add_stairs(site: _Site, stairways: Sequence[Stairway]) -> list[str]:
             ]
             fault = "they lie apart from the part of the floor that is taken"
             failed.append(replace(stairway, fault=fault) if apart and stairway.fits else stairway)
-    places = [(it.fault, _name_place(it.shape, it.levels)) for it in failed if not is_laid(it)]
+    failed = [it for it in failed if not is_laid(it)]
+    for stairway in failed:
+        shape = stairway.fits[0].flight.outline() if stairway.fits else stairway.shape
+        site.doubt("flight", shape, stairway.levels, stairway.fault)
+    places = [(it.fault, _name_place(it.shape, it.levels)) for it in failed]
     return [*filter(None, dict.fromkeys(guesses)), *_list_left_out("stairs", "[[stairs]]", places)]
 
 
@@ -257,8 +325,11 @@ def _add_lifts(site: _Site, cabins: Sequence[Cabin]) -> list[str]:
         lift = DrawnLift(outline=tuple(map(tuple, outline)), storeys=tuple(site.storey(it).name for it in stops))
         if len(stops) < 2 or not site.take(replace(site.drawn, lifts=(*site.drawn.lifts, lift)), stops):
             places.append((cabin.fault, _name_place(cabin.shape, ())))
+            site.doubt("lift", cabin.shape, shown, cabin.fault)
         elif missed := [level for level in shown if level not in stops]:
-            places.append(("no door joins the cabin to the floor there", _name_place(cabin.shape, missed)))
+            fault = "no door joins the cabin to the floor there"
+            places.append((fault, _name_place(cabin.shape, missed)))
+            site.doubt("lift", cabin.shape, missed, fault)
     return _list_left_out("lift", "[[lifts]]", places)
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.map_files.storeys.joints import LEAST_RISE_M
 from planning.map_files.storeys.levels import Cabin
@@ -31,6 +32,8 @@ class Shaft:
     """The lines across which one enters it."""
     reach_m: float = _THROUGH_WALL_M
     """How far from these lines the floor and the inside of the shaft may be."""
+    is_open_by_guess: bool = False
+    """Whether the file shows walls and no door at these lines."""
 
     def doorways(self, within: shapely.Geometry | None = None) -> list[shapely.Polygon]:
         """The floor across its entrances, or across what lies of them within an area."""
@@ -56,9 +59,20 @@ def find_shaft(
     own = [door for door in doors if door.dwithin(shape.boundary, _THROUGH_WALL_M) and leads_in(door)]
     if own or is_walled:
         return Shaft(level, shape, shapely.MultiLineString(own))
+    return Shaft(level, shape, _find_contacts(shape, outside), WALL_M + 2 * _TOUCHING_M)
+
+
+def open_towards(shaft: Shaft, corridors: shapely.Geometry) -> Shaft:
+    """A stairwell that has no entrance is open wherever it borders a corridor. Mappers often leave out its doors."""
+    if not shapely.is_empty(shaft.entrances):
+        return shaft
+    outside = shapely.intersection(corridors, shaft.shape.buffer(2 * _THROUGH_WALL_M)).difference(shaft.shape)
+    return Shaft(shaft.level, shaft.shape, _find_contacts(shaft.shape, outside), 2 * (WALL_M + _TOUCHING_M), True)
+
+
+def _find_contacts(shape: shapely.Polygon, outside: BaseGeometry) -> shapely.MultiLineString:
     touching = shapely.intersection(shape.boundary, outside.buffer(_TOUCHING_M, join_style="mitre"))
-    lines = [line for line in shapely.get_parts(shapely.line_merge(touching)) if line.length > 0.5]
-    return Shaft(level, shape, shapely.MultiLineString(lines), WALL_M + 2 * _TOUCHING_M)
+    return shapely.MultiLineString([it for it in shapely.get_parts(shapely.line_merge(touching)) if it.length > 0.5])
 
 
 def stack_shafts(shafts: Sequence[Shaft], elevations_m: Mapping[str, float]) -> list[list[Shaft]]:

@@ -14,6 +14,7 @@ from planning.environment.building_floor import BuildingFloor
 from planning.environment.environment import Environment
 from planning.environment.named_rooms import Room
 from planning.map_files.space_parts import NoSpace, find_part
+from planning.map_files.storeys.building_doubts import is_settled
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey
 from planning.map_files.storeys.joints import RAIL_M, number_building
 from planning.map_files.wall_lines import close_gaps
@@ -50,7 +51,10 @@ def stack(drawn: DrawnBuilding) -> BuildingFloor:
         if lost_m2 >= LOST_M2:
             said.append(f"{storey.name}: left out: {lost_m2:,.0f} m² that the stairs cut off from the rest")
     flights = [_lay_flight(building, layer, storeys) for layer in range(len(storeys), building.layers)]
-    floors = [storey.floor for storey in drawn.storeys]
+    floors = [
+        storey.floor.with_doubts([doubt for doubt in storey.floor.doubts if not is_settled(doubt, building, number)])
+        for number, storey in enumerate(drawn.storeys)
+    ]
     return BuildingFloor([*storeys, *flights], building, drawn.name, drawn=floors, assumptions=said)
 
 
@@ -146,7 +150,7 @@ def _find_well(flight: Flight) -> shapely.Geometry:
 
 
 def _name_end(building: Building, gate: Gate) -> str:
-    place = f"[{gate.middle[0]:g}, {gate.middle[1]:g}] on '{building.storeys[gate.storey].name}'"
+    place = f"[{gate.middle[0]:.10g}, {gate.middle[1]:.10g}] on '{building.storeys[gate.storey].name}'"
     return f"stairs[{gate.flight - len(building.storeys)}] end at {place}"
 
 

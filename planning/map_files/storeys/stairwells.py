@@ -38,6 +38,7 @@ _GUESS: Final = (
     "the file shows stairwells without steps: each flight was laid from the entrance below to the one above, and "
     "turns back if both are at one end; `sightline map` with --picture draws them"
 )
+_NO_DOOR: Final = "the entrance of a stairwell without a door is a guess: it is open wherever it borders a corridor"
 
 
 @dataclass(frozen=True)
@@ -103,7 +104,9 @@ def _fill(lower: Shaft, upper: Shaft) -> Stairway:
         fits += [fit for foot in feet for head in heads if foot is head for fit in _turning(foot, lower, upper)]
         if fits := [fit for fit in fits if room.covers(fit.flight.outline())]:
             break
-    return Stairway(well, levels, fits, "no flight fits between the entrances of the stairwell", _GUESS)
+    is_guess = lower.is_open_by_guess or upper.is_open_by_guess
+    fault = "no flight fits between the entrances of the stairwell"
+    return Stairway(well, levels, fits, fault, (_GUESS, _NO_DOOR if is_guess else ""), is_guess)
 
 
 def _find_ends(well: shapely.Geometry) -> list[_End]:

@@ -8,12 +8,13 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+import shapely
 from PIL import Image
 from typer.testing import CliRunner
 
 from launcher.cli import app
 from planning.environment import Environment
-from tests.planning.map_files.storeys.test_geojson_levels import venue
+from tests.planning.map_files.storeys.test_geojson_levels import corridor, steps, venue, write
 
 
 def run(*arguments: object) -> tuple[int, str]:
@@ -32,6 +33,15 @@ def test_a_building_is_described_in_its_own_frame_and_saved(tmp_path: Path) -> N
     assert [len(facts[key]) for key in ("storeys", "stairs", "lifts")] == [3, 2, 1]
     assert facts["bounds"] == pytest.approx([0, 0, 26, 10], abs=0.2)
     assert facts["area_m2"] == pytest.approx(3 * 200, rel=0.05)
+
+
+def test_positions_far_from_the_origin_keep_their_centimetres(tmp_path: Path) -> None:
+    hall = corridor("0-2", shapely.box(512340, 5412340, 512360, 5412360))
+    way = steps((512348.26, 5412349.2), (512352.25, 5412351.23), incline="up")
+    _, text = run(f"{write(tmp_path, hall, way)}#all")
+    assert 'from [512348.26, 5412349.20, "0"] up to [512352.25, 5412351.23, "1"]' in text
+    assert "y 5412340.00 to 5412360.00" in text
+    assert re.search(r"2: 1 at \(5123\d\d.\d, 54123\d\d.\d\): no stairs and no lift", " ".join(text.split()))
 
 
 @pytest.mark.long

@@ -10,7 +10,7 @@ from typing import Any
 import numpy as np
 import pytest
 import shapely
-from shapely.affinity import affine_transform, rotate
+from shapely.affinity import affine_transform, rotate, translate
 
 from planning.environment import Environment
 from planning.map_files.map_file import read_map
@@ -131,6 +131,7 @@ def test_an_open_area_like_an_l_gives_a_flight_with_one_turn(tmp_path: Path) -> 
     ("way", "path", "width_m"),
     [
         (steps((5, 5), (7, 5.1), (10, 5), incline="up", width="2"), ((5, 5), (10, 5)), 2),
+        (steps((5, 5), (6, 5), incline="up"), ((4.398, 5), (6.602, 5)), 1.2),
         (steps((5, 5), (10, 5), incline="down"), ((10, 5), (5, 5)), 1.2),
         (steps((5, 4), (9, 4), (9, 5), (5, 5), incline="30%"), ((5, 4), (9, 4), (9, 5), (5, 5)), 0.88),
     ],
@@ -139,7 +140,8 @@ def test_a_way_is_a_flight_in_the_direction_of_its_incline(
     tmp_path: Path, way: Feature, path: Any, width_m: float
 ) -> None:
     floor = read_building(write(tmp_path, corridor("0;1"), way))
-    assert [(it.path, it.width_m) for it in floor.building.flights] == [(path, width_m)]
+    (flight,) = floor.building.flights
+    assert (np.array(flight.path), flight.width_m) == (pytest.approx(np.array(path), abs=0.002), width_m)
     assert can_climb(floor, (1, 1), (1, 1))
 
 
@@ -159,12 +161,12 @@ def test_a_repeated_way_is_a_flight_between_each_two_levels(tmp_path: Path) -> N
     ("feature", "words"),
     [
         (steps((5, 5), (10, 5)), "the stairs at [7.5, 5.0] (0, 1), as the way has no incline=up"),
-        (steps((5, 5), (6, 5), incline="up"), "at least 2.2 m long"),
+        (steps((5, 5), (5, 5), incline="up"), "they end where they begin"),
         (steps((15, 5), (19.9, 5), incline="up"), "floor in front of both ends"),
         (steps((2, 2), (6, 2), (6, 6), (10, 6), (10, 2), incline="up"), "at most 2 turns"),
         (steps((5, 5), (10, 5), incline="up", level="0"), "does not name two levels"),
         (steps((5, 5), (10, 5), incline="up", conveying="yes"), "escalators"),
-        ((WELL, {"indoor": "room", "stairs": "yes", "level": "0;1"}), "no door leads into the stairwell"),
+        ((translate(WELL, 1), {"indoor": "room", "stairs": "yes", "level": "0;1"}), "no door leads into the stairwell"),
         ((WELL, {"indoor": "room", "stairs": "yes", "level": "1"}), "no other level has stairs there"),
         ((shapely.box(5, 4, 10, 6), {"indoor": "area", "stairs": "yes", "level": "0;1"}), "which end is the lower"),
         ((shapely.Point(5, 5), {"highway": "elevator", "level": "0;1"}), "a point for it, and no cabin"),
@@ -177,6 +179,9 @@ def test_what_cannot_be_derived_is_left_out_with_a_remedy(tmp_path: Path, featur
     (line,) = [line for line in floor.assumptions if line.startswith("left out")]
     assert words in line
     assert "add [[" in line
+    marks = [it for storey in floor.drawn for it in storey.doubts if it.kind in ("flight", "lift")]
+    assert [it.shape.intersects(feature[0]) for it in marks] == ([] if "escalators" in words else [True])
+    assert floor.drawn[1].doubts[0].kind == "storey"
     assert all(storey.area <= HALL.area + 1e-6 for storey in floor.drawn)
 
 
@@ -215,3 +220,74 @@ def test_a_tower_is_refused_and_some_of_its_levels_are_read(tmp_path: Path) -> N
     with pytest.raises(UnreadableMap, match=r"31 levels, .* as in house.geojson#0,1,2$"):
         read_building(file)
     assert storeys_of(read_building(file, "20,21")) == [("20", 70), ("21", 73.5)]
+
+
+WAY = steps((5, 5), (10, 5), incline="up")
+
+
+@pytest.mark.parametrize(
+    "tags", [{"landuse": "retail"}, {"amenity": "parking"}, {"natural": "scrub", "level": "0"}, {"indoor": "no"}]
+)
+def test_the_outdoors_are_no_floor_beside_rooms(tmp_path: Path, tags: dict[str, str]) -> None:
+    around = shapely.box(-30, -30, 60, 60), tags
+    floor = read_building(write(tmp_path, corridor("0;1"), around))
+    assert [it.area for it in floor.drawn] == pytest.approx([200, 200])
+    assert "1 outdoor area" in said(floor)
+    assert Environment.load(write(tmp_path, around)).area == 8100
+
+
+@pytest.mark.parametrize("level", ["0,1", "0, 1", "0 1", "0/1", "00;+1", "0.0;1.0", "0–1", "0 to 1", [0.0, 1.0]])
+def test_loose_spellings_of_levels_mean_those_of_the_rooms(tmp_path: Path, level: Any) -> None:
+    floor = read_building(write(tmp_path, corridor("0"), corridor("1"), (WAY[0], WAY[1] | {"level": level})))
+    assert (storeys_of(floor), len(floor.building.flights)) == ([("0", 0), ("1", 3.5)], 1)
+
+
+def test_a_comma_that_lists_no_levels_is_a_decimal_sign(tmp_path: Path) -> None:
+    floor = read_building(write(tmp_path, *map(corridor, ("0,0", "0,5", "1,0", "−1"))))
+    assert storeys_of(floor) == [("0,0", 0), ("−1", -3.5), ("0,5", 1.75), ("1,0", 3.5)]
+
+
+def test_a_level_that_no_floor_has_is_named(tmp_path: Path) -> None:
+    well = WELL, {"indoor": "room", "stairs": "yes", "level": "both"}
+    assert "such as 'both'" in said(read_building(write(tmp_path, corridor("0;1"), well)))
+
+
+def test_a_stairwell_without_doors_is_open_to_the_corridor_and_in_doubt(tmp_path: Path) -> None:
+    well = WELL, {"indoor": "room", "room": "stairs", "level": "0;1"}
+    office = shapely.box(26, 2, 30, 5), {"indoor": "room", "level": "0;1"}
+    floor = read_building(write(tmp_path, corridor("0;1"), well, office))
+    assert can_climb(floor, (2, 2), (2, 2))
+    assert [(it.kind, it.shape.intersects(WELL)) for it in floor.drawn[0].doubts] == [
+        ("entrance", True),
+        ("apart", False),
+    ]
+
+
+def test_a_room_without_a_door_is_a_doubt_at_its_wall_on_one_level_too(tmp_path: Path) -> None:
+    file = write(tmp_path, corridor("0;1"), WAY, (shapely.box(20, 2, 24, 6), {"indoor": "room", "level": "1"}))
+    assert read_building(file).drawn[0].doubts == ()
+    for floor in (read_building(file).drawn[1], Environment.load(f"{file}#1")):
+        (doubt,) = floor.doubts
+        assert (doubt.kind, doubt.position) == ("door", pytest.approx((20, 4), abs=0.1))
+        assert shapely.union_all([floor.polygon, doubt.shape, *floor.cut_off]).geom_type == "Polygon"
+
+
+def test_a_level_of_a_far_building_is_left_out_and_a_far_wing_is_not_taken(tmp_path: Path) -> None:
+    far = translate(shapely.box(0, 0, 40, 40), 600)
+    floor = read_building(write(tmp_path, corridor("0-2"), corridor("2;3", far), WAY))
+    assert [it.bounds[2] for it in floor.drawn] == pytest.approx([20, 20, 20])
+    assert "the levels of other buildings, 3;" in said(floor)
+
+
+def test_levels_of_one_name_are_called_after_their_buildings(tmp_path: Path) -> None:
+    features: list[Feature] = []
+    for name, hall in (("Library", HALL), ("Gym", translate(HALL, 50))):
+        features.append((hall, {"feature_type": "building", "id": name, "name": {"en": name}}))
+        for ordinal in range(2):
+            level = {"id": f"{name}-{ordinal}-uuid", "name": f"L{ordinal}", "ordinal": ordinal, "building_ids": [name]}
+            features.append((hall, level | {"feature_type": "level"}))
+            features.append((hall, {"feature_type": "unit", "level_id": level["id"], "category": "walkway"}))
+    with pytest.raises(UnreadableMap, match="name one of Gym L0, Gym L1, Library L0, Library L1"):
+        Environment.load(file := write(tmp_path, *features))
+    for chosen in ("Gym L0,Gym L1", "Gym-0-uuid,Gym-1-uuid"):
+        assert storeys_of(read_building(file, chosen)) == [("Gym L0", 0), ("Gym L1", 3.5)]

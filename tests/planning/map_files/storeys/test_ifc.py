@@ -4,82 +4,44 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pytest
 import shapely
+from shapely.affinity import rotate
 
 from planning.environment import Environment
-from planning.map_files.ifc.treads import find_stairway
+from planning.map_files.ifc.treads import trace_stairs
 from planning.map_files.text_file import LevelNeeded, UnreadableMap
 from tests.planning.map_files.storeys.buildings import can_climb, can_walk, is_floor, read_building, said, storeys_of
-
-Box = tuple[float, float, float, float, float, float]
-"""x, y and z of the lowest corner, and then of the highest one; metres."""
-
-UP = [(2 + 0.3 * k, 1, 0.2 * k, 2.3 + 0.3 * k, 2, 0.2 * k + 0.2) for k in range(7)]
-LANDING = (4.1, 1, 1.4, 5.1, 3.2, 1.6)
-BACK = [(3.8 - 0.3 * k, 2.2, 1.6 + 0.2 * k, 4.1 - 0.3 * k, 3.2, 1.8 + 0.2 * k) for k in range(7)]
+from tests.planning.map_files.storeys.ifc_models import BACK, LANDING, UP, ModelFile
 
 
 def write_house(file: Path, *, spaces: bool = True, car: bool = False) -> Path:
     """Two storeys with a hall, an office behind a wall with a door and a window, stairs like a U, and a lift."""
-    pytest.importorskip("ifcopenshell")
-    from ifcopenshell.api import aggregate, context, feature, geometry, project, root, spatial, unit
-
-    model = project.create_file("IFC4")
-    whole = root.create_entity(model, "IfcProject", name="house")
-    unit.assign_unit(model)
-    body = context.add_context(model, "Model", "Body", "MODEL_VIEW", parent=context.add_context(model, "Model"))
-
-    def add(kind: str, *boxes: Box, name: str = "", within: Any = None, part_of: Any = None) -> Any:
-        element = root.create_entity(model, kind, name=name)
-        solids = []
-        for x0, y0, z0, x1, y1, z1 in 1000.0 * np.array(boxes).reshape(-1, 6):
-            middle = model.createIfcCartesianPoint((float(x0 + x1) / 2, float(y0 + y1) / 2, float(z0)))
-            profile = model.createIfcRectangleProfileDef("AREA", None, None, float(x1 - x0), float(y1 - y0))
-            place, up = model.createIfcAxis2Placement3D(middle), model.createIfcDirection((0.0, 0.0, 1.0))
-            solids.append(model.createIfcExtrudedAreaSolid(profile, place, up, float(z1 - z0)))
-        if within:
-            spatial.assign_container(model, [element], within)
-        if part_of:
-            aggregate.assign_object(model, [element], part_of)
-        if solids:
-            shape = model.createIfcShapeRepresentation(body, "Body", "SweptSolid", solids)
-            element.Representation = model.createIfcProductDefinitionShape(None, None, [shape])
-            geometry.edit_object_placement(model, element)
-        return element
-
+    model = ModelFile()
     for name, z in (("Upper", 3.0), ("Ground", 0.0), ("Footings", -1.0)):
-        storey = add("IfcBuildingStorey", name=name, part_of=whole)
-        storey.Elevation = 1000.0 * z
+        model.storey(name, z)
         if z < 0:
             continue
-        add("IfcSlab", (0, 0, z - 0.2, 12, 6, z), (0, 6, z - 0.2, 9, 8, z), within=storey)
-        add("IfcColumn", (6, 6, z, 6.4, 6.4, z + 2.8), within=storey)
-        inner = add("IfcWall", (8, 0, z, 8.2, 8, z + 2.8), within=storey)
-        shaft = add("IfcWall", (-0.2, 0, z, 0, 8, z + 2.8), within=storey)
-        for wall, kind, box in (
-            (inner, "IfcDoor", (8, 4, z, 8.2, 5, z + 2)),
-            (inner, "IfcWindow", (8, 1, z, 8.2, 2, z + 2)),
-            (shaft, "IfcDoor", (-0.2, 5.5, z, 0, 6.5, z + 2)),
-        ):
-            feature.add_feature(model, opening := add("IfcOpeningElement", box), wall)
-            feature.add_filling(model, opening, add(kind, box, within=storey))
+        model.add("IfcSlab", (0, 0, z - 0.2, 12, 6, z), (0, 6, z - 0.2, 9, 8, z))
+        model.add("IfcColumn", (6, 6, z, 6.4, 6.4, z + 2.8))
+        inner = model.add("IfcWall", (8, 0, z, 8.2, 8, z + 2.8))
+        model.cut(inner, (8, 4, z, 8.2, 5, z + 2), "IfcDoor")
+        model.cut(inner, (8, 1, z, 8.2, 2, z + 2), "IfcWindow")
+        model.cut(model.add("IfcWall", (-0.2, 0, z, 0, 8, z + 2.8)), (-0.2, 5.5, z, 0, 6.5, z + 2), "IfcDoor")
         if spaces:
-            add("IfcSpace", (0, 0, z, 8, 8, z + 2.8), name="Hall", part_of=storey)
-            add("IfcSpace", (8.2, 0, z, 12, 8, z + 2.8), name=f"{z:.0f}.1", part_of=storey).LongName = "Office"
+            model.add("IfcSpace", (0, 0, z, 8, 8, z + 2.8), name="Hall")
+            model.add("IfcSpace", (8.2, 0, z, 12, 8, z + 2.8), name=f"{z:.0f}.1").LongName = "Office"
         if spaces and not car:
-            add("IfcSpace", (-2.2, 5, z, -0.2, 7, z + 2.8), name="Lift 1", part_of=storey)
+            model.add("IfcSpace", (-2.2, 5, z, -0.2, 7, z + 2.8), name="Lift 1")
         if z == 0:
-            stairs = add("IfcStair", within=storey)
+            stairs = model.add("IfcStair")
             for kind, boxes in (("IfcStairFlight", UP), ("IfcSlab", [LANDING]), ("IfcStairFlight", BACK)):
-                add(kind, *boxes, part_of=stairs)
+                model.add(kind, *boxes, part_of=stairs)
         if z == 0 and car:
-            add("IfcTransportElement", (-2.1, 5.1, 0, -0.3, 6.9, 2.2), within=storey).PredefinedType = "ELEVATOR"
-    model.write(str(file))
-    return file
+            model.add("IfcTransportElement", (-2.1, 5.1, 0, -0.3, 6.9, 2.2)).PredefinedType = "ELEVATOR"
+    return model.write(file)
 
 
 @pytest.mark.long
@@ -136,26 +98,36 @@ def test_a_huge_model_is_refused_unread(tmp_path: Path) -> None:
         Environment.load(tmp_path / "town.ifc")
 
 
-def mesh_of(treads: list[shapely.Polygon]) -> np.ndarray:
-    """Treads of four corners that rise evenly to 3 m."""
-    rings = [shapely.get_coordinates(shapely.orient_polygons(tread)) for tread in treads]
-    corners = [np.column_stack([ring, np.full(5, 3.0 * k / len(rings))]) for k, ring in enumerate(rings, 1)]
-    return np.array([ring[triangle] for ring in corners for triangle in ([0, 1, 2], [0, 2, 3])])
+def test_a_version_that_is_not_read_is_named(tmp_path: Path) -> None:
+    file = write_house(tmp_path / "house.ifc")
+    file.write_text(file.read_text().replace("'IFC4'", "'IFC2X2_FINAL'"))
+    with pytest.raises(UnreadableMap, match="is IFC2X2_FINAL, which is not read: export it as IFC2X3"):
+        Environment.load(file)
 
 
-STOREYS = {"low": 0.0, "high": 3.0}
+STOREYS = "low", "high"
 
 
 def test_treads_round_a_corner_give_one_turn() -> None:
     east = [shapely.box(0.3 * k, 0, 0.3 * k + 0.3, 1) for k in range(7)]
     north = [shapely.box(2.1, 1 + 0.3 * k, 3.1, 1.3 + 0.3 * k) for k in range(7)]
-    (fit,) = find_stairway(mesh_of([*east, shapely.box(2.1, 0, 3.1, 1), *north]), STOREYS).fits
+    (fit,) = trace_stairs([*east, shapely.box(2.1, 0, 3.1, 1), *north], STOREYS).fits
     assert (fit.flight.path, fit.flight.width_m) == (((0, 0.5), (2.6, 0.5), (2.6, 3.1)), 1)
 
 
-@pytest.mark.parametrize("turn", [1.5 * np.pi, 2 * np.pi, 2.4 * np.pi])
+@pytest.mark.parametrize("turn_deg", [0, 20])
+def test_stairs_that_end_in_winders_go_on_over_the_floor_until_they_are_straight(turn_deg: float) -> None:
+    east = [shapely.box(0.25 * k, 0, 0.25 * k + 0.25, 1) for k in range(8)]
+    winders = [[(2, 0), (2.6, 0)], [(2.6, 0), (3, 0), (3, 0.4)], [(3, 0.4), (3, 1)]]
+    treads = [*east, *(shapely.Polygon([(2, 1), *it]) for it in winders), shapely.box(2, 1, 3, 1.25)]
+    (fit,) = trace_stairs([rotate(it, turn_deg, (0, 0)) for it in treads], STOREYS).fits
+    path = shapely.get_coordinates(rotate(shapely.LineString(fit.flight.path), -turn_deg, (0, 0)))
+    assert path == pytest.approx(np.array([[0, 0.5], [2.5, 0.5], [2.5, 1.7]]), abs=0.01)
+
+
+@pytest.mark.parametrize("turn", [np.pi, 1.5 * np.pi, 2 * np.pi, 2.4 * np.pi])
 def test_spiral_stairs_give_no_flight(turn: float) -> None:
     rays = np.exp(1j * np.linspace(0, turn, 17))
     corners = np.stack([0.2 * rays[:-1], 1.2 * rays[:-1], 1.2 * rays[1:], 0.2 * rays[1:]], axis=1)
-    stairway = find_stairway(mesh_of([*shapely.polygons(np.stack([corners.real, corners.imag], axis=2))]), STOREYS)
-    assert (stairway.levels, list(stairway.fits)) == (("low", "high"), [])
+    stairway = trace_stairs([*shapely.polygons(np.stack([corners.real, corners.imag], axis=2))], STOREYS)
+    assert (stairway.fault, list(stairway.fits)) == ("they are a spiral", [])

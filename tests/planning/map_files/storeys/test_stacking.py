@@ -86,6 +86,7 @@ NARROW = Environment(box(0, 0, 20, 1.2))
         ([stairs((5, 4), (9, 4), (9, 5), (5, 5))], HALL, "turns too tightly"),
         ([stairs((5, 4), (9, 4), (5, 4.5))], HALL, "turns too tightly"),
         ([stairs((5, 4), (9, 4), (9, 4), (9, 8))], HALL, "turns too tightly"),
+        ([stairs((5, 4), (6.2, 4), (6.2, 8))], HALL, "turns too tightly"),
         ([STRAIGHT, stairs((7, 2), (7, 8))], HALL, "run through each other"),
         ([STRAIGHT, stairs((10, 5), (5, 5), storeys="bc")], HALL, r"stairs\[1\] end at the same place on 'b'"),
         ([stairs((5, 0.6), (10, 0.6)), stairs((2, 0.6), (4.5, 0.6), storeys="bc")], NARROW, "cannot be reached"),

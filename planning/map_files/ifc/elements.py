@@ -1,0 +1,55 @@
+"""What the reader takes from a model: meshes (:mod:`planning.map_files.ifc.meshes`) in its frame, in metres."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from planning.arrays import Floats
+
+
+class Element(NamedTuple):
+    """A mesh with what the model says of it. Its storey is only a hint, and may be empty."""
+
+    mesh: Floats
+    name: str = ""
+    storey: str = ""
+
+
+class StatedStorey(NamedTuple):
+    """A storey as the model has it."""
+
+    elevation_m: float
+    above_ground_m: float
+    """The same above what the model takes for the ground."""
+    has_doors: bool
+
+
+@dataclass
+class Structure:
+    """What tells at which heights a model has floors."""
+
+    storeys: dict[str, StatedStorey]
+    spaces: list[Element] = field(default_factory=list)
+    shafts: list[Floats] = field(default_factory=list)
+    """Spaces that are named as lifts."""
+    slabs: list[Element] = field(default_factory=list)
+    roofs: list[Element] = field(default_factory=list)
+    stairs: list[Floats] = field(default_factory=list)
+    """Each with all its flights and landings."""
+    ramps: list[Floats] = field(default_factory=list)
+
+
+@dataclass
+class Fittings:
+    """What stands on the floors."""
+
+    solids: list[Floats] = field(default_factory=list)
+    passages: list[Floats] = field(default_factory=list)
+    """Doors, and openings in walls that nothing else fills."""
+    cars: list[Floats] = field(default_factory=list)
+    """Of lifts, each at some storey."""
+    unknown: list[Element] = field(default_factory=list)
+    """Elements of which the model does not say what they are."""
+    lost: list[tuple[str, Floats]] = field(default_factory=list)
+    """The name and the origin (3,) of each wall, column or flight whose shape could not be made."""
