@@ -14,6 +14,9 @@ from planning.environment.plan_doubts import PlanDoubt
 _COVERED: Final = 0.7
 """A correction settles a doubt if it covers this share of its area."""
 
+_OF_JOINTS: Final = ("storey", "flight", "entrance", "lift")
+"""Corrections of the floor do not settle these doubts, and their own answers do."""
+
 
 def rule_on(doubts: Sequence[PlanDoubt], answer: Literal["wall", "floor", "clear"]) -> Ruling:
     """The correction for some doubts that were all read as floor, or all as wall."""
@@ -31,6 +34,7 @@ def open_doubts(
     corrections: Sequence[FloorCorrection],
     shapes: Sequence[BaseGeometry],
     free: BaseGeometry,
+    floor: BaseGeometry,
 ) -> list[PlanDoubt]:
     """The doubts that the user has neither answered nor drawn over.
 
@@ -39,13 +43,21 @@ def open_doubts(
         corrections: of the user.
         shapes: what each correction covers; metres, map frame.
         free: all floor after them.
+        floor: the part of it that is taken.
     """
     if not corrections:
         return list(doubts)
     covered, parts = shapely.union_all(shapes), shapely.STRtree(shapely.get_parts(free))
-    return [
-        doubt
-        for doubt in doubts
-        if doubt.shape.intersection(covered).area < _COVERED * doubt.shape.area
-        and (doubt.kind != "door" or len(parts.query(doubt.shape, "intersects")) > 1)  # else it has another door
+    answered = [
+        shapely.Polygon(outer, holes) for it in corrections if isinstance(it, Ruling) for outer, *holes in it.areas
     ]
+
+    def is_open(doubt: PlanDoubt) -> bool:
+        if doubt.kind in _OF_JOINTS:
+            return not any(area.equals(part) for area in answered for part in shapely.get_parts(doubt.shape))
+        if doubt.kind == "door" and len(parts.query(doubt.shape, "intersects")) < 2:  # it has another door
+            return False
+        settling = shapely.union(covered, floor) if doubt.kind == "apart" else covered
+        return bool(doubt.shape.intersection(settling).area < _COVERED * doubt.shape.area)
+
+    return [doubt for doubt in doubts if is_open(doubt)]

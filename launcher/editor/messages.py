@@ -138,7 +138,22 @@ class RemoveStairs(PageRequest, frozen=True, tag="unjoin"):
     number: _Number
 
 
-StoreyEdit: TypeAlias = ShowStorey | NameStorey | RemoveStorey | LayStorey | AddStairs | RemoveStairs
+class AddLift(PageRequest, frozen=True, tag="lift"):
+    """Add a lift, which stops on each storey whose floor it reaches."""
+
+    corners: tuple[Corner, Corner]
+    """Of the box around its cabin and its doorway."""
+
+
+class RemoveLift(PageRequest, frozen=True, tag="unlift"):
+    """Remove the lift with this index."""
+
+    number: _Number
+
+
+StoreyEdit: TypeAlias = (
+    ShowStorey | NameStorey | RemoveStorey | LayStorey | AddStairs | RemoveStairs | AddLift | RemoveLift
+)
 
 
 class BeginUpload(PageRequest, frozen=True, tag="upload"):
@@ -249,6 +264,8 @@ class StoreyView(Struct, frozen=True, kw_only=True):
     name: str
     elevation_m: float
     pose: StoreyPose
+    doubts: int
+    """The number of those that are open."""
 
 
 class StairsView(Struct, frozen=True, kw_only=True):
@@ -275,6 +292,8 @@ class BuildingView(Struct, frozen=True, kw_only=True):
     stairs: list[StairsView]
     lifts: Rings
     """The cabins on the shown storey; building's frame."""
+    stops: list[tuple[str, ...]]
+    """The storeys of each lift of the building."""
     apart: list[str]
     """The storeys that nothing joins to the first one."""
     fault: str

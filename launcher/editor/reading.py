@@ -17,6 +17,7 @@ from planning.map_files.pictures.other_readings import OtherReading
 from planning.map_files.pictures.picture_file import read_picture
 from planning.map_files.pictures.sheet import open_page, open_picture
 from planning.map_files.pictures.underlay import LONGEST_SIDE, open_underlay
+from planning.map_files.storeys.level_choice import ALL
 from planning.map_files.text_file import LevelNeeded, UnreadableMap, is_page, is_plan
 
 SCALE_KEYS: Final = ("resolution", "scale", "length")
@@ -46,7 +47,7 @@ class PlanReading:
     refusal: str = ""
     """Why there is no floor, or why the reader doubts this one."""
     levels: tuple[str, ...] = ()
-    """Among which the user has to choose, or the pages of a PDF that has several."""
+    """Among which the user has to choose, with ``all`` for the building; or the pages of a PDF that has several."""
     picture: PlanPicture | None = None
     bounds: tuple[float, float, float, float] | None = None
     """Of the picture: (x_min, y_min, x_max, y_max), metres, map frame."""
@@ -126,7 +127,8 @@ def _load(file: Path, entries: list[str]) -> PlanReading:
         try:
             return PlanReading(Environment.load(f"{file}#{','.join(chosen)}" if chosen else file), refusal)
         except LevelNeeded as problem:
-            return PlanReading(levels=tuple(problem.levels), refusal="" if problem.levels else str(problem))
+            levels = (*problem.levels, ALL) if len(problem.levels) > 1 and ALL not in problem.levels else problem.levels
+            return PlanReading(levels=levels, refusal="" if levels else str(problem))
         except ValueError as problem:
             refusal = refusal or _without_folder(problem, file)
     return PlanReading(refusal=refusal)

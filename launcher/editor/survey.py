@@ -106,7 +106,7 @@ def _survey(reading: PlanReading, strokes: tuple[FloorCorrection, ...], base: Po
         except NoSpace:
             return None
         areas = [area for area in shapely.get_parts(space.see_through) if area.area > _LEAST_SEE_THROUGH_M2]
-        doubts = open_doubts(read.doubts if read else (), strokes, space.shapes, space.free)
+        doubts = open_doubts(read.doubts if read else (), strokes, space.shapes, space.free, floor.polygon)
         floor = floor.with_see_through(areas).with_doubts(doubts)
     inside = floor.polygon.representative_point()
     others = (part for part in shapely.get_parts(space.free) if part.area > _LEAST_M2 and not part.covers(inside))
@@ -115,6 +115,9 @@ def _survey(reading: PlanReading, strokes: tuple[FloorCorrection, ...], base: Po
 
 def _part_of(space: DrawnSpace, base: Point | None, read: Environment | None) -> Environment:
     """A part of the space as a map, with all else that was read. Raises NoSpace."""
+    if base is None and read is not None and any(other.area > read.area for other in read.cut_off):
+        reached = read.polygon.representative_point()  # the reader has taken the part that stairs reach
+        base = reached.x, reached.y
     part, unwalled = find_part(space.free, base), None
     if space.unwalled is not None:
         inside = shapely.Polygon(part.outer, part.holes).representative_point()

@@ -12,13 +12,13 @@ from launcher.editor.draft import EditRefused
 from launcher.starter.storey_files import has_storeys
 from planning.map_files.other_kinds import BY_SUFFIX
 from planning.map_files.pictures.sheet import MOST_FILE_BYTES
-from planning.map_files.text_file import MOST_BYTES, is_plan
+from planning.map_files.text_file import MOST_BYTES, MOST_IFC_BYTES, is_plan
 
 MOST_FILES: Final = 40
 """A venue in IMDF has up to 17."""
 
 _GRID_IMAGES: Final = (".pgm", ".ppm", ".pbm", ".pnm")
-_LEADING: Final = (".yaml", ".yml", "unit.geojson", ".dxf", ".zip", ".json", ".geojson", ".wkt")
+_LEADING: Final = (".yaml", ".yml", "unit.geojson", ".ifc", ".osm", ".dxf", ".zip", ".json", ".geojson", ".wkt")
 """Of several files, the one whose name ends in the earliest of these is the map, and refers to the others."""
 
 
@@ -49,6 +49,7 @@ class Upload:
             if kind := BY_SUFFIX.get(Path(name).suffix.lower()):
                 raise EditRefused(f"{name} is {kind}.")
             most = MOST_FILE_BYTES if is_plan(Path(name)) or name.lower().endswith(_GRID_IMAGES) else MOST_BYTES
+            most = MOST_IFC_BYTES if name.lower().endswith(".ifc") else most
             if size > most:
                 raise EditRefused(
                     f"{name} has {size / 1e6:,.0f} MB, and at most {most / 1e6:g} MB are read. Cut out the floor that "

@@ -60,7 +60,8 @@ export function betterPlace(sizing, team) {
  */
 export function fillForms({ file, levels, level, options, refusal, building }) {
   const prompt = level ? [] : [new Option("Choose one", "")];
-  part("level").replaceChildren(...prompt, ...levels.map((name) => new Option(name, name)));
+  const choices = levels.map((name) => new Option(name === "all" ? "All, as a building" : name, name));
+  part("level").replaceChildren(...prompt, ...choices);
   field("level").value = level;
   const values = new Map(options);
   for (const name of ["walls", "colour", "frame"]) readingField(name).value = values.get(name) ?? "";

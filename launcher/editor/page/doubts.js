@@ -1,4 +1,4 @@
-/** Leads from doubt to doubt, and sends the user's answers. */
+/** Leads from doubt to doubt, also from storey to storey, and sends the user's answers. */
 
 import { field } from "./controls.js";
 import { part, setText } from "./lists.js";
@@ -7,7 +7,7 @@ import { sentence } from "./words.js";
 /** @import {Doubt} from "./drafts.js" */
 /** @import {Editor} from "./editor.js" */
 
-/** @type {Record<Doubt["kind"], {ask: string, wall: string, floor: string, clear?: string}>} */
+/** @type {Record<Doubt["kind"], {ask: string, wall?: string, floor?: string, clear?: string, draw?: string}>} */
 const WORDS = {
   line: { ask: "Wall or not?", wall: "Wall", floor: "No wall", clear: "Glass or rail" },
   obstacle: { ask: "Wall or not?", wall: "Wall", floor: "No wall", clear: "Glass or rail" },
@@ -18,6 +18,14 @@ const WORDS = {
   thin: { ask: "Wall or door?", wall: "Wall", floor: "Door" },
   door: { ask: "Wall or door?", wall: "Wall", floor: "Door" },
   area: { ask: "Floor or not?", wall: "No floor", floor: "Floor" },
+  unsupported: { ask: "Floor or not?", wall: "No floor", floor: "Floor", clear: "Void" },
+  drop: { ask: "Floor or not?", wall: "No floor", floor: "Floor", clear: "Void" },
+  element: { ask: "Solid or not?", wall: "Solid", floor: "Floor", clear: "Glass or rail" },
+  apart: { ask: "Do you need it? Then draw its doors.", wall: "Leave it out" },
+  storey: { ask: "How does one get here?", floor: "Not at all", draw: "Draw stairs or a lift" },
+  flight: { ask: "Do you need these stairs?", wall: "Leave them out", draw: "Draw them" },
+  entrance: { ask: "Are these stairs right?", wall: "Yes", draw: "Change them" },
+  lift: { ask: "Do you need this lift?", wall: "Leave it out", draw: "Draw it" },
 };
 
 export class Doubts {
@@ -39,6 +47,19 @@ export class Doubts {
     for (const button of answerButtons()) button.onclick = () => this.#answer(button.dataset.answer);
     part("show-doubt").onclick = () => this.#look();
     part("skip-doubt").onclick = () => this.#goOn((this.asked?.number ?? 0) + 1);
+    part("other-doubts").onclick = () => this.#goOn(Infinity);
+    part("draw-joint").onclick = () => {
+      const { asked } = this;
+      this.editor.goTo("stairs", asked?.kind === "lift" ? "lift" : "stairs");
+      if (asked && asked.kind !== "storey") this.editor.sheet.lookAt(asked.rings.flat());
+    };
+  }
+
+  /** The number of the next other storey that has doubts. */
+  get #nextStorey() {
+    const { storeys = [], shown = 0 } = this.editor.draft?.building ?? {};
+    const others = [...storeys.keys()].map((step) => (shown + step) % storeys.length).slice(1);
+    return others.find((number) => storeys[number].doubts);
   }
 
   restart() {
@@ -49,6 +70,9 @@ export class Doubts {
     const { asked } = this;
     const { draft, work } = this.editor;
     part("doubt").hidden = !asked;
+    const next = draft?.building?.storeys[this.#nextStorey ?? -1];
+    part("other-doubts").hidden = Boolean(asked) || !next;
+    setText(part("other-doubts"), `Go on to the doubts of “${next?.name}”`);
     if (!asked || !draft) return;
     const [words, alike] = [WORDS[asked.kind], this.#alike().length];
     setText(part("doubt-title"), `${words.ask} ${draft.doubts.length} open`);
@@ -58,9 +82,11 @@ export class Doubts {
       setText(button, label ?? "");
       [button.hidden, button.disabled] = [!label, Boolean(work?.busy)];
     }
+    setText(part("draw-joint"), words.draw ?? "");
+    part("draw-joint").hidden = !words.draw || !draft.building;
     part("alike").hidden = alike < 2;
     setText(part("alike-text"), `Answer all ${alike} of this kind alike`);
-    part("skip-doubt").hidden = draft.doubts.length < 2;
+    part("skip-doubt").hidden = draft.doubts.length < 2 && !next;
   }
 
   #alike() {
@@ -76,8 +102,10 @@ export class Doubts {
   }
 
   /** @param {number} number */
-  #goOn(number) {
+  async #goOn(number) {
     [this.#from, field("for-all").checked] = [number, false];
+    const isThrough = !this.editor.draft?.doubts.some((doubt) => doubt.number >= number);
+    if (isThrough && this.#nextStorey !== undefined) await this.editor.send({ kind: "show", number: this.#nextStorey });
     this.show();
     this.#look();
   }

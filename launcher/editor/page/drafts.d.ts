@@ -6,7 +6,7 @@ export type Rings = Point[][];
 export type Option = [key: string, value: string];
 export type Step = "plan" | "scale" | "floor" | "lay" | "rooms" | "stairs" | "places" | "robots" | "run";
 export type FloorTool = "wall" | "door" | "erase" | "block" | "clear";
-export type Tool = "move" | "ruler" | FloorTool | "shift" | "turn" | "name" | "stairs" | "base" | "start";
+export type Tool = "move" | "ruler" | FloorTool | "shift" | "turn" | "name" | "stairs" | "lift" | "base" | "start";
 
 export interface Floor {
   rings: Rings;
@@ -18,9 +18,12 @@ export interface Floor {
   see_through: Rings;
 }
 
+type PictureDoubt = "line" | "stairs" | "shade" | "swing" | "thin" | "door" | "area" | "obstacle" | "thing";
+type BuildingDoubt = "unsupported" | "element" | "storey" | "flight" | "entrance" | "lift" | "drop" | "apart";
+
 export interface Doubt {
   number: number;
-  kind: "line" | "stairs" | "shade" | "swing" | "thin" | "door" | "area" | "obstacle" | "thing";
+  kind: PictureDoubt | BuildingDoubt;
   text: string;
   rings: Rings;
   position: Point;
@@ -64,13 +67,14 @@ export interface Pose {
 
 export interface Building {
   name: string;
-  storeys: { name: string; elevation_m: number; pose: Pose }[];
+  storeys: { name: string; elevation_m: number; pose: Pose; doubts: number }[];
   shown: number;
   pin: Point | null;
   beneath: string;
   floor_beneath: Rings;
   stairs: { path: Point[]; rings: Rings; storeys: [number, number] }[];
   lifts: Rings;
+  stops: string[][];
   apart: string[];
   fault: string;
 }

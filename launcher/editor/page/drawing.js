@@ -47,6 +47,8 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
   }
   if (!draft.bounds || !["plan", "scale"].includes(step)) drawFloor(context, sheet, draft, step);
   if (step === "floor") drawDoubts(context, sheet, draft.doubts, asked);
+  const leftOut = draft.doubts.filter(({ kind }) => kind === "flight" || kind === "lift");
+  if (step === "stairs") drawDoubts(context, sheet, leftOut, undefined);
   if (draft.building && !["plan", "scale"].includes(step)) drawBuilding(context, sheet, draft.building, step, flight);
   /** @type {Label[]} */
   const labels = [];
@@ -219,7 +221,7 @@ function pathOf(rings, toScreen) {
  */
 function drawSketch(context, { view, colours, tool }, [start, end], isToScale) {
   const [[x0, y0], [x1, y1]] = [view.toScreen(start), view.toScreen(end)];
-  const isBox = tool === "erase" || tool === "block" || tool === "clear";
+  const isBox = tool === "erase" || tool === "block" || tool === "clear" || tool === "lift";
   const colour = tool === "ruler" ? colours.person : colours.ordered;
   context.save();
   [context.strokeStyle, context.lineWidth] = [colour, 3];

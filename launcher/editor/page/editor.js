@@ -62,12 +62,12 @@ export class Editor {
     this.#feed.connect();
   }
 
-  /** @param {Step | undefined} step */
-  goTo(step) {
+  /** @param {Step | undefined} step @param {Tool} [tool] instead of the step's first one */
+  goTo(step, tool) {
     if (!step) return;
     [this.step, this.storeys.flight] = [step, null];
     history.replaceState(null, "", `#${step}`);
-    this.sheet.take(STEPS[step].tool);
+    this.sheet.take(tool ?? STEPS[step].tool);
     part("notes").replaceChildren();
     this.#frame();
     this.show();
@@ -215,6 +215,8 @@ export class Editor {
       if (isLaid && this.sheet.tool === "shift") this.#takeTool("turn");
     } else if (tool === "stairs") {
       this.storeys.click(start);
+    } else if (tool === "lift") {
+      this.send({ kind: "lift", corners: [start, end] });
     } else if (tool !== "move") {
       this.send({ kind: "stroke", stroke: { tool, start, end } });
     }
@@ -222,6 +224,7 @@ export class Editor {
 
   /** @param {Tool} tool */
   #takeTool(tool) {
+    this.storeys.flight = null;
     this.sheet.take(tool);
     this.show();
   }

@@ -17,9 +17,9 @@ const AROUND_M = 10;
 const ASKEW = 0.035;
 
 /** @type {Tool[]} These draw by dragging. With the others, dragging moves the view. */
-const DRAGGED = ["wall", "door", "erase", "block", "clear"];
+const DRAGGED = ["wall", "door", "erase", "block", "clear", "lift"];
 /** @type {Tool[]} These need two points. */
-const PAIRED = ["ruler", "wall", "erase", "block", "clear", "shift", "turn"];
+const PAIRED = ["ruler", "wall", "erase", "block", "clear", "lift", "shift", "turn"];
 
 /** @type {Record<string, Point>} right and down */
 const ARROWS = { ArrowLeft: [1, 0], ArrowRight: [-1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1] };

@@ -42,6 +42,7 @@ const HINTS = {
   shift: "Click a corner of this storey, and then the same corner of the purple storey.",
   turn: "If it lies askew, click a far corner of this storey, and then the same corner of the purple one.",
   stairs: "Click the middle of the first step. The other storey then shows, for a click on the last step.",
+  lift: "Drag a box over the cabin and its doorway. The lift stops on each storey whose floor the box reaches.",
   name: "Click in a room and type its name. Alarms and reports will use it.",
   base: "Click where the base station stands, or keep the suggestion.",
   start: "Click where the person starts, or keep the suggestion.",
@@ -62,7 +63,7 @@ export function stepsOf(draft) {
  */
 export function instruct(step, tool, draft) {
   if (step === "plan" && draft?.levels.length) {
-    return `This file has several ${draft.is_picture ? "pages" : "levels"}. Choose one.`;
+    return `This file has several ${draft.is_picture ? "pages. Choose one" : "levels. Choose one, or all"}.`;
   }
   if (step === "floor" && tool === "move" && !draft?.floor) {
     return "No floor was found. Check the scale, read the plan differently, or draw the floor with “Erase”.";

@@ -1,4 +1,4 @@
-/** The storeys of a building: chooses and names them, lays them on each other, and joins them by stairs. */
+/** The storeys of a building: chooses and names them, lays them on each other, and joins them by stairs and lifts. */
 
 import { buttonOf, field } from "./controls.js";
 import { fill, keep, part, setText } from "./lists.js";
@@ -95,9 +95,10 @@ export class Storeys {
         this.flight = null;
         this.editor.send({ kind: "show", number });
       });
+      const { name, elevation_m, doubts } = storeys[number];
       fill(button, [
-        ["span", storeys[number].name],
-        ["small", `${storeys[number].elevation_m} m`],
+        ["span", name],
+        ["small", `${elevation_m} m${doubts ? `, ${doubts} in doubt` : ""}`],
       ]);
       button.ariaPressed = String(number === shown);
     });
@@ -118,7 +119,7 @@ export class Storeys {
   }
 
   /** @param {Building} building */
-  #showStairs({ storeys, stairs, apart, fault }) {
+  #showStairs({ storeys, stairs, stops, apart, fault }) {
     setText(part("stairs-fault"), fault && sentence(fault));
     setText(part("apart"), apart.length ? `No stairs lead to ${listed(apart, Infinity)} yet.` : "");
     part("drop-stairs").hidden = !this.flight;
@@ -129,6 +130,13 @@ export class Storeys {
         ["button", "Remove"],
       ]);
       buttonOf(entry, () => this.editor.send({ kind: "unjoin", number }));
+    });
+    keep(part("lifts"), [...stops.keys()], String, (entry, number) => {
+      fill(entry, [
+        ["span", `Lift ${number + 1}: ${listed(stops[number], Infinity)}`],
+        ["button", "Remove"],
+      ]);
+      buttonOf(entry, () => this.editor.send({ kind: "unlift", number }));
     });
   }
 

@@ -56,7 +56,6 @@ class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
     """The number of the storey that the page shows, and that edits are about."""
     stairs: tuple[DrawnStairs, ...] = ()
     lifts: tuple[DrawnLift, ...] = ()
-    """As a file has brought them."""
 
     @property
     def storey(self) -> StoreyDraft:

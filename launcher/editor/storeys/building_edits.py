@@ -5,11 +5,13 @@ from __future__ import annotations
 import math
 from typing import Final
 
+import shapely
 from msgspec.structs import replace
 
 from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.editing import edit_draft
 from launcher.editor.messages import (
+    AddLift,
     AddStairs,
     ChooseReading,
     ChooseRobots,
@@ -17,6 +19,7 @@ from launcher.editor.messages import (
     LayStorey,
     NameStorey,
     PlaceSomebody,
+    RemoveLift,
     RemoveStairs,
     RemoveStorey,
     ShowStorey,
@@ -26,13 +29,15 @@ from launcher.editor.messages import (
 from launcher.editor.reading import read_draft
 from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, StoreyPose
 from launcher.editor.storeys.building_team import choose_team
-from launcher.editor.storeys.laying import stack_draft
+from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.editor.storeys.opening import spread_storeys
-from planning.map_files.storeys.drawn_building import DrawnStairs
+from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from planning.map_files.storeys.joints import LONGEST_NAME
 
 LEAST_ARM_M: Final = 2.0
 """A storey is turned by a point that is at least so far from its pin."""
+
+LEAST_CABIN_M: Final = 0.7
 
 MOST_STRETCH: Final = 0.05
 """If that distance differs by a greater share on the two storeys, a scale or a click is wrong."""
@@ -64,6 +69,11 @@ def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:
     if isinstance(edit, RemoveStairs):
         number = _known(edit.number, len(draft.stairs), "flight of stairs")
         return replace(draft, stairs=draft.stairs[:number] + draft.stairs[number + 1 :])
+    if isinstance(edit, AddLift):
+        return _add_lift(draft, edit)
+    if isinstance(edit, RemoveLift):
+        number = _known(edit.number, len(draft.lifts), "lift")
+        return replace(draft, lifts=draft.lifts[:number] + draft.lifts[number + 1 :])
     if isinstance(edit, PlaceSomebody):
         return _place(draft, edit)
     if isinstance(edit, ChooseRobots | TakeAnswer):  # the search moves no base station in a building
@@ -157,6 +167,24 @@ def _add_stairs(draft: BuildingDraft, edit: AddStairs) -> BuildingDraft:
     first, *turns, last = ((round(x, 2), round(y, 2)) for x, y in edit.path)
     stairs = DrawnStairs(ends=((*first, start), (*last, end)), turns=tuple(turns), width_m=round(edit.width_m, 2))
     joined = replace(draft, stairs=(*draft.stairs, stairs))
+    stack_draft(joined)
+    return joined
+
+
+def _add_lift(draft: BuildingDraft, edit: AddLift) -> BuildingDraft:
+    (x0, y0), (x1, y1) = edit.corners
+    corners = map(draft.storey.pose.to_building, ((x0, y0), (x1, y0), (x1, y1), (x0, y1)))
+    outline = tuple((round(x, 2), round(y, 2)) for x, y in corners)
+    if min(abs(x1 - x0), abs(y1 - y0)) < LEAST_CABIN_M:
+        raise EditRefused(f"A lift is at least {LEAST_CABIN_M:g} m wide. Drag a box over its cabin and its doorway.")
+    cabin = shapely.Polygon(outline)
+    floors = ((one.name, lay_storey(one)) for one in draft.storeys)
+    stops = tuple(name for name, floor in floors if floor is not None and floor.polygon.intersection(cabin).area)
+    if len(stops) < 2:
+        raise EditRefused("This box does not reach the floor of two storeys. Let it include the doorway of the lift.")
+    if any(cabin.intersection(shapely.Polygon(it.outline)).area and {*stops} & {*it.storeys} for it in draft.lifts):
+        raise EditRefused("Another lift is here. Remove that one first.")
+    joined = replace(draft, lifts=(*draft.lifts, DrawnLift(outline=outline, storeys=stops)))
     stack_draft(joined)
     return joined
 

@@ -2,32 +2,40 @@
 
 from __future__ import annotations
 
+from itertools import compress
+
 import shapely
 from msgspec.structs import replace
 
 from launcher.editor.draft import EditRefused
 from launcher.editor.draft_view import rings_of, view_draft
 from launcher.editor.messages import BuildingView, DraftTeam, DraftView, StairsView, StoreyView
-from launcher.editor.storeys.building_draft import BuildingDraft
+from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft
 from launcher.editor.storeys.building_team import choose_team
 from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.starter.storey_ways import find_arrivals
+from planning.building import Building
+from planning.map_files.storeys.building_doubts import is_settled
 
 
 def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
     """The storey that is shown, with the building around it, and with the team if that is wanted."""
     view, storey, beneath = view_draft(draft.storey.plan, with_team=False), draft.storey, draft.beneath
     floor_beneath, names = beneath and lay_storey(beneath), [one.name for one in draft.storeys]
-    fault, apart = "", []
+    fault, apart, building = "", [], None
     try:
         building = stack_draft(draft).building
         joined = find_arrivals(building, (building.middle_x_m, 0.0))
         apart = [name for number, name in enumerate(names) if number not in joined]
     except EditRefused as problem:
         fault = str(problem)
+    are_open = [_find_open(one, building, number) for number, one in enumerate(draft.storeys)]
     whole = BuildingView(
         name=draft.name,
-        storeys=[StoreyView(name=one.name, elevation_m=one.elevation_m, pose=one.pose) for one in draft.storeys],
+        storeys=[
+            StoreyView(name=one.name, elevation_m=one.elevation_m, pose=one.pose, doubts=sum(flags))
+            for one, flags in zip(draft.storeys, are_open, strict=True)
+        ],
         shown=draft.shown,
         pin=storey.pin,
         beneath=beneath.name if beneath else "",
@@ -41,10 +49,18 @@ def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
             for one in draft.stairs
         ],
         lifts=[list(one.outline) for one in draft.lifts if storey.name in one.storeys],
+        stops=[one.storeys for one in draft.lifts],
         apart=apart,
         fault=fault,
     )
-    return replace(view, building=whole, team=_view_team(draft) if with_team and view.floor else None)
+    doubts = [*compress(view.doubts, are_open[draft.shown])]
+    return replace(view, building=whole, doubts=doubts, team=_view_team(draft) if with_team and view.floor else None)
+
+
+def _find_open(storey: StoreyDraft, building: Building | None, number: int) -> list[bool]:
+    """For each unanswered doubt of a storey, whether the stairs and lifts so far leave it open."""
+    floor = lay_storey(storey)
+    return [building is None or not is_settled(it, building, number) for it in (floor.doubts if floor else ())]
 
 
 def _view_team(draft: BuildingDraft) -> DraftTeam:

@@ -36,7 +36,7 @@ def stack_draft(draft: BuildingDraft) -> BuildingFloor:
     """The floor of a building.
 
     Raises:
-        EditRefused: a storey has no floor, or stairs do not fit. These count from 1, as on the page.
+        EditRefused: a storey has no floor, or stairs or lifts do not fit. These count from 1, as on the page.
     """
     storeys = []
     for storey in draft.storeys:
@@ -46,7 +46,7 @@ def stack_draft(draft: BuildingDraft) -> BuildingFloor:
     try:
         return _stack(DrawnBuilding(_NAME, tuple(storeys), draft.stairs, draft.lifts))
     except BadBuilding as problem:
-        text = re.sub(r"stairs\[(\d+)\]", lambda found: f"stairs {int(found[1]) + 1}", str(problem))
+        text = re.sub(r"(stairs|lift)s?\[(\d+)\](?:\.outline)?", lambda it: f"{it[1]} {int(it[2]) + 1}", str(problem))
         raise EditRefused(text) from None
 
 

@@ -124,7 +124,7 @@ def test_a_file_with_levels_offers_them_and_a_refusal_names_no_folder(tmp_path: 
 
     file = tmp_path / "house.geojson"
     file.write_text(json.dumps({"type": "FeatureCollection", "features": [level("0", 5), level("1", 4)]}))
-    assert opened(file).levels == ("0", "1")
+    assert opened(file).levels == ("0", "1", "all")
     assert floor_of(edit_draft(opened(file), ChooseReading(level="1", options=()))).area == pytest.approx(16)
     (tmp_path / "torn.png").write_bytes(b"\x89PNG")
     assert read_draft(opened(tmp_path / "torn.png")).refusal.startswith("torn.png: this picture cannot be read")

@@ -21,6 +21,7 @@ from planning.environment import Environment
 from tests.launcher.console.page.conftest import PATIENCE_MS, browser, page  # noqa: F401
 from tests.places import ROOT
 from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw, floor_of
+from tests.planning.map_files.storeys.ifc_models import ModelFile
 
 pytestmark = pytest.mark.processes
 
@@ -250,3 +251,47 @@ def test_two_pictures_become_a_building_by_clicks(page: Page, tmp_path: Path) ->
     assert upper.bounds == pytest.approx(lower.bounds, abs=0.25)
     assert upper.plan.bounds == pytest.approx((-2, -1, *SHEET_M), abs=0.3)
     assert {building.storey_of(robot.start) for robot in ready.mission.robots} == {0, 1}
+
+
+@pytest.mark.long
+def test_a_dropped_model_leads_from_doubt_to_doubt_and_gets_a_lift(page: Page, tmp_path: Path) -> None:  # noqa: F811
+    def shows(selector: str, text: str) -> None:
+        expect(page.locator(selector)).to_contain_text(text, timeout=2 * PATIENCE_MS)
+        expect(page.locator("#busy")).to_be_hidden(timeout=PATIENCE_MS)
+
+    model = ModelFile()
+    model.cut(model.hall("U", 3), (1, 1, 2.7, 4, 4, 3.1))
+    model.hall("G", 0)
+    model.add("IfcBuildingElementProxy", (2, 5, 0, 2.2, 7, 2.8), name=MARKUP)
+    with running(tmp_path) as command:
+        assert command.stdout is not None
+        page.goto(command.stdout.readline().split()[-1])
+        shows("#title", "Choose the plan")
+        page.set_input_files("#files", model.write(tmp_path / "house.ifc"))
+        shows("#detail", "Choose one, or all")
+        page.select_option("#level", label="All, as a building")
+        shows("#storeys", "3 m, 2 in doubt")
+        page.click("#next")
+        shows("#doubt-text", MARKUP)
+        page.click("[data-answer=wall]")
+        shows("#doubt-text", "No stairs and no lift lead to this storey")
+        shows("#storeys [aria-pressed=true]", "U")
+        page.click("#draw-joint")
+        page.click("[data-tool=lift]")
+        page.click("#whole")
+        page.wait_for_timeout(300)
+        at = find_sheet(page, 12.0)
+        page.mouse.click(*at(9, 5))
+        page.mouse.click(*at(11, 7))
+        shows("#lifts", "Lift 1: G and U")
+        shows("#storeys", "3 m, 1 in doubt")
+        page.click("#steps li:last-child button")
+        page.click("#save")
+        shows("#saved", "house.toml")
+    floor = prepare(tmp_path / "house.toml", lambda _: None).environment
+    assert [(it.middle, it.storeys) for it in floor.building.lifts] == [(pytest.approx((10, 6), abs=0.3), (0, 1))]
+    assert [[it.text for it in one.doubts] for one in floor.drawn] == [
+        [],
+        ["9 m² of 'Hall U' have no floor at the height of this storey, and were left out"],
+    ]
+    assert not floor.drawn[0].contains([(2.1, 6)])[0]

@@ -8,18 +8,23 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+import shapely
 from PIL import Image
 
 from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
 from launcher.editor.messages import (
+    AddLift,
     AddStairs,
     AddStroke,
+    ChooseReading,
     ChooseRobots,
     LayStorey,
     NameRoom,
     NameStorey,
     PlaceSomebody,
+    RemoveLift,
     RemoveStorey,
+    SettleDoubts,
     ShowStorey,
 )
 from launcher.editor.storeys.building_draft import BuildingDraft
@@ -29,6 +34,7 @@ from launcher.editor.storeys.building_view import view_building
 from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.editor.storeys.opening import open_file
 from launcher.scenario_file.preparation import prepare
+from tests.planning.map_files.storeys.test_geojson_levels import corridor, steps, write
 
 STAIRS = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0)), width_m=1.2)
 
@@ -90,6 +96,48 @@ def test_stairs_follow_the_name_of_their_storey_and_go_with_it(laid: BuildingDra
     three = open_file(PlanDraft(file=str(tmp_path / "hall.json")), cellar, adds=True)
     assert edited(three, ShowStorey(number=1), RemoveStorey()).stairs == ()
     assert edited(cellar, RemoveStorey()) == laid.storeys[0].plan
+
+
+def test_a_lift_is_drawn_on_a_turned_plan_and_stops_where_it_reaches_floor(laid: BuildingDraft) -> None:
+    lift = AddLift(corners=((22.0, 21.5), (24.0, 23.5)))
+    draft = edited(laid, lift)
+    assert [(it.middle, it.storeys) for it in stack_draft(draft).building.lifts] == [((12.5, 3), (0, 1))]
+    assert edited(draft, RemoveLift(number=0)) == laid
+    for before, edit, words in (
+        (draft, lift, "Another lift is here"),
+        (laid, AddLift(corners=((22.0, 23.0), (24.0, 25.0))), "does not reach the floor of two storeys"),
+        (laid, AddLift(corners=((22.0, 21.5), (22.0, 21.5))), "at least 0.7 m wide"),
+        (edited(laid, STAIRS), AddLift(corners=((24.0, 15.0), (26.0, 17.0))), "lift 1 .* or lies on stairs"),
+    ):
+        with pytest.raises(EditRefused, match=words):
+            edit_any(before, edit)
+
+
+def opened_whole(file: Path) -> BuildingDraft:
+    return edited(open_file(PlanDraft(file=str(file))), ChooseReading(level="all", options=()))
+
+
+def doubts_of(draft: BuildingDraft) -> list[list[str]]:
+    views = [view_building(edited(draft, ShowStorey(number=k)), with_team=False) for k in range(len(draft.storeys))]
+    assert [it.doubts for it in views[0].building.storeys] == [len(view.doubts) for view in views]
+    return [[doubt.kind for doubt in view.doubts] for view in views]
+
+
+def test_stairs_that_are_drawn_settle_their_doubts_and_a_correction_of_the_floor_does_not(tmp_path: Path) -> None:
+    draft = opened_whole(write(tmp_path, corridor("0;1"), steps((4, 1), (8, 1))))
+    erased = edited(draft, AddStroke(stroke=Stroke("erase", (0.0, -1.0), (12.0, 3.0))))
+    assert doubts_of(draft) == doubts_of(erased) == [["flight"], ["storey"]]
+    assert doubts_of(edited(draft, SettleDoubts(numbers=(1,), answer="wall"))) == [[], ["storey"]]
+    assert doubts_of(edited(erased, STAIRS)) == [[], []]
+
+
+def test_a_storey_stays_the_part_that_its_stairs_reach_and_a_door_joins_the_rest(tmp_path: Path) -> None:
+    loft = shapely.box(20, 0, 60, 10), {"indoor": "room", "level": "1"}
+    draft = opened_whole(write(tmp_path, corridor("0;1"), loft, steps((4, 5), (8, 5), incline="up")))
+    for answer, east_m in (("wall", 20), ("floor", 60)):
+        answered = edited(draft, ShowStorey(number=1), SettleDoubts(numbers=(1,), answer=answer))
+        assert stack_draft(answered).drawn[1].bounds[2] == pytest.approx(east_m, abs=0.1)
+        assert doubts_of(answered) == [[], []]
 
 
 def test_a_building_has_at_most_ten_storeys(apart: BuildingDraft, tmp_path: Path) -> None:
