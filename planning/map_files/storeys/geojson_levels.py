@@ -112,6 +112,10 @@ def read_levels(
     ways = _follow_ways(file, conversion, called, elevations_m, spaces)
     cabins = [*find_cabins(shafts, elevations_m), *_lifts_without_cabins(file, conversion, shafts)]
     said = [*file.assumptions, *_tell_of_unknown_levels(file, ids)]
+    if count := sum(len(it.polygons) for it in features[names[0]] if not it.levels):
+        said.append(
+            f"taken to lie on every level: {count} area{'s' * (count > 1)} without a level; give each its level"
+        )
     if height_m is None:
         said.append(
             f"the levels are {STOREY_HEIGHT_M:g} m apart, as the file has no heights; otherwise write "

@@ -247,6 +247,12 @@ def test_a_comma_that_lists_no_levels_is_a_decimal_sign(tmp_path: Path) -> None:
     assert storeys_of(floor) == [("0,0", 0), ("−1", -3.5), ("0,5", 1.75), ("1,0", 3.5)]
 
 
+def test_a_room_without_a_level_is_said_to_lie_on_each(tmp_path: Path) -> None:
+    floor = read_building(write(tmp_path, corridor("0;1"), (WELL, {"indoor": "area"})))
+    assert [it.area for it in floor.drawn] == pytest.approx([218, 218])
+    assert "on every level: 1 area without a level" in said(floor)
+
+
 def test_a_level_that_no_floor_has_is_named(tmp_path: Path) -> None:
     well = WELL, {"indoor": "room", "stairs": "yes", "level": "both"}
     assert "such as 'both'" in said(read_building(write(tmp_path, corridor("0;1"), well)))
