@@ -7,6 +7,7 @@ import numpy as np
 import pytest
 from typer.testing import CliRunner
 
+from agents.simulated.person.postures import TRAILS_M
 from launcher.cli import app
 from launcher.hosts import robot_checks
 from launcher.review.report import measure
@@ -23,13 +24,13 @@ MAP = "image: map.pgm\nresolution: 0.1\norigin: [0, 10, 0]\nnegate: 0\noccupied_
 
 def test_the_person_falls_a_metre_from_a_robot_stays_in_the_set_and_is_not_touched():
     ready = prepare(find_scenario("lab"), lambda _: None)
-    trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=ready.mission.duration_s)
+    trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=21.0)
     metrics, places = measure(trace, ready.environment), {trail.peer: trail.position_at for trail in trace.trails}
     (fall,) = ready.mission.manners.postures
-    lies_s = fall.at_s + 1.6
+    lies_s = fall.at_s + TRAILS_M / ready.mission.agent_speed_m_s + 0.1
     assert places["agent"](lies_s) == pytest.approx(places["agent"](trace.duration_s))
     assert 0.8 < math.dist(places["agent"](lies_s), places["robot1"](lies_s)) < 1.2
-    assert fall.at_s < min(at_s for at_s, _, line in trace.logs if "has a low tag" in line.text) < lies_s + 1.0
+    assert fall.at_s < min(at_s for at_s, _, line in trace.logs if "has a low tag" in line.text) < lies_s
     assert (metrics.estimate.contained, metrics.agent_contacts, metrics.robot_drove) == (1.0, (), ())
     assert (ready.warnings, metrics.failures) == ((), ())
     assert not [line.text for _, _, line in trace.logs if line.level in ("warning", "error")]
