@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from launcher.scenario_file.scenario import find_scenario
@@ -17,6 +19,7 @@ def test_a_team_locates_the_person_by_its_kits_and_reports_only_a_pulled_cable(t
     with started([*SIGHTLINE, "run", "lab.toml", "--duration", "22"], tmp_path, environment_of(ROOT)) as run:
         metrics = run.metrics()
     assert metrics["estimate"]["ranges"] > 0
-    assert any("sensor dwm3001 of robot2" in one and "cable" in one for one in metrics["driver_troubles"])
+    # A failed read or the missing port may be noticed first.
+    assert any(re.search("dwm3001 of robot2: .*(cable|plug the kit in)", one) for one in metrics["driver_troubles"])
     assert not any("wifi" in one for one in metrics["driver_troubles"])
     assert not metrics["robot_drove"]
