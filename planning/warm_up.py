@@ -75,15 +75,17 @@ def pass_walls() -> None:
 
 
 def cross_layers() -> None:
-    """Look along a flight of stairs, and trace a link through a floor."""
+    """Look along a flight of stairs, find a way over it, and trace a link through a floor."""
     from planning.environment.walls_crossed import trace_links
     from planning.links.link_model import LinkModel
     from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
     from planning.map_files.storeys.stacking import stack
+    from planning.paths.geodesic import GeodesicMap
 
     storeys = DrawnStorey("ground", 0.0, _rooms()), DrawnStorey("first", 3.0, _rooms())
     floor = stack(DrawnBuilding("", storeys, (DrawnStairs(ends=((16.0, 2.0, "ground"), (16.0, 6.0, "first"))),)))
     floor.sees(POINTS, POINTS)
+    GeodesicMap(floor).length(POINTS[0], POINTS[1])
     LinkModel(floor).matrix(POINTS)
     trace_links(floor, POINTS, POINTS)
 

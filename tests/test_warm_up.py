@@ -255,6 +255,21 @@ def test_a_mission_needs_no_kernel_besides_those_of_its_parts(announces: bool, m
 
 
 @pytest.mark.long
+def test_a_building_needs_no_kernel_besides_those_of_its_parts() -> None:
+    code = """
+from launcher import kernels
+from launcher.scenario_file.preparation import prepare
+from launcher.scenario_file.scenario import find_scenario
+from maps.compilation.kernel_cache import observers
+
+kernels.load(kernels.parts_for("points", announces=False, own_policy=True, storeys=True))
+observers.append(print)
+prepare(find_scenario("storeys"), lambda _: None)
+"""
+    assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, check=True).stdout == b""
+
+
+@pytest.mark.long
 def test_the_demo_waits_for_no_kernel_of_the_thesis() -> None:
     code = f"""{COUNT}
 from launcher import kernels
