@@ -147,7 +147,7 @@ class BatmanNeighbours:
 
     def _explain(self, complaint: str, program: str) -> str:
         if "not permitted" in complaint or "must be root" in complaint:
-            remedy = "give the peer CAP_NET_ADMIN, as by AmbientCapabilities=CAP_NET_ADMIN in its service"
+            remedy = f"give the peer CAP_NET_ADMIN by its prepared service, or `sudo setcap cap_net_admin+ep {program}`"
             return f"{program} may not read the mesh; {remedy}"
         if "not present" in complaint:
             return f"{self._interface} is no batman-adv mesh; set the mesh up, or set interface to its name"

@@ -27,10 +27,14 @@ for name in $(env | sed -nE "s/^($kept)=.*/\\1/p" | sort -u); do
     printf '%s="%s"\n' "$name" "$(printenv "$name" | sed 's/[\\"$`]/\\&/g')"
 done | sudo tee /etc/default/sightline >/dev/null
 
+# A service that names an unknown group does not start. Arch calls the group of the serial ports uucp.
+serial=$(getent group dialout uucp | sed -n '1s/:.*//p')
+
 for unit in sightline sightline-base sightline-router sightline-watchdog sightline-localiser; do
     installed=/etc/systemd/system/$unit.service
     if [ -f "$services/$unit.service" ]; then
-        sed "s/^User=.*/User=$(id -u)/" "$services/$unit.service" | sudo tee "$installed" >/dev/null
+        sed "s/^User=.*/User=$(id -u)/; s/=dialout\$/=$serial/" "$services/$unit.service" |
+            sudo tee "$installed" >/dev/null
         sudo systemctl daemon-reload
         sudo systemctl enable "$unit"
         sudo systemctl restart "$unit"

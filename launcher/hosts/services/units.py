@@ -33,7 +33,7 @@ StartLimitIntervalSec=0
 
 [Service]
 User=nobody
-WorkingDirectory=~
+{rights}WorkingDirectory=~
 EnvironmentFile=/etc/default/sightline
 ExecStart=/usr/bin/env {command}
 KillMode=mixed
@@ -64,6 +64,7 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
     robots = [one.name for one in preparation.mission.robots if one.name in peers and one.name in drivers]
     in_ros = [Ros2Options(name, **drivers[name].options) for name in robots if drivers[name].driver in ROS_2]
     commands = {"sightline": f"${{SIGHTLINE}} join ${{SIGHTLINE_FOLDER}} {' '.join(peers)}"}
+    rights = {"sightline": _rights(preparation, peers)}
     try:
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir()
@@ -71,10 +72,21 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
         if len(in_ros) == 1:
             commands |= _equip_robot(folder, preparation, in_ros[0])
         for name, command in commands.items():
-            (folder / f"{name}.service").write_text(_UNIT.format(name=name, command=command), encoding="utf-8")
+            unit = _UNIT.format(name=name, command=command, rights=rights.get(name, ""))
+            (folder / f"{name}.service").write_text(unit, encoding="utf-8")
     except OSError as problem:
         raise ScenarioFault(f"{folder} cannot be written ({problem.strerror}); make room there") from problem
     return list(commands)
+
+
+def _rights(preparation: Preparation, peers: Sequence[str]) -> str:
+    """The lines of a unit that let the sensors of these peers read a mesh and open serial ports."""
+    sensors = [one for peer in peers for one in preparation.mission.sensors.get(peer, {}).values()]
+    needed = {
+        "AmbientCapabilities=CAP_NET_ADMIN": any(one.driver == "batman" for one in sensors),
+        "SupplementaryGroups=dialout": any(str(one.options.get("port")).startswith("/dev/") for one in sensors),
+    }
+    return "".join(f"{line}\n" for line, is_needed in needed.items() if is_needed)
 
 
 def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -> dict[str, str]:

@@ -16,10 +16,14 @@ map = "hall.json"
 position = [1.0, 1.0]
 [agent]
 start = [8.0, 3.0]
+sensors.dwm3001 = { height_m = 1.7 }
 [robots]
 starts = [[2.5, 3.0], [4.5, 1.5], [4.5, 4.5]]
 profile = "turtlebot3"
-robot1 = { driver = "ros2", options = { zenoh_router = "tcp/127.0.0.1:7447", namespace = "red" } }
+robot1.driver = "ros2"
+robot1.options = { zenoh_router = "tcp/127.0.0.1:7447", namespace = "red" }
+robot1.sensors.dwm3001 = { port = "/dev/ttyACM0", height_m = 0.3 }
+robot3.sensors.mesh = { driver = "batman" }
 robot2 = { driver = "ros2", profile = "turtlebot4", options = { zenoh_router = "tcp/127.0.0.1:7447", domain = 7 } }
 [network]
 keys = "keys"
@@ -43,9 +47,9 @@ def prepared(tmp_path_factory):
     return folder / "for $my robots"
 
 
-def install(folder, home, programs=("sightline", "ros2"), **variables):
+def install(folder, home, programs=("sightline", "ros2"), getent="#!/bin/sh\n", **variables):
     (home / "bin").mkdir()
-    for name, text in {"sudo": SUDO, **dict.fromkeys(programs, "#!/bin/sh\n")}.items():
+    for name, text in {"sudo": SUDO, "getent": getent, **dict.fromkeys(programs, "#!/bin/sh\n")}.items():
         (home / "bin" / name).write_text(text)
         (home / "bin" / name).chmod(0o755)
     shell = {"HOME": str(home), "PATH": f"{home}/bin:/usr/bin:/bin", **variables}
@@ -88,6 +92,27 @@ def test_the_services_get_the_settings_of_the_shell_that_installs_them(prepared,
     if shutil.which("systemd-analyze"):
         verdict = subprocess.run(["systemd-analyze", "verify", *units], capture_output=True, text=True)
         assert "sightline" not in verdict.stderr
+
+
+@pytest.mark.long
+def test_only_the_service_whose_sensors_need_a_right_gets_it(prepared):
+    def having(line):
+        units = prepared.glob("*/services/*.service")
+        return [(unit.parts[-3], unit.stem) for unit in units if line in unit.read_text().splitlines()]
+
+    assert having("SupplementaryGroups=dialout") == [("robot1", "sightline")]
+    assert having("AmbientCapabilities=CAP_NET_ADMIN") == [("robot3", "sightline")]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("groups", "named"), [("dialout:x:20: uucp:x:10:", "dialout"), ("uucp:x:14:", "uucp"), ("", "")]
+)
+def test_a_service_names_only_a_group_that_its_host_has(prepared, tmp_path, groups, named):
+    getent = f"#!/bin/sh\nprintf '%s\\n' {groups}\nexit 2\n"
+    result = install(prepared / "robot1", tmp_path, getent=getent, TURTLEBOT3_MODEL="burger", LDS_MODEL="LDS-02")
+    assert result.returncode == 0, result.stderr
+    assert f"\nSupplementaryGroups={named}\n" in (tmp_path / "sightline.service").read_text()
 
 
 @pytest.mark.long
