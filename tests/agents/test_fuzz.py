@@ -59,8 +59,8 @@ def test_messages_that_make_no_sense_are_survived() -> None:
     heard: Counter[str] = Counter()
     assert fuzz(7500, 12, castings(), life=500, heard=heard) == []
     for_outsiders = {"goal_reply", "order_reply", "estimate", "chain", "alarm", "map", "map_corrections", "mayday"}
-    assert BODIES.keys() - heard.keys() == for_outsiders | {"addresses"}, "only live peers open sensors"
-    assert frozenset().union(*(one.cast(name)[0].hears for one in castings() for name in NAMES)) == heard.keys()
+    assert BODIES.keys() - heard.keys() == for_outsiders
+    assert frozenset().union(*(Life(one, name).hears for one in castings() for name in NAMES)) == heard.keys()
 
 
 def test_the_campaign_finds_a_peer_that_fails(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,6 +20,7 @@ import time
 import traceback
 from collections import Counter, deque
 from collections.abc import Iterable, Sequence
+from pathlib import Path
 from typing import Final, Literal
 
 import msgspec
@@ -27,6 +28,7 @@ import msgspec
 from agents.mission import Mission, RangingModel
 from agents.peer.composition import Casting
 from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell
+from agents.plug_ins import SensorChoice
 from agents.records import AnyRecord, LogLine, TermChange
 from agents.role import Compute, Effect, Event, Heard, JobDone, Persist, Written
 from planning.environment import Environment
@@ -40,6 +42,8 @@ from tests.campaigns.arbitrary_messages import Mischief
 from tests.missions import make_mission
 
 NAMES: Final = ("base", "agent", "robot1", "robot2")
+CARD: Final = "wifi"
+"""The sensor whose addresses the peers of one team exchange."""
 LIFE: Final = 4000
 """Inputs that one peer gets."""
 STEP_S: Final = 0.01
@@ -85,7 +89,10 @@ class Life:
         """Names of jobs that were done beside it, and how many."""
         self._jobs: deque[Compute] = deque(maxlen=MOST_JOBS)
         self._promises: list[Persist] = []
-        role, driver = casting.cast(name)
+        equipment = casting.equipment(name, Path())  # the shell does not get the sensors, so none is opened
+        if equipment.sensors is not None:
+            equipment.sensors.address_book.note_own(CARD, (f"02:00:00:00:00:0{NAMES.index(name)}",))
+        role, driver = casting.cast(name, equipment=equipment)
         self._role, self.hears = role, role.hears
         self.mischief = Mischief(seed, "team", NAMES, name, role.hears)
         self.shell = Witnessed(
@@ -159,11 +166,13 @@ def make_castings() -> tuple[Casting, ...]:
     """Who makes the peers of all kinds of teams; the planners are compiled once.
 
     One agent announces its way, and its robots steer themselves. The second is measured, its trees are auctioned, and
-    its robots drive in stages. The third team is the first with links by radio. In the fourth, the person's tag
-    measures the ranges. The fifth team is the fourth in a building, with links by radio.
+    its robots drive in stages. The third team is the first with links by radio, on hosts with Wi-Fi cards. In the
+    fourth, the person's tag measures the ranges. The fifth is the fourth in a building, with links by radio.
     """
     steering = msgspec.structs.replace(make_team(), motion="steering")
-    by_radio = msgspec.structs.replace(steering, radio=RadioModel(model="path-loss", links="radio"))
+    cards = {name: {CARD: SensorChoice(driver=CARD)} for name in NAMES}
+    radio = RadioModel(model="path-loss", links="radio")
+    by_radio = msgspec.structs.replace(steering, radio=radio, sensors=cards, meeting="tcp/127.0.0.1:17451")
     at_tag = RangingModel(tag="body", at_tag=True, radios_at_once=2)
     tagged = msgspec.structs.replace(steering, announces=False, ranging=at_tag)
     missions = steering, make_team(announces=False, topology="auction"), by_radio, tagged
@@ -171,7 +180,7 @@ def make_castings() -> tuple[Casting, ...]:
     building = stack(
         DrawnBuilding("house", storeys, (DrawnStairs(ends=((16.0, 1.5, "ground"), (16.0, 4.5, "first"))),))
     )
-    climbing = msgspec.structs.replace(tagged, radio=by_radio.radio, climb_m_s=0.5, barometer=True)
+    climbing = msgspec.structs.replace(tagged, radio=radio, climb_m_s=0.5, barometer=True)
     castings = (*(Casting(mission, ROOMS) for mission in missions), Casting(climbing, building))
     for casting in castings:
         casting.team_planner()
