@@ -28,7 +28,9 @@ def with_heights(mission: Mission) -> Mission:
     if not (highest_m := max(filter(None, tags_m.values()), default=0.0)):
         return mission
     antennas_m = [height_m for peer, own_m in stated_m.items() if peer not in persons for height_m in own_m]
-    rise_m = max(max(one_m, highest_m - one_m) for one_m in antennas_m or [USUAL_ANTENNA_M])
+    if not antennas_m or any(one.simulated for one in persons.values()):  # the built-in radio may range them
+        antennas_m.append(USUAL_ANTENNA_M)
+    rise_m = max(max(one_m, highest_m - one_m) for one_m in antennas_m)
     return structs.replace(
         mission,
         ranging=structs.replace(mission.ranging, rise_m=rise_m),
