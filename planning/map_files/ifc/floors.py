@@ -23,7 +23,7 @@ _CUTS_M: Final = (0.351, 1.201)
 """What a wall fills at one of these heights above the floor is an obstacle."""
 _DOOR_M: Final = 1.7
 """The least height of a door."""
-_HEADROOM_M: Final = 1.5
+HEADROOM_M: Final = 1.5
 """There is no floor under a lower slab or roof."""
 _THICKEST_WALL_M: Final = 0.7
 _CRACK_M: Final = 0.01
@@ -53,7 +53,7 @@ class StoreyFloor:
         landings = (it.shape for it in self._runs.landings if abs(it.height_m - self._elevation_m) <= STEP_M)
         floor = _merge([self._carried, self._unsupported, *self._find_unnamed(), *landings])
         low = (
-            shadow(it.mesh, self._elevation_m + _CUTS_M[0], self._elevation_m + _HEADROOM_M)
+            shadow(it.mesh, self._elevation_m + _CUTS_M[0], self._elevation_m + HEADROOM_M)
             for it in (*self._structure.slabs, *self._structure.roofs)
         )
         floor = _without_slivers(shapely.difference(floor, shapely.union_all([self._solid, no_floor, *low])))
@@ -80,7 +80,7 @@ class StoreyFloor:
             ):
                 yield doubt_at("element", cut, name)
         for name, (x, y, z) in self._fittings.lost:
-            if -NEAR_STOREY_M <= z - self._elevation_m <= _HEADROOM_M and self.space.dwithin(shapely.Point(x, y), 1.0):
+            if -NEAR_STOREY_M <= z - self._elevation_m <= HEADROOM_M and self.space.dwithin(shapely.Point(x, y), 1.0):
                 yield doubt_at("element", shapely.Point(x, y), f"{name}, whose shape is faulty,")
 
     def find_shafts(self) -> list[Shaft]:
@@ -112,7 +112,7 @@ class StoreyFloor:
         below = [
             shape
             for z, shape in self._levels.decks
-            if z - self._elevation_m < _HEADROOM_M and (is_shown or self._elevation_m - z < _HEADROOM_M)
+            if z - self._elevation_m < HEADROOM_M and (is_shown or self._elevation_m - z < HEADROOM_M)
         ]
         for level in self._levels.found.values() if is_shown else ():
             below += [room.shape for room in level.rooms if room.height_m < self._elevation_m - STEP_M]

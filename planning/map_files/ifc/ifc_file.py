@@ -14,7 +14,7 @@ from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.map_files.choices import Choices
 from planning.map_files.ifc.elements import Element
-from planning.map_files.ifc.floors import StoreyFloor
+from planning.map_files.ifc.floors import HEADROOM_M, StoreyFloor
 from planning.map_files.ifc.levels import STEP_M, Levels
 from planning.map_files.ifc.stair_runs import StairRuns, Stairs
 from planning.map_files.ifc.treads import find_treads
@@ -105,7 +105,7 @@ def _bound(path: Path, name: str, storey: StoreyFloor, containing: Floats | None
     except NoSpace:
         raise UnreadableMap(f"{path}: the storey {name} has no floor: add its spaces, or name other storeys") from None
     made_of = "spaces" if storey.level.rooms else "slabs less its walls"
-    said = [f"floor: the model's {made_of}; doors open, no furniture or railings"]
+    said = [f"floor: the model's {made_of}, with {HEADROOM_M:g} m of headroom; doors open, no furniture or railings"]
     if part.share < 0.995:
         said.append(f"{part.share:.0%} of the floor, the rest is not connected to it")
     source = f"IFC model {path.name}"

@@ -14,6 +14,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.building import Flight, Position
@@ -83,11 +84,14 @@ def find_stairways(wells: Sequence[Shaft], elevations_m: Mapping[str, float]) ->
         if len(stack) == 1:
             yield Stairway(stack[0].shape, (stack[0].level,), fault="no other level has stairs there")
         for lower, upper in pairwise(stack):
-            yield _fill(lower, upper)
+            common = _fill(shapely.intersection(lower.shape, upper.shape), lower, upper)
+            # A level may show only the steps that it does not cover, so that its entrance lies beyond the other's area.
+            whole = common if common.fits else _fill(shapely.union(lower.shape, upper.shape), lower, upper)
+            yield whole if whole.fits else common
 
 
-def _fill(lower: Shaft, upper: Shaft) -> Stairway:
-    well, levels = shapely.intersection(lower.shape, upper.shape), (lower.level, upper.level)
+def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> Stairway:
+    levels = lower.level, upper.level
     if shapely.is_empty([lower.entrances, upper.entrances]).any():
         return Stairway(well, levels, fault="no door leads into the stairwell on both levels")
     ends, room = _find_ends(well), well.buffer(WALL_M)

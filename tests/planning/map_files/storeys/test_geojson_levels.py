@@ -117,6 +117,16 @@ def test_doors_at_opposite_ends_give_a_straight_flight(tmp_path: Path) -> None:
     assert can_climb(floor, (2, 2), (38, 8))
 
 
+def test_a_flight_is_as_long_as_its_areas_on_both_levels_together(tmp_path: Path) -> None:
+    below, above = (
+        (shapely.box(x, 2, x + 6, 4), {"indoor": "area", "stairs": "yes", "level": level})
+        for x, level in ((20, "0"), (22, "1"))
+    )
+    floor = read_building(write(tmp_path, corridor("0"), corridor("1", shapely.box(28, 0, 40, 10)), below, above))
+    assert np.array(floor.building.flights[0].path) == pytest.approx(np.array([[20, 3], [28, 3]]))
+    assert can_climb(floor, (2, 2), (38, 8))
+
+
 def test_an_open_area_like_an_l_gives_a_flight_with_one_turn(tmp_path: Path) -> None:
     area = (
         shapely.box(20, 2, 25, 3.5) | shapely.box(23.5, 2, 25, 7),
