@@ -26,6 +26,9 @@ BODY_M: Final = 1.6
 WALKS_M_S, WALKED_S = 0.5, 4.0
 """A person walks who has got on at this speed in each part of so long a time. One leap of the estimate is no walk."""
 
+SLOW_PACE: Final = 0.8
+"""A slow person walks at this share of their top speed."""
+
 CALLED_S: Final = 120.0
 """A person who walks on after a mayday may still collapse within so long."""
 
@@ -54,6 +57,7 @@ class LyingWatch:
     def __init__(self, person: Person, robot: RobotTraits | None, position: Callable[[float], Point | None]) -> None:
         self._person, self._position = person.name, position
         self._touch_m = 0.0 if robot is None else robot.radius_m + person.radius_m
+        self._walks_m_s = min(WALKS_M_S, SLOW_PACE * person.speed_m_s)
         self._is_blind = robot is not None and not robot.scanner
         self._until_s = -math.inf
         """The person may be lying until they have walked after this time."""
@@ -116,7 +120,7 @@ class LyingWatch:
             return
         first, middle, lately, last = (trail[round(share * (len(trail) - 1))] for share in (0.0, 0.5, 0.8, 1.0))
         legs = (first, middle), (middle, last), (first, last), (lately, last)
-        self._walks = all(step_m(start[1], end[1]) >= WALKS_M_S * (end[0] - start[0]) for start, end in legs)
+        self._walks = all(step_m(start[1], end[1]) >= self._walks_m_s * (end[0] - start[0]) for start, end in legs)
         if self._walks:
             self._walked_s = middle[0]  # a fall at the end of the walk shows only later
             self._own = self._own if self._walked_s < self._until_s else None

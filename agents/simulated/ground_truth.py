@@ -258,7 +258,7 @@ class GroundTruth:
         passing_on = partial(Passing, person, team, crew=crew)
         passing = passing_on(self.floor, space.free)
         start = partial(begin, person.behaviour, seed, space.free, space.geodesics, self.floor, place_of=place_of)
-        walker_with = partial(TrackedAgent, person, rates, seed, space.free, space.geodesics)
+        walker_with = partial(TrackedAgent, person, rates, seed, space.free, space.geodesics, name=name)
         if not self.scenery.things:
             return [walker_with(start(passing.team), passing, now_s, heeding)]
         goals = ReachableGoals(start(lambda: detours.team()), space.free)

@@ -79,7 +79,7 @@ class LyingReport(MessageBody, frozen=True, kw_only=True, tag="lying"):
 
     agent: Name
     why: Literal["mayday", "low_tag"]
-    """``low_tag``: the sender's ranges are too short for a tag at its stated height."""
+    """``low_tag``: the sender's ranges are too short for a tag at its stated height, or the person's device says so."""
     since_s: float
     """Mission time of the call, or of the last such range."""
 

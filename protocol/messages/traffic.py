@@ -59,7 +59,8 @@ TRAFFIC: Final = {
     ),
     "mayday": Traffic(Urgency.EMERGENCY, Audience.VOTERS, "base station", "when a crew member calls for help"),
     "lying": Traffic(
-        Urgency.EMERGENCY, Audience.VOTERS, "base station, robots", "once a second, while a person may be lying",
+        Urgency.EMERGENCY, Audience.VOTERS, "base station, robots, a person who announces a route",
+        "once a second, while a person may be lying",
     ),
     "ledger": Traffic(
         Urgency.EMERGENCY, Audience.VOTERS, "base station, robots",

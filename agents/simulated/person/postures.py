@@ -46,6 +46,11 @@ def posture_at(postures: Sequence[Posture], now_s: float) -> Posture | None:
     return max((one for one in postures if one.at_s <= now_s < one.until_s), key=lambda one: one.at_s, default=None)
 
 
+def is_on_floor(postures: Sequence[Posture], now_s: float) -> bool:
+    """Whether the person crawls or lies."""
+    return (one := posture_at(postures, now_s)) is not None and one.posture != "kneel"
+
+
 def pace_at(postures: Sequence[Posture], speed_m_s: float, now_s: float) -> float:
     """The share of their speed at which the person moves."""
     if (one := posture_at(postures, now_s)) is None:
@@ -74,7 +79,7 @@ class TrailingBody:
 
     def follow(self, position: Point, now_s: float) -> list[Point]:
         """Note where the tag is. Return points along the body behind it; none unless the person crawls or lies."""
-        if (one := posture_at(self._postures, now_s)) is None or one.posture == "kneel":
+        if not is_on_floor(self._postures, now_s):
             self._trail = []
         elif not self._trail or math.dist(self._trail[-1], position) >= 0.1:
             self._trail = [*(before for before in self._trail if math.dist(before, position) <= TRAILS_M), position]

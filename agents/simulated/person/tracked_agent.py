@@ -26,9 +26,10 @@ from agents.mission import Accompanying, OnDemand, PersonTraits, Replay
 from agents.records import Hindered, LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
+from agents.sensing.lying_watch import AGAIN_S
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
-from agents.simulated.person.postures import pace_at
+from agents.simulated.person.postures import is_on_floor, pace_at
 from agents.simulated.person.routine import Routine
 from agents.simulated.person.storey_walk import StoreyWalk
 from agents.simulated.person.straying import Straying
@@ -37,7 +38,8 @@ from agents.simulated.person.whims import Whims
 from agents.team.self_report import SelfReport
 from agents.wording import describe_place
 from planning.environment import Environment
-from protocol.messages import Goal, GoalReply, Intent, Mode, Point, State
+from protocol.keys import AGENT
+from protocol.messages import Goal, GoalReply, Intent, LyingReport, Mode, Point, State
 
 REMEMBERED_GOALS: Final = 256
 """Answers kept, so that a repeated goal is answered again but not walked again."""
@@ -68,6 +70,7 @@ class TrackedAgent:
         passing: gets the person past robots.
         now_s: the present time by the person's clock.
         heeding: follows the advice; None: the person ignores advice.
+        name: of the person.
     """
 
     hears = frozenset({"goal", "state"})
@@ -83,7 +86,9 @@ class TrackedAgent:
         passing: Passing,
         now_s: float = 0.0,
         heeding: Heeding | None = None,
+        name: str = AGENT,
     ) -> None:
+        self._name, self._tells_s = name, -math.inf
         self._person, self._seed = person, seed
         self._announces = person.announces
         self._report = SelfReport(rates, "tracked_agent", person.radius_m, now_s)
@@ -198,6 +203,9 @@ class TrackedAgent:
         if (pace := pace_at(self._person.manners.postures, self._person.speed_m_s, now_s)) < 1.0:
             (x_m_s, y_m_s), lasts_s = self._leg.velocity, self._leg.lasts_s
             self._leg = Leg((pace * x_m_s, pace * y_m_s), lasts_s / pace) if pace else STANDING
+        if self._announces and is_on_floor(self._person.manners.postures, now_s) and now_s >= self._tells_s:
+            self._tells_s = now_s + AGAIN_S  # nobody ranges them, so only their device can tell
+            self._logs.append(Publish(LyingReport(agent=self._name, why="low_tag", since_s=now_s)))
         if self._waits != waited:
             self._logs.append(Record(Hindered(waits=self._waits, position=position)))
         if self._mode == "moving" and self._follower.arrived:

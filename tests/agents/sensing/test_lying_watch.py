@@ -1,5 +1,7 @@
 """When a person counts as lying, and when that ends."""
 
+from dataclasses import replace
+
 import numpy as np
 from msgspec import structs
 
@@ -17,9 +19,9 @@ SCANNING = structs.replace(BLIND, scanner=True)
 
 
 class Watched:
-    def __init__(self, robot=SCANNING):
+    def __init__(self, robot=SCANNING, person=PERSON):
         self.now_s = self.x_m = 0.0
-        self.watch, self.said = LyingWatch(PERSON, robot, lambda _: (self.x_m, 0.0)), []
+        self.watch, self.said = LyingWatch(person, robot, lambda _: (self.x_m, 0.0)), []
 
     def live(self, for_s, speed_m_s=0.0, slant_m=None):
         """Whether the person may be lying at the end."""
@@ -89,3 +91,9 @@ def test_only_a_robot_without_a_scanner_is_wary_of_a_near_tag_that_does_not_walk
     assert not Watched(BLIND).live(5.0, slant_m=3.5)
     assert not Watched(BLIND).live(5.0)
     assert not Watched().live(5.0, slant_m=2.5)
+
+
+def test_a_slow_person_can_walk_too():
+    one = Watched(person=replace(PERSON, speed_m_s=0.4))
+    assert one.live(1.0, slant_m=1.0)
+    assert not one.live(6.0, speed_m_s=0.35)

@@ -21,7 +21,7 @@ behaviour = "script"
 goals = [[28, 2]]
 start_after_s = 2
 speed_m_s = 1.2
-announces = false
+announces = {announces}
 manners.postures = [{postures}]
 {person}
 [robots]
@@ -36,11 +36,13 @@ FALLS = '{ at_s = 5, posture = "lie", for_s = 6 }'
 WORN = 'tag = "helmet"\nsimulated.model = "building"'
 
 
-def play(folder, postures, seconds, person="", robots="", ranging=""):
+def play(folder, postures, seconds, person="", robots="", ranging="", announces="false"):
     """The figures, and the distance between robot and tag at a time."""
     Environment([(0, 0), (30, 0), (30, 4), (0, 4)], name="hall").save(folder / "hall.json")
     file = folder / "fall.toml"
-    file.write_text(SCENARIO.format(postures=postures, person=person, robots=robots, ranging=ranging))
+    file.write_text(
+        SCENARIO.format(postures=postures, person=person, robots=robots, ranging=ranging, announces=announces)
+    )
     ready = prepare(file, lambda _: None)
     trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=seconds)
     places = {trail.peer: trail.position_at for trail in trace.trails}
@@ -89,5 +91,13 @@ def test_a_mayday_keeps_a_robot_with_a_scanner_away_too(tmp_path):
 def test_the_greatest_rise_covers_the_built_in_radio_beside_higher_antennas(tmp_path):
     Environment([(0, 0), (30, 0), (30, 4), (0, 4)], name="hall").save(tmp_path / "hall.json")
     tag, radio = "sensors.dwm3001 = { height_m = 1.7 }", 'sensors.dwm3001 = { port = "/dev/ttyACM0", height_m = 1.0 }'
-    (file := tmp_path / "fall.toml").write_text(SCENARIO.format(postures="", person=tag, robots=radio, ranging=""))
+    (file := tmp_path / "fall.toml").write_text(
+        SCENARIO.format(postures="", person=tag, robots=radio, ranging="", announces="false")
+    )
     assert prepare(file, lambda _: None).mission.ranging.rise_m == pytest.approx(1.7 - 0.3)
+
+
+def test_a_person_who_announces_a_route_announces_a_fall_too(tmp_path):
+    metrics, _, gap_m = play(tmp_path, FALLS, 11.0, announces="true")
+    assert 1.9 < gap_m(11.0) < 3.0
+    assert not metrics.failures
