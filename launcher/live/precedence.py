@@ -1,6 +1,6 @@
 """Lets the base station go first on a host that its team fills. Linux.
 
-The base station usually leads, which takes about twice a robot's processor time. A full host gives each peer the same
+The base station usually leads, which takes more processor time than a robot. A full host gives each peer the same
 share. The leader then reads its votes too late and loses its lease, and several acting leaders plan in its place, which
 fills the host further. A robot that is a little late only follows less closely.
 """
@@ -16,8 +16,9 @@ from typing import Final
 PEERS_PER_CORE: Final = 3
 """So many peers come near to filling a core of 2 GHz."""
 
-NICENESS: Final = 4
-"""On a full host, a process with this niceness gets 0.4 of the share of one without."""
+NICENESS: Final = 2
+"""On a full host, a process with this niceness gets two thirds of the share of one without. With less, the robots of a
+host that is far too slow would be late by seconds, and count as down."""
 
 AGAIN_S: Final = 0.11
 """The kernel takes one change of a session's niceness in 0.1 s, from all users together."""
