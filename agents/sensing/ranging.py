@@ -12,7 +12,8 @@ bound is widened by this distance. Answers later than :data:`LATE_S` are worth l
 An asker that does not know exactly where it is widens the bound by its pose error, too.
 
 In virtual time the built-in radio reads the distance off the true world (:mod:`agents.simulated.person_ranges`). A
-question is sent only during a fault of the person's process or link.
+question is sent only during a fault of the person's process or link. A live run on one machine reads the true world
+too, while its answers come late.
 
 With each question the built-in radio also ranges a team member (:mod:`agents.sensing.radio_checks`). What that tells of
 its errors goes with the next range.
@@ -88,6 +89,8 @@ class Ranger:
         """The range that the built-in radio has just read without the bus, if it has tried, and its age."""
         self._is_answered = person.simulated and robot.ranges
         """Whether this peer has the built-in radio, and a person's process plays that radio."""
+        self.answered_late_s = -math.inf
+        """When an answer has last come too late to count."""
         self._asked = 0
         self._open: dict[str, tuple[float, Point]] = {}
 
@@ -151,6 +154,7 @@ class Ranger:
         asked_s, anchor = self._open.pop(reply.correlation, (-math.inf, (0.0, 0.0)))
         round_trip_s = now_s - asked_s
         if not 0.0 <= round_trip_s <= LATE_S:
+            self.answered_late_s = now_s
             return ()
         range_m, bound_m = self._level(reply.range_m, reply.bound_m, now_s)
         bound_m += self._person.speed_m_s * round_trip_s

@@ -52,6 +52,9 @@ from planning.radio.coverage import Coverage
 from planning.world.world import World
 from protocol.messages import Point, State
 
+SLOW_S: Final = 10.0
+"""After a late answer, the built-in radio of a live run on one machine reads the true world for so long."""
+
 SEEDS_APART: Final = 1_000_003
 """Between the seeds of two persons of a crew."""
 
@@ -299,7 +302,9 @@ class GroundTruth:
         def last_place() -> Point | None:
             """The person's position, if the range must not depend on messages."""
             has_radios = self._stage.has_radio(name) and self._stage.has_radio(person.name)
-            return self._stage.place_of(person.name) if is_building or not has_radios else None
+            # A real radio is not slowed by a busy host. Without ranges the set would grow, and load the host further.
+            is_slow = self._stage.now_s() < ranger.answered_late_s + SLOW_S
+            return self._stage.place_of(person.name) if is_building or is_slow or not has_radios else None
 
         return [
             TeammateRanges(ranger, self.transponder(mission, person.name, name), name),

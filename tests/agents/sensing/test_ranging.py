@@ -17,7 +17,10 @@ from agents.mission import SimulatedFaults, brief
 from agents.peer.shell import PeerShell
 from agents.role import Effect, Heard, Publish, Woken
 from agents.sensing.ranging import LATE_S, MOST_OPEN
+from agents.simulated.ground_truth import SLOW_S, GroundTruth
+from agents.simulated.stage import Stage
 from agents.simulated.transponder import Transponder
+from planning.world.world import World
 from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Point, RangeReply, RangeRequest, Ranges, decode, kind_of
 from tests.agents.sensing.estimate_team import CORNER, LightCasting, make_mission
@@ -169,6 +172,7 @@ def test_answers_that_are_late_doubled_or_for_others_are_left_out() -> None:
     late = structs.replace(reply, correlation=second.correlation)
     assert not list(part.handle(heard(late, "agent"), 6.0 + LATE_S + 0.01))
     assert len(estimate.ranges.log) == 1
+    assert part.answered_late_s == 6.0 + LATE_S + 0.01
 
 
 def test_open_questions_are_bounded_and_asked_at_the_rate() -> None:
@@ -245,3 +249,20 @@ def test_nobody_asks_a_person_without_a_program_nor_from_an_unknown_place() -> N
     list(part.handle(Ranged((2.0, 4.0), 1.0, 0.1), 1.0))
     assert estimate.sees(1.0)
     assert estimate.deaf == everybody - {"robot1"}
+
+
+def test_after_a_late_answer_the_radio_of_a_live_run_reads_the_true_world_for_a_while() -> None:
+    (part, estimate), now_s = asker(), 5.0
+    truth = GroundTruth(World(CORNER, (2.0, 4.0))).on(Stage(lambda: now_s, lambda _: (4.0, 4.0)))
+    reader = truth.radio(MISSION, "robot1", brief(MISSION).team.first_person, part)[-1]
+
+    def asks() -> bool:
+        reader.handle(Woken((2.0, 4.0)), now_s)
+        return any(isinstance(body, RangeRequest) for body in said(list(part.handle(Woken((2.0, 4.0)), now_s))))
+
+    assert asks()
+    part.answered_late_s, now_s = 5.5, 6.0
+    assert not asks()
+    assert [one.range_m for one in estimate.own_ranges] == [pytest.approx(2.0, abs=0.2)]
+    now_s = 5.5 + SLOW_S
+    assert asks()
