@@ -160,7 +160,6 @@ class VoterBuilder:
         self.knowing += [] if self.probes is None else [self.probes]
         if self.steers and radio.is_relayed:  # robots that drive in stages all wait for each other
             is_near = {person: one.may_be_within for person, one in senses.items() if one.person.simulated}
-            is_near = is_near if name in team.robots else {}  # nobody has to avoid the base station
             self.knowing.append(ClosePeers(team, name, direction, orders, reports, is_near))
         self.knowing += [self.known_radio] if radio.links_by_radio else []
         if self.steers:
