@@ -113,7 +113,7 @@ class Casting:
 
     def equipment(self, name: str, folder: Path) -> Equipment:
         """The sensors of a live peer in the run of this folder. They open their devices at the first look."""
-        return Equipment(self._mission, name, self.truth, folder)
+        return Equipment(self._mission, name, partial(self.truth.kit, self._mission), folder)
 
     def cast(
         self,

@@ -7,6 +7,7 @@ stay closed, and the built-in radio plays. The sensors of the network stay close
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
@@ -15,8 +16,8 @@ from msgspec import structs
 from agents.mission import Mission
 from agents.peer.peer_sensors import PeerSensors, sensor_team
 from agents.peer.stand_in import StandIn
-from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.kits.played_kit import PlayedKit
+from agents.uwb.kit import Role
 from agents.uwb.kits import KITS, role_of
 
 PORTS: Final = "ports"
@@ -32,11 +33,11 @@ class Equipment:
     Args:
         mission: has the lines of all sensors.
         name: of the peer.
-        truth: what the stand-ins measure.
+        play: returns what feeds the stand-in of a sensor in a role.
         folder: of the run.
     """
 
-    def __init__(self, mission: Mission, name: str, truth: GroundTruth, folder: Path) -> None:
+    def __init__(self, mission: Mission, name: str, play: Callable[[str, Role], PlayedKit], folder: Path) -> None:
         own = mission.sensors.get(name, {})
         choices = {sensor: one for sensor, one in own.items() if mission.meeting or one.driver not in OF_THE_NETWORK}
         is_simulated = all(person.simulated for person in mission.person_traits.values())
@@ -52,7 +53,7 @@ class Equipment:
                 port = folder.absolute() / PORTS / f"{name}.{len(self.played)}"
                 port.parent.mkdir(exist_ok=True)
                 role = role_of(KITS[choice.driver], name, sensor_team(mission, sensor))
-                self.played.append(kit := truth.kit(mission, sensor, role))
+                self.played.append(kit := play(sensor, role))
                 self._stand_ins.append(StandIn(port, kit.boot, kit.ranges_m, kit.is_plugged, f"{mission.seed}/{name}"))
                 choices[sensor] = structs.replace(choice, options={"port": str(port)})
         self.sensors = PeerSensors(mission, name, choices) if choices else None
