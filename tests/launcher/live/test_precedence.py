@@ -13,8 +13,10 @@ WITH_A_THREAD = "import sys, threading; one = threading.Thread(target=sys.stdin.
 
 
 def niceness_of_session(pid):
+    """None where the kernel groups no sessions: the file is then missing, or empty."""
     file = Path(f"/proc/{pid}/autogroup")
-    return file.read_text().split()[-1] if file.exists() else None
+    words = file.read_text().split() if file.exists() else []
+    return words[-1] if words else None
 
 
 def test_the_demo_crowds_two_cores_and_a_small_team_does_not(monkeypatch):
