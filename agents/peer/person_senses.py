@@ -93,7 +93,8 @@ class PersonSenses:
         )
         if self._has_regions:
             estimate.position_in = tracker.likely_position
-        self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate, self.height)
+        guesses_in = tracker.likely_positions if self._has_regions else lambda _: None
+        self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate, self.height, guesses_in)
         self.parts = [estimate, self.ranger, tracker, self.lying, *([self.height] if self.height else [])]
 
     def _build_ranger(self, estimate: SharedEstimate) -> Ranger:

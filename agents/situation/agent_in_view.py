@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final, Protocol
 
 import numpy as np
@@ -14,8 +14,9 @@ from agents.briefing import Ranging
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.height import HeightWatch
 from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.target_set import TargetSet
 from agents.situation.alarm_book import Concern
-from planning.arrays import Bools
+from planning.arrays import Bools, Floats
 from planning.links.link_model import LinkModel
 from protocol.messages import Point
 
@@ -34,6 +35,8 @@ class AgentRegion:
     outline: tuple[tuple[Point, ...], ...] = ()
     storeys: tuple[str, ...] = ()
     """In a building, the names of those on which the person may be; the first is that of ``center``."""
+    guesses: Floats | None = field(default=None, compare=False)
+    """(n, 2): equally likely positions within it; None: no position in it is known to be likelier than another."""
 
 
 class AgentInView(Protocol):
@@ -112,6 +115,8 @@ class RangedInView:
         ranging: has the rate of ranges.
         links: returns the link model on the present map.
         estimate: the shared estimate.
+        height: knows the barometers of a building.
+        guesses_in: returns the likely positions within the present set.
     """
 
     def __init__(
@@ -120,8 +125,9 @@ class RangedInView:
         links: Callable[[], LinkModel],
         estimate: SharedEstimate,
         height: HeightWatch | None = None,
+        guesses_in: Callable[[TargetSet], Floats | None] = lambda _: None,
     ) -> None:
-        self._height = height
+        self._height, self._guesses_in = height, guesses_in
         self._links, self._estimate = links, estimate
         self._silent_s = 2.5 / ranging.rate_hz if ranging.tag is None else math.inf
         """A worn tag may be silent in plain sight, and where the radio for messages still carries."""
@@ -136,13 +142,13 @@ class RangedInView:
         target = self._estimate.target(now_s)
         if target is None:
             return None
-        position = self._estimate.position_in(target)
+        position, guesses = self._estimate.position_in(target), self._guesses_in(target)
         age_s, height = max(0.0, now_s - target.newest_s), self._height
         if height is None:
-            return AgentRegion(position, age_s, target.area_m2, target.rings)
+            return AgentRegion(position, age_s, target.area_m2, target.rings, guesses=guesses)
         rings = tuple(tuple(ring) for ring, _, _ in height.narrow(target.rings, now_s))
         area_m2 = target.area_m2 if len(rings) == len(target.rings) else _enclosed_m2(rings)
-        return AgentRegion(position, age_s, area_m2, rings, height.storeys(rings, position, now_s))
+        return AgentRegion(position, age_s, area_m2, rings, height.storeys(rings, position, now_s), guesses)
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
         """By the peer's latest ranges, if walls stop its radio; otherwise by links to the whole region."""

@@ -12,18 +12,16 @@ from agents.situation.agent_in_view import AgentInView, AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch, Probed
 from agents.situation.concerns import chain_concerns, priority_concerns, way_concerns
+from agents.situation.estimate_report import report_region, shortened
 from agents.situation.indispensable import BelievedLinks
 from agents.situation.situation_words import describe_chain
-from agents.situation.whereabouts import reach_m, rooms_touched
+from agents.situation.whereabouts import reach_m
 from agents.team.link_watch import LinkWatch
 from agents.team.probes import Probes
 from agents.team.team_links import LinkFinding, TeamLinks
 from agents.wording import PERSON
 from planning.links.link_model import LinkModel
 from protocol.messages import DeploymentOrder, EstimateReport, Gap, Instruction, PersonContact, Point
-
-MILLIMETRES: Final = 3
-"""Decimals of coordinates; more would only make messages longer."""
 
 OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach"})
 """Causes of which each person of a crew can have an alarm."""
@@ -101,7 +99,7 @@ class PersonWatch:
             since_s=since_s,
             links=chain.links,
             is_only_ranged=self._is_only_ranged,
-            last_place=None if last is None else _short(last.center),
+            last_place=None if last is None else shortened(last.center),
             last_place_s=None if last is None else last.age_s,
             last_within_m=None if last is None else _reach_m(last),
             text=describe_chain(
@@ -127,11 +125,7 @@ class PersonWatch:
         """The message of a region that :meth:`locate` has returned."""
         if region is None:
             return EstimateReport(epoch=epoch, agent=self.name)
-        return EstimateReport(
-            epoch=epoch, agent=self.name, center=_short(region.center), area_m2=region.area_m2, age_s=region.age_s,
-            outline=tuple(tuple(map(_short, ring)) for ring in region.outline if len(ring) > 2),
-            rooms=rooms_touched(region.center, region.outline, self._rooms), storeys=region.storeys,
-        )  # fmt: skip
+        return report_region(region, self._rooms, epoch, self.name)
 
     def concerns(
         self,
@@ -176,8 +170,4 @@ class PersonWatch:
 
 
 def _reach_m(region: AgentRegion) -> float:
-    return reach_m(_short(region.center), region.outline, has_layers=bool(region.storeys))
-
-
-def _short(place: Point) -> Point:
-    return round(place[0], MILLIMETRES), round(place[1], MILLIMETRES)
+    return reach_m(shortened(region.center), region.outline, has_layers=bool(region.storeys))

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from agents.situation.agent_in_view import AgentRegion
-from agents.situation.whereabouts import describe_disc, enclose, rooms_touched
+from agents.situation.estimate_report import report_region
+from agents.situation.whereabouts import describe_disc, disc_around
 from agents.wording import LONGEST, PERSON, building_of, describe_position
 from planning.environment.named_rooms import Room
 from protocol.messages import ChainLink, NamedEdge
@@ -70,11 +72,9 @@ def describe_chain(
 
 def describe_region(region: AgentRegion, rooms: Sequence[Room]) -> str:
     """A person's region with its rooms and its bound, or the position that the person has announced."""
-    center, outline = region.center, region.outline
-    if not outline:
-        return describe_position(center, rooms)
-    touched = rooms_touched(center, outline, rooms)
-    return describe_disc(enclose(center, outline, touched, region.storeys, building_of(rooms)))
+    if not region.outline:
+        return describe_position(region.center, rooms)
+    return describe_disc(disc_around(report_region(replace(region, age_s=0.0), rooms), 0.0, 0.0, building_of(rooms)))
 
 
 def describe_time(time_s: float) -> str:

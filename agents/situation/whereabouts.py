@@ -1,31 +1,29 @@
-"""Where a person is for certain, as a disc with the rooms that the region touches, and in words."""
+"""Where a person is: the disc that holds them, the rooms in which they may be, and the words that all views use."""
 
 from __future__ import annotations
 
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import lru_cache
 from typing import Final
 
-import shapely
-
+from agents.wording import LONGEST
 from planning.building import Building
-from planning.environment.named_rooms import Room, room_at
 from planning.plane import beside, step_m
-from protocol.messages import EstimateReport, Point
-
-WALL_M: Final = 0.05
-"""A region that reaches no deeper into a room does not touch it. The outlines of rooms run along or within walls."""
-
-DOORWAY_M: Final = 0.3
-"""Floor that is this near to a named room is its doorway, and no place of its own."""
+from protocol.messages import EstimateReport, LikelyRoom, Point
 
 NEAR_M: Final = 1.0
 """A person who can have walked farther since the estimate may have left its rooms."""
 
 MOST_NAMED: Final = 4
 """Greatest number of rooms, or of storeys, in a text. With more, it names one fewer and counts the others."""
+
+WORTH_NAMING: Final = 0.05
+"""A room with a lesser chance is not named. The bound still covers it."""
+
+_ORDINALS: Final = ("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth")
+_ADJECTIVES: Final = frozenset({"ground", "upper", "lower", "middle", "top", *_ORDINALS})
+"""The names of storeys that stand before the word "storey"."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,41 +45,16 @@ class PersonDisc:
     """The name of the flight on which the whole estimate lies, if it does."""
     middle_x_m: float = 0.0
     """Of the building, in its own frame. It tells the layer of the centre."""
+    likely: tuple[LikelyRoom, ...] = ()
+    """As in the estimate."""
+    age_s: float | None = None
+    """Time since the last range or announcement; None: unknown."""
+    is_announced: bool = False
 
     @property
     def in_frame(self) -> Point:
         """The centre in the building's frame."""
         return beside(self.center, (self.middle_x_m, 0.0)) if self.storeys else self.center
-
-
-def rooms_touched(center: Point, outline: Sequence[Sequence[Point]], rooms: Sequence[Room]) -> tuple[str, ...]:
-    """The ``rooms`` of an estimate with this centre and outline: metres, map frame. O(corners of all rooms)."""
-    rings = [shapely.LinearRing(ring) for ring in outline if len(ring) > 2] if rooms else []
-    areas_m2: dict[str, float] = {}
-    if rings:
-        rest = shapely.build_area(shapely.union_all(rings))
-        distances_m = shapely.distance([room.polygon for room in rooms], rest)
-        near = [room for room, away_m in zip(rooms, distances_m, strict=True) if away_m <= DOORWAY_M]
-        for room in sorted(near, key=lambda room: room.polygon.area):  # where rooms overlap, the smallest one counts
-            if (area_m2 := rest.intersection(_narrowed(room)).area) > 0.0:
-                areas_m2[room.name] = areas_m2.get(room.name, 0.0) + area_m2
-                rest = rest.difference(room.polygon)
-        if areas_m2 and not rest.is_empty:
-            beside = _with_doorways(tuple(near))
-            areas_m2 |= {} if shapely.covers(beside, rest) else {"": 0.0}
-    if not areas_m2 and (holder := room_at(rooms, center)) is not None:
-        return (holder.name,)
-    return tuple(sorted(areas_m2, key=lambda name: -areas_m2[name]))
-
-
-@lru_cache(maxsize=1024)
-def _narrowed(room: Room) -> shapely.Geometry:
-    return room.polygon.buffer(-WALL_M, quad_segs=1)
-
-
-@lru_cache(maxsize=64)
-def _with_doorways(rooms: tuple[Room, ...]) -> shapely.Geometry:
-    return shapely.union_all([room.polygon.buffer(DOORWAY_M, join_style="mitre") for room in rooms])
 
 
 def reach_m(center: Point, outline: Sequence[Sequence[Point]], *, has_layers: bool = True) -> float:
@@ -91,24 +64,6 @@ def reach_m(center: Point, outline: Sequence[Sequence[Point]], *, has_layers: bo
     """
     distance_m = step_m if has_layers else math.dist
     return max((distance_m(center, corner) for ring in outline for corner in ring), default=0.0)
-
-
-def enclose(
-    center: Point,
-    outline: Sequence[Sequence[Point]],
-    rooms: tuple[str, ...],
-    storeys: tuple[str, ...],
-    building: Building | None,
-    walked_m: float = 0.0,
-) -> PersonDisc:
-    """The disc around a region, wider by what the person can have walked. The other arguments are an estimate's."""
-    radius_m = reach_m(center, outline, has_layers=bool(storeys)) + walked_m
-    if building is None:
-        return PersonDisc(center, radius_m, rooms, walked_m, storeys)
-    layer = building.layer_of(center)
-    is_on_flight = building.flight_of(layer) and all(building.layer_of(ring[0]) == layer for ring in outline)
-    flight = building.name_layer(layer) if is_on_flight else ""
-    return PersonDisc(center, radius_m, rooms, walked_m, storeys, flight, building.middle_x_m)
 
 
 def disc_around(
@@ -127,27 +82,85 @@ def disc_around(
         return None
     # The team lets a region grow until it reports it, but not an announced position.
     walked_m = speed_m_s * abs(later_s + (0.0 if estimate.outline else estimate.age_s or 0.0))
-    return enclose(center, estimate.outline, estimate.rooms, estimate.storeys, building, walked_m)
+    outline, storeys = estimate.outline, estimate.storeys
+    flight = ""
+    if building is not None and building.flight_of(layer := building.layer_of(center)):
+        flight = building.name_layer(layer) if all(building.layer_of(ring[0]) == layer for ring in outline) else ""
+    return PersonDisc(
+        center, reach_m(center, outline, has_layers=bool(storeys)) + walked_m, estimate.rooms, walked_m, storeys,
+        flight, 0.0 if building is None else building.middle_x_m, estimate.likely,
+        None if estimate.age_s is None else max(estimate.age_s + later_s, 0.0), not outline,
+    )  # fmt: skip
+
+
+def tell_where(disc: PersonDisc | None) -> str:
+    """Where a person is, in sentences.
+
+    For example: "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last range 2 s ago."
+    """
+    if disc is None:
+        return "Position unknown."
+    has_chances = bool(disc.likely) and disc.walked_m <= NEAR_M
+    parts = [_tell_likely(disc) if has_chances else _capital(", ".join(_list_places(disc)))]
+    parts.append(_capital(_describe_bound(disc)))
+    if disc.age_s is not None:
+        age = f"{disc.age_s:.1f}" if disc.age_s < 0.95 else f"{disc.age_s:.0f}"
+        parts.append(f"Last {'heard' if disc.is_announced else 'range'} {age} s ago")
+    return f"{'. '.join(filter(None, parts))}."[:LONGEST]
 
 
 def describe_disc(disc: PersonDisc | None) -> str:
-    """Such as "in Office 3 or Lab, within 1.3 m of (12.1, 4.0)". Rounding keeps the bound.
+    """The same within a sentence: "on storey first, in Office 3 or Lab, within 1.3 m of (12.1, 4.0)"."""
+    return "at an unknown position" if disc is None else ", ".join([*_list_places(disc), _describe_bound(disc)])
 
-    In a building, "on storey first, " comes before that, or "on storey first or second, " if the team is not sure.
-    The console's ``whereabouts.js`` has the same words.
-    """
-    if disc is None:
-        return "at an unknown position"
-    center, is_old, parts = disc.in_frame, disc.walked_m > NEAR_M, []
+
+def _tell_likely(disc: PersonDisc) -> str:
+    """The likely places. The chance of the first is rounded down, and left out if it is certain."""
+    first, *others = [disc.likely[0], *(one for one in disc.likely[1:] if one.chance >= WORTH_NAMING)]
+    has_names = any(one.name and not one.is_flight for one in (first, *others))
+
+    def name(one: LikelyRoom) -> str:
+        return f"the {one.name}" if one.is_flight else one.name or "an unnamed area" * has_names
+
+    text = ", ".join(filter(None, (_name_storey(first.storey), first.name or name(first))))
+    text = text if text == first.name and not first.is_flight else _capital(text)  # a room keeps its spelling
+    text += f" ({max(5 * math.floor(20.0 * first.chance), 1)} %)" if first.chance < 1.0 else ""
+    for one in others:
+        storey = _name_storey(one.storey, "the ") if one.storey != first.storey else ""
+        text += f", or {' on '.join(filter(None, (name(one), storey)))}"
+    if not any(one.is_flight for one in (first, *others)):
+        named = {one.storey for one in (first, *others)}
+        if unnamed := [_name_storey(storey, "the ") for storey in disc.storeys if storey not in named]:
+            text += f". Perhaps on {_either(unnamed, 'storeys')}"
+    return text
+
+
+def _capital(text: str) -> str:
+    return text[:1].upper() + text[1:]
+
+
+def _name_storey(name: str, article: str = "") -> str:
+    return f"{article}{name.lower()} storey" if name.lower() in _ADJECTIVES else name and f"storey {name}"
+
+
+def _list_places(disc: PersonDisc) -> list[str]:
+    """All storeys and rooms that the region touches."""
+    is_old, parts = disc.walked_m > NEAR_M, []
     if disc.storeys:
         layer = f"the {disc.flight}" if disc.flight else f"storey {_either(disc.storeys, 'storeys')}"
         parts.append(f"{'last on' if is_old else 'on'} {layer}")
     if disc.rooms:
         rooms = _either([name or "an unnamed area" for name in disc.rooms], "rooms")
         parts.append(f"{'in or near' if is_old else 'in'} {rooms}")
+    return parts
+
+
+def _describe_bound(disc: PersonDisc) -> str:
+    """Rounding keeps the bound."""
+    center = disc.in_frame
     x, y = (round(value, 1) + 0.0 for value in center)
     bound_m = max(math.ceil(10.0 * (disc.radius_m + math.dist(center, (x, y))) - 1e-9), 1) / 10.0
-    return ", ".join([*parts, f"within {bound_m:.1f} m of ({x:.1f}, {y:.1f})"])
+    return f"within {bound_m:.1f} m of ({x:.1f}, {y:.1f})"
 
 
 def _either(names: Sequence[str], plural: str) -> str:

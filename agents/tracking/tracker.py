@@ -217,16 +217,21 @@ class RangedTracker:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         return self.track
 
-    def likely_position(self, region: TargetSet) -> Point:
-        """The middle one of the particles that lie in the present set; the set's centre if none does."""
+    def likely_positions(self, region: TargetSet) -> Floats | None:
+        """Some of the particles that lie in the present set: (n, 2), metres. None while no filter follows it."""
         time_s = region.time_s
         if self.track is None or self._standby is not None or self.track.time_s < time_s - FRESH_S:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         shape = self._estimate.state_at(time_s).region
         if self.track is None or self._standby is not None or shape is None:
-            return region.center
+            return None
         places = self.track.places[:: len(self.track.places) // COMPARED or 1]
-        places = places[shapely.contains_xy(shape, places[:, 0], places[:, 1])]
+        return np.asarray(places[shapely.contains_xy(shape, places[:, 0], places[:, 1])])
+
+    def likely_position(self, region: TargetSet) -> Point:
+        """The middle one of the particles that lie in the present set; the set's centre if none does."""
+        if (places := self.likely_positions(region)) is None:
+            return region.center
         if not len(places):
             return region.center if self._height is None else self._nearest_allowed(self._height, region)
         x, y = places[np.linalg.norm(places[:, None] - places, axis=2).sum(axis=1).argmin()].tolist()

@@ -13,7 +13,7 @@ from rich.text import Text
 
 from agents.gap_words import describe_closing
 from agents.mission import Mission
-from agents.situation.whereabouts import describe_disc
+from agents.situation.whereabouts import tell_where
 from agents.wording import (
     building_of,
     describe_escort,
@@ -91,10 +91,14 @@ def describe(status: Status, mission: Mission, now_s: float, rooms: Sequence[Roo
     else:
         parts.append(_leads(status, mission))
         parts += [counted(status.relays, "relay")] if _leader(status) or not _acting(status) else []
-        parts += _crew(status.crew) or [f"person {_person(status.persons[0], mission, rooms)}"]
+        parts += _crew(status.crew)
+        if not status.crew and status.persons[0].whereabouts is None:
+            parts.append(f"person {_person(status.persons[0], mission, rooms)}")
     if strays := ", ".join(peer.name for peer in status.peers if peer.up and peer.mode == "lost"):
         parts.append(f"{strays} without a position (see logs/)")
-    news = *_chain_news(status, rooms), *_waits(status, rooms)
+    news = [*_chain_news(status, rooms), *_waits(status, rooms)]
+    if not status.crew and (known := status.persons[0].whereabouts) is not None:
+        news.append(f"person: {tell_where(known)}")
     return " · ".join((_contact(status).plain, f"now {now_s:.1f} s", ", ".join(parts), *news))
 
 
@@ -210,7 +214,7 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
 def _task(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> str:
     if not is_named(person.name):
         return _person(person, mission, rooms)
-    return "outside" if person.state == "outside" else f"{_standing(person)}, {_person(person, mission, rooms)}"
+    return "outside" if person.state == "outside" else f"{_standing(person)}: {_person(person, mission, rooms)}"
 
 
 def _deployment(status: Status) -> str:
@@ -256,13 +260,13 @@ def _leads(status: Status, mission: Mission) -> str:
 
 
 def _person(person: PersonStatus, mission: Mission, rooms: Sequence[Room]) -> str:
-    """What is known of the person: the announced goal, or the rooms of the region and its bound."""
+    """What is known of the person: the announced goal, or where the team believes them to be."""
     if mission.person_traits[person.name].announces:
         return f"walks to ({_place(person.goal, rooms)}){_room(person.goal, rooms)}" if person.goal else "has no goal"
     if (known := person.whereabouts) is None:
         # The first report of contact can arrive before the first estimate.
         return "not located yet" if person.contact is not None and person.contact.holds else "not found yet"
-    return describe_disc(known)
+    return tell_where(known)
 
 
 def _room(point: Point | None, rooms: Sequence[Room]) -> str:

@@ -59,7 +59,7 @@ def _maydays(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         calls.setdefault(call.caller, []).append(call)
     for first, *later in calls.values():
         text = describe_mayday(later[-1] if later else first)
-        text += f" (the last of {1 + len(later)} calls since {first.at_s:.1f} s)" if later else ""
+        text += f" It was the last of {1 + len(later)} calls since {first.at_s:.1f} s." if later else ""
         yield "MAYDAY", f"with seed {seed}, {text}" if len(missions) > 1 else text
 
 

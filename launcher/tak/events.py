@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 from msgspec import structs
 
 from agents.mission import GeographicAnchor, Mission
-from agents.situation.whereabouts import describe_disc
+from agents.situation.whereabouts import tell_where
 from agents.wording import describe_layer
 from launcher.live.observer import Status
 from launcher.live.person_view import STATES, PersonStatus
@@ -93,7 +93,7 @@ def describe_status(
             _labelled(uid_of(mission, name), kind, labels[name], on_globe(anchor, place, building), error_m, unix_s)
         )
         if (disc := discs.get(name)) is not None:
-            SubElement(events[-1][-1], "remarks").text = f"The person is {describe_disc(disc)}."
+            SubElement(events[-1][-1], "remarks").text = tell_where(disc)
         elif building is not None:
             SubElement(
                 events[-1][-1], "remarks"

@@ -12,7 +12,7 @@ from typing import Final
 from xml.etree.ElementTree import Element, SubElement
 
 from agents.mission import GeographicAnchor, Mission
-from agents.situation.whereabouts import PersonDisc, describe_disc
+from agents.situation.whereabouts import PersonDisc, tell_where
 from launcher.console.frames import TextLine
 from launcher.tak.events import TYPES, as_document, make_event, name_of, on_globe, time_text, uid_of
 from planning.building import Building
@@ -97,10 +97,10 @@ class TalkEvents:
         SubElement(detail, "link", uid=uid, type=TYPES["tracked_agent"], relation="p-p")
         SubElement(detail, "contact", callsign=f"{name}: MAYDAY{', position unknown' * (disc is None)}")
         SubElement(detail, "emergency", type="911 Alert").text = name
-        where = describe_disc(disc) + "; this mark is at the base station" * (disc is None)
+        where = tell_where(disc) + " This mark is at the base station." * (disc is None)
         called, now = (time_text(at_s)[11:19] for at_s in (self._mission.epoch_unix_s + call.at_s, unix_s))
         answer = "acknowledged" if call.acknowledgement else "not acknowledged"
-        remarks = f"Mayday at {called} UTC, {answer}. At {now} UTC {where}. {call.text}"
+        remarks = f"Mayday at {called} UTC, {answer}. At {now} UTC: {where} {call.text}"
         SubElement(detail, "remarks").text = _NO_XML.sub("\ufffd", remarks)
         return event
 

@@ -8,7 +8,7 @@ from typing import Final
 
 import msgspec
 
-from agents.situation.whereabouts import PersonDisc, describe_disc, disc_around
+from agents.situation.whereabouts import PersonDisc, disc_around, tell_where
 from launcher.mayday_answers import acknowledgement_of, ending_of, is_answer
 from launcher.trace.mission_trace import MissionTrace
 from launcher.trace.shown_positions import building_of, in_frame, storey_at
@@ -38,7 +38,7 @@ class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
     storey: str = ""
     """In a building, the name of the storey or the flight that holds the centre. The same doubt applies."""
     where: str = ""
-    """The position in words, with the bound and all rooms that the caller's region touched."""
+    """What the team believed of the caller's position, in sentences: the likely rooms, the bound, and its age."""
     arrived_s: float | None
     """When the base station had the call. None: never, as for the next two."""
     acknowledged_s: float | None
@@ -78,7 +78,7 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
                     caller=caller, at_s=at_s, text=text, center=in_frame(disc.center, building) if disc else None,
                     storey=storey_at(disc.center, building) if disc else "",
                     within_m=disc.radius_m if disc else None, room=room.name if room else None,
-                    where=describe_disc(disc), arrived_s=reached_s,
+                    where=tell_where(disc), arrived_s=reached_s,
                     acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
                     ended_s=answered_s(ending_of, caller, at_s),
                 )
@@ -98,9 +98,9 @@ def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | 
 
 def describe_mayday(call: MaydayCall) -> str:
     """Who called, when and where, and what became of the call."""
-    parts = [f"{in_prose(call.caller)} called at {call.at_s:.1f} s, {call.where}"]
+    parts = [f"{in_prose(call.caller)} called at {call.at_s:.1f} s"]
     if call.arrived_s is None:
-        return f"{parts[0]}; the call never reached the base station"
+        return f"{parts[0]}; the call never reached the base station. {call.where}"
     if call.arrived_s >= call.at_s + 1.0:
         parts.append(f"arrived at {call.arrived_s:.1f} s")
     if call.acknowledged_s is not None:
@@ -109,4 +109,4 @@ def describe_mayday(call: MaydayCall) -> str:
         parts.append("not acknowledged")
     if call.ended_s is not None:
         parts.append(f"ended at {call.ended_s:.1f} s")
-    return "; ".join(parts)
+    return f"{'; '.join(parts)}. {call.where}"

@@ -6,7 +6,7 @@ part does, or else the base station itself.
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -28,9 +28,24 @@ from protocol.messages.wire_types import (
     Text,
 )
 
+MOST_LIKELY: Final = 4
+"""An estimate gives the chances of so many rooms."""
+
+
+class LikelyRoom(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """A place in which the person may be."""
+
+    name: Text
+    """Of a room or a flight; empty for the floor outside the named rooms."""
+    chance: Share
+    """How likely the person is there. It is 1 only if the region touches no other place."""
+    storey: Text = ""
+    """The name of its storey; empty for a flight, and on a single floor."""
+    is_flight: bool = False
+
 
 class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
-    """The region in which the person may be."""
+    """Where the person is: the region in which they may be, and the rooms in which they probably are."""
 
     epoch: Count
     """The latest leader epoch that the sender knows. If two peers publish this message, use the one with the higher
@@ -48,11 +63,19 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     age_s: Seconds | None = None
     """Time since the last range to the person, or the person's last announcement. The region has grown since then."""
     rooms: Annotated[tuple[Text, ...], msgspec.Meta(max_length=2001)] = ()
-    """The names of all rooms that the region touches, the one with most of it first. An empty name at the end stands
+    """The names of all rooms that the region touches, the likeliest first. An empty name at the end stands
     for floor outside the named rooms. The list is empty if the region touches no named room."""
     storeys: Annotated[tuple[Text, ...], msgspec.Meta(max_length=10)] = ()
     """In a building, the names of the storeys on which the person may be; the first is that of ``center``. The team is
     sure if there is one. A flight counts for the storey at its nearer end."""
+    likely: Annotated[tuple[LikelyRoom, ...], msgspec.Meta(max_length=MOST_LIKELY)] = ()
+    """The likeliest places, the best first. The list is empty if the region is on a single floor, and touches no named
+    room."""
+    within_m: Extent | None = None
+    """The whole region is at most this far from ``center``, as seen from above."""
+    text: Text = ""
+    """All that in words, such as "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last range
+    2 s ago." """
 
 
 class ChainLink(msgspec.Struct, frozen=True, kw_only=True):

@@ -28,8 +28,8 @@ def status() -> Status:
 def test_the_table_has_each_person_and_each_battery(status: Status) -> None:
     assert describe(status, CREW, 20.0).startswith("NO CONTACT since 13.0 s")
     assert [str(cell) for cell in draw(status, CREW, 20.0).columns[-1].cells][1:] == [
-        "in contact, within 0.5 m of (6.0, 6.0)",
-        "OUT OF CONTACT (given up), within 3.0 m of (8.5, 3.5)",
+        "in contact: Within 0.5 m of (6.0, 6.0). Last range 0.1 s ago.",
+        "OUT OF CONTACT (given up): Within 3.0 m of (8.5, 3.5). Last range 0.1 s ago.",
         "outside",
         "battery 80 %",
         "going home, battery 14 %",

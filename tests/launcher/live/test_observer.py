@@ -160,7 +160,7 @@ def test_an_independent_agent_is_where_the_team_says(mission: Mission) -> None:
     known = EstimateReport(epoch=1, agent="agent", center=(2.0, 1.0), area_m2=0.8, outline=(corridor,))
     view.handle(said("base", known, sequence=3), 1.0)
     view.handle(said("robot1", EstimateReport(epoch=0, agent="agent", center=(9.0, 1.0)), sequence=1), 1.0)
-    assert describe(view.status(1.0), mission, 1.0).endswith("person within 3.1 m of (2.0, 1.0)")
+    assert describe(view.status(1.0), mission, 1.0).endswith("person: Within 3.1 m of (2.0, 1.0).")
     later = view.status(3.0).whereabouts
     assert later is not None
     assert later.radius_m == pytest.approx(3.0 + 2.0 * mission.agent_speed_m_s, abs=0.01)

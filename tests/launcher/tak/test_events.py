@@ -67,5 +67,5 @@ def test_in_a_building_events_lie_above_each_other_and_name_the_storey():
     assert [event.find("detail/remarks").text for event in events] == [
         "team base is on storey ground.",
         "team robot1 is on storey first.",
-        "The person is on storey first, within 1.3 m of (5.0, 0.0).",
+        "On storey first. Within 1.3 m of (5.0, 0.0).",
     ]

@@ -31,7 +31,7 @@ def test_an_emergency_stands_until_all_calls_of_its_person_are_ended():
     assert (first.get("type"), first.find("detail/emergency").attrib) == ("b-a-o-tbl", {"type": "911 Alert"})
     assert (first.find("point").get("lon"), first.find("point").get("ce")) == ("0.0000449", "1.3")
     assert first.find("detail/link").get("uid") == "sightline.team.anna"
-    assert "not acknowledged. At 01:46:40 UTC within 1.3 m of (5.0, 0.0). Help" in first.findtext("detail/remarks")
+    assert "not acknowledged. At 01:46:40 UTC: Within 1.3 m of (5.0, 0.0). Help" in first.findtext("detail/remarks")
 
     ended, again = structs.replace(call, ending="waiting"), line("anna", text="Again", acknowledgement="delivered")
     assert [event.get("type") for event in due(told, ended, again)] == ["b-a-o-tbl"]

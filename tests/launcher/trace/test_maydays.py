@@ -45,10 +45,10 @@ def test_each_call_has_its_caller_its_bound_and_its_fate():
     ]
     rooms = [Room(name="Lab", outline=((4.0, 4.0), (8.0, 4.0), (8.0, 8.0), (4.0, 8.0)))]
     assert list(map(describe_mayday, list_maydays(MissionTrace.of(records, CREW), rooms))) == [
-        "anna called at 10.0 s, in Lab or Hall, within 1.5 m of (6.0, 6.0); arrived at 14.0 s; "
-        "acknowledged at 15.0 s; ended at 20.0 s",  # 1 m to a corner, and 1 s at 0.5 m/s
-        "ben called at 10.0 s, at an unknown position; the call never reached the base station",
-        "carl called at 29.8 s, at an unknown position; not acknowledged",
+        "anna called at 10.0 s; arrived at 14.0 s; acknowledged at 15.0 s; ended at 20.0 s. "
+        "In Lab or Hall. Within 1.5 m of (6.0, 6.0).",  # 1 m to a corner, and 1 s at 0.5 m/s
+        "ben called at 10.0 s; the call never reached the base station. Position unknown.",
+        "carl called at 29.8 s; not acknowledged. Position unknown.",
     ]
 
 
@@ -73,6 +73,6 @@ def test_verdict_and_report_bound_where_a_walking_person_truly_was(announces):
         assert math.dist(truth, call.center) <= call.within_m + 1e-3 < 2.0  # reports are in millimetres
     heading, text = tell_verdict({1: metrics})[0]
     assert heading == "MAYDAY"
-    assert re.fullmatch(r"the person called at 5\.\d s, within .* m of .*\(the last of 3 calls since 2\.\d s\)", text)
+    assert re.fullmatch(r"the person called at 5\.\d s; .* Within .* m of .* the last of 3 calls since 2\.\d s\.", text)
     page = RunPage("run", MeasuredRun(mission, room, trace, metrics), complete=True).write()
     assert page.partition("</header>")[0].count("&lt;b&gt;Help") == 3

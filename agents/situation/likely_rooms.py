@@ -1,0 +1,154 @@
+"""In which room a person probably is. All views show this one answer, which the message ``estimate`` carries.
+
+The region says which rooms are possible. With a worn tag it reaches far behind walls, and the tracker's particles say
+which of them are likely. Particles come to agree more than the ranges justify, so the areas keep a part of the weight.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Final, TypeAlias
+
+import numpy as np
+import shapely
+from shapely.geometry.base import BaseGeometry
+
+from agents.situation.agent_in_view import AgentRegion
+from agents.wording import building_of
+from planning.arrays import Floats
+from planning.building import Building
+from planning.environment.named_rooms import Room, room_at
+from protocol.messages import MOST_LIKELY, LikelyRoom, Point
+
+WALL_M: Final = 0.05
+"""A region that reaches no deeper into a room does not touch it. The outlines of rooms run along or within walls."""
+
+DOORWAY_M: Final = 0.3
+"""Floor that is this near to a named room is its doorway, and no place of its own."""
+
+TRUSTED: Final = 0.8
+"""The weight of the particles right after a range."""
+
+FADES_S: Final = 5.0
+"""Without ranges, that weight falls to 1/e in this time."""
+
+_Place: TypeAlias = tuple[str, int]
+"""The name of a room, which is empty for the floor outside named rooms, and its layer."""
+
+
+@dataclass(frozen=True, slots=True)
+class RankedRooms:
+    """The fields of the same names in :class:`~protocol.messages.EstimateReport`."""
+
+    center: Point
+    likely: tuple[LikelyRoom, ...]
+    rooms: tuple[str, ...]
+    storeys: tuple[str, ...]
+
+
+def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
+    """The rooms of a region by their chances, and its best point. O(corners of all rooms).
+
+    Args:
+        region: where the person may be.
+        rooms: the named rooms of the map, which know their building.
+    """
+    building, center = building_of(rooms), region.center
+    if not rooms and building is None:
+        return RankedRooms(center, (), (), ())
+    areas_m2, near = _divide(region.outline, rooms, building)
+    if not areas_m2:
+        areas_m2 = {_place_of(room_at(rooms, center), center, building): 1.0}
+    whole_m2 = sum(areas_m2.values())
+    chances = {place: area_m2 / whole_m2 for place, area_m2 in areas_m2.items()}
+    if region.guesses is not None and len(chances) > 1:
+        places = _places_of(region.guesses, near, building)
+        if counts := Counter(place for place in places if place in chances):
+            trust = TRUSTED * math.exp(-region.age_s / FADES_S)
+            chances = {at: (1.0 - trust) * one + trust * counts[at] / counts.total() for at, one in chances.items()}
+            first = max(chances, key=chances.__getitem__)
+            if counts[first] and _places_of(np.array([center]), near, building) != [first]:
+                center = _middle_one(region.guesses[[place == first for place in places]])
+    ranked = sorted(chances, key=lambda place: -chances[place])
+    names = [*dict.fromkeys(name for name, _ in ranked if name)]
+    if not names and building is None:
+        return RankedRooms(center, (), (), ())
+    storeys = region.storeys
+    if building is not None and storeys:
+        storeys = tuple(dict.fromkeys((building.storeys[building.storey_of(center)].name, *storeys)))
+    return RankedRooms(
+        center,
+        tuple(_to_wire(place, chances[place], building) for place in ranked[:MOST_LIKELY]),
+        (*names, *([""] if names and not all(name for name, _ in ranked) else [])),
+        storeys,
+    )
+
+
+def _divide(
+    outline: Sequence[Sequence[Point]], rooms: Sequence[Room], building: Building | None
+) -> tuple[dict[_Place, float], list[Room]]:
+    """The area of a region in each place that it touches, m²; and the rooms near it, the smallest first."""
+    rings = [shapely.LinearRing(ring) for ring in outline if len(ring) > 2]
+    if not rings:
+        return {}, []
+    rest = shapely.build_area(shapely.union_all(rings))
+    distances_m = shapely.distance([room.polygon for room in rooms], rest) if rooms else ()
+    near = [room for room, away_m in zip(rooms, distances_m, strict=True) if away_m <= DOORWAY_M]
+    near.sort(key=lambda room: room.polygon.area)  # where rooms overlap, the smallest one counts
+    areas_m2: dict[_Place, float] = {}
+
+    def add(room: Room | None, part: BaseGeometry) -> bool:
+        if part.area > 0.0:
+            place = _place_of(room, part.bounds[:2], building)
+            areas_m2[place] = areas_m2.get(place, 0.0) + part.area
+        return bool(part.area > 0.0)
+
+    for room in near:
+        if add(room, rest.intersection(_narrowed(room))):
+            rest = rest.difference(room.polygon)
+    for part in shapely.get_parts(rest.difference(_with_doorways(tuple(near))) if near else rest):
+        add(None, part)
+    return areas_m2, near
+
+
+def _place_of(room: Room | None, position: Point, building: Building | None) -> _Place:
+    return "" if room is None else room.name, 0 if building is None else building.layer_of(position)
+
+
+def _places_of(positions: Floats, near: Sequence[Room], building: Building | None) -> list[_Place]:
+    """The place of each position (n, 2). A doorway counts for the nearer room."""
+    names = [""] * len(positions)
+    if near:
+        distances_m = shapely.distance([[room.polygon] for room in near], shapely.points(positions))
+        nearest = zip(distances_m.argmin(axis=0), distances_m.min(axis=0), strict=True)
+        names = [near[row].name if away_m <= DOORWAY_M else "" for row, away_m in nearest]
+    return [*zip(names, [0] * len(names) if building is None else building.layers_of(positions).tolist(), strict=True)]
+
+
+def _middle_one(positions: Floats) -> Point:
+    x, y = positions[np.linalg.norm(positions[:, None] - positions, axis=2).sum(axis=1).argmin()].tolist()
+    return x, y
+
+
+def _to_wire(place: _Place, chance: float, building: Building | None) -> LikelyRoom:
+    name, layer = place
+    chance = math.floor(1e3 * chance + 1e-9) / 1e3  # only a certain place has the chance 1
+    if building is None:
+        return LikelyRoom(name=name, chance=chance)
+    if building.flight_of(layer) is not None:
+        return LikelyRoom(name=building.name_layer(layer), chance=chance, is_flight=True)
+    return LikelyRoom(name=name, chance=chance, storey=building.name_layer(layer))
+
+
+@lru_cache(maxsize=1024)
+def _narrowed(room: Room) -> shapely.Geometry:
+    return room.polygon.buffer(-WALL_M, quad_segs=1)
+
+
+@lru_cache(maxsize=64)
+def _with_doorways(rooms: tuple[Room, ...]) -> shapely.Geometry:
+    return shapely.union_all([room.polygon.buffer(DOORWAY_M, join_style="mitre") for room in rooms])
