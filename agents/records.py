@@ -260,6 +260,8 @@ class ChannelUse(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     voice_sent: int = 0
     voice_arrived: int = 0
     """Packets of simulated persons who talk, and those of them that reached the base station in time and in order."""
+    is_full: bool = False
+    """Whether a live peer pauses between its frames to a neighbour, because they queue in the radio."""
 
 
 class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="told"):

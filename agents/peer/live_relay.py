@@ -205,7 +205,9 @@ class LiveRelay:
     def _tell(self, now_s: float) -> None:
         if now_s >= self._counts_s:
             self._counts_s, below = now_s + COUNTED_S, self._below
-            self._record(now_s, ChannelUse(frames=below.frames, length_bytes=below.length_bytes))
+            self._record(
+                now_s, ChannelUse(frames=below.frames, length_bytes=below.length_bytes, is_full=self._bus.is_full)
+            )
             below.frames = below.length_bytes = 0
         if self._bus.is_ad_hoc and not self._was_ad_hoc:
             self._was_ad_hoc = True

@@ -105,8 +105,7 @@ class LyingWatch:
         if self._own is None or now_s < self._tells_s:
             return ()
         is_news, self._tells_s = now_s > self._tells_s + AGAIN_S, now_s + AGAIN_S
-        why = "has called mayday" if self._own.why == "mayday" else "has a low tag"
-        text = f"{self._person} {why}, so robots keep a body's length until the person walks"
+        text = describe_lying(self._person, self._own.why)
         return (Publish(self._own), *([Record(LogLine(level="info", text=text))] if is_news else []))
 
     def _look(self, now_s: float) -> None:
@@ -124,6 +123,12 @@ class LyingWatch:
         if self._walks:
             self._walked_s = middle[0]  # a fall at the end of the walk shows only later
             self._own = self._own if self._walked_s < self._until_s else None
+
+
+def describe_lying(person: str, why: str) -> str:
+    """The line of the log, by which a review finds a low tag."""
+    reason = "has called mayday" if why == "mayday" else "has a low tag"
+    return f"{person} {reason}, so robots keep a body's length until the person walks"
 
 
 def _until_s(report: LyingReport, now_s: float) -> float:

@@ -17,7 +17,7 @@ REPORT: Final = "report.html"
 """The page in the folder of a run."""
 
 MOST_FAILURES: Final = 3
-"""Lines for failures. With eight of the verdict, three for files and an empty one, an ending has at most 15."""
+"""So many lines tell of failures, so that an ending fits on a screen."""
 
 
 def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]] = ()) -> None:

@@ -93,12 +93,16 @@ class RunPage:
         if metrics.maydays:
             yield '<div class="alarm"><b>Mayday</b><ul>'
             for call in metrics.maydays:
-                told = _sentence(describe_mayday(call), (call.caller,))
+                told = _sentence(describe_mayday(call).removesuffix("."), (call.caller,))
                 yield f"<li>{escape(told)} <q><bdi>{escape(call.text)}</bdi></q></li>"
             yield "</ul></div>"
         if metrics.failures:
             yield '<div class="alarm"><b>Failures</b><ul>'
             yield "".join(f"<li>{escape(failure)}</li>" for failure in metrics.failures)
+            yield "</ul></div>"
+        if metrics.setbacks:
+            yield '<div class="alarm"><b>Setbacks</b><ul>'
+            yield "".join(f"<li>{escape(_sentence(one.text, (one.who,)))}</li>" for one in metrics.setbacks)
             yield "</ul></div>"
         yield '<dl class="tiles">'
         for value, what in self._tiles():

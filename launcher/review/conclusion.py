@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Final
 
 from msgspec import json, structs
 
@@ -21,6 +22,9 @@ from launcher.review.report import Metrics, measure
 from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
+
+STOPPING_S: Final = 2.0
+"""The peers of a run have so long to end."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -47,7 +51,7 @@ def conclude(folder: RunFolder) -> Metrics:
 def conclude_run(folder: RunFolder) -> MeasuredRun:
     """Merge the recordings of a run, measure them, and write ``metrics.json``.
 
-    Call this after the processes have ended. The run counts as lasting until their last record.
+    Call this after the processes have ended. The run counts as lasting until they began to stop.
 
     Raises:
         ValueError: recordings, mission or map are missing or damaged.
@@ -99,7 +103,14 @@ def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, Mis
     mission = folder.read_mission()
     environment, true_floor = load_floors(folder.path, mission)
     trace = MissionTrace.of(read_records(recording), mission, true_floor=true_floor, scenery=load_scenery(folder.path))
-    return mission, environment, trace
+    return mission, environment, _until_stopped(trace)
+
+
+def _until_stopped(trace: MissionTrace) -> MissionTrace:
+    """The trace until its peers began to stop. They end one after the other, and that is no break of the chain."""
+    ends_s = [float(trail.times_s[-1]) for trail in trace.trails if len(trail.times_s)]
+    first_s = min((end_s for end_s in ends_s if end_s > trace.duration_s - STOPPING_S), default=trace.duration_s)
+    return replace(trace, duration_s=min(first_s + 1.0 / trace.control_hz, trace.duration_s))
 
 
 def _add_findings(folder: RunFolder, mission: Mission, environment: Environment, trace: MissionTrace) -> None:

@@ -7,6 +7,7 @@ from typing import Final
 from launcher.review.bystander_contacts import BystanderContact
 from launcher.review.chain_breaks import ChainBreak, describe_break
 from launcher.review.contacts import Overlap
+from launcher.review.log_events import describe_kind
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_crew import PersonFigures, tell_person
 from launcher.review.report_estimate import EstimateFigures
@@ -73,6 +74,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
     who = "a person" if metrics.persons else "the person"
     return [
         *(("mayday", f"{describe_mayday(call)}: “{printable(call.text)}”") for call in metrics.maydays),
+        *(("setback", one.text) for one in metrics.setbacks),
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
             "first deployment",
@@ -124,7 +126,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *_describe_bystander_contacts(metrics.bystander_contacts),
         ("log", f"{counted(metrics.warnings, 'warning')}, {counted(metrics.errors, 'error')}; {log}"),
         *(("error", text) for text in metrics.first_errors),
-        *(("warning", text) for text in metrics.first_warnings),
+        *(("warning", describe_kind(kind)) for kind in metrics.warning_kinds),
     ]
 
 

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from itertools import islice
 from typing import Final
+
+import msgspec
 
 from agents.records import LogLine
 
@@ -15,6 +17,19 @@ SAME_EVENT_S: Final = 3.0
 
 _NUMBER: Final = re.compile(r"(?<![\w.-])-?\d+(\.\d+)?")
 """A measured value. The digits of a name, such as ``robot3``, do not match."""
+
+_DETAILS: Final = re.compile(r"[:;,(]| (?:in|at|on|for|from|to) ")
+"""The subject of a line ends before its first place, cause or remedy."""
+
+
+class WarningKind(msgspec.Struct, frozen=True, kw_only=True):
+    """The events that were logged as warnings about one subject."""
+
+    count: int
+    first_s: float
+    """Mission time of the first."""
+    first: str
+    """Its text."""
 
 
 @dataclass
@@ -57,3 +72,17 @@ def describe_first(events: Iterable[LogEvent], most: int) -> tuple[str, ...]:
         who = event.peers[0] if len(event.peers) == 1 else f"{len(event.peers)} peers"
         lines.setdefault(event.text, f"{event.at_s:.2f} s, {who}: {event.text}")
     return tuple(islice(lines.values(), most))
+
+
+def group_by_kind(events: Iterable[LogEvent], names: Collection[str]) -> tuple[WarningKind, ...]:
+    """The kinds of some events, by the time of the first. Kinds differ in more than numbers, places and ``names``."""
+    kinds: dict[tuple[str, ...], list[LogEvent]] = {}
+    for event in events:
+        subject = _DETAILS.split(_NUMBER.sub("", event.text.removeprefix("alarm: ")), maxsplit=1)[0]
+        kinds.setdefault(tuple(word for word in subject.split() if word not in names), []).append(event)
+    return tuple(WarningKind(count=len(some), first_s=some[0].at_s, first=some[0].text) for some in kinds.values())
+
+
+def describe_kind(kind: WarningKind) -> str:
+    """How often, and the first."""
+    return f"{f'{kind.count} times, first' if kind.count > 1 else 'once,'} at {kind.first_s:.1f} s: {kind.first}"

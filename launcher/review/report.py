@@ -29,7 +29,7 @@ from launcher.review.chain_breaks import ChainBreak, find_breaks, find_dead_radi
 from launcher.review.connection import ContactSeries, members_with
 from launcher.review.connection import Shares as Shares
 from launcher.review.contacts import Overlap, find_agent_contacts, find_overlaps
-from launcher.review.log_events import describe_first, find_events
+from launcher.review.log_events import WarningKind, describe_first, find_events, group_by_kind
 from launcher.review.report_channel import ChannelFigures, measure_channel
 from launcher.review.report_crew import PersonFigures, measure_person
 from launcher.review.report_estimate import EstimateFigures, failures_of, measure_estimates
@@ -45,6 +45,7 @@ from launcher.review.report_person import (
     measure_waiting,
 )
 from launcher.review.report_trees import SettledProposal, settled_proposals
+from launcher.review.setbacks import Setback, find_setbacks
 from launcher.review.stair_conduct import judge_stairs
 from launcher.review.trampling import find_trampling
 from launcher.review.true_links import TrueLinks
@@ -199,6 +200,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """What must not happen and did, a sentence each."""
     noted_failures: tuple[str, ...] = ()
     """The same for rules that did not hold yet when the run was recorded. They do not fail it."""
+    setbacks: tuple[Setback, ...] = ()
+    """What went badly without being a failure, the worst first."""
+    warning_kinds: tuple[WarningKind, ...] = ()
     warnings: int
     """Events that peers logged as warnings. An event that several peers logged counts once, also among the errors."""
     errors: int
@@ -378,6 +382,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *_failed_jobs(trace),
         ),
         noted_failures=noted,
+        setbacks=find_setbacks(trace, persons, breaks, bystanders or ()),
+        warning_kinds=group_by_kind(warnings, {trail.peer for trail in trace.trails}),
         warnings=len(warnings),
         errors=len(errors),
         first_errors=describe_first(errors, MOST_ERRORS),

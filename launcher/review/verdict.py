@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby, pairwise
 from statistics import fmean
 from typing import Final, TypeAlias
 
 from launcher.review.chain_breaks import describe_cause, describe_closers
 from launcher.review.figures_in_words import OVERLOADED_S, tell_stand_in
+from launcher.review.log_events import describe_kind
 from launcher.review.report import Metrics, Shares
 from launcher.review.report_channel import describe_channel
 from launcher.review.report_crew import describe_person
 from launcher.review.report_faults import describe_role_fault
 from launcher.review.report_person import describe_messages, describe_reports, describe_waiting
 from launcher.review.report_storeys import tell_storeys
+from launcher.review.setbacks import SETBACKS
 from launcher.trace.charges import describe_batteries
 from launcher.trace.maydays import MaydayCall, describe_mayday
 from launcher.trace.robot_waits import describe_shares, describe_wait
-from launcher.wording import counted
+from launcher.wording import counted, printable
 
 MeasuredMissions: TypeAlias = Mapping[int, Metrics]
 """Seed → the figures of that mission. It is not empty."""
@@ -28,6 +31,9 @@ MOST_CAUSES: Final = 3
 MOST_FAULTS: Final = 3
 """So many faults by role are told. ``--verbose`` has all."""
 
+MOST_SETBACKS, MOST_KINDS = 4, 4
+"""So many setbacks, and kinds of warnings, have a line. ``--verbose`` has all."""
+
 MOST_NOTED: Final = 2
 """So many of a run's ``noted_failures`` are told. ``--json`` has all."""
 
@@ -35,9 +41,9 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
-    """At most 17 lines, and up to two for each person: a heading and a text. Maydays come first, then contact."""
-    lines = _maydays, _contact, _storeys, _waiting, _person, _channel, _batteries, _faults, _leader, _troubles
-    return [line for tell in lines for line in tell(missions)]
+    """The lines, each a heading and a text. Maydays come first, then setbacks from the worst on, then contact."""
+    worst, rest = (_maydays, _setbacks), (_storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
+    return [line for tell in (*worst, _contact, *rest, _log, _troubles) for line in tell(missions)]
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
@@ -61,6 +67,28 @@ def _maydays(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         text = describe_mayday(later[-1] if later else first)
         text += f" It was the last of {1 + len(later)} calls since {first.at_s:.1f} s." if later else ""
         yield "MAYDAY", f"with seed {seed}, {text}" if len(missions) > 1 else text
+
+
+def _setbacks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """Those of one mission; of several, the first of each kind, and in how many missions that kind occurred."""
+    found = sorted(
+        ((seed, one) for seed, metrics in missions.items() for one in metrics.setbacks),
+        key=lambda entry: SETBACKS.index(entry[1].kind),
+    )
+    texts = [one.text for _, one in found]
+    if len(missions) > 1:
+        kinds = ([*same] for _, same in groupby(found, key=lambda entry: entry[1].kind))
+        texts = [
+            f"in {len(dict(same))} of {len(missions)} missions; with seed {same[0][0]}, {same[0][1].text}"
+            for same in kinds
+        ]
+    yield from (("SETBACK", text) for text in _shortened(texts, MOST_SETBACKS, "setback"))
+
+
+def _shortened(texts: Sequence[str], most: int, noun: str) -> Sequence[str]:
+    if len(texts) <= most:
+        return texts
+    return [*texts[: most - 1], f"and {counted(len(texts) - most + 1, f'more {noun}')}; the details list all"]
 
 
 def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
@@ -174,7 +202,7 @@ def _faults(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
 
 
 def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    """A line if a fault took a leader away."""
+    """A line if a fault took a leader away, or the leader changed without one."""
     takeovers = [takeover for metrics in missions.values() for takeover in metrics.takeovers]
     took_s = [takeover.took_s for takeover in takeovers if takeover.took_s is not None]
     if len(takeovers) == 1:
@@ -188,6 +216,13 @@ def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         if acted := sum(takeover.acting is not None for takeover in takeovers):
             parts.append(f"{counted(acted, 'time')} another voter acted as a leader meanwhile")
         yield "Leader", "; ".join(parts)
+    elif changes := [
+        f"from {before.peer} to {after.peer} at {after.from_s:.1f} s{_with_seed(missions, seed)}"
+        for seed, metrics in missions.items()
+        for before, after in pairwise(metrics.reigns)
+        if before.peer != after.peer
+    ]:
+        yield "Leader", f"changed {counted(len(changes), 'time')} without a fault, first {changes[0]}"
 
 
 def _takeover(metrics: Metrics) -> str:
@@ -203,18 +238,25 @@ def _takeover(metrics: Metrics) -> str:
     return f"{lost}; {one.after} {leads} after {elected_s:.1f} s, and all followed after {one.took_s:.1f} s"
 
 
-def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    """What the logs hold, what else deserves a look, and whether anything happened that must not happen."""
+def _log(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """How much the logs hold, and the kinds of warnings in the mission that has most."""
     every = missions.values()
     warnings, errors = sum(metrics.warnings for metrics in every), sum(metrics.errors for metrics in every)
     yield "Log", f"{counted(warnings, 'warning')}, {counted(errors, 'error')}"
+    seed = max(missions, key=lambda seed: missions[seed].warnings)
+    whose = f"with seed {seed}, " * (len(missions) > 1)
+    texts = [whose + printable(describe_kind(kind)) for kind in missions[seed].warning_kinds]
+    yield from (("Warning", text) for text in _shortened(texts, MOST_KINDS, "kind"))
+
+
+def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """What else deserves a look, and whether anything happened that must not happen."""
+    every = missions.values()
     notes = []
     if hits := sum(contact.episodes for metrics in every for contact in metrics.wall_contacts or ()):
         notes.append(f"robots hit a wall {counted(hits, 'time')}")
     if hits := sum(contact.episodes for metrics in every for contact in metrics.thing_contacts or ()):
         notes.append(f"robots hit a thing {counted(hits, 'time')}")
-    if met := sum(len(metrics.bystander_contacts or ()) for metrics in every):
-        notes.append(f"robots and bystanders touched {counted(met, 'time')}")
     if troubles := sum(len(metrics.driver_troubles) for metrics in every):
         notes.append(f"drivers reported {counted(troubles, 'fault')}")
     if any(metrics.lateness is not None and metrics.lateness.p99_s > OVERLOADED_S for metrics in every):
@@ -225,7 +267,7 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     if notes:
         yield "Note", "; ".join(notes)
     failures = sum(len(metrics.failures) for metrics in every)
-    yield "Failures", str(failures or "none")
+    yield "Failures", str(failures or "none" + ", but see the setbacks above" * any(one.setbacks for one in every))
 
 
 def _with_seed(missions: MeasuredMissions, seed: int) -> str:

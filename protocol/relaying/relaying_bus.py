@@ -17,6 +17,7 @@ from protocol.buses.bus import Bus, BusEvent, Deliver, Received, Refused
 from protocol.carrying.channels import Lane
 from protocol.keys import HOP, REPEATED_KINDS, Address, parse, route
 from protocol.messages import OPERATORS_KINDS
+from protocol.relaying.frames import CONTENT_BYTES
 from protocol.relaying.members import numbers_in
 from protocol.relaying.relay import DataArrived, Relay
 
@@ -83,6 +84,13 @@ class RelayingBus:
     def neighbours(self) -> tuple[str, ...]:
         """Whom this peer has heard without a teammate in between, within the last second. O(n) for n peers."""
         return self.relay.neighbourhood.heard(self._now())
+
+    @property
+    def is_full(self) -> bool:
+        """Whether a full channel makes this peer pause between its frames to some neighbour."""
+        around = self.relay.neighbourhood
+        heard = (link for one, link in around.links.items() if self.relay.members.names[one] in self.neighbours)
+        return any(link.trips.window_bytes < CONTENT_BYTES for link in heard)
 
     def reached(self) -> list[str]:
         """The peers to which there is a route. Any thread may ask."""

@@ -24,6 +24,7 @@ from launcher.cli import app
 from launcher.live.fork_server import NAME as FORKS
 from launcher.live.radio_process import NAME as RADIO
 from launcher.live.supervisor import TERMINATE_S
+from launcher.review.verdict import MOST_KINDS
 from tests.places import ROOT
 
 pytestmark = [pytest.mark.processes, pytest.mark.skipif(sys.platform != "linux", reason="looks for processes in /proc")]
@@ -258,8 +259,8 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     wait_for(lambda: not processes_of(run.folder), "all peers to end")
     assert TERMINATE_S <= 2.0, "all are gone 3 s after Ctrl-C: this long for an orderly end, then SIGKILL"
     assert run.launcher.wait(PATIENCE_S) == 130, run.output
-    verdict = run.output[run.output.rindex("\n\nContact ") :].strip()
-    assert len(verdict.splitlines()) <= 15 and "Report     runs/trial/report.html" in verdict
+    verdict = run.output[run.output.rindex("\nContact ") :].strip()
+    assert len(verdict.splitlines()) <= 15 + MOST_KINDS and "Report     runs/trial/report.html" in verdict
     assert f"Leader     {leader} was lost at " in verdict
     assert "Traceback" not in run.output
     for file in ("run.rrd", "mission.json", "scenario.toml", "map.json", "versions.json", "metrics.json"):

@@ -36,4 +36,4 @@ def test_deadlocks_and_passers_by_are_only_notes_by_the_first_rules(make):
     assert (earlier.failures, earlier.noted_failures) == ((), (failure,))
     assert (earlier.deadlocks, earlier.bystander_contacts) == (today.deadlocks, today.bystander_contacts)
     verdict = dict(tell_verdict({0: earlier}))
-    assert failure in verdict["Note"] and verdict["Failures"] == "none"
+    assert failure in verdict["Note"] and verdict["Failures"].startswith("none")

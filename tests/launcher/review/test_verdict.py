@@ -20,13 +20,15 @@ def relayed(from_s: float, until_s: float) -> Metrics:
     return judge([*BEHIND_THE_CORNER, *tracks("robot1", (1.0, 1.0), from_s, until_s - 0.1)])
 
 
-def test_the_first_figure_is_contact_since_the_person_was_found() -> None:
+def test_the_worst_comes_first_and_then_contact_since_the_person_was_found() -> None:
     assert tell_verdict({7: relayed(2.0, 8.0)}) == [
+        ("SETBACK", "contact with the person broke at 8.0 s, and did not come back in the last 2.0 s: robot1 was down"),
+        ("SETBACK", "robot2 has recorded nothing"),
         ("Contact", "75.0 % of the time since the person was found (6.0 of 8.0 s)"),
         ("Start", "the person was found at 2.0 s, and was in contact at 2.0 s"),
         ("Breaks", "1; it lasted 2.0 s, at 8.0 s: robot1 was down"),
         ("Log", "0 warnings, 0 errors"),
-        ("Failures", "none"),
+        ("Failures", "none, but see the setbacks above"),
     ]
 
 
