@@ -13,8 +13,10 @@ from typing import Final
 from planning.arrays import Floats
 from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
+from planning.plane import PITCH_M
 from protocol.keys import AGENT
 from protocol.messages import ChainReason, DeploymentOrder, DrivingReport, Plan, Point
+from protocol.messages.wire_types import MOST_LAYERS
 from protocol.tree.negotiation import ROUNDS, GivenUp
 from protocol.tree.negotiation_states import NegotiationOccurrence
 from protocol.tree.topologies import in_words as links_in_words
@@ -194,6 +196,9 @@ def describe_point(point: Point | Floats, rooms: Sequence[Room]) -> str:
     position, layer = (float(point[0]), float(point[1])), ""
     if (building := building_of(rooms)) is not None and math.isfinite(position[0]):
         position, layer = building.in_frame(position), f" {describe_layer(building, position)}"
+        if 0 < (beyond := round((position[0] - building.middle_x_m) / PITCH_M)) < MOST_LAYERS:
+            position = position[0] - beyond * PITCH_M, position[1]
+            layer = f" in layer {building.layers - 1 + beyond} (there is none)"
     x, y = (round(value, 1) + 0.0 for value in position)  # adding zero turns -0.0 into 0.0
     return (f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m") + layer
 

@@ -216,6 +216,11 @@ class Building:
         return f"stairs from {self.storeys[flight.foot].name} to {self.storeys[flight.head].name}"
 
     @cached_property
+    def layer_names(self) -> tuple[str, ...]:
+        """:meth:`name_layer` of each layer."""
+        return tuple(map(self.name_layer, range(self.layers)))
+
+    @cached_property
     def gates(self) -> tuple[Gate, ...]:
         """The foot and then the head of each flight."""
         gates = []

@@ -136,7 +136,8 @@ To tell old from new, compare (`incarnation`, `sequence`) with the last message 
 
 In a [building with storeys](../storeys.md), each position ends with the number of its *layer*: `[8.0, 9.0, 2]`. The
 storeys count from 0 in the order in which they are listed, and the flights of stairs follow in theirs. x and y are in
-the frame that all storeys share. [map](#map) has the names of the storeys. A position that you send without a layer is
+the frame that all storeys share. [map](#map) has the names of the storeys. In an `order` or a `goal`, the name of a
+storey may stand for its number: `[8.0, 9.0, "second"]`. A position that you send without a layer is
 on the storey that is listed first. On a single floor, no position has a layer.
 
 A path changes its layer between two points with the same x and y. Draw no line between points of different layers.
@@ -224,29 +225,29 @@ def _schema(struct: type[msgspec.Struct]) -> str:
         meanings = {field: meaning for field, _, meaning in _fields(getattr(messages, name))}
         hints = get_type_hints(getattr(messages, name), include_extras=True)
         for field, content in definition["properties"].items():
-            _allow_layers(content, hints.get(field))
+            _allow_layers(content, hints.get(field), Layer | str if name in ("OperatorOrder", "Goal") else Layer)
             if meanings.get(field):
                 content["description"] = meanings[field]
     return json.dumps(schema, indent=2, ensure_ascii=False) + "\n"
 
 
-def _allow_layers(schema: dict[str, Any], hint: Any) -> None:
+def _allow_layers(schema: dict[str, Any], hint: Any, layer: Any) -> None:
     """Let each list of numbers that holds positions end with their layers, in the schema of a field of some type."""
     parts = get_args(hint)
     if (marks := marks_of(hint)) is not None:
-        schema["prefixItems"] += [msgspec.json.schema(Layer)] * len(marks.groups)
+        schema["prefixItems"] += [msgspec.json.schema(layer)] * len(marks.groups)
         schema["maxItems"] += len(marks.groups)
     elif get_origin(hint) is Annotated:
-        _allow_layers(schema, parts[0])
+        _allow_layers(schema, parts[0], layer)
     elif "anyOf" in schema:
         for option in schema["anyOf"]:
             if option.get("type") == "array":
-                _allow_layers(option, parts[0])
+                _allow_layers(option, parts[0], layer)
     elif "prefixItems" in schema:
         for item, part in zip(schema["prefixItems"], parts, strict=True):
-            _allow_layers(item, part)
+            _allow_layers(item, part, layer)
     elif "items" in schema:
-        _allow_layers(schema["items"], parts[0])
+        _allow_layers(schema["items"], parts[0], layer)
 
 
 def _audiences() -> str:

@@ -163,7 +163,8 @@ class Casting:
                 heartbeat_s=1.0 / mission.heartbeat_hz,
                 now_s=now_s,
             )
-            notary = Notary(mission.team, mission.recording_id, mission.epoch_unix_s, witness)
+            layers = () if (building := self.environment.building) is None else building.layer_names
+            notary = Notary(mission.team, mission.recording_id, mission.epoch_unix_s, witness, layers)
             voter = self.voters.compose(briefing, allegiance, incarnation, now_s, notary)
             parts = self._with_radios(briefing, name, voter, has_kit=has_kits)
         parts += () if equipment is None else equipment.played

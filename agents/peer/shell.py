@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import math
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import lru_cache
 from typing import Final, Literal, TypeAlias, TypeVar
 
@@ -101,13 +101,13 @@ _NOTHING: Final = (-1, -1)
 """Precedes all incarnations and sequences."""
 
 
-def read(publication: Received) -> Heard | Refusal:
-    """The message of a publication, or why every peer refuses it."""
+def read(publication: Received, layers: Sequence[str] | None = None) -> Heard | Refusal:
+    """The message of a publication, or why every peer refuses it. ``layers`` are as for ``decode``."""
     address = parse(publication.key)
     if address is None:
         return "foreign"
     try:
-        envelope = (decode_order if address.kind == "order" else decode)(publication.payload)
+        envelope = (decode_order if address.kind == "order" else decode)(publication.payload, layers)
     except MalformedMessage:
         return "malformed"
     if envelope.sender != address.speaker:
@@ -196,6 +196,7 @@ class PeerShell:
         self._turning = driver if isinstance(driver, TurningBody) else None
         self._delivery, self._send_data, self._battery = delivery, send_data, battery
         self._bus, self._middle_x_m = bus, None if building is None else building.middle_x_m
+        self._layers = () if building is None else building.layer_names
         self._name = name
         self._team = team
         self._incarnation = incarnation
@@ -231,7 +232,9 @@ class PeerShell:
             address = self._listened.get(event.key) or self._listen(event.key)
             if address is None:
                 return
-            message = self._read(event)
+            message = read(event, self._layers) if address.operator else self._read(event)
+            if message == "malformed" and address.kind == "goal":  # so that the person can refuse a wrong layer
+                message = read(event)
             if isinstance(message, str):
                 self._refuse(event.key, message, event.payload)
             elif self._is_news(address, message.envelope):
@@ -345,7 +348,7 @@ class PeerShell:
         if reason not in ("foreign", "stale"):
             text = f"refused a message on {key[:100]}: {reason}"
             if reason == "malformed" and (speaker, reason) not in self._complained:
-                text += f" ({_fault(payload)})"
+                text += f" ({_fault(payload, self._layers)})"
             self._complain("warning", (speaker, reason), text)
 
     def _tell(self, event: Event, now_s: float) -> None:
@@ -439,10 +442,10 @@ def _shortened(state: State) -> State:
     return structs.replace(state, position=position, velocity=velocity, path=tuple(path))
 
 
-def _fault(payload: bytes) -> str:
+def _fault(payload: bytes, layers: Sequence[str]) -> str:
     """What is wrong with a malformed message."""
     try:
-        decode(payload)
+        decode(payload, layers)
     except MalformedMessage as problem:
         return str(problem)[:200]
     return ""

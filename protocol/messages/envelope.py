@@ -11,6 +11,7 @@ A change of meaning raises :data:`SCHEMA_VERSION`, and readers refuse a schema t
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any, Final, Literal, TypeAlias
 
@@ -253,8 +254,12 @@ def encode(envelope: Envelope, middle_x_m: float | None = None) -> bytes:
     return _encoder.encode(envelope)
 
 
-def decode(payload: bytes) -> Envelope:
+def decode(payload: bytes, layers: Sequence[str] | None = None) -> Envelope:
     """Envelope of an untrusted payload. Positions that name a layer become positions of the plane.
+
+    Args:
+        payload: JSON.
+        layers: the names of the building's layers, which may stand for their numbers; empty on a single floor.
 
     Raises:
         MalformedMessage: the payload is too long, is no JSON, or does not fit the schema.
@@ -265,14 +270,14 @@ def decode(payload: bytes) -> Envelope:
         try:
             return _decoder.decode(payload)
         except msgspec.ValidationError:
-            if (envelope := _decode_layered(payload)) is None:
+            if (envelope := _decode_layered(payload, layers)) is None:
                 raise
             return envelope
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError, NoLayer) as problem:
         raise MalformedMessage(str(problem)) from problem
 
 
-def _decode_layered(payload: bytes) -> Envelope | None:
+def _decode_layered(payload: bytes, layers: Sequence[str] | None) -> Envelope | None:
     """The envelope of a payload in which positions name their layers; None if none does."""
     try:
         content: Any = msgspec.json.decode(payload)
@@ -280,24 +285,24 @@ def _decode_layered(payload: bytes) -> Envelope | None:
     except (msgspec.DecodeError, UnicodeDecodeError, LookupError, TypeError):
         return None
     try:
-        found = to_plane(content["body"], kind)
+        found = to_plane(content["body"], kind, layers)
     except NeedsDigits:
         try:
             content = _with_digits.decode(payload)
         except ArithmeticError:  # an exponent that no decimal has
             return None
-        found = to_plane(content["body"], kind)
+        found = to_plane(content["body"], kind, layers)
     return msgspec.convert(content, Envelope) if found else None
 
 
-def decode_order(payload: bytes) -> Envelope:
+def decode_order(payload: bytes, layers: Sequence[str] | None = None) -> Envelope:
     """Envelope of an untrusted payload that should be an order; its body is an :class:`UnreadableOrder` if it is none.
 
     Raises:
         MalformedMessage: nobody could even be told so.
     """
     try:
-        return decode(payload)
+        return decode(payload, layers)
     except MalformedMessage as problem:
         if len(payload) > MAXIMUM_PAYLOAD_BYTES:
             raise
@@ -307,6 +312,7 @@ def decode_order(payload: bytes) -> Envelope:
             raise problem from None
         orders = "hold, go, leave, free, meet, prefer, go_on, close or open"
         fault = f"{problem}; an order is {orders}, with 'robot', 'agent', 'place' and 'area' where needed"
+        fault = str(problem) if isinstance(problem.__cause__, NoLayer) else fault
         order = UnreadableOrder(correlation=asked.body.correlation, what="hold", fault=fault)
         return Envelope(
             sender=asked.sender, incarnation=asked.incarnation, sequence=asked.sequence, sent_at_s=asked.sent_at_s,

@@ -74,8 +74,13 @@ def _in_frame(plane_m: float, shift_m: int, *, exact: bool) -> float | Decimal:
     return short if short + shift_m == plane_m else x
 
 
-def to_plane(content: Any, kind: type[MessageBody]) -> int:
+def to_plane(content: Any, kind: type[MessageBody], names: Sequence[str] | None = None) -> int:
     """Move the positions in the untrusted JSON of a body into the plane, in place; how many named their layer.
+
+    Args:
+        content: the body.
+        kind: its type.
+        names: of the building's layers, which may stand for their numbers; empty on a single floor. None: unknown.
 
     Raises:
         NoLayer: a position is followed by something else than its layer.
@@ -89,11 +94,7 @@ def to_plane(content: Any, kind: type[MessageBody]) -> int:
             return numbers
         found += 1
         for group in reversed(marks.groups):
-            layer = numbers.pop()
-            if type(layer) is not int or not 0 <= layer < MOST_LAYERS:
-                raise NoLayer(
-                    f"the layer of a position is {layer!r:.20}, not a whole number from 0 to {MOST_LAYERS - 1}"
-                )
+            layer = _number_of(numbers.pop(), names)
             for index in group if layer else ():
                 numbers[index] = _in_plane(numbers[index], layer * PITCH_M)
         return numbers
@@ -101,6 +102,19 @@ def to_plane(content: Any, kind: type[MessageBody]) -> int:
     if (visit := _visit_of(kind)) is not None:
         visit(content, convert)
     return found
+
+
+def _number_of(layer: Any, names: Sequence[str] | None) -> int:
+    if type(layer) is int and 0 <= layer < (MOST_LAYERS if names is None else max(len(names), 1)):
+        return layer
+    said = f"the layer of a position is {layer!r:.50}"
+    if names is None:
+        raise NoLayer(f"{said}, not a whole number from 0 to {MOST_LAYERS - 1}")
+    if not names:
+        raise NoLayer(f"{said}, but this map has no storeys: give x and y alone")
+    if layer not in names:
+        raise NoLayer(f"{said}, which this building lacks: give one of {', '.join(map(repr, names)):.300}")
+    return names.index(layer)
 
 
 def _in_plane(x: Any, shift_m: int) -> Any:

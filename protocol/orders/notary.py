@@ -7,7 +7,7 @@ entry on. The time of the entry is the signed one, so a member cannot turn an ol
 from __future__ import annotations
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Final, TypeAlias
 
 from protocol.credentials.holders import FRESH_S
@@ -30,9 +30,13 @@ class Notary:
         run: names the run.
         began_s: when the run began, seconds since 1970.
         witness: checks signatures; None: the team has no keys.
+        layers: the names by which an order may give the layers of a building.
     """
 
-    def __init__(self, team: str, run: str, began_s: float, witness: Witness | None = None) -> None:
+    def __init__(
+        self, team: str, run: str, began_s: float, witness: Witness | None = None, layers: Sequence[str] | None = None
+    ) -> None:
+        self._layers = layers
         self._team, self._run, self._began_s, self._witness = team, run, began_s, witness
 
     @property
@@ -54,7 +58,7 @@ class Notary:
         if self._witness is None:
             said_s = sent_at_s if order.given_s is None else order.given_s
             return _milliseconds(min(said_s, self._began_s + now_s + FRESH_S))
-        if proof is None or _order_in(proof) != order:
+        if proof is None or _order_in(proof, self._layers) != order:
             return UNSIGNED
         key = Address(self._team, proof.operator, "order", operator=True).key
         if (signed_s := self._witness(key, proof.payload, proof.seal)) is None:
@@ -81,9 +85,9 @@ NO_RUN: Final = Notary("", "", 0.0)
 """For a voter that is composed outside any mission: it has no keys, and takes the orders that name no run."""
 
 
-def _order_in(proof: OrderProof) -> object:
+def _order_in(proof: OrderProof, layers: Sequence[str] | None) -> object:
     try:
-        return decode(proof.payload).body
+        return decode(proof.payload, layers).body
     except MalformedMessage:
         return None
 

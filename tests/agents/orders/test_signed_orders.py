@@ -93,3 +93,13 @@ def test_signed_orders_spread_and_a_go_on_from_an_earlier_run_ends_no_hold(keys,
     team.peers["robot2"].incarnation += 1
     team.peers["robot2"].start()
     assert team.held() == ["robot2"] and team.run(1.0).held() == []
+
+
+def test_an_order_that_names_its_storey_is_signed_as_it_was_sent(keys):
+    order = OperatorOrder(what="meet", place=(1011.0, 3.0), correlation="a")
+    numbered = encode(Envelope(sender="ada", incarnation=0, sequence=0, sent_at_s=0.0, body=order), 0.0)
+    payload = numbered.replace(b"[2.0,3.0,1]", b'[2.0,3.0,"first"]')
+    seal = Identity(keys.path, "ada", (), lambda: BEGAN_S + 5.0).seal(KEY, payload)
+    notary = Notary("team", RUN, BEGAN_S, Identity(keys.path, "base", ()).witness, ("ground", "first"))
+    assert payload != numbered
+    assert notary.date(order, 0.0, OrderProof(operator="ada", payload=payload, seal=seal), 9.0) == 1e3 * (BEGAN_S + 5.0)

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from msgspec import structs
 
 from agents.driver import DiscDriver
-from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell
+from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell, read
 from agents.records import AnyRecord, JobFailure, LogLine, Mishap, Track
 from agents.role import (
     RETRY_S,
@@ -28,6 +28,7 @@ from agents.role import (
     Written,
 )
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received
+from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Goal, Heartbeat, Point, RangeRequest, State, Vote, decode, encode
 
 HEARTBEAT = Heartbeat(role="base_station", mode="waiting")
@@ -305,3 +306,26 @@ def test_promises_go_to_the_disk_and_what_becomes_of_them_to_the_role(stage: Sta
     assert stage.promises == [Persist(b"promise", 4)]
     stage.shell.written(Written(4, "no space left"))
     assert stage.role.events[-1] == Written(4, "no space left")
+
+
+@pytest.mark.parametrize(
+    ("layers", "place", "outcome"),
+    [
+        (("ground", "first"), '[13, 5.5, "first"]', (1022.0, 5.5)),
+        (("ground", "first"), "[13, 5.5, 1]", (1022.0, 5.5)),
+        (("ground", "first"), "[13, 5.5, 7]", "is 7, which this building lacks: give one of 'ground', 'first'"),
+        (
+            ("ground", "first"),
+            '[13, 5.5, "roof"]',
+            "is 'roof', which this building lacks: give one of 'ground', 'first'",
+        ),
+        (("ground", "first"), "[13, 5.5, [1]]", "is [1], which this building lacks: give one of 'ground', 'first'"),
+        ((), "[13, 5.5, 7]", "is 7, but this map has no storeys: give x and y alone"),
+        ((), "[13, 5.5, 0]", (13.0, 5.5)),
+    ],
+)
+def test_an_order_names_its_storey_or_is_told_which_there_are(layers, place, outcome) -> None:
+    body = f'{{"kind": "order", "what": "meet", "correlation": "a", "place": {place}}}'
+    payload = f'{{"sender": "ada", "incarnation": 0, "sequence": 0, "sent_at_s": 0, "body": {body}}}'
+    order = read(Received(Address("team", "ada", "order", operator=True).key, payload.encode()), layers).envelope.body
+    assert order.place == outcome if isinstance(outcome, tuple) else order.fault.endswith(outcome)

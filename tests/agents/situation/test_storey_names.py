@@ -21,6 +21,7 @@ def test_a_place_has_its_true_coordinates_and_its_storey_or_flight() -> None:
     assert describe_position((1011.0, 3.0), rooms) == "in Lab at (2.0, 3.0) m on storey first"
     assert describe_position((2.0, 3.0), rooms) == "at (2.0, 3.0) m on storey ground"
     assert describe_position((2026.0, 4.0), rooms) == "at (8.0, 4.0) m on the stairs from ground to first"
+    assert describe_place((13.0 + 7 * 1009, 5.5), rooms) == "(13.0, 5.5) m in layer 7 (there is none)"
     (silent,) = robot_concerns({"robot1": (1011.0, 3.0)}, ["robot1"], (), (), rooms)
     assert silent.text.endswith("last known position: Lab at (2.0, 3.0) m on storey first")
 
