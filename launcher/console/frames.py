@@ -13,6 +13,7 @@ import msgspec
 
 from agents.mission import Mission
 from launcher.live.fault_order import Action
+from launcher.live.person_view import Contact
 from launcher.wording import is_named
 from protocol.carrying.notices import Capacity
 from protocol.messages import Envelope, Instruction, MapArea, MapBuilding, MapReport, Name, OrderIds, Point
@@ -69,6 +70,18 @@ class RevisionFrame(_Frame, frozen=True, kw_only=True, tag="revision"):
     """Indices into the areas so far."""
     added: tuple[MapArea, ...]
     """They follow the areas that remain."""
+
+
+class ContactFrame(_Frame, frozen=True, kw_only=True, tag="contact"):
+    """Who is believed to be in contact, until the next such frame. No page misses one, and none judges for itself."""
+
+    time_s: float
+    """As in ``revision``."""
+    team: Contact
+    """Of the person, or of all persons of a crew who are inside."""
+    persons: dict[str, Contact]
+    states: dict[str, str]
+    """Of each person of a crew, as in the message ``chain``."""
 
 
 class MessagesFrame(_Frame, frozen=True, kw_only=True, tag="messages"):
@@ -182,6 +195,7 @@ ConsoleFrame: TypeAlias = (
     | BuildingFrame
     | PlanFrame
     | RevisionFrame
+    | ContactFrame
     | MessagesFrame
     | PastFrame
     | PeersFrame

@@ -18,6 +18,7 @@ from agents.mission import Mission, read_mission
 from agents.peer.mission_clock import MissionClock
 from agents.peer.team_identity import identity_of
 from agents.situation.map_report import rebuild
+from launcher.console.contact_log import ContactLog
 from launcher.console.feed import KINDS, PAST_S, Feed, Past, PeersUp
 from launcher.console.frames import (
     AnswerFrame,
@@ -96,7 +97,7 @@ class LiveTeam:
         self._mission, self._now_s, self._cause, self._plans = mission, now_s, cause, saved.plans
         self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
         self._feed.map = saved.map
-        self._revisions = RevisionLog(PAST_S)
+        self._revisions, self._contacts = RevisionLog(PAST_S), ContactLog(mission, PAST_S)
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
         self._told_map, self._told_up = False, frozenset[str]()
         self._gone_s: float | None = None
@@ -121,6 +122,7 @@ class LiveTeam:
             *([] if self._feed.map is None else [MapFrame(map=self._feed.map)]),
             *self._plans,
             *self._revisions.frames,
+            *self._contacts.frames,
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
             MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values())),
@@ -148,8 +150,9 @@ class LiveTeam:
         if (up := self._up.at(now_s, self._feed.up)) != self._told_up:
             self._gone_s, self._told_up = None if up else now_s, up
             frames.append(PeersFrame(up=tuple(sorted(up))))
-        if said:
-            frames.append(MessagesFrame(time_s=now_s, messages=said))
+        changes = self._contacts.add(now_s, said, self._feed.up)
+        if said or changes:
+            frames += [*changes, MessagesFrame(time_s=now_s, messages=said)]
         if self._gone_s is not None and now_s > self._gone_s + SILENT_S:
             self._gone_s = None
             frames.append(EndedFrame(text="No peer of the team is reachable."))

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Literal, Protocol
 
 from agents.mission import Mission
+from launcher.console.contact_log import ContactLog
 from launcher.console.frames import (
     AnswerFrame,
     Ask,
@@ -72,6 +73,9 @@ class Player:
         """Moments that pages know."""
         self._revised = len(film.reel.revisions.frames)
         """Revisions of the map that pages know."""
+        self._contacts, self._judged = ContactLog(film.mission), 0
+        """The changes of contact that pages know, and the number of moments that they are about."""
+        self._judge_contact()
         self._up: frozenset[str] = frozenset()
         self._texts: tuple[TextLine, ...] = ()
         self._looked_s = clock()
@@ -87,7 +91,8 @@ class Player:
         mission = MissionFrame(mission=describe_mission(film.mission), source=film.source, orders=film.orders)
         revisions = film.reel.revisions.frames[: self._revised]
         floor: list[ConsoleFrame] = [MapFrame(map=film.map), *film.plans]
-        return [mission, *floor, *revisions, PastFrame(frames=film.reel.thinned()), *self._all()]
+        past = PastFrame(frames=film.reel.thinned())
+        return [mission, *floor, *revisions, *self._contacts.frames, past, *self._all()]
 
     def look(self) -> list[ConsoleFrame]:
         """What is new since the last look."""
@@ -104,11 +109,12 @@ class Player:
             self._wanted_s = None
         count = reel.count(self._at_s)
         revisions, self._revised = reel.revisions.frames[self._revised :], len(reel.revisions.frames)
+        changes = [*revisions, *self._judge_contact()]
         if self._jumped:
             self._jumped = False
             self._shown = count
-            return [*revisions, *self._all()]
-        frames = [*revisions, *self._news(count)]
+            return [*changes, *self._all()]
+        frames = [*changes, *self._news(count)]
         ended = self._at_s >= self._film.duration_s - 1e-6
         if now_s >= self._told_s + TELL_S or ended is not self._ended:
             frames.append(self._playing())
@@ -140,6 +146,12 @@ class Player:
     def close(self) -> None:
         """Do nothing."""
 
+    def _judge_contact(self) -> list[ConsoleFrame]:
+        """The changes of contact in the moments that the reel has gained."""
+        moments = self._film.reel.moments
+        new, self._judged = moments[self._judged :], len(moments)
+        return [frame for one in new for frame in self._contacts.add(one.time_s, one.said, one.up)]
+
     def _news(self, count: int) -> list[ConsoleFrame]:
         """What has happened in the moments that pages do not know."""
         frames: list[ConsoleFrame] = []
@@ -147,8 +159,7 @@ class Player:
             said, last = self._film.reel.between(self._shown, count), self._film.reel.moments[count - 1]
             if last.up != self._up:
                 frames.append(self._peers(last.up))
-            if said:
-                frames.append(MessagesFrame(time_s=last.time_s, messages=said))
+            frames.append(MessagesFrame(time_s=last.time_s, messages=said))
             if last.agent is not None:
                 frames.append(TruthFrame(time_s=last.time_s, agent=last.agent, crew=dict(last.crew)))
             self._shown = count

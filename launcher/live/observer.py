@@ -24,6 +24,7 @@ from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import AGENT, parse
 from protocol.messages import (
+    Advice,
     ChainReport,
     DeploymentOrder,
     DrivingReport,
@@ -48,7 +49,9 @@ __all__ = [
 UNLINKED_S = 1.0
 """On several hosts a peer whose token has gone may still be heard over others. It is down once it is silent so long."""
 
-HEARD_KINDS = frozenset({"heartbeat", "state", "intent", "vote_request", "deployment", "estimate", "chain", "relief"})
+HEARD_KINDS = frozenset(
+    {"heartbeat", "state", "intent", "vote_request", "deployment", "estimate", "chain", "relief", "advice"}
+)
 """What a listener has to hear."""
 
 
@@ -145,9 +148,12 @@ class TeamView:
     def __post_init__(self) -> None:
         self._known = {entry.name: _Known() for entry in self.mission.roster}
         self._persons = {
-            name: PersonView(name, traits.speed_m_s, announces=traits.announces, building=self.building)
+            name: PersonView(
+                name, traits.speed_m_s, announces=traits.announces, building=self.building,
+                hears_device=not self.mission.is_relayed,
+            )
             for name, traits in self.mission.person_traits.items()
-        }
+        }  # fmt: skip
 
     def handle(self, event: BusEvent, now_s: float) -> None:
         """Take in one event of the bus."""
@@ -170,10 +176,12 @@ class TeamView:
                 except MalformedMessage:
                     return
                 if envelope.sender == address.speaker:
-                    self._hear(envelope, now_s)
+                    self.hear(envelope, now_s)
 
-    def _hear(self, envelope: Envelope, now_s: float) -> None:
-        known = self._known[envelope.sender]
+    def hear(self, envelope: Envelope, now_s: float) -> None:
+        """Take in a message whose sender has been checked. One from outside the roster is dropped."""
+        if (known := self._known.get(envelope.sender)) is None:
+            return
         order = (envelope.incarnation, envelope.sequence)
         # Kinds overtake each other. Those that tell of the body replace one another.
         kind = "state" if isinstance(envelope.body, Heartbeat | Intent) else envelope.kind
@@ -205,6 +213,8 @@ class TeamView:
                 self._contact.hear(chain, now_s)
                 for person in self._persons.values():
                     person.hear(chain, now_s)
+            case Advice() as advice if advice.agent in self._persons:
+                self._persons[advice.agent].doubts.hear(envelope.sender, advice, now_s)
             case ReliefReport() as relief if replaces(relief, self._relief, now_s):
                 self._relief = relief, now_s
             case DeploymentOrder() as deployment:
@@ -223,16 +233,17 @@ class TeamView:
     def status(self, now_s: float) -> Status:
         """The team now."""
         peers = tuple(self._peer(entry.name, now_s) for entry in self.mission.processes)
-        base = next(peer for peer in peers if peer.name == self.mission.base_station.name)
-        is_lost = base.mode == "lost" and not base.up
-        persons = tuple(person.at(now_s, base_is_lost=is_lost) for person in self._persons.values())
+        gone = {peer.name for peer in peers if peer.mode == "lost" and not peer.up}
+        is_lost = self.mission.base_station.name in gone
+        persons = tuple(person.at(now_s, base_is_lost=is_lost, gone=gone) for person in self._persons.values())
+        doubt = next((one.contact.doubt for one in persons if one.contact is not None and one.contact.doubt), "")
         crew = tuple(person for person in persons if is_named(person.name))
         relief = self._relief[0] if self._relief is not None and now_s < self._relief[1] + REPORT_LASTS_S else None
         told = self._contact.chain
         chain = told[0] if told is not None and now_s < told[1] + REPORT_LASTS_S else None
         return Status(
             peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
-            self._contact.at(now_s, base_is_lost=is_lost), crew, relief, chain,
+            self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt), crew, relief, chain,
         )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Final
 
 from agents.situation.whereabouts import PersonDisc, disc_around
+from launcher.live.contact_doubts import ContactDoubts
 from planning.building import Building
 from protocol.messages import ChainReport, EstimateReport, Point, ReliefReport
 
@@ -34,6 +36,8 @@ class Contact:
     """Mission time from which on that has been so."""
     by_map: bool = False
     """Whether the team takes that from its map, for lack of a measurement."""
+    doubt: str = ""
+    """Why ``holds`` is None although the team reports a chain, as a clause; empty otherwise."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,16 +82,17 @@ class ContactView:
         """The leader whose report is the latest, unless its next one is overdue."""
         return self.chain[0].leader if self.chain is not None and now_s < self.chain[1] + LEADER_FIRST_S else None
 
-    def at(self, now_s: float, *, base_is_lost: bool) -> Contact | None:
-        """The contact now; None before the first report."""
+    def at(self, now_s: float, *, base_is_lost: bool, doubt: str = "") -> Contact | None:
+        """The contact now; None before the first report. With a ``doubt``, a chain that is reported is uncertain."""
         if self._contact is not None and self.chain is not None:
             holds = self.chain[0].holds if now_s < self.chain[1] + REPORT_LASTS_S else None
             if base_is_lost:  # the team takes longer to notice and report that
                 holds = False
+            holds, doubt = (None, doubt) if holds and doubt else (holds, "")
             if holds is not self._contact.holds:
                 self._contact = Contact(holds, now_s)
             by_map = holds is not None and holds is self.chain[0].holds and self.chain[0].rests_on == "map"
-            self._contact = replace(self._contact, by_map=by_map)
+            self._contact = replace(self._contact, by_map=by_map, doubt=doubt)
         return self._contact
 
 
@@ -99,10 +104,20 @@ class PersonView:
         speed_m_s: their greatest speed.
         announces: whether they announce their position, which makes the estimate needless.
         building: None on a single floor.
+        hears_device: as for :class:`~launcher.live.contact_doubts.ContactDoubts`.
     """
 
-    def __init__(self, name: str, speed_m_s: float, *, announces: bool, building: Building | None = None) -> None:
+    def __init__(
+        self,
+        name: str,
+        speed_m_s: float,
+        *,
+        announces: bool,
+        building: Building | None = None,
+        hears_device: bool = False,
+    ) -> None:
         self.goal: Point | None = None
+        self.doubts = ContactDoubts(name, hears_device=hears_device)
         self._building = building
         self._name, self._speed_m_s, self._announces = name, speed_m_s, announces
         self._contact = ContactView()
@@ -115,10 +130,11 @@ class PersonView:
         elif replaces(report, self._estimate, now_s):
             self._estimate = report, now_s
 
-    def at(self, now_s: float, *, base_is_lost: bool) -> PersonStatus:
-        """The person now."""
+    def at(self, now_s: float, *, base_is_lost: bool, gone: Collection[str] = ()) -> PersonStatus:
+        """The person now. ``gone`` names the peers that have spoken, and are silent."""
         own = () if self._contact.chain is None else self._contact.chain[0].persons
-        contact = self._contact.at(now_s, base_is_lost=base_is_lost)
+        doubt = "" if self._contact.chain is None else self.doubts.about(self._contact.chain[0], gone, now_s)
+        contact = self._contact.at(now_s, base_is_lost=base_is_lost, doubt=doubt)
         whereabouts = None if self._announces else self.locate(now_s)
         return PersonStatus(self._name, self.goal, whereabouts, contact, own[0].state if own else "kept")
 

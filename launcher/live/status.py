@@ -229,7 +229,8 @@ def _contact(status: Status) -> Text:
     if status.contact is None:
         return Text("NO CONTACT yet", "bold yellow")
     words, style = _CONTACT[status.contact.holds]
-    return Text(f"{words} since {status.contact.since_s:.1f} s{', by the map' * status.contact.by_map}", style)
+    basis = f", {status.contact.doubt}" if status.contact.doubt else ", by the map" * status.contact.by_map
+    return Text(f"{words} since {status.contact.since_s:.1f} s{basis}", style)
 
 
 def _leader(status: Status) -> str | None:

@@ -39,13 +39,16 @@ import { describeDisc, isSpread } from "./whereabouts.js";
 import { called, clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
-/** @import {Askable, CapacityFrame, FloorMap, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
+/** @import {Askable, FloorMap, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
 
 /** Time between two looks at words and lists; the map is quicker. */
 const WORDS_MS = 250;
 
 /** A running team that is silent for longer is worth a word. */
 const SILENT_MS = 3000;
+
+/** The base station's probes show so much later that contact is back. */
+const PROBED_S = 3;
 
 const PERSON_TRAIL_S = 45;
 const ROBOT_TRAIL_S = 12;
@@ -137,7 +140,6 @@ export class OperatorConsole {
     if (frame.kind === "mission") return this.start(frame);
     if (frame.kind === "texts" || frame.kind === "capacity") {
       this.talk.take(frame);
-      if (frame.kind === "capacity") this.takeProbes(frame);
       return this.write(); // the timers of a hidden page are slow, and a mayday must not wait for them
     }
     if (frame.kind === "map") return this.setMap(frame.map);
@@ -149,6 +151,7 @@ export class OperatorConsole {
     }
     if (frame.kind === "ended") this.ended = frame.text;
     if (!this.team) return;
+    if (frame.kind === "contact") this.team.contacts.changes.push(frame);
     if (frame.kind === "peers") this.team.setUp(frame.up);
     if (frame.kind === "truth") this.team.setTruth(frame);
     if (frame.kind === "past") {
@@ -174,14 +177,6 @@ export class OperatorConsole {
     this.chart.setMap(map);
     this.stack.setMap(map, this.chart.building);
     document.body.classList.toggle("building", this.chart.building.hasStoreys);
-  }
-
-  /** Probes bear on the contact, so the moment is made anew. @param {CapacityFrame} frame */
-  takeProbes(frame) {
-    this.team?.setProbed(frame);
-    if (!this.team || !this.latest || !frame.capacity) return;
-    this.latest = this.team.moment();
-    if (!this.past) this.show(this.latest, false);
   }
 
   /** @param {MissionFrame} frame the first one of a connection */
@@ -292,12 +287,12 @@ export class OperatorConsole {
     part("plan").ariaPressed = String(this.chart.showsPlan);
     part("area").ariaPressed = String(this.chart.marking);
     this.hint(this.hintText());
-    if (!latest || !shown) return;
+    if (!latest || !shown || !this.team) return;
     const isFree = latest.chain?.instructions.every((order) => order.robot || order.agent); // unknown without a report
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree ?? false;
     const { rooms } = this.chart;
     showFacts(part("facts"), shown, this.ledFor(shown), building);
-    showAttention(part("alarms"), shown, past ? judge(past, 0) : now, this.mayday.callers);
+    showAttention(part("alarms"), shown, past ? judge(past) : now, this.mayday.callers);
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
     showOrders(part("standing"), shown, rooms, (standing) => this.choose(ending(standing)));
@@ -310,7 +305,7 @@ export class OperatorConsole {
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }
       : { from_s: Math.max(this.history.span?.from_s ?? 0, latest.time_s - STRIP_S), to_s: latest.time_s };
-    this.strip.draw(this.history, span, shown.time_s, this.chart.colours);
+    this.strip.draw(this.history, this.team.contacts, span, shown.time_s, this.chart.colours);
   }
 
   /** Simulations and recordings have messages to read, and no way to answer. */
@@ -318,6 +313,9 @@ export class OperatorConsole {
     const { talk } = this;
     part("talk").hidden = !talk.chain && !talk.lines.length;
     part("answering").hidden = !talk.chain;
+    const persons = this.isHeard ? (this.latest?.persons ?? []) : [];
+    const regained = persons.filter(({ contact }) => contact?.holds && contact.since_s < PROBED_S);
+    talk.regained = new Set(regained.map(({ name }) => name));
     talk.show();
     showCapacity(talk, this.isHeard && !this.past ? this.latest : null);
   }
@@ -336,7 +334,7 @@ export class OperatorConsole {
     if (source === "live" && latest && silent_ms > SILENT_MS) {
       return judgeUnheard(latest, "No data from the team", `No message for ${lasting(silent_ms / 1000)}.`);
     }
-    return judge(latest, latest ? this.history.steady_s(latest) : 0);
+    return judge(latest);
   }
 
   hintText() {

@@ -6,7 +6,7 @@ import { describeWhere } from "./whereabouts.js";
 import { ADVICE, lasting, shortened, within } from "./words.js";
 
 /** @import {Building} from "./building.js" */
-/** @import {Moment, Peer, Person, PersonState, Standing} from "./types.js" */
+/** @import {Moment, Peer, Person, PersonContact, PersonState, Standing} from "./types.js" */
 
 /** @type {Partial<Record<PersonState, string>>} what an operator must be told besides the contact */
 const STATES = { at_risk: "at risk", given_up: "given up", sought: "searched for" };
@@ -16,7 +16,7 @@ const FRESH_S = 2;
 
 /**
  * How a person of a crew stands, and that in a few words.
- * @param {Person} person
+ * @param {{contact: Pick<PersonContact, "holds" | "state"> | null, outside: boolean}} person
  * @returns {{standing: Standing | "outside", words: string, note: string}} `note` is empty if all is well
  */
 export function standingOf({ contact, outside }) {

@@ -44,20 +44,6 @@ export class History {
   }
 
   /**
-   * For how long contact has been as it is at a moment. Each speaker counts that for itself, and a new leader may have
-   * missed a break. So the time never reaches back beyond a moment of which the page has shown the opposite.
-   * @param {Moment} moment
-   */
-  steady_s({ time_s, chain }) {
-    if (!chain) return 0;
-    for (let second = Math.floor(time_s) - 1; second >= Math.max(this.#first, time_s - chain.since_s - 1); second--) {
-      const then = this.#seconds[second];
-      if (then?.chain && then.chain.holds !== chain.holds) return Math.min(chain.since_s, time_s - then.time_s);
-    }
-    return chain.since_s;
-  }
-
-  /**
    * Where somebody has been, oldest first; each place is the mean of three, as regions jump about.
    * @param {(moment: Moment) => Point | null | undefined} place
    * @param {number} from_s

@@ -88,9 +88,9 @@ function branching(links) {
  * @param {Talk} talk
  * @param {Moment | null} moment null: the panels do not show the present
  */
-export function showCapacity({ chain, capacity, obstacle, to }, moment) {
+export function showCapacity({ chain, capacity, to }, moment) {
   const isReached = moment?.persons.some(({ name, contact }) => (!to || name === to) && contact?.holds);
-  if (!capacity || obstacle || !isReached) return setText(part("capacity"), "");
+  if (!capacity?.route.length || !isReached) return setText(part("capacity"), "");
   const { at_least_bit_s: bit_s, round_trip_s, route } = capacity;
   const rate = bit_s < 1e6 ? `${Math.floor(bit_s / 1e3)}\u00a0kbit/s` : `${Math.floor(bit_s / 1e5) / 10}\u00a0Mbit/s`;
   const hops = route.length > 2 ? `over ${route.length - 1} links` : "directly";

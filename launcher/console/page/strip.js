@@ -6,9 +6,10 @@ import { hatching, prepared } from "./map/palette.js";
 import { isGone } from "./one_state.js";
 import { clock, shortened } from "./words.js";
 
+/** @import {Contacts} from "./contacts.js" */
 /** @import {History} from "./history.js" */
 /** @import {Palette} from "./map/palette.js" */
-/** @import {Moment, Standing} from "./types.js" */
+/** @import {ContactFrame, Moment, Standing} from "./types.js" */
 
 const NAMES_PX = 62;
 
@@ -19,6 +20,9 @@ const ROWS = { contact: 2, place: 22, leader: 48, faults: 68, axis: 90 };
 
 /** Height of the row of one person of a crew. Their rows take the place of the first one. */
 const PERSON_PX = 13;
+
+/** However short a break or a doubt is, it is drawn so wide. */
+const LEAST_PX = 3;
 
 /** A region of this radius fills its row. */
 const FULL_M = 5;
@@ -64,16 +68,17 @@ export class Strip {
 
   /**
    * @param {History} history
+   * @param {Contacts} contacts
    * @param {Span} span of time to be shown
    * @param {number} at_s the moment on the map
    * @param {Palette} colours
    */
-  draw(history, span, at_s, colours) {
+  draw(history, contacts, span, at_s, colours) {
     this.span = { from_s: span.from_s, to_s: Math.max(span.to_s, span.from_s + LEAST_S) };
     const context = prepared(this.canvas);
     context.font = `500 12px ${FONT}`;
     context.textBaseline = "middle";
-    this.#drawContacts(context, history, colours);
+    this.#drawContacts(context, contacts, history.at(history.span?.to_s ?? 0)?.time_s ?? 0, colours);
     context.translate(0, this.#more_px);
     context.fillStyle = colours.soft;
     for (const [row, name] of /** @type {const} */ ([
@@ -128,34 +133,34 @@ export class Strip {
     return runs;
   }
 
-  /** @param {CanvasRenderingContext2D} context @param {History} history @param {Palette} colours */
-  #drawContacts(context, history, colours) {
-    /** @type {[string, (moment: Moment) => Standing | "outside"][]} */
-    const rows = this.#persons.map((name, i) => [name, ({ persons }) => standingOf(persons[i]).standing]);
-    const height = rows.length ? PERSON_PX - 2 : 16;
-    if (!rows.length) {
-      rows.push(["Contact", ({ chain }) => (chain?.holds ? "held" : chain?.holds === false ? "broken" : "unsure")]);
-    }
-    for (const [i, [name, read]] of rows.entries()) {
+  /**
+   * @param {CanvasRenderingContext2D} context
+   * @param {Contacts} contacts
+   * @param {number} known_s until when the page knows the mission
+   * @param {Palette} colours
+   */
+  #drawContacts(context, { changes }, known_s, colours) {
+    const rows = this.#persons.length ? this.#persons : [null];
+    const height = this.#persons.length ? PERSON_PX - 2 : 16;
+    for (const [i, person] of rows.entries()) {
       const top = ROWS.contact + i * PERSON_PX;
       context.fillStyle = colours.soft;
-      context.fillText(shortened(name, 9), 0, top + height / 2, NAMES_PX - 4);
-      for (const { value, from_s, to_s } of this.#runs(history, read)) {
-        const [x, width] = [this.#x(from_s), this.#x(to_s) - this.#x(from_s)];
-        if (value === "unsure") {
-          context.fillStyle = colours.faint;
-          context.fillRect(x, top + height / 2 - 2, width, 4);
-        } else if (value === "held") {
+      context.fillText(shortened(person ?? "Contact", 9), 0, top + height / 2, NAMES_PX - 4);
+      const spells = spellsOf(changes, person, { from_s: this.span.from_s, to_s: Math.min(known_s, this.span.to_s) });
+      spells.sort((one, other) => Number(other.standing === "held") - Number(one.standing === "held")); // below all
+      for (const { standing, from_s, to_s } of spells) {
+        const [x, width] = [this.#x(from_s), Math.max(LEAST_PX, this.#x(to_s) - this.#x(from_s))];
+        if (standing === "held") {
           context.fillStyle = colours.held;
-          context.fillRect(x, top + height / 4, width + 0.5, height / 2);
-        } else if (value === "shaky") {
-          context.fillStyle = colours.shaky;
-          context.fillRect(x, top + 1, width + 0.5, height - 2);
-        } else if (value === "broken") {
+          context.fillRect(x, top + height / 4, width, height / 2);
+        } else if (standing === "broken") {
           context.fillStyle = hatching(context, colours.broken, 3);
           context.fillRect(x, top, width, height);
           context.strokeStyle = colours.broken;
-          context.strokeRect(x + 0.5, top + 0.5, Math.max(1, width - 1), height - 1);
+          context.strokeRect(x + 0.5, top + 0.5, width - 1, height - 1);
+        } else if (standing !== "outside") {
+          context.fillStyle = colours[standing];
+          context.fillRect(x, top + 1, width, height - 2);
         }
       }
     }
@@ -234,6 +239,27 @@ export class Strip {
     context.arc(x, ROWS.axis - 2, 5, 0, 2 * Math.PI);
     context.fill();
   }
+}
+
+/**
+ * The stretches of a span of time in which contact stood alike.
+ * @param {ContactFrame[]} changes
+ * @param {string | null} person of a crew; null: the only one
+ * @param {Span} span
+ */
+function spellsOf(changes, person, span) {
+  /** @type {(Span & {standing: Standing | "outside"})[]} */
+  const spells = [];
+  for (const [i, { time_s, team, persons, states }] of changes.entries()) {
+    const [from_s, to_s] = [Math.max(time_s, span.from_s), Math.min(changes[i + 1]?.time_s ?? Infinity, span.to_s)];
+    if (to_s < from_s) continue;
+    const [{ holds }, state] = person ? [persons[person], states[person]] : [team, /** @type {const} */ ("kept")];
+    const { standing } = standingOf({ contact: { holds, state }, outside: state === "outside" });
+    const last = spells.at(-1);
+    if (last?.standing === standing) last.to_s = to_s;
+    else spells.push({ standing, from_s, to_s });
+  }
+  return spells;
 }
 
 /** The radius of the largest region of a person who is inside; null: there is none. @param {Moment} moment */

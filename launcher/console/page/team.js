@@ -1,9 +1,10 @@
 /** What the team has said, as one moment after the other. */
 
+import { Contacts } from "./contacts.js";
 import { reconcile } from "./one_state.js";
 import { PersonNews } from "./person_news.js";
 
-/** @import {Alarms, Battery, CapacityFrame, Chain, Coverage, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
+/** @import {Alarms, Battery, Chain, Coverage, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
 
 /** Somebody who speaks for the team with an earlier epoch counts only after such a silence. */
 const SILENCE_S = 2;
@@ -24,6 +25,7 @@ const COVERS_S = 7;
 const LEADER_FIRST_S = 0.8;
 
 export class Team {
+  contacts = new Contacts();
   /** @type {Map<string, Peer>} */
   #peers = new Map();
   /** @type {Set<string> | null} whose processes are up; null: nobody has said it yet */
@@ -44,10 +46,6 @@ export class Team {
   #coverage = null;
   /** @type {Deployment | null} */
   #deployment = null;
-  /** @type {CapacityFrame | null} */
-  #probed = null;
-  /** @type {Moment | null} the one that was made last */
-  #last = null;
   #time_s = 0;
   /** @type {ReadonlyMap<string, Point>} */
   #routers;
@@ -74,11 +72,6 @@ export class Team {
     this.#up = new Set(names);
   }
 
-  /** @param {CapacityFrame} frame what the base station's probes have found */
-  setProbed(frame) {
-    this.#probed = frame;
-  }
-
   /** @param {{agent: Point, crew: {[name: string]: Point}}} truth where the persons really are */
   setTruth({ agent, crew }) {
     for (const [name, news] of this.#persons) {
@@ -90,7 +83,7 @@ export class Team {
   /** @param {MessagesFrame} frame */
   take(frame) {
     if (frame.time_s < this.#time_s) {
-      this.#chain = this.#relief = this.#coverage = this.#alarms = this.#deployment = this.#last = null; // wound back
+      this.#chain = this.#relief = this.#coverage = this.#alarms = this.#deployment = null; // wound back
       this.#batteries.clear();
       for (const news of this.#persons.values()) news.forget();
     }
@@ -100,8 +93,7 @@ export class Team {
 
   /** The one state that all panels show. @returns {Moment} */
   moment() {
-    this.#last = reconcile(this.#heard(), this.#probed, this.#last);
-    return this.#last;
+    return reconcile(this.#heard(), this.contacts.at(this.#time_s));
   }
 
   /** The last word of each source. @returns {Moment} */
@@ -115,8 +107,7 @@ export class Team {
       return { ...peer, up: this.#isUp(peer.name), battery: this.#batteryOf(peer.name, relief) };
     });
     const persons = [...this.#persons].map(([name, news]) => {
-      const last = this.#chain?.body.persons.find(({ agent }) => agent === name) ?? null;
-      return { name, ...news.at(this.#time_s), contact: chain && last, doubt: "", outside: last?.state === "outside" };
+      return { name, ...news.at(this.#time_s), contact: null, outside: false };
     });
     return {
       time_s: this.#time_s,
@@ -126,6 +117,7 @@ export class Team {
         ...this.#routers,
         ...nodes.map(({ name, position }) => /** @type {const} */ ([name, position])),
       ]),
+      contact: null,
       chain,
       untold_s,
       persons,

@@ -84,6 +84,26 @@ export interface RevisionFrame {
   added: MapArea[];
 }
 
+/** Whether a person is believed to be in contact. */
+export interface Contact {
+  /** Null: nobody can tell. */
+  holds: boolean | null;
+  /** The mission time from which on that has been so. */
+  since_s: number;
+  by_map: boolean;
+  /** What speaks against the team's report of a chain; empty: nothing. */
+  doubt: string;
+}
+
+export interface ContactFrame {
+  kind: "contact";
+  time_s: number;
+  team: Contact;
+  persons: { [name: string]: Contact };
+  /** Empty without a crew. */
+  states: { [name: string]: PersonState };
+}
+
 export interface Instruction {
   what: "hold" | "go" | "leave" | "meet" | "go_on" | "prefer" | "mayday" | "free" | "close";
   robot: string | null;
@@ -361,6 +381,7 @@ export type Frame =
   | MissionFrame
   | MessagesFrame
   | RevisionFrame
+  | ContactFrame
   | Playing
   | Answer
   | { kind: "map"; map: FloorMap }
@@ -423,10 +444,8 @@ export interface Person {
   truth: Point | null;
   /** The advice in force, and whether the person's own peer reports it; null: none is known. */
   advice: { body: Advice; onDevice: boolean } | null;
-  /** Null: the team has not reported it lately. */
+  /** As the server judges it, with the links that the team has lately reported; null before its first report. */
   contact: PersonContact | null;
-  /** What speaks against the team's report that the person is in contact; empty: nothing. */
-  doubt: string;
   /** Whether the person has not come in yet, or has left, by the last report however old. */
   outside: boolean;
 }
@@ -437,7 +456,9 @@ export interface Moment {
   peers: ReadonlyMap<string, Peer>;
   relays: ReadonlySet<string>;
   routers: ReadonlyMap<string, Point>;
-  /** What was said last of the chain; null: nothing lately. */
+  /** Of the person, or of all persons of a crew; null before the team's first report. */
+  contact: Contact | null;
+  /** What was said last of the chain, with the server's judgement of contact; null: nothing lately. */
   chain: Chain | null;
   /** How long nobody has said anything of the chain; null: nobody ever has. */
   untold_s: number | null;

@@ -12,44 +12,46 @@ import { clock, lasting, listed, sentence } from "./words.js";
 const MISSING = { map: "No line of sight", heard: "No radio contact", driver: "No radio contact", ranged: "No ranges" };
 
 /**
+ * Puts the server's judgement of contact into words. The alarms only say how grave a break is.
  * @param {Moment | null} moment
- * @param {number} steady_s for how long contact has been as it is
  * @returns {Verdict}
  */
-export function judge(moment, steady_s) {
-  const chain = moment?.chain;
-  if (!moment || !chain) {
-    const untold_s = moment?.untold_s ?? null;
-    return untold_s === null
-      ? { standing: "unsure", title: "Not known yet", detail: "Waiting for the team’s first report." }
-      : {
-          standing: "unsure",
-          title: "Contact is uncertain",
-          detail: `The team has not reported on the chain for ${lasting(untold_s)}.`,
-          remedy: "Check that the base station and most robots are on and within network range.",
-        };
+export function judge(moment) {
+  if (!moment?.contact)
+    return { standing: "unsure", title: "Not known yet", detail: "Waiting for the team’s first report." };
+  const [{ chain }, { holds, by_map }] = [moment, moment.contact];
+  const since = lasting(Math.max(0, moment.time_s - moment.contact.since_s));
+  if (!chain) {
+    const detail = `The team has not reported on the chain for ${lasting(moment.untold_s ?? 0)}.`;
+    const remedy = "Check that the base station and most robots are on and within network range.";
+    return holds === false
+      ? {
+          standing: "broken",
+          title: "Contact is broken",
+          detail: `${whereBroken(moment, [], "the person")}, for ${since}. ${detail}`,
+          remedy,
+        }
+      : { standing: holds ? "held" : "unsure", title: holds ? "In contact" : "Contact is uncertain", detail, remedy };
   }
-  const since = lasting(steady_s);
   if (moment.isCrew) return judgeCrew(moment, chain, since);
   const unheard = moment.alarms.find((alarm) => alarm.cause === "agent_unheard");
-  if (unheard) {
-    const remedy = sentence(unheard.remedy);
-    const detail = `${sentence(unheard.text)}${aboutGap(chain)}`;
-    return chain.holds
-      ? { standing: "shaky", title: "The person is in contact, but not located", detail, remedy }
-      : { standing: "broken", title: "No signal from the person", detail, remedy };
+  const unlocated = unheard && {
+    detail: `${sentence(unheard.text)}${aboutGap(chain)}`,
+    remedy: sentence(unheard.remedy),
+  };
+  if (holds === null) {
+    const detail = describeDoubt(moment) || `For ${since}, the team has not known whether the chain is connected.`;
+    return { standing: "unsure", title: "Contact is uncertain", detail, ...unlocated };
   }
-  const basis = chain.rests_on === "map" ? ", by the map" : "";
-  if (chain.holds) {
+  if (unlocated) {
+    return holds
+      ? { standing: "shaky", title: "The person is in contact, but not located", ...unlocated }
+      : { standing: "broken", title: "No signal from the person", ...unlocated };
+  }
+  const basis = by_map ? ", by the map" : "";
+  if (holds) {
     const detail = `Linked to the base station ${over(moment, chain)}, without a break for ${since}.`;
     return { standing: "held", title: `The person is in contact${basis}`, detail };
-  }
-  if (chain.holds === null) {
-    return {
-      standing: "unsure",
-      title: "Contact is uncertain",
-      detail: describeDoubts(moment) || `For ${since}, the team has not known whether the chain is connected.`,
-    };
   }
   const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
   const detail = `${whereBroken(moment, chain.links, "the person")}, for ${since}.${aboutGap(chain)}${held ? " An operator has ordered the robots to hold." : ""}`;
@@ -97,12 +99,17 @@ function judgeCrew(moment, chain, since) {
   }
   const unknown = inside.filter(({ holds }) => holds === null);
   if (unknown.length) {
-    const why = describeDoubts(moment) || `The team does not know whether ${are(unknown)} connected.`;
+    const why = describeDoubt(moment) || `The team does not know whether ${are(unknown)} connected.`;
     const detail = [why, ...wants].join(" ");
     return { standing: "unsure", title: "Contact is uncertain", detail };
   }
   const all = inside.length > 2 ? `All ${inside.length} persons are` : are(inside);
   const title = `${all} in contact${basis(inside)}`;
+  const unheard = moment.alarms.find(({ cause }) => cause === "agent_unheard");
+  if (unheard) {
+    const detail = [sentence(unheard.text), ...wants].join(" ");
+    return { standing: "shaky", title, detail, remedy: sentence(unheard.remedy) };
+  }
   return givenUp.length || atRisk.length
     ? { standing: "shaky", title, detail: wants.join(" "), remedy: remedyOf(["too_few_robots"]) }
     : { standing: "held", title, detail: `Linked to the base station, without a break for ${since}.` };
@@ -115,7 +122,7 @@ function judgeCrew(moment, chain, since) {
  * @returns {Verdict}
  */
 export function judgePast(past, now) {
-  const detail = `Then: ${judge(past, 0).title}. Now: ${now.title}.`;
+  const detail = `Then: ${judge(past).title}. Now: ${now.title}.`;
   return {
     standing: now.standing === "broken" ? "broken" : "unsure",
     title: `Looking back at ${clock(past.time_s)}`,
@@ -131,7 +138,7 @@ export function judgePast(past, now) {
  * @returns {Verdict}
  */
 export function judgeUnheard(moment, title, why) {
-  const last = moment?.chain ? ` At ${clock(moment.time_s)}: ${judge(moment, 0).title.toLowerCase()}.` : "";
+  const last = moment?.contact ? ` At ${clock(moment.time_s)}: ${judge(moment).title.toLowerCase()}.` : "";
   return { standing: "unsure", title, detail: `${why}${last}` };
 }
 
@@ -141,10 +148,9 @@ function aboutGap({ gap, holds }) {
   return words && ` ${words.replace(/^the /, "The ")}.`;
 }
 
-/** Why the console does not believe that a person is in contact; empty if it has no reason. @param {Moment} moment */
-function describeDoubts({ persons }) {
-  const doubt = persons.find((person) => person.doubt)?.doubt;
-  return doubt ? `The team reports a chain, but ${doubt}.` : "";
+/** Why the server does not believe that a person is in contact; empty if it has no reason. @param {Moment} moment */
+function describeDoubt({ contact }) {
+  return contact?.doubt ? `The team reports a chain, but ${contact.doubt}.` : "";
 }
 
 /** @param {number} many @param {string} what */

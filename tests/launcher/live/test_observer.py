@@ -9,14 +9,17 @@ from msgspec import structs
 from rich.console import Console
 
 from agents.mission import Mission
+from agents.situation.advice.advice_words import INTERRUPTED
 from launcher.live.observer import REPORT_LASTS_S, SILENT_AFTER_S, UNLINKED_S, TeamView
 from launcher.live.status import describe, draw
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import Address
 from protocol.messages import (
+    Advice,
     AnyBody,
     Authority,
+    ChainLink,
     ChainReport,
     DeploymentOrder,
     DrivingReport,
@@ -97,6 +100,29 @@ def test_the_line_begins_with_contact_and_since_when(view: TeamView, mission: Mi
     assert begins(13.0, chain(True, 6.0, epoch=2), "robot1") == "IN CONTACT since 13.0 s"
     view.handle(PeerVanished("base"), 13.1)
     assert describe(view.status(13.2), mission, 13.2).startswith("NO CONTACT since 13.2 s · now 13.2 s")
+
+
+@pytest.mark.parametrize(
+    ("event", "doubt"),
+    [
+        (PeerVanished("robot2"), ""),
+        (PeerVanished("robot1"), "robot1 is silent"),
+        (said("agent", Advice(epoch=0, what="wait", valid_for_s=1.0, text=INTERRUPTED)), "device reports no contact"),
+        (said("agent", Advice(epoch=1, what="go", valid_for_s=0.05, text="Go on.")), "the person's device is silent"),
+        (said("base", Advice(epoch=1, what="back", valid_for_s=1.0, text="Go back."), 2), "is still to go back"),
+        (said("base", Advice(epoch=1, what="back", valid_for_s=0.05, text="Go back."), 2), ""),
+    ],
+)
+def test_a_reported_chain_is_uncertain_while_another_source_says_otherwise(
+    view: TeamView, mission: Mission, event: PeerVanished | Received, doubt: str
+) -> None:
+    links = tuple(ChainLink(ends=ends, sees=True, since_s=1.0) for ends in (("base", "robot1"), ("robot1", "agent")))
+    for robot in ("robot1", "robot2"):
+        view.handle(said(robot, state((1.0, 2.0))), 1.0)
+    view.handle(said("base", structs.replace(chain(True, 1.0), links=links), 1), 1.0)
+    view.handle(event, 1.0)
+    begins = describe(view.status(1.1), mission, 1.1).partition(" · ")[0]
+    assert begins.startswith("CONTACT UNKNOWN since 1.1 s, " if doubt else "IN CONTACT") and begins.endswith(doubt)
 
 
 def test_a_peer_of_another_host_is_up_while_it_is_heard_over_others(mission: Mission) -> None:

@@ -33,6 +33,8 @@ export class Talk {
   isCrew = false;
   /** @type {string | null} the person of a crew whom texts and voice are for; null: all */
   to = null;
+  /** @type {Set<string>} the persons whose contact has just come back, which the probes do not show yet */
+  regained = new Set();
   /** @type {TextLine[] | null} null: the server has told none yet */
   #told = null;
   /** @type {Map<string, {sending: Sending, refusal: string}>} what the peer is not known to have, by token */
@@ -91,7 +93,7 @@ export class Talk {
   get obstacle() {
     const { capacity, to, isCrew } = this;
     if (!capacity) return this.#ends.unlinked;
-    if (capacity.route.length) return "";
+    if (capacity.route.length || (to ? this.regained.has(to) : this.regained.size)) return "";
     return isCrew && !to ? "no device answers" : `${to ? `the device of ${to}` : this.#ends.far} does not answer`;
   }
 
@@ -167,7 +169,9 @@ export class Talk {
     const idle = this.isCrew ? `Hold to talk to ${this.to ?? "all"}` : "Hold to talk";
     setText(part("speak"), unheard ? "Nobody hears you" : speaks ? "Speak now" : hears ? heard : idle);
     const fault = this.speaker.fault || this.chain?.voice_refusal;
-    const silent = Object.entries(this.to ? {} : (this.chain?.crew ?? {})).filter(([, { route }]) => !route.length);
+    const silent = Object.entries(this.to ? {} : (this.chain?.crew ?? {})).filter(
+      ([name, { route }]) => !route.length && !this.regained.has(name),
+    );
     const gap = this.obstacle || (silent.length ? `no answer from ${listed(silent.map(([name]) => name))}` : "");
     const blocked = gap && `${sentence(gap)} Messages wait; voice is lost.`;
     setText(part("talk-fault"), this.microphone.fault || blocked || (fault ? sentence(fault) : ""));

@@ -12,7 +12,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, sync_playwright
 
+from agents.mission import Mission
+from launcher.console.contact_log import ContactLog
 from launcher.console.door import Door, open_door
+from launcher.console.frames import ConsoleFrame, MessagesFrame
 from launcher.console.server import PAGE, ConsoleServer
 from launcher.console.source import Source
 
@@ -46,6 +49,12 @@ def page(browser: Browser) -> Iterator[Page]:
     yield page
     page.close()
     assert not faults
+
+
+def contacts_of(mission: Mission, *frames: MessagesFrame) -> list[ConsoleFrame]:
+    """What a server makes of a made-up team's messages."""
+    log = ContactLog(mission)
+    return [change for frame in frames for change in log.add(frame.time_s, frame.messages, frozenset())]
 
 
 @contextmanager

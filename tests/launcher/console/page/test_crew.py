@@ -27,7 +27,7 @@ from launcher.console.frames import (
 from launcher.console.source import Reply
 from planning.environment import Environment
 from protocol.messages import Envelope, Instruction
-from tests.launcher.console.page.conftest import PATIENCE_MS, serving
+from tests.launcher.console.page.conftest import PATIENCE_MS, contacts_of, serving
 from tests.launcher.crew_messages import CREW, SAID
 
 expect.set_options(timeout=PATIENCE_MS)
@@ -46,9 +46,9 @@ class Repeating:
 
     def greeting(self) -> list[ConsoleFrame]:
         mission = MissionFrame(mission=describe_mission(self._mission), source="live", orders=("order", "goal"))
-        return [mission, MapFrame(map=describe_map(ROOM))]
+        return [mission, MapFrame(map=describe_map(ROOM)), *contacts_of(self._mission, *self.look())]
 
-    def look(self) -> list[ConsoleFrame]:
+    def look(self) -> list[MessagesFrame]:
         return [MessagesFrame(time_s=20.0, messages=self._said)]
 
     def ask(self, ask: Ask, reply: Reply) -> None:

@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from agents.situation.map_report import describe_map
+from launcher.console.contact_log import ContactLog
 from launcher.console.feed import Feed
 from launcher.console.frames import ConsoleFrame, MapFrame, MessagesFrame, MissionFrame, describe_mission
 from protocol.buses.bus import BusEvent
@@ -27,19 +28,20 @@ class Replay(Broken):
     def __init__(self, events: list[tuple[float, BusEvent]], until_s: float) -> None:
         super().__init__()
         self.until_s, self._events, self._now_s = until_s, events, events[0][0]
-        self._feed = Feed([entry.name for entry in MISSION.roster])
+        self._feed, self._contacts = Feed([entry.name for entry in MISSION.roster]), ContactLog(MISSION)
 
     def greeting(self) -> list[ConsoleFrame]:
         mission = MissionFrame(mission=describe_mission(MISSION), source="simulation", orders=())
         so_far = MessagesFrame(time_s=self._now_s, messages=tuple(self._feed.latest.values()))
-        return [mission, MapFrame(map=describe_map(WINDING)), so_far]
+        return [mission, MapFrame(map=describe_map(WINDING)), *self._contacts.frames, so_far]
 
     def look(self) -> list[ConsoleFrame]:
         before_s, self._now_s = self._now_s, min(self._now_s + 0.5, self.until_s)
         for at_s, event in self._events:
             if before_s < at_s <= self._now_s:
                 self._feed.hear(event)
-        return [MessagesFrame(time_s=self._now_s, messages=self._feed.take())]
+        said = self._feed.take()
+        return [*self._contacts.add(self._now_s, said, self._feed.up), MessagesFrame(time_s=self._now_s, messages=said)]
 
 
 def test_the_base_station_s_console_names_the_dead_relay_its_closers_and_who_acts(page: Page, tmp_path: Path) -> None:

@@ -17,6 +17,7 @@ from agents.mission import Mission, PersonTraits, Remark, Scripted
 from agents.peer.composition import Casting
 from agents.situation.map_report import describe_map
 from agents.situation.whereabouts import describe_disc, disc_around
+from launcher.console.contact_log import ContactLog
 from launcher.console.frames import (
     CapacityFrame,
     ConsoleFrame,
@@ -28,11 +29,14 @@ from launcher.console.frames import (
     describe_mission,
 )
 from launcher.console.simulated_film import SimulatedFilm
+from launcher.live.observer import HEARD_KINDS, TeamView
+from launcher.live.status import describe
 from launcher.scenario_file.fault_timetable import Kill, Partition, Timetable
 from launcher.simulation.simulation import SimulatedTeam
+from protocol.buses.bus import BusEvent
 from protocol.carrying.notices import Capacity
 from protocol.messages import ChainReport, Envelope, EstimateReport
-from tests.launcher.console.page.conftest import serving
+from tests.launcher.console.page.conftest import contacts_of, serving
 from tests.launcher.console.page.test_page import MISSION, Broken
 from tests.missions import make_mission
 from tests.named_floor import named_floor
@@ -63,6 +67,14 @@ READ = """async (moments) => {
 
 OUT_OF_CONTACT = "Go back|Out of contact|broken|interrupted|does not answer|[Nn]o signal from|no contact with"
 
+TITLES = (
+    ("Not known yet", "NO CONTACT yet"),
+    ("Contact is uncertain", "CONTACT UNKNOWN"),
+    ("[^|]* in contact", "IN CONTACT"),
+    ("Contact is (broken|interrupted)|No signal|[^|]* out of contact", "NO CONTACT s"),
+)
+"""How the band begins, and how the terminal's line then does."""
+
 
 def contradictions(seen: dict) -> Iterator[str]:
     panels, is_green = seen["panels"], seen["colour"] == "held"
@@ -85,18 +97,28 @@ def greeting(mission: Mission) -> list[ConsoleFrame]:
     return [told, MapFrame(map=describe_map(FLOOR))]
 
 
-def play(mission: Mission, faults: Timetable, seed: int) -> tuple[SimulatedFilm, list[list[ConsoleFrame]]]:
-    """The frames of each moment. As in a live run, probes come once a second, and show the contact of 1.5 s before."""
+def play(mission: Mission, faults: Timetable, seed: int) -> tuple[SimulatedFilm, list[list[ConsoleFrame]], list[str]]:
+    """The frames of each moment, and the line of a terminal that listens by itself.
+
+    As in a live run, probes come once a second, and show the contact of 1.5 s before.
+    """
     mission = structs.replace(mission, seed=seed)
     team = SimulatedTeam(mission, Casting(mission, FLOOR), lambda *_: None, faults=faults)
     film = SimulatedFilm(mission, FLOOR, team, 32.0)
+    terminal, inbox, lines, contacts = TeamView(mission), list[BusEvent](), list[str](), ContactLog(mission)
+    team.network.attach("terminal", inbox.append, operator=True, kinds=HEARD_KINDS)
     while film.reel.ends_s < film.duration_s - 0.05:
-        film.go_on(film.duration_s)
+        film.go_on(film.reel.ends_s + 0.1)
+        while inbox:
+            terminal.handle(inbox.pop(0), film.reel.ends_s)
+        lines.append(describe(terminal.status(film.reel.ends_s), mission, film.reel.ends_s))
     moments, chains = list[list[ConsoleFrame]](), list[tuple[float, ChainReport]]()
     for step, now in enumerate(film.reel.moments):
         chains += [(now.time_s, one.body) for one in now.said if isinstance(one.body, ChainReport)]
         frames = [PeersFrame(up=tuple(now.up)), MessagesFrame(time_s=now.time_s, messages=now.said)]
-        moments.append([*frames, TextsFrame(lines=film.reel.texts(now.time_s))])
+        moments.append(
+            [*contacts.add(now.time_s, now.said, now.up), *frames, TextsFrame(lines=film.reel.texts(now.time_s))]
+        )
         if step % 10 == 0 and (old := [chain for at_s, chain in chains if at_s < now.time_s - 1.5]):
             routes = {name: ("base", name) * bool(old[-1].for_person(name).holds) for name in mission.person_traits}
             found = {
@@ -106,7 +128,7 @@ def play(mission: Mission, faults: Timetable, seed: int) -> tuple[SimulatedFilm,
             best = max(found.values(), key=lambda one: len(one.route))
             moments[-1].append(CapacityFrame(capacity=best, voice_refusal="", crew=found if mission.crew else {}))
     moments[0][:0] = greeting(mission)
-    return film, moments
+    return film, moments, lines
 
 
 def read(page: Page, tmp_path: Path, moments: list[list[ConsoleFrame]]) -> list[dict]:
@@ -144,9 +166,12 @@ KILLS = Kill(at_s=8.0, for_s=3.0, who="base"), Kill(at_s=18.0, for_s=4.0, who="r
     ids=["kills", "partitions", "crew"],
 )
 def test_no_frame_says_two_things(page: Page, tmp_path: Path, mission: Mission, faults: tuple, seed: int) -> None:
-    film, moments = play(mission, Timetable(faults=faults), seed)
+    film, moments, lines = play(mission, Timetable(faults=faults), seed)
     seen = list(zip(film.reel.moments, read(page, tmp_path, moments), strict=True))
     assert [(now.time_s, what, one) for now, one in seen for what in contradictions(one)][:3] == []
+    bands = [next(words for title, words in TITLES if re.match(title, one["band"])) for _, one in seen]
+    differing = [(band, line) for band, line in zip(bands, lines, strict=True) if not line.startswith(band)]
+    assert len(differing) < 0.03 * len(lines), differing  # each listener gets a message with a delay of its own
     colours = [one["colour"] for _, one in seen]
     assert colours.count("held") > 100 and colours.count("broken") > 10
     assert mission.crew or any(one["mayday"] for _, one in seen)
@@ -210,7 +235,35 @@ def test_the_row_of_faults_shows_only_faults(page: Page, tmp_path: Path, cause: 
         alarm = structs.replace(alarms.body.alarms[0], cause=cause)
         return chain, structs.replace(alarms, body=structs.replace(alarms.body, alarms=(alarm,)))
 
-    frames = [*greeting(MISSION), *(MessagesFrame(time_s=time_s, messages=said(time_s)) for time_s in range(40))]
+    told = [MessagesFrame(time_s=time_s, messages=said(time_s)) for time_s in range(40)]
+    frames = [*greeting(MISSION), *contacts_of(MISSION, *told), *told]
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
         assert page.evaluate(FAULTS_ROW, msgspec.json.encode(frames).decode()) is is_fault
+
+
+CONTACT_ROW = """async (frames) => {
+    const { OperatorConsole } = await import(new URL("console.js", document.baseURI).href);
+    const page = new OperatorConsole();
+    for (const frame of JSON.parse(frames)) page.take(frame);
+    page.write();
+    const { canvas } = page.strip;
+    const above = canvas.getContext("2d").getImageData(70, 4, canvas.width - 90, 1).data;  // above the green
+    return above.filter((alpha, i) => i % 4 === 3 && alpha > 128).length;
+}"""
+
+
+@pytest.mark.parametrize("holds", [True, None, False])
+def test_the_strip_shows_a_spell_that_is_shorter_than_a_second(page: Page, tmp_path: Path, holds: bool | None) -> None:
+    def said(tenth: int) -> MessagesFrame:
+        now = holds if tenth in (1002, 1003) else True
+        chain = ChainReport(epoch=1, leader="base", holds=now, since_s=1000.0 * bool(now), links=(), text="")
+        envelope = Envelope(sender="base", incarnation=0, sequence=tenth, sent_at_s=0.0, body=chain)
+        return MessagesFrame(time_s=tenth / 10, messages=(envelope,))
+
+    told = [said(tenth) for tenth in range(2000)]
+    frames = [*greeting(MISSION), *contacts_of(MISSION, *told), *told[::10]]
+    with serving(Broken(), tmp_path / "address") as door:
+        page.goto(door.address)
+        marked_px = page.evaluate(CONTACT_ROW, msgspec.json.encode(frames).decode())
+    assert marked_px == 0 if holds else 2 <= marked_px <= 4

@@ -28,7 +28,7 @@ from launcher.console.source import Reply
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment
 from protocol.messages import Alarm, AlarmReport, ChainLink, ChainReport, Envelope
-from tests.launcher.console.page.conftest import PATIENCE_MS, serving
+from tests.launcher.console.page.conftest import PATIENCE_MS, contacts_of, serving
 from tests.missions import make_mission
 
 expect.set_options(timeout=PATIENCE_MS)
@@ -118,6 +118,7 @@ class Broken:
         return [
             MissionFrame(mission=describe_mission(MISSION), source="live", orders=("order",)),
             MapFrame(map=describe_map(HALL)),
+            *contacts_of(MISSION, *map(self.at, range(21))),
             PastFrame(frames=tuple(self.at(time_s) for time_s in range(20))),
             self.at(20),
         ]
@@ -223,9 +224,10 @@ STANDINGS = """async () => {
     const told = (holds, sees, up, untold_s = 0) => {
         const peers = new Map([["base", { role: "base_station", up }], ["ann", { role: "tracked_agent" }]]);
         const chain = { holds, since_s: 7, links: [{ ends: ["base", "ann"], sees }], instructions: [] };
-        return judge({ peers, routers: new Map(), alarms: [], untold_s, chain: untold_s ? null : chain }, 7);
+        const moment = { time_s: 7, peers, routers: new Map(), alarms: [], contact: { holds, since_s: 0 }, untold_s };
+        return judge({ ...moment, chain: untold_s ? null : chain });
     };
-    const all = [told(true, true, true), told(true, false, true), told(false, null, false), told(true, true, true, 9)];
+    const all = [told(true, true, true), told(true, false, true), told(false, null, false), told(null, true, true, 9)];
     return all.map(({ standing, detail }) => [standing, detail]);
 }"""
 
@@ -246,30 +248,27 @@ def test_the_person_is_in_contact_only_while_somebody_says_so_and_the_base_stati
 
 REPORTS = """async () => {
     const part = (file) => import(new URL(file, document.baseURI).href);
-    const [{ Team }, { History }, { within }] = await Promise.all(["team.js", "history.js", "words.js"].map(part));
+    const [{ Team }, { within }] = await Promise.all(["team.js", "words.js"].map(part));
     const roster = [{ name: "base" }, { name: "agent", role: "tracked_agent" }];
     const team = new Team({ roster, routers: {}, crew: {}, agent_speed_m_s: 1.5 });
-    const history = new History();
     const common = { epoch: 1, agent: "agent", persons: [], links: [] };
     const say = (time_s, ...bodies) => {
         team.take({ time_s, messages: bodies.map((body) => ({ sender: "base", body: { ...common, ...body } })) });
-        history.add(team.moment());
         return team.moment();
     };
-    for (let time_s = 0; time_s <= 27; time_s++) say(time_s, { kind: "chain", holds: time_s !== 22, since_s: time_s });
     const corridor = [[-2, -0.5], [13.62, -0.5], [13.62, 0.5], [-2, 0.5]];
     const region = { center: [0, 0], area_m2: 15.62, outline: [corridor], storeys: [] };
     const now = say(27, { kind: "estimate", ...region, age_s: 9 });
-    return [history.steady_s(now), ...[now, say(29)].map(({ persons }) => within(persons[0].within_m)), within(2.01)];
+    return [...[now, say(29)].map(({ persons }) => within(persons[0].within_m)), within(2.01)];
 }"""
 
 
 @pytest.mark.long
-def test_times_and_distances_on_the_page_promise_no_more_than_is_known(page: Page, tmp_path: Path) -> None:
-    """The last speaker has missed the break at 22 s. The region is a corridor: a disc of its area has 2.2 m."""
+def test_distances_on_the_page_promise_no_more_than_is_known(page: Page, tmp_path: Path) -> None:
+    """The region is a corridor: a disc of its area has 2.2 m."""
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
-        assert page.evaluate(REPORTS) == [5, "14 m", "17 m", "2.1 m"]
+        assert page.evaluate(REPORTS) == ["14 m", "17 m", "2.1 m"]
 
 
 CROWD = """async () => {
@@ -310,9 +309,9 @@ MEASURED = """async () => {
     const told = (holds, sees, rests_on, delivery) => {
         const links = [{ ends: ["base", "ann"], sees, holds, rests_on, delivery }];
         const chain = { holds, rests_on: "measurements", links, instructions: [], persons: [] };
-        const list = document.createElement("ul");
+        const [list, contact] = [document.createElement("ul"), { holds, since_s: 0 }];
         showLinks(list, { chain, peers });
-        const { title, detail } = judge({ peers, routers: new Map(), alarms: [], persons: [], chain }, 7);
+        const { title, detail } = judge({ time_s: 7, peers, routers: new Map(), alarms: [], contact, chain });
         return [title, detail, list.querySelector("span").textContent];
     };
     return [told(true, false, "heard", 0.987), told(false, true, "ranged", 0), told(null, true, "heard", null)];

@@ -26,7 +26,7 @@ from launcher.console.original_plan import plan_frames
 from launcher.console.source import Reply
 from planning.environment.building_floor import BuildingFloor
 from protocol.messages import ChainLink, ChainReport, DrivingReport, Envelope, EstimateReport, Point, State
-from tests.launcher.console.page.conftest import serving
+from tests.launcher.console.page.conftest import contacts_of, serving
 from tests.launcher.console.page.test_page import Broken
 from tests.launcher.console.page.test_rooms import MIDDLE_OF_RED
 from tests.missions import make_mission
@@ -77,12 +77,15 @@ class Climbing(Broken):
 
     def greeting(self) -> list[ConsoleFrame]:
         mission = MissionFrame(mission=describe_mission(MISSION), source="simulation", orders=("order",))
-        return [mission, MapFrame(map=describe_map(self.floor)), *plan_frames(self.floor)]
+        contacts = contacts_of(MISSION, MessagesFrame(time_s=0.0, messages=self._messages()))
+        return [mission, MapFrame(map=describe_map(self.floor)), *plan_frames(self.floor), *contacts]
 
     def look(self) -> list[ConsoleFrame]:
         self.time_s += 0.25
-        said = (Envelope(sender=who, incarnation=0, sequence=0, sent_at_s=0.0, body=body) for who, body in self.said)
-        return [MessagesFrame(time_s=self.time_s, messages=tuple(said)), TextsFrame(lines=self.lines)]
+        return [MessagesFrame(time_s=self.time_s, messages=self._messages()), TextsFrame(lines=self.lines)]
+
+    def _messages(self) -> tuple[Envelope, ...]:
+        return tuple(Envelope(sender=who, incarnation=0, sequence=0, sent_at_s=0.0, body=one) for who, one in self.said)
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         self.asks.append(ask)

@@ -1,0 +1,64 @@
+"""What speaks against a team's report that a person is in contact. Pure; times are mission time.
+
+The report, the peers' own messages and the person's device speak at different rates. A listener takes a person to be
+in contact only while none of them says otherwise.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from typing import Final
+
+from agents.situation.advice.advice_words import INTERRUPTED, NO_BASE, OUT_OF_CONTACT
+from launcher.wording import in_prose, is_named
+from protocol.messages import Advice, ChainLink, ChainReport
+
+_WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, INTERRUPTED, NO_BASE)
+"""What a device advises by itself for lack of contact."""
+
+
+class ContactDoubts:
+    """Follows the advice to one person, and checks the reports of their chain.
+
+    Args:
+        name: of the person.
+        hears_device: whether a working device is always heard. Where peers relay it may be out of the listener's
+            reach, and the team probes it instead.
+    """
+
+    def __init__(self, name: str, *, hears_device: bool) -> None:
+        self._name, self._hears_device = name, hears_device
+        self._advice: dict[bool, tuple[Advice, float]] = {}
+        """Whether the device has published it, and not a leader → the latest advice, and when it runs out."""
+
+    def hear(self, sender: str, advice: Advice, now_s: float) -> None:
+        """Take in an advice to this person."""
+        self._advice[sender == self._name] = advice, now_s + advice.valid_for_s
+
+    def about(self, chain: ChainReport, gone: Collection[str], now_s: float) -> str:
+        """Why the report is not believed, as a clause; empty if nothing speaks against it.
+
+        Args:
+            chain: the report for this person alone.
+            gone: the peers that have spoken, and are silent now.
+            now_s: the present time.
+        """
+        device = f"the device of {self._name}" if is_named(self._name) else f"{in_prose(self._name)}'s device"
+        if silent := [end for end in self._relied_on(chain.links) if end in gone]:
+            return f"{silent[0]} is silent"
+        valid = {is_own: advice for is_own, (advice, until_s) in self._advice.items() if now_s < until_s}
+        if self._hears_device and True in self._advice and True not in valid:
+            return f"{device} is silent"
+        if (advice := valid.get(True) or valid.get(False)) is None:
+            return ""
+        if advice.text in _WITHOUT_CONTACT:
+            return f"{device} reports no contact"
+        is_given_up = any(person.state == "given_up" for person in chain.persons)
+        return "the advice is still to go back" if advice.what == "back" and not is_given_up else ""
+
+    def _relied_on(self, links: Sequence[ChainLink]) -> list[str]:
+        """The members of the planned chain if that is whole. Otherwise the report does not say who keeps contact."""
+        holds = all(link.sees and link.rests_on == "map" if link.holds is None else link.holds for link in links)
+        if not (links and holds and self._name in links[-1].ends):
+            return []
+        return [end for link in links for end in link.ends if end != self._name]
