@@ -92,6 +92,7 @@ fuzz: $(DEVELOPED)
 docs: $(READY)
 	$(BIN)/python -m protocol.schemas docs/messages
 	$(BIN)/python -m protocol.state_diagrams
+	$(BIN)/python -m launcher.scenario_file.reference docs/scenario_keys.md
 
 # Needs uv (`pip install uv`); the locks hold hashes for every platform and Python >= 3.11.
 lock:

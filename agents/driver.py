@@ -42,7 +42,8 @@ class Ranged:
     range_m: float
     bound_m: float
     """Greatest difference between ``range_m`` and the distance to where the person is now; includes what they can have
-    walked since the measurement."""
+    walked since the measurement. The distance is horizontal, but to a person on another storey the range and its bound
+    must add up to at least the distance in space."""
     to: str = ""
     """The name of a standing team member, if the range is to that member. Such ranges show how wrong the radio is, and
     their bound does not matter. If the scenario names its persons, a range to a person has that person's name here.

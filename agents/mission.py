@@ -95,13 +95,17 @@ Behaviour: TypeAlias = Scripted | Wandering | Touring | Evading | Accompanying |
 
 
 class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A text that the simulated person sends to the base station."""
+    """A text that the simulated person sends to the base station.
+
+    Example: ``says = [{ at_s = 20, text = "The door is locked." }]``.
+    """
 
     at_s: Annotated[float, msgspec.Meta(ge=0, le=86400)]
-    """Mission time."""
+    """The mission time at which the text is sent."""
     text: Annotated[str, msgspec.Meta(min_length=1, max_length=500)]
+    """Up to 500 characters."""
     mayday: bool = False
-    """Whether it is a call for help."""
+    """Whether the text is a call for help."""
 
 
 class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -128,16 +132,22 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Where the map lies on the globe, in WGS 84."""
+    """``[anchor]`` places the map on the globe, for TAK (docs/contact.md#tak).
+
+    For a map file in degrees, ``sightline map`` prints where (0, 0) lies.
+    """
 
     latitude_deg: Annotated[float, msgspec.Meta(ge=-89, le=89)]
+    """The latitude of ``position``, in WGS 84."""
     longitude_deg: Annotated[float, msgspec.Meta(ge=-180, le=180)]
+    """The longitude of ``position``."""
     position: Point = (0.0, 0.0)
-    """The position on the map that lies there."""
+    """A position on the map."""
     bearing_deg: Annotated[float, msgspec.Meta(ge=-360, le=360)] = 0.0
     """Where the map's y axis points, clockwise from true north."""
     height_m: Annotated[float, msgspec.Meta(ge=-1e4, le=1e4)] | None = None
-    """Height above the ellipsoid of the floor, or in a building of the elevation 0; None: it is not known."""
+    """The floor's height above the WGS 84 ellipsoid, which differs from its height above the sea. In a building,
+    each storey's ``elevation_m`` is added. Default: unknown."""
 
 
 class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):

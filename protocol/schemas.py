@@ -24,6 +24,7 @@ from typing import Annotated, Any, Final, NamedTuple, get_args, get_origin, get_
 import msgspec
 
 from protocol import keys, messages
+from protocol.docstrings import as_markdown, declared_fields, docstring_in, markdown_table
 from protocol.messages import (
     BODIES,
     BODY_MESSAGES,
@@ -62,18 +63,30 @@ DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
 _PERSON: Final = "[/<person>]"
 
+USUAL: Final = {
+    "chain": "to learn whether the person is in contact, and over which links",
+    "estimate": "to learn where the person is",
+    "alarm": "to learn what is wrong",
+    "state": "to learn where each robot is, and what it does",
+    "order": "to tell the team what to do",
+}
+"""The kinds that a program usually wants, and what for. The page begins with them."""
+
 PAGE: Final = """\
 # Messages
 
 `make docs` writes this page from `protocol/messages/`: change it there.
 
+A program usually wants these five messages:
+
+{usual}
+
+The other messages coordinate the team. The person's peer is named `agent`.
+
 Every peer is a zenoh peer. All that it publishes under `<team>/{version}` is JSON (encoding `application/json`).
-To listen or to send a goal you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
+To listen or to give an order you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
 Connect to each peer whose messages you want: `runs/<name>/mission.json` lists their endpoints. One connection suffices
 if the peers [relay messages](../radio.md#relaying).
-
-[estimate](#estimate), [chain](#chain) and [alarm](#alarm) give the state of the mission, and you need no map to read
-them. The other messages coordinate the team. The person's peer is named `agent`.
 
 A team with [keys](../keys.md) accepts only senders that have a key. Each message then carries a signature beside the
 payload.
@@ -221,7 +234,7 @@ def _speaker(body: MessageBody) -> str:
 def _schema(struct: type[msgspec.Struct]) -> str:
     schema = {"$schema": DIALECT, **msgspec.json.schema(struct)}
     for name, definition in schema["$defs"].items():
-        definition["description"] = _plain(definition["description"])
+        definition["description"] = as_markdown(definition["description"])
         meanings = {field: meaning for field, _, meaning in _fields(getattr(messages, name))}
         hints = get_type_hints(getattr(messages, name), include_extras=True)
         for field, content in definition["properties"].items():
@@ -262,8 +275,9 @@ def _audiences() -> str:
 
 def _page() -> str:
     payloads = example_payloads()
+    kinds = {kind: BODIES[kind] for kind in (*USUAL, *BODIES)}
     rows: list[tuple[str, ...]] = []
-    for kind, body in BODIES.items():
+    for kind, body in kinds.items():
         speaker, rate = TRAFFIC[kind].speakers, TRAFFIC[kind].rate
         latest = "; latest only" if kind in PERIODIC_KINDS else ""
         rows.append((f"`{_key(kind)}`", speaker, f"{rate}{latest}", f"[{_first_sentence(body)}](#{kind})"))
@@ -277,21 +291,23 @@ def _page() -> str:
         )
     )
     bodies = [
-        f"### {kind}\n\n{_plain(inspect.getdoc(body) or '')} [Schema]({kind}.schema.json).\n\n"
+        f"### {kind}\n\n{as_markdown(inspect.getdoc(body) or '')} [Schema]({kind}.schema.json).\n\n"
         f"{_field_table(body)}\n\n`{_key(kind).removesuffix(_PERSON)}`\n\n"
         f"```json\n{_readable(payloads[kind])}\n```"
-        for kind, body in BODIES.items()
+        for kind, body in kinds.items()
     ]
     types = _named_types(Envelope, *BODIES.values())
     parts = [
-        f"### {part.__name__}\n\n{_plain(inspect.getdoc(part) or '')}\n\n{_field_table(part)}"
+        f"### {part.__name__}\n\n{as_markdown(inspect.getdoc(part) or '')}\n\n{_field_table(part)}"
         for part in (_definitions()[name].value for name in types)
         if _is_struct(part)
     ]
+    usual = [(f"[{kind}](#{kind})", use, f"`{_key(kind)}`") for kind, use in USUAL.items()]
     return PAGE.format(
+        usual=markdown_table(("message", "use it", "key"), usual),
         audiences=_audiences(),
         programs_s=PROGRAMS_S,
-        keys=_table(("key", "publisher", "rate", "content"), rows),
+        keys=markdown_table(("key", "publisher", "rate", "content"), rows),
         operator=keys.OPERATOR,
         version=keys.VERSION,
         standing=", ".join(f"`{kind}`" for kind in BODIES if kind in messages.STANDING_KINDS),
@@ -308,7 +324,7 @@ def _page() -> str:
 def _body_message(kind: str) -> str:
     message = BODY_MESSAGES[kind]
     return (
-        f"## {kind}\n\n{_plain(inspect.getdoc(message) or '')} [Schema](body_{kind}.schema.json).\n\n"
+        f"## {kind}\n\n{as_markdown(inspect.getdoc(message) or '')} [Schema](body_{kind}.schema.json).\n\n"
         f"{_field_table(message)}\n\n`{body_key('<robot>', kind)}`\n\n"
         f"```json\n{_readable(msgspec.json.encode(BODY_EXAMPLES[kind]))}\n```"
     )
@@ -323,18 +339,15 @@ def _key(kind: str) -> str:
 
 def _field_table(struct: type[msgspec.Struct]) -> str:
     rows: list[tuple[str, ...]] = [(f"`{name}`", kind, text) for name, kind, text in _fields(struct)]
-    return _table(("field", "type", "meaning"), rows)
+    return markdown_table(("field", "type", "meaning"), rows)
 
 
 def _fields(struct: type[msgspec.Struct]) -> Iterator[tuple[str, str, str]]:
-    """Name, type and meaning of each field, own ones first, from the source: Python keeps no docstrings of fields."""
+    """Name, type and meaning of each field, own ones first."""
     for part in struct.__mro__[: struct.__mro__.index(msgspec.Struct)]:
-        (definition,) = ast.parse(inspect.getsource(part)).body
-        assert isinstance(definition, ast.ClassDef)
-        for statement, after in zip(definition.body, [*definition.body[1:], None], strict=True):
-            if isinstance(statement, ast.AnnAssign) and isinstance(statement.target, ast.Name):
-                default = "" if statement.value is None else f"; `{_json(statement.value)}` if left out"
-                yield statement.target.id, _type(statement.annotation) + default, _docstring(after)
+        for name, statement, docstring in declared_fields(part):
+            default = "" if statement.value is None else f"; `{_json(statement.value)}` if left out"
+            yield name, _type(statement.annotation) + default, as_markdown(docstring)
 
 
 class Definition(NamedTuple):
@@ -355,7 +368,7 @@ def _definitions() -> dict[str, Definition]:
         for statement, after in itertools.pairwise([*ast.parse(inspect.getsource(module)).body, ast.Pass()]):
             match statement:
                 case ast.AnnAssign(target=ast.Name(id=name), annotation=ast.Name(id="TypeAlias"), value=alias_of):
-                    found[name] = Definition(getattr(module, name), alias_of, _docstring(after))
+                    found[name] = Definition(getattr(module, name), alias_of, as_markdown(docstring_in(after)))
     return found
 
 
@@ -382,15 +395,7 @@ def _type_table(names: list[str]) -> str:
         _, alias_of, meaning = _definitions()[name]
         if alias_of:
             rows.append((f"`{name}`", _type(alias_of), meaning))
-    return _table(("type", "is", "meaning"), rows)
-
-
-def _docstring(statement: ast.stmt | None) -> str:
-    match statement:
-        case ast.Expr(value=ast.Constant(value=str(text))):
-            return _plain(text)
-        case _:
-            return ""
+    return markdown_table(("type", "is", "meaning"), rows)
 
 
 def _type(annotation: ast.expr) -> str:
@@ -440,19 +445,8 @@ def _json(value: ast.expr) -> str:
     return json.dumps(default)
 
 
-def _plain(text: str) -> str:
-    """Docstring without markup of reStructuredText, on one line."""
-    text = re.sub(r":\w+:`~?([^`]+)`", r"`\1`", text)
-    return " ".join(text.replace("``", "`").split())
-
-
 def _first_sentence(body: type[MessageBody]) -> str:
-    return _plain(inspect.getdoc(body) or "").split(". ")[0].rstrip(".")
-
-
-def _table(head: tuple[str, ...], rows: list[tuple[str, ...]]) -> str:
-    lines = [head, tuple("---" for _ in head), *rows]
-    return "\n".join("| " + " | ".join(line) + " |" for line in lines)
+    return as_markdown(inspect.getdoc(body) or "").split(". ")[0].rstrip(".")
 
 
 def main(arguments: list[str]) -> int:

@@ -287,51 +287,6 @@ def test_what_a_document_names_exists(document: Path) -> None:
     assert not complaints, "\n".join(complaints)
 
 
-# --- References of keys
-
-
-def _keys_with_defaults(table: type[msgspec.Struct]) -> dict[str, str]:
-    """Each key as TOML writes its default; ``required`` without one, empty where the text must say it."""
-    defaults = {}
-    for field in msgspec.structs.fields(table):
-        value = () if field.default_factory is tuple else field.default
-        literal = {True: "true", False: "false"}.get(value) if isinstance(value, bool) else None
-        literal = literal or (f'"{value}"' if isinstance(value, str) and value else None)
-        literal = literal or ("[]" if value == () else repr(value) if isinstance(value, int | float) else "")
-        defaults[field.name] = "required" if field.required else literal
-    return defaults
-
-
-def test_the_reference_of_scenarios_has_every_key_with_its_default() -> None:
-    page = (ROOT / "docs" / "scenario.md").read_text(encoding="utf-8")
-    sections = dict(
-        re.findall(
-            r"^## (?:`\[+(\w+)(?:(?<=storeys)\.NAME)?\]+`|Top of the file)\n(.*?)(?=^## |\Z)",
-            page,
-            re.MULTILINE | re.DOTALL,
-        )
-    )
-    sections["agent"] += page.partition("## `[agents.NAME]`")[2].partition("\n## ")[0]  # the keys of a crew's persons
-    for name, table in {"": Scenario, **_tables()}.items():
-        rows = dict(re.findall(r"^\| `(\w+)` \| ([^|]+) \|", sections[name], re.MULTILINE))
-        expected = {key: default for key, default in _keys_with_defaults(table).items() if name or key not in sections}
-        expected.pop("own", None)  # the file has [robots.robot1], [robots.robot2] and so on
-        expected.pop("agents", None)  # and [agents.anna], with the keys of [agent]
-        assert set(rows) == set(expected), f"[{name}]"
-        for key, default in expected.items():
-            assert not default or rows[key].strip("`") == default, f"[{name}] {key}"
-
-
-def test_the_reference_of_faults_has_every_kind_and_key_with_its_default() -> None:
-    page = (ROOT / "docs" / "faults.md").read_text(encoding="utf-8")
-    for kind in get_args(Fault):
-        (cell,) = re.findall(rf"^\| `{kind.__struct_config__.tag}` \| ([^|]+) \|", page, re.MULTILINE)
-        keys = {key: default or "required" for key, default in re.findall(r"`(\w+)(?: = ([^`]+))?`", cell)}
-        in_prose = ("at_s", "for_s", "person")
-        expected = {key: value for key, value in _keys_with_defaults(kind).items() if key not in in_prose}
-        assert keys == expected, kind
-
-
 # --- Examples
 
 

@@ -37,7 +37,7 @@ class _OnDemand:
 
 @dataclass(frozen=True, eq=False)
 class Situation:
-    """How the team stands. Places are metres in the frame of the map."""
+    """How the team stands. Positions are metres in the map's frame, or in a building in :mod:`planning.plane`."""
 
     whereabouts: _OnDemand = _OnDemand()
     """All that is known of where the person may be and go."""

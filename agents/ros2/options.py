@@ -29,42 +29,10 @@ _ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
 
 @dataclass(frozen=True)
 class Ros2Options:
-    """How one robot is reached. Topics that do not begin with a slash are in its namespace: ``/robot2/odom``.
+    """These are the ``options`` of ``driver = "ros2"`` (docs/ros2.md).
 
-    Args:
-        name: of the robot.
-        odometry: topic of ``nav_msgs/Odometry``; empty: none.
-        localisation: topic of ``geometry_msgs/PoseWithCovarianceStamped``; empty: that of AMCL or
-            slam_toolbox, if there is one.
-        command: ``twist`` for ``geometry_msgs/Twist``, ``twist_stamped`` for ``geometry_msgs/TwistStamped``, ``auto``
-            for that of the two which is subscribed, ``path`` for ``nav_msgs/Path``.
-        command_topic: if not given, ``way`` for paths, and else ``cmd_vel`` or the input of Nav2's collision monitor.
-        frame: that of the map.
-        latency_s: time from a command until a pose shows what it does.
-        acceleration_m_s2: what the robot can do, and brake.
-        turning_rad_s: its greatest turning rate.
-        domain: ``ROS_DOMAIN_ID`` of the robot; if not given, this process's own, or 0.
-        interface: for DDS, the address of the network interface to the robot.
-        zenoh_router: for rmw_zenoh, the endpoint of the robot's router; empty: the robot uses DDS.
-        scan: topic of ``sensor_msgs/LaserScan``; empty: none.
-        scanner_at: the scanner's place on the robot: metres ahead and to the left, and its heading in radians. None:
-            as the transforms say.
-        battery: topic of ``sensor_msgs/BatteryState``; empty: none.
-        battery_full: the ``percentage`` that a full battery reports. ROS defines it as 1.
-        namespace: of the robot's topics; empty: none. None: the robot's name.
-        tf: topic of ``tf2_msgs/TFMessage``, with the static ones on that name plus ``_static``; empty: none. ``auto``:
-            ``tf`` in the robot's namespace, or else ``/tf``.
-        base_frame: the frame of the robot's body; empty: the child frame of its odometry.
-        use_sim_time: whether the robot's time is that of ``/clock``.
-        turn_to_localise: whether the robot may turn on the spot while its pose is too uncertain to drive.
-        ranges: topic of ``sensor_msgs/Range`` to the person, or tables for :func:`range_topics`; empty: none.
-        turning_rad_s2: how fast it changes its turning rate; None: it needs a quarter of a second for the greatest.
-        battery_empty: the ``percentage`` at which the robot switches its motors off.
-        wheel_m_s: the greatest speed of each wheel; None: only the robot's own speed is limited.
-        axle_m: the distance between the wheels, which that limit needs.
-        pressure: for the base station, the topic of ``sensor_msgs/FluidPressure``; empty: none.
-        reverses: whether the robot may be told to drive backwards.
-        hazards: topic of ``irobot_create_msgs/HazardDetectionVector``; empty: none.
+    A topic without a leading slash is in the robot's namespace, as ``/robot2/odom``. A profile changes some defaults
+    (docs/ros2.md#options).
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -79,34 +47,76 @@ class Ros2Options:
     """Kinds of commands, and their default topics."""
 
     name: str
+    """The robot's name."""
     odometry: str = "odom"
+    """The topic of ``nav_msgs/Odometry``. ``""`` means none."""
     localisation: str = ""
+    """The topic of ``geometry_msgs/PoseWithCovarianceStamped``. The default topics give only the covariance, and the
+    pose comes from tf. Any other topic gives the pose, too. Default: ``amcl_pose`` or ``pose``."""
     command: str = "auto"
+    """With ``"auto"``, the driver sends ``Twist`` or ``TwistStamped``, whichever the robot subscribes to.
+    ``"twist"`` and ``"twist_stamped"`` fix the type. ``"path"`` sends ``nav_msgs/Path``
+    (docs/ros2.md#with-nav2s-controller)."""
     command_topic: str = ""
+    """The topic of the commands, whose stamp and frame come from the odometry. If you give it, the driver looks for
+    no collision monitor. Default: ``cmd_vel`` or the input of Nav2's collision monitor, and ``way`` for paths."""
     frame: str = "map"
+    """The frame of the map."""
     latency_s: float = 0.15
+    """The time until a command shows its effect in the odometry."""
     acceleration_m_s2: float = 1.0
+    """The acceleration and the deceleration that the robot always reaches."""
     turning_rad_s: float = 1.0
+    """The robot's greatest turning rate."""
     domain: int | None = None
+    """The robot's ROS domain. Default: ``ROS_DOMAIN_ID``, or 0."""
     interface: str = LOOPBACK
+    """For DDS: this machine's address on the robot's network. It is the same for all robots of a domain.
+    ``CYCLONEDDS_URI`` overrides it."""
     zenoh_router: str = ""
+    """For rmw_zenoh: the endpoint of the robot's router (docs/ros2.md#rmw_zenoh). Without it, the driver uses DDS."""
     scan: str = ""
+    """The topic of ``sensor_msgs/LaserScan``. Scans must be stamped by the same clock as the poses."""
     scanner_at: tuple[float, float, float] | None = None
+    """The scanner's pose on the robot: metres ahead, metres to the left, and the heading in radians. The scanner
+    must not be tilted. Default: from tf."""
     battery: str = ""
+    """The topic of ``sensor_msgs/BatteryState``, which must come at least every 10 s. If its status is unknown, a
+    positive ``current`` means charging."""
     battery_full: float = 1.0
+    """The ``percentage`` that a full battery reports."""
     namespace: str | None = None
+    """The namespace of the robot's topics. ``""`` means none. Default: the robot's name."""
     tf: str = "auto"
+    """The topic of the transforms. The static ones are on that name plus ``_static``. ``"auto"`` takes ``tf`` in the
+    robot's namespace, or else ``/tf`` with namespaced frames. ``""`` means none."""
     base_frame: str = ""
+    """The frame of the robot's body. Default: the odometry's child frame."""
     use_sim_time: bool = False
+    """Whether stamps and timeouts follow the ``/clock`` of a simulator (docs/ros2.md#simulators)."""
     turn_to_localise: bool = True
+    """Whether the robot may turn on the spot while its pose is too uncertain (docs/drivers.md#an-uncertain-pose)."""
     ranges: str | Mapping[str, object] | Sequence[str | Mapping[str, object]] = ()
+    """The topic of ``sensor_msgs/Range`` to the person, or tables with the keys of the next section.
+
+    :func:`range_topics` reads the tables.
+    """
     turning_rad_s2: float | None = None
+    """The robot's angular acceleration. If the value is too high, the robot oscillates at bends. Default: 4 ×
+    ``turning_rad_s``."""
     battery_empty: float = 0.0
+    """The ``percentage`` at which the robot switches its motors off."""
     wheel_m_s: float | None = None
+    """The greatest speed of each wheel. With it, the robot slows down to turn. It needs ``axle_m``."""
     axle_m: float | None = None
+    """The distance between the wheels."""
     pressure: str = ""
+    """For the base station: the topic of its barometer, ``sensor_msgs/FluidPressure``."""
     reverses: bool = True
+    """Whether the robot may be told to drive backwards. Default: ``robots.reverses``."""
     hazards: str = ""
+    """The topic of bumper and cliff sensors, ``irobot_create_msgs/HazardDetectionVector``
+    (docs/ros2.md#who-has-the-last-word)."""
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards"

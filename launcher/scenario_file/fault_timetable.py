@@ -13,7 +13,7 @@ or peer do not add up: the latest counts.
 
 Simulated teams (:mod:`launcher.simulation`) know all kinds; live teams know all but delay, duplicate, corrupt, disk and
 clock.
-``docs/faults.md`` lists the keys of each kind.
+``docs/scenario_keys.md`` lists the keys of each kind.
 """
 
 from __future__ import annotations
@@ -61,7 +61,9 @@ class _Fault(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """Base of all faults."""
 
     at_s: Moment
+    """The mission time at which the fault begins."""
     for_s: Duration | None = None
+    """How long the fault lasts. Default: to the end."""
 
     @property
     def kind(self) -> str:
@@ -71,87 +73,100 @@ class _Fault(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
 class _PeerFault(_Fault, frozen=True, kw_only=True):
     who: Name
+    """A peer's name, or ``"leader"``, ``"relay"`` or ``"escort"`` (docs/faults.md#faults-by-role)."""
     person: Name | None = None
-    """Whose relay or escort ``who`` means; None: the first person's."""
+    """In a crew: whose relay or escort is meant. Default: the first person."""
 
 
 class _LinkFault(_Fault, frozen=True, kw_only=True):
     """A fault of the links from each speaker to each hearer."""
 
     speakers: Names = ()
+    """The peers whose messages the fault affects. Default: all."""
     hearers: Names = ()
+    """The peers to which these messages go. Default: all."""
 
 
 class Kill(_PeerFault, frozen=True, kw_only=True, tag="kill"):
-    """The process ends at once. After ``for_s`` another one begins under its name, where the body stands."""
+    """The process is killed. After ``for_s``, a new process starts under its name, where the body stands."""
 
     disk: Literal["kept", "lost"] = "kept"
-    """Whether the next process finds what this one has written."""
+    """With ``"lost"``, the new process has forgotten its votes."""
     noticed_after_s: Wait = 0.0
-    """In virtual time: when the others see the peer's token vanish. 0 is a process that ends; a machine that loses
-    power is noticed late, or never if the peer is back by then."""
+    """In simulations: the time until zenoh reports the peer as gone. 0 stands for a process that ends. A machine
+    that loses power is noticed late, or never if its peer is back by then."""
 
 
 class Pause(_PeerFault, frozen=True, kw_only=True, tag="pause"):
-    """The process stops as after SIGSTOP. When it goes on, everything that has arrived is there at once."""
+    """The process is suspended, as by SIGSTOP. When it goes on, it gets all waiting messages at once."""
 
     speaking: bool = False
-    """In virtual time: the process stops between deciding to say something and saying it. The others hear it after the
-    pause."""
+    """In simulations: the process is suspended just before it publishes a message. The others receive that message
+    after the pause."""
 
 
 class DeadRadio(_PeerFault, frozen=True, kw_only=True, tag="radio"):
-    """The peer is deaf and mute while its process runs. Its ranging radio is another device, and goes on working."""
+    """The peer is deaf and mute while its process runs.
+
+    Its ranging radio is another device, and goes on working (docs/faults.md#a-dead-radio).
+    """
 
 
 class Partition(_Fault, frozen=True, kw_only=True, tag="partition"):
-    """No message passes between a group and all others."""
+    """No message passes between a group of peers and all others."""
 
     group: Annotated[Names, Meta(min_length=1)]
+    """The names of the peers on one side."""
     noticed_after_s: Wait = 3600.0
-    """In virtual time: when each side sees the other's tokens vanish, unless the partition is over by then."""
+    """In simulations: the time until zenoh reports the other side as gone, unless the partition is over by then."""
 
 
 class Cut(_LinkFault, frozen=True, kw_only=True, tag="cut"):
-    """No message passes on these links. The opposite direction may work."""
+    """No message passes from the speakers to the hearers. The opposite direction may work."""
 
 
 class Loss(_LinkFault, frozen=True, kw_only=True, tag="loss"):
-    """Some of the messages on these links are lost."""
+    """Some messages from the speakers to the hearers are lost."""
 
     share: Chance
+    """The share of messages that is lost."""
     burst: Annotated[float, Meta(ge=1.0, le=1000.0)] = 1.0
-    """Mean number of messages lost in a row. 1 means that each is lost independently."""
+    """In simulations: the mean number of messages that are lost in a row. With 1, each is lost independently."""
 
 
 class Delay(_LinkFault, frozen=True, kw_only=True, tag="delay"):
-    """Messages on these links take ``least_s`` plus a random time of mean ``mean_s``."""
+    """In simulations: messages from the speakers to the hearers take ``least_s`` plus a random time."""
 
     least_s: Wait = 0.001
+    """The shortest time that a message takes."""
     mean_s: Wait
+    """The mean of the random time."""
     tail: Literal["uniform", "exponential", "log-normal"] = "exponential"
-    """Distribution of the random time. The log-normal one has the heaviest tail (sigma 1.5)."""
+    """The distribution of the random time. The log-normal one has the heaviest tail (sigma 1.5)."""
     spikes: Chance = 0.0
-    """Share of messages that take ``spike_s`` more."""
+    """The share of messages that take ``spike_s`` longer."""
     spike_s: Wait = 0.0
+    """The additional time of those messages."""
     overtaking: bool = False
-    """Whether a later message can arrive earlier. Links over tcp keep the order."""
+    """Whether a later message can arrive earlier. Links over TCP keep the order."""
 
 
 class Duplicate(_LinkFault, frozen=True, kw_only=True, tag="duplicate"):
-    """Some of the messages arrive twice, the second time later."""
+    """In simulations: some messages arrive twice, the second time later."""
 
     share: Chance
+    """The share of messages that arrives twice."""
 
 
 class Corrupt(_LinkFault, frozen=True, kw_only=True, tag="corrupt"):
-    """Some of the messages arrive with bytes changed, cut off or added."""
+    """In simulations: some messages arrive with bytes changed, cut off or added."""
 
     share: Chance
+    """The share of messages that arrives damaged."""
 
 
 class Disk(_PeerFault, frozen=True, kw_only=True, tag="disk"):
-    """The peer's disk is slow, or full."""
+    """In simulations: the peer's disk is slow, or full."""
 
     takes_s: Wait = 0.003
     """How long a write takes."""
@@ -160,23 +175,23 @@ class Disk(_PeerFault, frozen=True, kw_only=True, tag="disk"):
 
 
 class Stuck(_PeerFault, frozen=True, kw_only=True, tag="stuck"):
-    """The body does not move, whatever its mind commands."""
+    """The robot does not move, whatever its peer commands."""
 
 
 class Slow(_PeerFault, frozen=True, kw_only=True, tag="slow"):
-    """The body drives slower than its mind commands."""
+    """The robot drives more slowly than its peer commands."""
 
     pace: Annotated[float, Meta(gt=0.0, lt=1.0)] = 0.1
     """The share of the commanded speed that it drives."""
 
 
 class Clock(_PeerFault, frozen=True, kw_only=True, tag="clock"):
-    """The peer's clock runs at another rate, and shows another time than the others' clocks."""
+    """In simulations: the peer's clock runs at another rate, and shows another time than the others' clocks."""
 
     rate: Annotated[float, Meta(gt=0.0, le=10.0)] = 1.0
     """Seconds of this clock per true second. The election tolerates 0.95 to 1.05."""
     offset_s: Annotated[float, Meta(ge=-86400.0, le=86400.0)] = 0.0
-    """How far the clock is ahead. Only a process that begins later shows it: a clock in use does not jump."""
+    """How far the clock is ahead after a restart of the peer. A clock that is in use does not jump."""
 
 
 Fault: TypeAlias = (
@@ -382,4 +397,4 @@ def _explain(message: str, raw: dict[str, Any]) -> str:
         return f"{place} is empty; name at least one peer"
     if what.startswith("Expected `str` matching regex"):
         return f"{place} cannot be a peer's name; use one on the roster, such as base, agent, robot1"
-    return f"{place} is invalid: {what[:1].lower()}{what[1:]}; docs/faults.md shows every kind"
+    return f"{place} is invalid: {what[:1].lower()}{what[1:]}; docs/scenario_keys.md shows every kind"

@@ -14,17 +14,19 @@ HOSTS_PORT: Final = 17447
 
 
 class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[network]``: peer i listens at port ``base_port + i`` of its host, or on a free port of a team on one host."""
+    """``[network]`` says where the peers of a live run are (docs/hosts.md). Simulations ignore it."""
 
     base_port: Annotated[int, Meta(ge=1024, le=65000)] | None = None
+    """Peer number i listens on the port ``base_port`` + i. Default: free ports, or 17447 with ``hosts``."""
     address: str = ""
-    """Of the host where ``sightline run`` is called, as the others reach it; if not given, it is found."""
+    """The address at which other hosts reach the machine that calls ``sightline run``. Default: detected."""
     hosts: Mapping[str, str] = {}
-    """Peer → address of its host. The others run where ``sightline run`` is called."""
+    """The addresses of the peers that run on other hosts: ``robot1 = "10.0.0.11"``."""
     keys: str = ""
-    """Folder of the team's keys, relative to the scenario file; if not given, nobody is authenticated."""
+    """The folder of the team's keys, relative to the scenario (docs/keys.md). It is required if other machines can
+    reach a peer or a driver."""
     kind: Literal["auto", "ad-hoc", "routed"] = "auto"
-    """Of the network between the hosts. ``routed``: a mesh or an access point joins them by itself."""
+    """The kind of network between the hosts (docs/hosts.md#the-network)."""
 
 
 def misplaced(network: Network, peers: Collection[str]) -> str:

@@ -42,52 +42,77 @@ _SIMULATED_KEYS: Final = (
 
 
 class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[agent]`` or ``[agents.NAME]``: a person, and how they walk."""
+    """``[agent]`` describes the person whom the team follows.
+
+    A crew (docs/crews.md) has one table ``[agents.NAME]`` for each person instead, with the same keys. A person's name
+    follows the rules for the team's ``name``.
+    """
 
     start: Point
+    """Where the person starts."""
     behaviour: Literal["script", "wander", "goals", "replay", "tour", "evade"] = "wander"
-    """``script``: the ``goals`` in order; ``wander``: it explores; ``goals``: it waits for ``sightline goal``;
-    ``replay``: it walks the ``track``; ``tour``: it visits far rooms; ``evade``: it hides from the team."""
+    """What the simulated person does. ``"wander"`` explores, ``"tour"`` visits far rooms at random, ``"evade"``
+    hides from the team, ``"script"`` visits ``goals`` in order, ``"goals"`` waits for ``sightline goal``, and
+    ``"replay"`` walks a recorded ``track``."""
     track: str = ""
-    """CSV file with t, x, y, relative to the scenario file."""
+    """For ``"replay"``: a file with the columns t, x, y, or in TUM format, relative to the scenario.
+    ``"walk.csv#id=7"`` chooses one of several people. The track must begin at ``start``, cross no wall, and be no
+    faster than ``speed_m_s``. Sightline repairs gaps and jitter."""
     goals: tuple[Point, ...] = ()
+    """The positions that ``"script"`` visits."""
     pause_s: PauseSeconds = 2.0
+    """How long the person rests at each goal."""
     start_after_s: PauseSeconds = 3.0
+    """When the person starts to walk."""
     around_corner_share: Annotated[float, Meta(ge=0, le=1)] = 0.5
+    """For ``"wander"``: the share of goals that lie just around a corner."""
     announces: bool | None = None
-    """Whether the agent announces its place and way. If not, it only answers ranging. If not given, it does if it is
-    simulated."""
+    """Whether the person publishes position and route. If not, the team relies on ranges. Default: ``true`` for a
+    simulated person, else ``false``."""
     simulated: bool = True
-    """Whether a process plays the agent. Otherwise it is a person without a program, whom only drivers range."""
+    """With ``false``, the person is real, and drivers or sensors measure the ranges (docs/drivers.md#a-real-person)."""
     device: bool = False
-    """Whether a real person carries a peer, which takes advice and data. A simulated person always has one."""
+    """Whether a real person carries a device for advice and data (docs/contact.md#the-persons-device). A simulated
+    person always has one."""
     driver: str | None = None
-    """Of a real person's tag that measures the ranges itself, ``package.module:Class``."""
+    """The driver of a real person's tag, as ``"package.module:Class"`` (docs/drivers.md#a-tag-that-measures). It
+    needs ``device``, and ``ranging.at_tag`` or ``barometer``."""
     options: dict[str, Any] = {}
-    """Of the driver."""
+    """The options of that driver."""
     sensors: dict[str, Any] = {}
-    """Name → the line of each sensor (:mod:`launcher.scenario_file.sensor_lines`)."""
+    """A line for the tag, and for each other sensor that the person carries (docs/sensors.md)."""
     heeds: bool = False
-    """Whether the simulated person follows the team's advice."""
+    """Whether the simulated person follows the team's advice. They react 0.7 s late, and give up a goal after 30 s
+    without progress."""
     barometer: bool = False
-    """Whether the person and the base station have barometers, which tell the storey."""
+    """Whether the person and the base station have barometers, which tell the storey
+    (docs/storeys.md#the-persons-storey)."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""
     talks: bool = False
-    """Whether the simulated person sends voice all the time, in a simulation."""
+    """Whether the simulated person sends voice to the base station all the time (docs/radio.md#airtime). A live run
+    ignores this key."""
     tag_height_m: Annotated[float, Meta(gt=0, le=3)] | None = None
-    """Of the simulated person's tag. With it, the built-in radio measures distances in space."""
+    """The height of the simulated person's tag. With it, the built-in radio measures distances in space, from 0.3 m
+    above the floor (docs/estimation.md#heights). Default: that of the person's ranging sensor, or 1.7 with
+    ``postures``."""
     speed_m_s: Speed = 0.5
-    """The default is that of a simulated person; :func:`with_real_speed` gives a real one another."""
+    """The person's top speed. The estimate and the robots' safety distance rely on it. Default: ``0.5``, and **1.5 for
+    a real person**.
+
+    :func:`with_real_speed` sets the default of a real person.
+    """
     radius_m: Metres = PERSON_RADIUS_M
+    """The person's radius."""
     stays_with: str = ""
-    """In a crew: the name of the person whom this one follows, instead of a behaviour."""
+    """In a crew: the name of another person. This person follows them, and has no ``behaviour``."""
     priority: Annotated[int, Meta(ge=-100, le=100)] = 0
     """In a crew: if the robots are too few, the team keeps the persons with the higher numbers."""
     enters_s: PauseSeconds = 0.0
+    """In a crew: when the person comes in at ``start``."""
     leaves_s: PauseSeconds | None = None
-    """In a crew: when the person comes in at ``start``, and when they set off to leave there."""
+    """In a crew: when the person begins to walk back to ``start``, and leaves there. Default: never."""
 
     @property
     def is_announcing(self) -> bool:

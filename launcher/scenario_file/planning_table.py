@@ -12,33 +12,46 @@ from launcher.scenario_file.robot_tables import Metres
 
 
 class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[planning]``: how the leader plans."""
+    """``[planning]`` says how the leader plans, and how the robots move.
+
+    A crew needs the defaults of ``policy``, ``placements``, ``search`` and ``topology``.
+    """
 
     placements: Literal["cells", "points"] = "points"
-    """``cells``: relays stand in cells that see each other wholly; ``points``: at corners and on a grid."""
+    """Relays stand on ``"points"``, which are corners and a grid, or in convex ``"cells"``. Cells often need more
+    relays. A map may have at most 6,000 cells. On a corrected map, the planner always uses points."""
     spacing_m: Metres | None = None
-    """Spacing of the grid of points; if not given, one that suits the map."""
+    """The spacing of the grid of points. Default: one that suits the map."""
     decomposition: Literal["inflection", "aspect"] = "inflection"
-    """Kind of cells."""
+    """The kind of cells. ``"aspect"`` makes many more cells, and sometimes saves a relay."""
     weights: Literal["normalised", "radio"] = "normalised"
-    """``normalised``: links cost little more the longer they are; ``radio``: what ``[radio]`` makes of them."""
+    """With ``"normalised"``, the cost of a link grows a little with its length. With ``"radio"``, and always with
+    ``model = "path-loss"``, a link costs its expected number of transmissions (ETX). A spare then moves into the
+    middle of a poor link."""
     redundancy: Annotated[int, Meta(ge=1, le=2)] = 1
-    """2: where robots suffice, a second way to the agent shares no relay with the chain."""
+    """With 2, spare robots form a second chain (docs/policies.md#a-second-chain)."""
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
-    """How the leader finds chains."""
+    """How the leader finds chains. The thesis' searches are ``"exact"`` (all trees; slow above 10 robots),
+    ``"one-edge"`` (one edge changes, §3.6) and ``"fixed"`` (no edge changes, §3.5.1)."""
     topology: Literal["optimum", "auction"] = "optimum"
-    """``optimum``: the leader finds the next tree; ``auction``: all peers bid for one of its links."""
+    """With ``"optimum"``, the leader plans the next tree. With ``"auction"``, the robots bid for it
+    (docs/election.md#the-tree-of-links); leave out ``search`` then."""
     policy: str = FORESIGHT
-    """Who decides where the robots stand: a built-in policy, or ``package.module:Class``."""
+    """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"`` or
+    ``"package.module:Class"`` (docs/policies.md)."""
     motion: Literal["steering", "stages"] = "steering"
-    """``steering``: each robot chooses its own motion; ``stages``: the leader plans a certified motion for all."""
+    """With ``"steering"``, each robot steers itself. With ``"stages"``, the leader plans one certified motion for
+    all robots (docs/motion.md#the-staged-motion-of-the-thesis)."""
     retreat_after_s: Annotated[float, Meta(ge=5, le=86400)] = 10.0
-    """Robots without a leader for this long drive back the way that they came, all together or none."""
+    """After this time without a leader or an acting leader, robots drive back
+    (docs/motion.md#robots-without-a-leader). Robots that steer themselves and relay messages wait a tenth as long."""
     leave_chain_to_find: bool = True
-    """Robots leave the chain to look for an agent that nobody has ranged for 8 s."""
+    """Whether relays may leave the chain to search for a lost person (docs/policies.md#searching-for-the-person)."""
     needs_majority: bool = False
-    """Robots drive only under an elected leader, even if all of them have scanners."""
+    """With ``true``, robots drive only under an elected leader, even if all of them have scanners
+    (docs/scenario.md#when-the-team-splits)."""
     period_s: Annotated[float, Meta(ge=0.05, le=86400)] = 0.5
+    """The time between two plans. The default policy skips periods in which nothing has changed."""
 
 
 def misplanned(planning: Planning) -> str:

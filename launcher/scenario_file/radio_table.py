@@ -31,23 +31,40 @@ LOSS_KEYS: Final = ("frequency_ghz", "power_dbm", "sensitivity_dbm", "wall_db", 
 
 
 class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[radio]``: what air and walls do to messages. The keys in GHz, dBm and dB are for ``path-loss``."""
+    """``[radio]`` describes the radios that carry messages (docs/radio.md).
+
+    ``links``, ``learned`` and the keys in GHz, dBm and dB apply only to ``"path-loss"``.
+    """
 
     model: Literal["ideal", "sight", "path-loss"] = USUAL.model
+    """With ``"ideal"``, every peer hears every other. With ``"sight"``, two peers hear each other while no wall is
+    between them. With ``"path-loss"``, packets are lost by distance, walls and shadowing."""
     links: Literal["sight", "radio"] = USUAL.links
-    """What a link needs: a line of sight, or packets that get through."""
+    """What a link needs: a line of sight, or with ``"radio"`` packets that get through
+    (docs/radio.md#the-link-model)."""
     frequency_ghz: Gigahertz = USUAL.frequency_ghz
+    """The carrier frequency."""
     power_dbm: Power = USUAL.power_dbm
+    """The transmit power, including the gain of both antennas."""
     sensitivity_dbm: Sensitivity = USUAL.sensitivity_dbm
+    """The power that a packet needs to be received."""
     wall_db: Loss = USUAL.wall_db
+    """The loss in each wall."""
     floor_db: Loss = USUAL.floor_db
+    """The loss in each floor between two storeys. ITU-R P.1238 and COST 231 give 14 to 18 dB."""
     shadowing_db: Shadowing = USUAL.shadowing_db
+    """The standard deviation of the losses that the map does not explain. The default is an assumption."""
     routers: tuple[Point, ...] = ()
-    """Places of routers, which are relays from the start."""
+    """The positions of up to 20 fixed routers (docs/radio.md#routers)."""
     max_link_m: Annotated[float, Meta(ge=0.5, le=1e5)] | None = None
-    """Greatest length of a link, and of a range. With ``path-loss`` the radio's own reach counts, too."""
+    """The greatest length of a link, and of a simulated range. With ``"path-loss"``, the radio's own reach counts,
+    too."""
     learned: LearnedRadio | None = None
-    """What an earlier mission has learned. The file has a path here, and this is what that file holds."""
+    """A file with what an earlier mission has learned of the building (docs/radio.md#the-team-learns-its-building). It
+    needs ``links = "radio"``.
+
+    The scenario has the file's path, and this field has its content, a :class:`LearnedRadio`.
+    """
 
 
 def radio_model(table: Radio) -> RadioModel:

@@ -18,53 +18,67 @@ Readings = Annotated[float, Meta(ge=-100, le=100)] | dict[str, Annotated[float, 
 
 
 class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[ranging.simulated]``: what the simulated radio really does, whatever ``[ranging]`` tells the team."""
+    """``[ranging.simulated]`` sets the true errors of the simulated radios. The team is not told of them."""
 
     model: Literal["uniform", "building"] = "uniform"
-    """``building``: errors that belong to the place, the body's shadow, and lost answers, after published figures."""
+    """With ``"building"``, ranges behave like published ultra-wideband ranges (docs/simulation.md#simulated-ranges).
+    Of the other keys, only ``bias_m``, ``scale`` and ``unplugged_s`` may be given then."""
     noise_m: Annotated[float, Meta(ge=0, le=100)] | None = None
-    """Largest error, besides the following; ``ranging.noise_m`` if not given."""
+    """The largest error of a range, besides the errors below. It may exceed ``ranging.bound_m``. Default: as in
+    ``[ranging]``."""
     bias_m: Readings = 0.0
-    """Ranges read so much too long; those to the agent, if it is named."""
+    """By how much ranges read too long: one number, or a table as in ``[ranging]``."""
     scale: Readings = 1.0
-    """Measured metres per true metre."""
+    """Measured metres per true metre, from 0.5 to 2: one number, or a table."""
     through_walls: bool = False
-    """Whether it answers through walls."""
+    """Whether the radios answer through walls."""
     wall_m: Annotated[float, Meta(ge=0, le=100)] = 0.0
-    """Ranges through walls read so much longer."""
+    """By how much ranges through walls read too long."""
     outliers: Annotated[float, Meta(ge=0, le=0.5)] = 0.0
-    """Share of ranges that read ``outlier_m`` too long."""
+    """The share of ranges that are outliers."""
     outlier_m: Annotated[float, Meta(ge=0, le=1000)] = 2.0
+    """By how much an outlier reads too long."""
     unplugged_s: dict[str, tuple[float, float]] = {}
-    """Peer → from when until when the cable of its stand-in kit is out."""
+    """From when until when the cable of a stand-in kit is out, such as ``{ robot1 = [20, 24] }``
+    (docs/kits.md#without-hardware)."""
 
 
 class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[ranging]``: how robots and base station measure their distance to the agent."""
+    """``[ranging]`` tells the team about its ranging radios.
+
+    Without ``tag``, the team notices and corrects most wrong values (docs/estimation.md#when-the-bound-is-wrong).
+    """
 
     rate_hz: Annotated[float, Meta(ge=0.1, le=20)] = 4.0
+    """How often each radio measures its distance to the person."""
     bound_m: Annotated[float, Meta(ge=0, le=100)] = 0.2
-    """Upper bound of the error of a range."""
+    """An upper bound on the error of a range. With ``tag``, it is the most that a range is too short. Default:
+    ``0.2``, and 0.35 with ``tag``."""
     noise_m: Annotated[float, Meta(ge=0, le=100)] | None = None
-    """Largest error of simulated ranges; half of ``bound_m`` if not given."""
+    """The largest error of simulated ranges. Default: half of ``bound_m``."""
     clock_bound_s: Annotated[float, Meta(ge=0, le=1)] = 0.05
-    """Upper bound of the difference between two peers' clocks."""
+    """The largest difference between the clocks of two peers."""
     through_walls: bool = False
-    """Whether the radio answers through walls, so that an answer proves no sight."""
+    """Whether the radios are known to range through walls, so that an answer proves no sight."""
     needs_sight: bool = False
-    """Whether walls are known to stop it. Else the team allows for ranges through them until it has found that out."""
+    """Whether walls are known to stop the radios, which shrinks the estimate. A team without drivers also assumes
+    this if ``radio.model`` is ``"sight"``."""
     outliers: Annotated[float, Meta(ge=0, le=0.4)] = 0.05
-    """Share of ranges that may be wrong by any amount."""
+    """The share of ranges whose error may exceed ``bound_m``. If more ranges do, the team treats the bound as wrong."""
     bias_m: Readings = 0.0
-    """Ranges are known to read so much too long; those to the agent, if it is named."""
+    """By how much ranges are known to read too long: one number, or a table such as ``{ agent = 0.35, robot3 = 0.1
+    }``."""
     scale: Readings = 1.0
-    """Measured metres per true metre, if known."""
+    """Measured metres per true metre, from 0.5 to 2: one number, or a table as for ``bias_m``."""
     tag: Tag | None = None
-    """Where the persons wear their tags. Ranges then pass walls, and may read far too long."""
+    """Where the persons wear their tags. Ranges then pass walls, and may read far too long
+    (docs/estimation.md#a-worn-tag). It excludes ``needs_sight`` and ``outliers``. ``sightline check`` warns if a
+    real person has none."""
     at_tag: bool = False
-    """Whether the tag measures the ranges, and the person's peer passes them on."""
+    """Whether the tag measures the ranges, and the person's peer passes them on
+    (docs/estimation.md#ranges-at-the-tag). It needs ``tag``."""
     radios_at_once: Annotated[int, Meta(ge=2, le=64)] | None = None
-    """How many radios such a tag ranges at a time; all if not given."""
+    """How many radios such a tag ranges at a time. The leader chooses them, if the tag lets it. Default: all."""
     simulated: SimulatedRanging = SimulatedRanging()
 
 

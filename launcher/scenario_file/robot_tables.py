@@ -40,14 +40,20 @@ LEAST_PACE = 0.5
 
 
 class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[robots.robot2]`` and the like: what is different about one robot. None: as in ``[robots]``."""
+    """A table with the name of a robot says how that robot differs from the others (docs/fleets.md).
+
+    It takes all keys of ``[robots]`` except ``count``, ``starts`` and ``nodes``.
+
+    A field that is None is as in :class:`Robots`.
+    """
 
     driver: str | None = None
-    """Instead of ``robots.driver``."""
+    """This robot's driver. Default: ``robots.driver``."""
     options: dict[str, Any] = {}
-    """Of its driver. They go before ``robots.options``, which also count if the driver is the same."""
+    """The options of its driver. They take precedence over ``robots.options``, which count only if the driver is the
+    same."""
     sensors: dict[str, Any] = {}
-    """Their keys go before those of ``robots.sensors``; false: this robot lacks that sensor."""
+    """Its sensors. These keys take precedence over those of ``robots.sensors``, and ``false`` removes a sensor."""
     profile: ProfileName | None = None
     speed_m_s: Speed | None = None
     radius_m: Metres | None = None
@@ -66,7 +72,7 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     climb_m_s: Speed | None = None
     ranges: bool | None = None
     range_bound_m: Annotated[float, Meta(ge=0, le=100)] | None = None
-    """Instead of ``ranging.bound_m``."""
+    """An upper bound on the error of this robot's ranges. Default: ``ranging.bound_m``."""
     battery_s: BatterySeconds | None = None
     charge_s: BatterySeconds | None = None
     charge: ChargeShare | None = None
@@ -80,59 +86,74 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
 
 class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[robots]``: either ``count`` robots that start around the base station, or their ``starts``."""
+    """``[robots]`` describes the robots.
+
+    Give either ``count`` or ``starts``. The pose error and the tracking error add up to a robot's margin
+    (docs/motion.md#narrow-doors). The base station must also stand that far from walls.
+    """
 
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
+    """The number of robots, which then start around the base station."""
     starts: tuple[Point, ...] = ()
+    """A start position for each robot."""
     profile: ProfileName | None = None
-    """A model of robot. Reading a file fills in its keys (:func:`with_profile`)."""
+    """A model of robot, which sets the defaults for size, speed, braking and errors (docs/fleets.md#profiles).
+
+    Reading a file fills in its keys (:func:`with_profile`).
+    """
     speed_m_s: Speed = 1.0
+    """A robot's top speed."""
     radius_m: Metres = 0.2
+    """A robot's radius."""
     pose_error_m: Error | None = None
-    """Upper bound of the distance between where a robot is and where it takes itself to be; the base station's, too.
-    If not given, what the simulated poses need."""
+    """An upper bound on the localisation error of robots and base station. Default: ``pose_jump_m`` + 3 ×
+    ``pose_noise_m``."""
     pose_noise_m: Error = 0.0
-    """Standard deviation of simulated poses on each axis, cut off so that they keep to ``pose_error_m``."""
+    """The standard deviation of simulated poses on each axis. The noise is cut off at ``pose_error_m``."""
     pose_jump_m: Error = 0.0
-    """Now and then, the simulated localisation corrects itself by so much."""
+    """The simulated localisation jumps by this distance about every 20 s."""
     tracking_error_m: Error | None = None
-    """How far a body may be off its path, besides the pose error; if not given, what the built-in body needs."""
+    """How far a robot may deviate from its path, besides the pose error. Default: a third of ``pose_error_m`` for
+    discs, and 0.1 + ``slip`` for wheels and drivers."""
     door_margin_m: DoorMargin | None = None
-    """What a robot with a scanner keeps from the jambs when it crawls through a door that is too narrow for its whole
-    margin (:func:`door_margin`)."""
+    """The distance that a robot with a scanner keeps from the jambs of a door that is too narrow for its whole margin
+    (docs/motion.md#narrow-doors). Default: none, or 0.1 with a profile and a scanner.
+
+    :func:`door_margin` finds the value that counts.
+    """
     body: Literal["disc", "differential"] | None = None
-    """Of robots without a driver. ``differential``: two driven wheels, which turn and gain speed slowly. If not given,
-    ``disc``, or ``differential`` if others have drivers."""
+    """The body of a simulated robot. A ``"disc"`` turns and stops at once. A ``"differential"`` drive reaches 3 m/s²
+    and 3 rad/s, and reacts after 0.1 s. Default: ``"disc"``, or ``"differential"`` with drivers or a simulator."""
     slip: Slip = 0.0
-    """Greatest share of their way that simulated wheels lose."""
+    """The largest slip ratio of simulated wheels."""
     scanner: bool = False
-    """Whether the robots have laser scanners. Simulated ones get one, and drivers give scans of their own."""
+    """Whether the robots have laser scanners (docs/drivers.md#scanners)."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
-    """Small routers that each robot carries, and can leave behind."""
+    """How many routers each simulated robot can drop (docs/radio.md#routers)."""
     driver: str | None = None
-    """``package.module:Class``, or the short name of a built-in driver."""
+    """The driver that moves your robots: ``"ros2"``, ``"zenoh"`` or ``"package.module:Class"`` (docs/drivers.md)."""
     options: dict[str, Any] = {}
-    """Of the driver."""
+    """The options of that driver."""
     sensors: dict[str, Any] = {}
-    """Name → the line of each sensor (:mod:`launcher.scenario_file.sensor_lines`)."""
+    """A line for each sensor of a robot (docs/sensors.md)."""
     latency_s: Latency | None = None
-    """With drivers: time until a body begins to obey; if not given, as of the built-in body."""
+    """With drivers: the longest time until a robot reacts to a command. Default: 0.14."""
     deceleration_m_s2: Deceleration | None = None
-    """With drivers: how fast a body can lose speed; likewise."""
+    """With drivers: how hard a robot can brake. Default: 3."""
     reverses: bool = True
-    """Whether robots on wheels may drive backwards."""
+    """Whether robots on wheels may drive backwards. Otherwise they turn round first."""
     climbs: bool = False
-    """Whether the robots take stairs."""
+    """Whether the robots take stairs (docs/storeys.md#robots)."""
     climb_m_s: Speed = CLIMB_M_S
-    """Their pace there, as seen from above."""
+    """A robot's pace on stairs, as seen from above."""
     ranges: bool = True
     """Whether the robots have ranging radios."""
     battery_s: BatterySeconds | None = None
-    """How long a simulated robot drives on a full charge; if not given, for ever."""
+    """How long a robot drives on a full battery (docs/batteries.md). Default: for ever, if the robot is simulated."""
     charge_s: BatterySeconds = CHARGE_S
     """How long an empty battery takes to charge."""
     charge: ChargeShare = 1.0
-    """Share of a full charge at the start."""
+    """The share of a full charge that a simulated robot has at the start."""
 
     @property
     def number(self) -> int:

@@ -66,17 +66,19 @@ class _Table(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
 
 class Base(_Table, frozen=True, kw_only=True):
-    """``[base]``: the base station. It stands still and takes no room: robots and agent may stand on it."""
+    """``[base]`` describes the base station."""
 
     position: Point
+    """Where the base station stands. Robots and persons do not treat it as an obstacle."""
     suggested: Point | None = None
-    """The position that Sightline suggested. Unlike a flag, it loses its effect when a user edits ``position``."""
+    """The position that Sightline suggested. While ``position`` equals it, ``sightline size`` also tries other
+    positions."""
     driver: str | None = None
-    """Of its radio, ``package.module:Class`` or the short name of a built-in one; it only ranges."""
+    """The driver of the base station's ranging radio (docs/drivers.md#a-real-person)."""
     options: dict[str, Any] = {}
-    """Of the driver."""
+    """The options of that driver."""
     sensors: dict[str, Any] = {}
-    """Name → the line of each sensor (:mod:`launcher.scenario_file.sensor_lines`)."""
+    """A line for each sensor of the base station (docs/sensors.md)."""
 
     @property
     def is_suggested(self) -> bool:
@@ -85,28 +87,34 @@ class Base(_Table, frozen=True, kw_only=True):
 
 
 class Rates(_Table, frozen=True, kw_only=True):
-    """``[rates]``: of the control loop, which sends state messages, and of heartbeats."""
+    """``[rates]`` says how often the peers act."""
 
     control_hz: Rate = 10.0
+    """The rate of control loops and of position messages."""
     heartbeat_hz: Rate = 2.0
+    """The rate of heartbeats."""
 
 
 class Scenario(_Table, frozen=True, kw_only=True):
-    """The whole file."""
+    """These keys stand before the first table."""
 
     map: str | None = None
-    """Name of a packaged map, or path of a map file relative to the scenario file. None: the team has no plan."""
+    """The name of a packaged map, or a map file (maps/README.md) relative to the scenario. Robots with scanners can
+    do without a map (docs/scenario.md#without-a-map)."""
     base: Base
     agent: Agent
     """With ``[agents.NAME]``: the first of them."""
     robots: Robots
     map_tolerance_m: Metres | None = None
-    """Tolerance of the outline of an occupancy grid; two cells of the grid if not given."""
+    """How far the outline of an occupancy grid may deviate from its walls. A coarser outline plans faster. Keep it
+    well below the robots' radius. Default: two cells."""
     name: str = ""
-    """Name of team and run; the file's name if not given."""
+    """The team's name: up to 32 lower-case letters, digits and ``_``, beginning with a letter. Default: the file's
+    name."""
     duration_s: Duration | None = None
-    """If not given, the run lasts until Ctrl-C."""
+    """The length of the mission. Default: until Ctrl-C."""
     seed: Annotated[int, Meta(ge=0, le=2**53)] = 0
+    """The seed of all random choices."""
     storeys: dict[str, StoreyTable] = {}
     """If there are any, ``map`` is that of the first, and positions are those of the plane (:mod:`planning.plane`)."""
     stairs: tuple[DrawnStairs, ...] = ()
@@ -120,7 +128,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     anchor: GeographicAnchor | None = None
     """``[anchor]``: where the map lies on the globe."""
     channels: dict[str, Any] = {}
-    """``[channels]``: name → kind of each further channel for users' data."""
+    """The table ``[channels]`` names up to 16 further channels for your data (docs/data.md#channels). Each value is
+    ``"text"``, ``"voice"`` or ``"bulk"``."""
     faults: tuple[Fault, ...] = ()
     """``[[faults]]``: what goes wrong on purpose, see :mod:`launcher.scenario_file.fault_timetable`."""
     own: dict[str, OwnTable] = {}

@@ -21,13 +21,23 @@ from agents.uwb.kits import KITS
 from launcher.scenario_file.scenario import BASE, Scenario, ScenarioFault
 
 
-class _Line(msgspec.Struct, frozen=True):
-    """The keys of a line that Sightline reads itself. All others are the sensor's options."""
+class SensorLine(msgspec.Struct, frozen=True):
+    """Each sensor has a line ``sensors.NAME = { ...
+
+    }`` (docs/sensors.md). Sightline reads these keys of the line itself, and hands all others to the sensor as its
+    options.
+    """
 
     driver: str = ""
+    """``"package.module:Class"``, or a built-in sensor such as a ranging kit (docs/kits.md). Default: the line's
+    name."""
     height_m: Annotated[float, Meta(ge=0, le=30)] | None = None
+    """The antenna's height above the floor. For a tag, it is the height while the wearer stands
+    (docs/estimation.md#heights). Every sensor that measures ranges needs this key."""
     offset_m: Annotated[float, Meta(ge=-10, le=10)] = 0.0
+    """By how much the sensor's ranges read too long. The offsets of both ends add up."""
     address: str | int = ""
+    """The number or text by which the other peers' sensors know this one."""
 
 
 _WANTED: Final = {
@@ -128,7 +138,7 @@ def _place(scenario: Scenario, peer: str, name: str) -> str:
 
 def _choice(place: str, name: str, line: Mapping[str, Any], folder: Path) -> SensorChoice:
     try:
-        own = msgspec.convert(line, _Line)
+        own = msgspec.convert(line, SensorLine)
     except msgspec.ValidationError as problem:
         key = str(problem).rpartition("$.")[2].rstrip("`")
         raise ScenarioFault(f"{place}.{key} is {line[key]!r:.40}; {_WANTED[key]}") from problem

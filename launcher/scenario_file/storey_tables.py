@@ -19,11 +19,12 @@ _WITHOUT_POSITIONS = frozenset({"storeys", "stairs", "lifts", "options", "channe
 
 
 class StoreyTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """One storey."""
+    """In a building, one such table for each storey takes the place of ``map`` (docs/storeys.md)."""
 
     map: str
+    """The map of this storey, in the frame that all storeys share."""
     elevation_m: Annotated[float, Meta(ge=-1e4, le=1e4)] | None = None
-    """None: the usual height above the storey before it; 0 for the first."""
+    """The height of its floor. Default: 3.5 above the storey before it, and 0 for the first."""
 
 
 def with_storeys(raw: dict[str, Any], names_in_map: Callable[[], Sequence[str]]) -> dict[str, Any]:

@@ -23,16 +23,30 @@ MissionSeconds = Annotated[float, Meta(ge=0, le=86400)]
 
 
 class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[[world.things]]``: a :class:`~agents.simulated.scenery.Thing`, given by either its outline or a box."""
+    """Each such table puts one thing on the true floor, such as a shut door or a cart.
+
+    Give either ``box`` or ``outline``. A scenario may have 1,000 things, which may come and go at 200 different times.
+
+    It becomes a :class:`~agents.simulated.scenery.Thing`.
+    """
 
     outline: tuple[Point, ...] = ()
+    """The 3 to 100 corners of a polygon."""
     box: tuple[float, ...] = ()
-    """x and y of two opposite corners."""
+    """Two opposite corners of a rectangle along the axes: ``[x0, y0, x1, y1]``. It may reach into walls. In a
+    building, the name of a storey may follow."""
     from_s: MissionSeconds = 0.0
+    """When the thing appears."""
     until_s: MissionSeconds | None = None
+    """When the thing disappears. Default: never."""
     stops_sight: bool = True
+    """With ``false``, radio and ranges pass through the thing. It always stops bodies."""
     stops_scans: bool = True
+    """With ``false``, the rays of scanners pass through the thing. Set both keys to ``false`` for a stairwell or
+    clear glass."""
     loss_db: Loss | None = None
+    """With ``"path-loss"``: the loss of a link that passes the thing, such as 25 for a steel door. Default: that of
+    a wall."""
 
     @property
     def thing(self) -> Thing:
@@ -52,7 +66,10 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
 
 
 class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[world.radio]``: the path loss as it truly is. A key that is not given is as ``[radio]`` believes."""
+    """``[world.radio]`` describes the true radio, where it differs from what the team believes.
+
+    It takes the keys of ``[radio]`` that are in GHz, dBm and dB.
+    """
 
     frequency_ghz: Gigahertz | None = None
     power_dbm: Power | None = None
@@ -70,18 +87,25 @@ class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[world]``."""
+    """``[world]`` describes the true world of simulated robots and people (docs/simulation.md).
+
+    The team learns of it only through its sensors.
+    """
 
     map: str | None = None
-    """The true floor, named as the team's map is, and in the same frame. If not given, the team's map is true."""
+    """A map of the true floor, in the same frame as the team's ``map``. For a building, it is a saved building with
+    the same storeys, stairs and lifts. Default: the team's ``map``."""
     things: tuple[ThingTable, ...] = ()
     bystanders: Annotated[int, Meta(ge=0, le=50)] = 0
+    """The number of people who walk to random positions, and stand there for 2 to 8 s. They give way to nobody, and
+    never go where a thing can appear."""
     bystander_speed_m_s: Annotated[float, Meta(ge=0.1, le=5)] = BYSTANDER_SPEED_M_S
+    """The speed at which the bystanders walk."""
     radio: TrueRadio = TrueRadio()
     simulator: str | None = None
-    """Somebody else's physics: ``package.module:Class``, or ``mujoco``."""
+    """An external simulator: ``"mujoco"`` or ``"package.module:Class"`` (docs/simulation.md#another-simulator)."""
     options: dict[str, Any] = {}
-    """Of the simulator."""
+    """The options of that simulator."""
 
 
 def misbuilt(world: TrueWorld) -> str:

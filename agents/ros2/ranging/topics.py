@@ -25,21 +25,35 @@ _Offset = Annotated[float, msgspec.Meta(ge=-2.0, le=2.0)]
 _Height = Annotated[float, msgspec.Meta(ge=-100.0, le=100.0)]
 
 
-class _Table(msgspec.Struct, forbid_unknown_fields=True):
-    """One table of the option, as docs/ros2.md describes it."""
+class RangeTable(msgspec.Struct, forbid_unknown_fields=True):
+    """Each table of the ROS 2 option ``ranges`` describes one topic with ranges (docs/ros2.md#ranges)."""
 
     topic: str
+    """The topic's name."""
     to: str = ""
+    """The person or teammate to whom the topic gives ranges. Default: the person, if there is only one."""
     tags: dict[str, str] | list[str] = {}
+    """For several targets: who carries which tag."""
     tag_field: str = ""
+    """The field that names the tag. Default: ``header.frame_id``, or the index in an array of ranges."""
     type: str = "sensor_msgs/Range"
+    """The message type."""
     definition: str = ""
+    """What ``ros2 interface show`` prints for that type. Copy it exactly, because a wrong definition can give wrong
+    ranges."""
     field: str = "range"
+    """The field with the distance."""
     unit: str = "m"
+    """The unit of that field: ``"m"``, ``"cm"`` or ``"mm"``."""
     bound_m: Annotated[float, msgspec.Meta(gt=0.0, le=100.0)] = 0.2
+    """The greatest error of a range."""
     height_m: _Height | dict[str, _Height] = 0.0
+    """The target's height above the robot's radio, for all targets or by name. With it, ranges are distances in
+    space (docs/estimation.md#heights)."""
     at: tuple[_Offset, _Offset] = (0.0, 0.0)
+    """The radio's position on the robot: metres ahead and to the left."""
     antenna_m: Annotated[float, msgspec.Meta(ge=0.0, le=30.0)] = USUAL_ANTENNA_M
+    """The height of the robot's radio above the floor."""
 
 
 @dataclass(frozen=True)
@@ -86,15 +100,15 @@ def range_topics(option: object, resolve: Callable[[str], str]) -> tuple[RangeTo
     return tuple(topics)
 
 
-def _table(entry: object) -> _Table:
+def _table(entry: object) -> RangeTable:
     try:
-        return msgspec.convert(entry, _Table)
+        return msgspec.convert(entry, RangeTable)
     except msgspec.ValidationError as problem:
-        what, keys = str(problem).replace("$.", "").replace("`", "'"), ", ".join(_Table.__struct_fields__)
+        what, keys = str(problem).replace("$.", "").replace("`", "'"), ", ".join(RangeTable.__struct_fields__)
         raise ValueError(f"ranges is invalid ({what}); give a topic, or tables with the keys {keys}") from problem
 
 
-def _range_topic(table: _Table, topic: str) -> RangeTopic:
+def _range_topic(table: RangeTable, topic: str) -> RangeTopic:
     if not _TOPIC.fullmatch(table.topic):
         raise ValueError("that is not a ROS topic; write it as `ros2 topic list` shows it")
     if table.unit not in METRES:
@@ -116,7 +130,7 @@ def _range_topic(table: _Table, topic: str) -> RangeTopic:
     )
 
 
-def _kind(table: _Table) -> str:
+def _kind(table: RangeTable) -> str:
     parts = _TYPE.fullmatch(table.type)
     if parts is None:
         raise ValueError(f"type = '{table.type}' is not a message type; write it as `ros2 topic type` shows it")
@@ -151,7 +165,7 @@ def _is_array(steps: list[Field]) -> bool:
     return any(step.length is not None for step in steps)
 
 
-def _tag_path(table: _Table, kind: str, range_steps: list[Field]) -> tuple[str, ...]:
+def _tag_path(table: RangeTable, kind: str, range_steps: list[Field]) -> tuple[str, ...]:
     if not table.tag_field and _is_array(range_steps):
         if not all(tag.isdecimal() for tag in table.tags):
             raise ValueError("without tag_field, the tags are the indices of the array; give numbers, or tag_field")

@@ -27,13 +27,18 @@ _HIGHEST_M: Final = {"kneel": 0.9, "crawl": 0.5, "lie": 0.1}
 
 
 class Posture(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A time for which the simulated person does not stand upright."""
+    """A time for which the simulated person does not stand upright.
+
+    Example: ``postures = [{ at_s = 20, posture = "lie", for_s = 15 }]``. Scanners see a body on the floor, and a robot
+    that drives against it fails the mission.
+    """
 
     at_s: Annotated[float, Meta(ge=0, le=86400)]
-    """Mission time."""
+    """The mission time at which the posture begins."""
     posture: Literal["kneel", "crawl", "lie"]
+    """What the person does. They crawl at 0.35 m/s, and fall 1.5 m forward."""
     for_s: Annotated[float, Meta(gt=0, le=86400)] | None = None
-    """None: for the rest of the mission."""
+    """How long the posture lasts. Default: to the end."""
 
     @property
     def until_s(self) -> float:

@@ -23,22 +23,25 @@ class BadBuilding(ValueError):
 
 
 class DrawnStairs(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
-    """One flight. Metres, building's frame."""
+    """One flight of stairs. Its positions are in metres, in the building's frame."""
 
     ends: tuple[StairsEnd, StairsEnd]
-    """The middle of the first and of the last step, each with the name of its storey."""
+    """The middles of the first and the last step, each with the name of its storey. Each end needs 0.8 m of floor in
+    front of it. A flight is at least 2.2 m long, so move the ends of a shorter one out onto its landings."""
     turns: Annotated[tuple[Corner, ...], Meta(max_length=MOST_TURNS)] = ()
-    """Where the middle line bends, from the first end to the second."""
+    """The positions at which the middle line bends, from the first end to the second. The flight runs straight for
+    0.7 m at each end."""
     width_m: Annotated[float, Meta(ge=0.5, le=10.0)] = FLIGHT_WIDTH_M
+    """The width between the walls or rails."""
 
 
 class DrawnLift(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
-    """One lift. Metres, building's frame."""
+    """One lift. Its positions are in metres, in the building's frame."""
 
     outline: Annotated[tuple[Corner, ...], Meta(min_length=3, max_length=100)]
-    """Of the cabin and its doorway. It has to reach the floor of each storey."""
+    """The corners of the cabin and its doorway. The outline has to reach the floor of each of its storeys."""
     storeys: tuple[str, ...] = ()
-    """The names of the storeys at which it stops; none: all."""
+    """The names of the storeys at which the lift stops. Default: all."""
 
 
 class DrawnStorey(NamedTuple):
