@@ -52,7 +52,7 @@ bench: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m $(if $(ONLY),tests.figures --print $(FIGURES),tests.benchmarks)
 
-# Measures and writes the tables of docs/measurements.md: some hours on two cores that have nothing else to do.
+# Measures and writes the tables of docs/measurements.md: about two and a half hours on two cores that have nothing else to do.
 # `make figures ONLY=takeover SCALE=3` makes one table, with three times as many trials.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)

@@ -45,11 +45,4 @@ def table_of(found: dict[str, dict]) -> Table:
                 f"{100 * one['airtime_at_6']:.0f}", percent(one.get("voice_in_150_ms")),
                 percent(one.get("voice_in_400_ms")), percent(one["without_leader"]), f"{one['peers_cores']:.1f}",
             ))  # fmt: skip
-    chain = found["ns-3"]["a chain, with voice"]
-    voice, late, unled = (percent(chain[key]) for key in ("voice_in_150_ms", "voice_in_400_ms", "without_leader"))
-    headline = (
-        f"**On the 802.11 of ns-3 at 6 Mbit/s**, real peers carry **{late} %** of a voice over five hops within 400 "
-        f"ms, and {voice} % within 150 ms. Their robots lack a leader for {unled} % of the time (one run; peers and "
-        "emulator share two cores)."
-    )
-    return Table(TITLES, rows, ["Each row is one run of 20 to 40 s.", *notes], headline)
+    return Table(TITLES, rows, ["Each row is one run of 20 to 40 s.", *notes])

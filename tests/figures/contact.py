@@ -11,11 +11,11 @@ from launcher.evaluation.axes import Walk, read_size
 from launcher.evaluation.floors import read_floor
 from launcher.evaluation.missions import prepare_cell
 from launcher.evaluation.outcomes import Outcome
-from launcher.evaluation.summary import describe_optimum, mean_of
+from launcher.evaluation.summary import describe_optimum
 from launcher.wording import counted
 from tests.figures.evaluated import FIRST_SEED, failures_of, run_cells
 from tests.figures.scenarios import Point, field_conditions
-from tests.figures.table import Size, Table, percent, with_interval
+from tests.figures.table import Size, Table, headline_of, percent, with_interval
 
 FIELD, IDEAL = "**field conditions**", "ideal conditions"
 
@@ -106,14 +106,11 @@ def tabulate(found: Mapping[str, list[Outcome]], duration_s: float) -> Table:
         f"Under field conditions there were {counted(len(breaks_s), 'break')}"
         + (f", and the longest lasted {max(breaks_s):.1f} s." if breaks_s else "."),
     ]
-    share = mean_of(one.chain for one in field)
-    low, high = share.interval(0.0) or (0.0, 1.0)
     sizes = [one.robots for one in field]
-    headline = (
-        f"**By sight**, {min(sizes)} to {max(sizes)} robots stay in contact **{100 * share.value:.0f} %** of the time "
-        f"({counted(len(field), 'simulated tour')} on {counted(len(maps), 'packaged map')}; 95 % interval: "
-        f"{100 * low:.0f} to {100 * high:.0f} %; worst mission: {100 * share.least:.0f} %). With ideal robots, which "
-        f"have no inertia and no errors, and a radio that passes walls, it is "
-        f"{100 * mean(one.chain for one in ideal):.0f} %."
+    headline = headline_of(
+        f"by sight, {min(sizes)} to {max(sizes)} robots",
+        [one.chain for one in field],
+        len(maps),
+        f"{percent(mean(one.chain for one in ideal))} % with ideal robots",
     )
     return Table(titles, rows, notes, headline, failures_of(field + ideal))

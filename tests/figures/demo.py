@@ -6,7 +6,6 @@ import os
 from pathlib import Path
 from statistics import mean
 
-from launcher.wording import counted
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.table import MissingInput, Size, Table, contact_of, judged, percent
 from tests.figures.trees import environment_of
@@ -32,22 +31,12 @@ def measure(size: Size, folder: Path) -> Table:
         with started([*SIGHTLINE, "demo", *shortened], folder, environment_of(ROOT)) as run:
             runs.append(run.metrics())
     *on_two, one = runs
-    shares, method = (
-        [contact_of(run) for run in on_two],
-        f"{counted(len(on_two), 'run')} of real processes on two cores",
-    )
+    shares = [contact_of(run) for run in on_two]
     met = leaders_lost(one) == 0 and 100.0 * (mean(shares) - contact_of(one)) <= MOST_POINTS
     aim = judged(f"no leader lost, contact within {MOST_POINTS:g} points of two cores", met=met)
-    if any(run["found_s"] is None for run in on_two):
-        headline = f"In the demo the person was not always found ({method})."
-    else:
-        headline = (
-            f"In the demo the person is found after {mean(run['found_s'] for run in on_two):.0f} s, and is then in "
-            f"contact {100 * mean(shares):.0f} % of the time (mean of {method}; worst: {100 * min(shares):.0f} %)."
-        )
     rows = [*(("2", *_cells(run), "") for run in on_two), ("1", *_cells(one), aim)]
     failures = [f"in run {number}: {text}" for number, run in enumerate(runs, 1) for text in run["failures"]]
-    return Table(TITLES, rows, [f"Each row is one run of {one['duration_s']:.0f} s."], headline, failures)
+    return Table(TITLES, rows, [f"Each row is one run of {one['duration_s']:.0f} s."], failures=failures)
 
 
 def leaders_lost(metrics: dict) -> int:

@@ -18,13 +18,12 @@ from launcher.scenario_file.preparation import prepare
 from launcher.simulation import simulate
 from launcher.simulation.mission_pool import run_seeds
 from launcher.trace.mission_trace import MissionTrace
-from launcher.wording import counted
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.radio import by_radio
 from tests.figures.scenarios import TOURS, read_tour
-from tests.figures.table import MissingInput, Size, Table, judged, percent, with_interval
+from tests.figures.table import MissingInput, Size, Table, headline_of, judged, percent, with_interval
 
 DIES_S, TOUR_S = 35.0, 90.0
 
@@ -131,7 +130,13 @@ def measure(size: Size, folder: Path) -> Table:
         judged(f"The last third is {percent(behind)} points behind the smaller team, of 2", met=behind <= 0.02) + ".",
     ]
     notes = [f"Missions last {duration_s:g} s. The robot dies after {at_s:g} s, or as soon as one has that role."]
-    return Table(TITLES, list(map(_sum_up, rows, results)), notes, _headline(*results[:2]), failures, aims)
+    headline = headline_of(
+        "by sight, and a relay dies for good",
+        [one.contact for one in results[1]],
+        len({tour.stem.rpartition("_")[0] for tour in tours}),
+        f"{percent(mean(one.contact for one in results[0]))} % without that death",
+    )
+    return Table(TITLES, list(map(_sum_up, rows, results)), notes, headline, failures, aims)
 
 
 def _sum_up(row: Row, tours: list[Toured]) -> tuple[str, ...]:
@@ -144,14 +149,3 @@ def _sum_up(row: Row, tours: list[Toured]) -> tuple[str, ...]:
         percent(mean(one.late_contact for one in tours)),
         judged(", ".join(aims), met=mean(shares) >= row.least and longest_s <= row.longest_s) if aims else "",
     )  # fmt: skip
-
-
-def _headline(whole: list[Toured], dying: list[Toured]) -> str:
-    before, after = (100 * mean(one.contact for one in tours) for tours in (whole, dying))
-    caused_s = [one.caused_s for one in dying if one.caused_s is not None] or [0.0]
-    return (
-        f"**If a relay dies** for good, a team with scanners keeps contact by sight **{after:.0f} %** of the time, "
-        f"against {before:.0f} % without that death ({counted(len(dying), 'simulated tour')} on real floor plans). "
-        f"The break that the death causes has a median of {median(caused_s):.0f} s, and the worst lasts "
-        f"{max(caused_s):.0f} s."
-    )

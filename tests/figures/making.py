@@ -11,7 +11,7 @@ from importlib import import_module
 from multiprocessing import get_context
 from pathlib import Path
 
-from tests.figures.page import describe_commit, describe_machine, write_block
+from tests.figures.page import describe_commit, describe_machine, write_block, write_row
 from tests.figures.table import MissingInput, Size, Table
 
 TABLES = (
@@ -22,7 +22,6 @@ TABLES = (
     "advice",
     "building",
     "crews",
-    "data",
     "demo",
     "takeover",
     "ranges",
@@ -36,7 +35,8 @@ RATIOS = ("simulation-cost", "live-cost", "growth", "start")
 """The tables that compare costs: with an earlier commit, or with a smaller mission."""
 
 ONLY_PRINTED = (
-    "references", "thesis", "evidence", "building-pairs", "fleet", "doors", "batteries", "faults", "speed", *RATIOS,
+    "references", "thesis", "evidence", "building-pairs", "fleet", "doors", "batteries", "faults", "data", "speed",
+    *RATIOS,
 )  # fmt: skip
 """The tables for developers, which `make bench` prints."""
 
@@ -83,4 +83,4 @@ def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) 
     if root is not None:
         write_block(root / "docs" / "measurements.md", name, f"\n{table.without_aims().markdown()}\n\n{origin}\n")
         if table.headline:
-            write_block(root / "README.md", name, table.headline + trial)
+            write_row(root / "README.md", name, (*table.headline[:-1], table.headline[-1] + trial))

@@ -16,13 +16,12 @@ from launcher.scenario_file.preparation import prepare
 from launcher.simulation import simulate
 from launcher.simulation.mission_pool import run_seeds
 from launcher.trace.mission_trace import MissionTrace
-from launcher.wording import counted
 from planning.environment import Environment
 from tests.benchmarks.simulation_benchmarks import HOSPITAL
 from tests.figures.building_scenarios import IN_HOSPITAL
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.scenarios import TOURS, read_tour
-from tests.figures.table import MissingInput, Size, Table, judged, percent, with_interval
+from tests.figures.table import MissingInput, Size, Table, headline_of, judged, percent, with_interval
 
 ROBOTS = 4
 
@@ -133,12 +132,10 @@ def _sum_up(row: Row, tours: list[Toured]) -> tuple[str, ...]:
     )  # fmt: skip
 
 
-def _headline(tours: list[Toured]) -> str:
-    shares, floors = [one.contact for one in tours], {one.floor for one in tours}
-    return (
-        f"**By radio**, with links that pass walls, {ROBOTS} robots stay in contact **{percent(mean(shares))} %** of "
-        f"the time ({counted(len(tours), 'simulated tour')} on {counted(len(floors), 'floor')}; worst mission: "
-        f"{percent(min(shares))} %), and {percent(mean(one.voice for one in tours))} % of the person's voice arrives. "
-        "Each frame takes airtime on one shared channel. If the robots stayed at the base station, contact would be "
-        f"{100 * mean(one.staying for one in tours):.0f} %."
+def _headline(tours: list[Toured]) -> tuple[str, ...]:
+    return headline_of(
+        f"by radio on a modelled channel, {ROBOTS} robots",
+        [one.contact for one in tours],
+        len({one.floor for one in tours}),
+        f"{percent(mean(one.staying for one in tours))} % if the robots stay at the base station",
     )

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from launcher.evaluation.summary import mean_of
+from launcher.wording import counted
 
 SHORTEST_S = 10.0
 """A shorter mission would end before the team has moved."""
@@ -34,8 +35,8 @@ class Table:
     rows: Sequence[Sequence[str]]
     notes: Sequence[str] = ()
     """Sentences below the table: sizes, and what was left out."""
-    headline: str = ""
-    """What the README says of this table."""
+    headline: Sequence[str] = ()
+    """The cells of this table's row in the README, if it has one (:func:`headline_of`)."""
     failures: Sequence[str] = ()
     """What must not happen and did. The table is written with them, and the command fails."""
     aims: Sequence[str] = ()
@@ -71,6 +72,11 @@ def with_interval(shares: Iterable[float], sign: str = "") -> str:
     """The mean in percent, and half the width of its 95 % interval if there are several values."""
     mean = mean_of(shares)
     return f"{100.0 * mean.value:{sign}.1f}" + (f" ± {100.0 * mean.half:.1f}" if mean.number > 1 else "")
+
+
+def headline_of(links: str, shares: Sequence[float], maps: int, comparison: str) -> tuple[str, ...]:
+    """A row of the README's table, from the share of contact in each tour."""
+    return links, f"{len(shares)} on {counted(maps, 'map')}", with_interval(shares), percent(min(shares)), comparison
 
 
 def judged(aim: str, *, met: bool) -> str:

@@ -8,7 +8,6 @@ from pathlib import Path
 from statistics import median
 
 from launcher.scenario_file.fault_timetable import Fault
-from launcher.wording import counted
 from tests.campaigns.takeover import KINDS, Run, run
 from tests.figures.table import Size, Table
 
@@ -22,7 +21,7 @@ def measure(size: Size, folder: Path) -> Table:
         seed = next(seeds)
         return run(folder, f"trial{seed}", faults, duration_s, seed)
 
-    rows, failures, headline = [], [], ""
+    rows, failures = [], []
     for kind, trials in TRIALS.items():
         trial, outcome = KINDS[kind]
         trial(outcome, run_team, size.count(trials))
@@ -30,11 +29,6 @@ def measure(size: Size, folder: Path) -> Table:
         took_s = outcome.took_s
         times = (f"{median(took_s):.2f}", f"{max(took_s):.2f}") if took_s else ("–", "–")
         rows.append((outcome.title, str(len(took_s)), *times))
-        if kind == "kill":
-            if not took_s:
-                raise RuntimeError(f"no takeover took place: {outcome.failures}")
-            headline = (
-                f"When the leader's process is killed, all others obey a new leader after {median(took_s):.1f} s "
-                f"(median of {counted(len(took_s), 'trial')} with real processes; worst: {max(took_s):.1f} s)."
-            )
-    return Table(("from → until", "trials", "median, s", "worst, s"), rows, headline=headline, failures=failures)
+        if kind == "kill" and not took_s:
+            raise RuntimeError(f"no takeover took place: {outcome.failures}")
+    return Table(("from → until", "trials", "median, s", "worst, s"), rows, failures=failures)

@@ -32,15 +32,15 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
         "crash": "os._exit(1)",
         "miss": "raise MissingInput('there are no data')",
         "fail": "return Table(['missions'], [['1']], failures=['overlap'])",
-        "good": "return Table(['missions'], [[str(size.count(4))]], headline='The headline.')",
+        "good": "return Table(['missions'], [[str(size.count(4))]], headline=('new', 'row'))",
     }
     for step, code in steps.items():
         (tmp_path / f"{step}.py").write_text(TABLE_MODULE.format(code))
     monkeypatch.syspath_prepend(tmp_path)
     (tmp_path / "docs").mkdir()
     page, readme = tmp_path / "docs" / "measurements.md", tmp_path / "README.md"
-    for document in (page, readme):
-        document.write_text("".join(f"On {step}.\n<!-- figures: {step} -->\nold\n<!-- end -->\n" for step in steps))
+    readme.write_text("| other | row |\n| old | row <!-- figures: good --> |\n")
+    page.write_text("".join(f"On {step}.\n<!-- figures: {step} -->\nold\n<!-- end -->\n" for step in steps))
 
     assert make_tables({step: step for step in steps}, Size(0.5), tmp_path) == ["crash", "fail"]
 
@@ -49,7 +49,7 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
     assert "**Failed:** overlap" in written["fail"]
     assert "| missions |\n|---|\n| 2 |" in written["good"]
     assert re.search(r"`make figures ONLY=good SCALE=0.5` at .*commit.* cores? of .*shortened trial", written["good"])
-    assert re.match("The headline.*shortened trial", blocks(readme.read_text())["good"])
+    assert re.fullmatch(r"\| other \| row \|\n\| new \| row .*shortened trial.* good --> \|\n", readme.read_text())
     assert re.findall(r"On (\w+)\.", page.read_text()) == list(steps)
     assert "The table miss is left as it stands: there are no data." in capsys.readouterr().out
 
@@ -62,14 +62,18 @@ def test_the_page_has_every_table_with_its_origin_and_no_other_table():
         assert f"Measured by `make figures ONLY={name}" in text
         page = page.replace(text, "")
     assert "|---" not in page
-    assert set(blocks((ROOT / "README.md").read_text(encoding="utf-8"))) == {
-        "contact",
-        "radio",
-        "air",
-        "healing",
-        "demo",
-        "takeover",
-    }
+
+
+def test_the_figures_of_the_readme_stand_in_the_tables_that_they_come_from():
+    written = blocks((ROOT / "docs" / "measurements.md").read_text(encoding="utf-8"))
+    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    rows = re.findall(
+        r"^\| .* \| (\d+) on .* \| (.* \| .*) \| ([\d.]+) %.* figures: (\w+) --> \|$", readme, re.MULTILINE
+    )
+    assert [name for *_, name in rows] == ["contact", "radio", "healing"]
+    for tours, contact_and_worst, comparison, name in rows:
+        assert f"| {tours} | {contact_and_worst} |" in written[name]
+        assert f"| {comparison} " in written[name]
 
 
 def test_aims_are_printed_but_stay_out_of_the_manual():
