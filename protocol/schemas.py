@@ -346,8 +346,14 @@ def _fields(struct: type[msgspec.Struct]) -> Iterator[tuple[str, str, str]]:
     """Name, type and meaning of each field, own ones first."""
     for part in struct.__mro__[: struct.__mro__.index(msgspec.Struct)]:
         for name, statement, docstring in declared_fields(part):
-            default = "" if statement.value is None else f"; `{_json(statement.value)}` if left out"
-            yield name, _type(statement.annotation) + default, as_markdown(docstring)
+            yield name, _type(statement.annotation) + _default(statement.value), as_markdown(docstring)
+
+
+def _default(value: ast.expr | None) -> str:
+    """What a field is if it is left out, in words; empty if it is required."""
+    if value is None:
+        return ""
+    return "; may be left out" if ast.unparse(value) == "msgspec.UNSET" else f"; `{_json(value)}` if left out"
 
 
 class Definition(NamedTuple):
@@ -401,6 +407,8 @@ def _type_table(names: list[str]) -> str:
 def _type(annotation: ast.expr) -> str:
     """An annotation in words, with its limits as numbers."""
     match annotation:
+        case ast.BinOp(left=left, right=ast.Attribute(attr="UnsetType")):
+            return _type(left)
         case ast.BinOp(left=left, right=right):
             return f"{_type(left)} or {_type(right)}"
         case ast.Subscript(slice=ast.Tuple(elts=[kind, ast.Call(func=ast.Name(id="InLayers"), args=arguments)])):

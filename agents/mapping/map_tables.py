@@ -7,6 +7,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from numpy.typing import NDArray
 
 from agents.driver import CLEARANCE_M
 from agents.leading.planner.team_planner import TeamPlanner, planner_for
@@ -112,6 +113,11 @@ class MapTables:
         opened = shapely.union_all(shapes_of(self.corrections.areas, {"opened"}))
         doubted = (area for area in self.doubted if not shape_of(area).intersects(opened))
         return (*doubted, *(area for area in self.corrections.areas if area.kind == "seen_through"))
+
+    @cached_property
+    def obstacles(self) -> NDArray[np.object_]:
+        """The shapes (n,) of the things that scanners have found, and that stop sight."""
+        return np.array(shapes_of(self.corrections.areas, {"obstacle"}), dtype=np.object_)
 
     @cached_property
     def floor(self) -> CorrectedFloor:

@@ -4,7 +4,8 @@ A range z from a radio says two things. The person is no farther from the radio 
 either hidden from the radio, or no nearer than z less the bound and what the tag adds in sight
 (:attr:`agents.briefing.Ranging.longer_m`). So a range keeps a disc, less the part of a smaller disc that the radio
 surely sees. A range of many metres also removes a disc that is smaller by :data:`WALLS_M`, whatever walls are in it. An
-answer proves no sight, and silence changes nothing.
+answer proves no sight, and silence changes nothing. Things that the plan lacks hide the person too, so the smaller disc
+ends at the nearest of those (:mod:`agents.sensing.things_between`).
 
 Most hidden positions agree with such ranges. They stay out of the set only because the person cannot have walked there.
 So the set is one region of free space, which grows around walls at every step, and never through them.
@@ -95,35 +96,39 @@ class OneSidedSteps:
         self._room, self._ground, self._certain, self._margin_m = room, WalkableGround(room), certain, margin_m
         self._stated_m, self._longer_m = stated.bound_m + stated.pose_error_m, stated.longer_m
         self.taken = lru_cache(KEPT)(self._taken)
-        """A region, the walk since, a range and its bound → the next region, and the walk that it has to grow by."""
+        """A region, the walk since, a range, its bound, and how far its view is clear → the next region, and the walk
+        that it has to grow by."""
         self._strides = lru_cache(KEPT)(self._stride)
         self.walk = lru_cache(KEPT)(self._walk)
         """A region and a length → where the person can be after a walk of at most this length from there."""
         self.sketch = lru_cache(KEPT)(lambda held, walked_m: describe(self.walk(held, walked_m)))
 
     def _taken(
-        self, held: RangedRegion | None, walked_m: float, anchor: Point, range_m: float, bound_m: float
+        self, held: RangedRegion | None, walked_m: float, anchor: Point, range_m: float, bound_m: float, clear_m: float
     ) -> tuple[RangedRegion | None, float]:
         if held is None:
-            return self._begin(anchor, range_m, bound_m, 0), 0.0
+            return self._begin(anchor, range_m, bound_m, clear_m, 0), 0.0
         shape, left_m = (held.shape, walked_m) if walked_m < LEAST_WALK_M else (self.walk(held, walked_m), 0.0)
         misfits = held.misfits << 1 & LATELY
         within = self._within(shape, anchor, range_m + bound_m, left_m)
         if not shapely.is_empty(within):
-            rest = self._without_near(within, anchor, range_m, bound_m + left_m)
+            rest = self._without_near(within, anchor, range_m, bound_m + left_m, clear_m)
             if not shapely.is_empty(rest):
                 is_sliver = shapely.area(rest) < min(SLIVER_M2, SLIVER * shapely.area(within))
                 return RangedRegion(within if is_sliver else rest, misfits, held.restarts), left_m
             if (misfits | 1).bit_count() < MISFITS:
                 return RangedRegion(within, misfits | 1, held.restarts), left_m
-        begun = self._begin(anchor, range_m, bound_m, held.restarts + 1)
+        begun = self._begin(anchor, range_m, bound_m, clear_m, held.restarts + 1)
         return (held, walked_m) if begun is None else (begun, 0.0)
 
-    def _begin(self, anchor: Point, range_m: float, bound_m: float, restarts: int) -> RangedRegion | None:
+    def _begin(
+        self, anchor: Point, range_m: float, bound_m: float, clear_m: float, restarts: int
+    ) -> RangedRegion | None:
         """The region of one range; None if it has no floor. After a contradiction, only its upper bound counts."""
         shape = self._floor_within(anchor, range_m + bound_m)
-        if not restarts and not shapely.is_empty(rest := self._without_near(shape, anchor, range_m, bound_m)):
-            shape = rest
+        if not restarts:
+            rest = self._without_near(shape, anchor, range_m, bound_m, clear_m)
+            shape = shape if shapely.is_empty(rest) else rest
         return None if shapely.is_empty(shape) else RangedRegion(shape, 0, restarts)
 
     def _floor_within(self, anchor: Point, most_m: float) -> shapely.Geometry:
@@ -138,13 +143,17 @@ class OneSidedSteps:
         """A region as robots that keep clear of it need it."""
         return shape
 
-    def _without_near(self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float) -> shapely.Geometry:
+    def _without_near(
+        self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float, clear_m: float
+    ) -> shapely.Geometry:
         """A region less the positions that are too near for a range, in sight of its anchor or through walls."""
         least_m, moved_m = range_m - bound_m - self._longer_m, max(bound_m - self._stated_m, 0.0)
         if least_m <= 0.0 or not shapely.dwithin(shape, shapely.points(anchor), least_m):
             return shape
         if least_m > WALLS_M and shapely.dwithin(shape, shapely.points(anchor), least_m - WALLS_M):
             shape = areas(shapely.difference(shape, disc(anchor, least_m - WALLS_M)))
+        if (least_m := min(least_m, clear_m - moved_m)) <= 0.0:
+            return shape
         x, y = pulled_inside(self._certain, [anchor])[0].tolist()
         if math.dist(anchor, (x, y)) > self._margin_m + SIMPLER_M:
             return shape  # the radio is in unexplored space, whose walls nobody knows
@@ -209,13 +218,23 @@ class OneSidedSet:
 
     def take(self, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
         """Take a range into account."""
-        self.measure(record.anchor, record.range_m, bound_m)
+        self.measure(record.anchor, record.range_m, bound_m, record.clear_m)
 
-    def measure(self, anchor_xy: ArrayLike, range_m: float, bound_m: float | tuple[float, float], /) -> None:
-        """Take a range into account: its anchor (2,), its length, and by how much it may be too short; metres."""
+    def measure(
+        self, anchor_xy: ArrayLike, range_m: float, bound_m: float | tuple[float, float], /, clear_m: float = math.inf
+    ) -> None:
+        """Take a range into account. All lengths are metres.
+
+        Args:
+            anchor_xy: (2,), where it was measured; map frame.
+            range_m: its length.
+            bound_m: by how much it may be too short.
+            clear_m: beyond this distance, a thing that the plan lacks may hide the person.
+        """
         x, y = np.asarray(anchor_xy, dtype=np.float64).tolist()
         most_m = max(bound_m) if isinstance(bound_m, tuple) else bound_m
-        self.held, self.walked_m = self._sight.one_sided.taken(self.held, self.walked_m, (x, y), range_m, most_m)
+        taken = self._sight.one_sided.taken
+        self.held, self.walked_m = taken(self.held, self.walked_m, (x, y), range_m, most_m, clear_m)
 
     def predict(self, distance_m: float, /) -> None:
         """Let the person move by up to this distance; without effect before the first range."""

@@ -12,6 +12,7 @@ from functools import lru_cache, partial
 from typing import Final
 
 import numpy as np
+from msgspec import UNSET
 
 from agents.briefing import Ranging
 from agents.sensing.one_sided_set import OneSidedSet
@@ -55,13 +56,17 @@ def range_to_wire(record: TimedRange) -> SharedRange:
     return SharedRange(
         owner=owner, start=start, number=record.number, time_s=record.time_s, anchor=record.anchor,
         range_m=record.range_m, bound_m=bound_m, checks=checks_to_wire(record.checks), spare=record.spare,
+        clear_m=record.clear_m if record.clear_m < math.inf else UNSET,
     )  # fmt: skip
 
 
 @lru_cache(maxsize=256)  # messages repeat the last ranges, and all peers of a simulation hear them
 def _range_of(said: SharedRange) -> TimedRange:
     source, checks = source_of(said.owner, said.start), checks_of(said.checks)
-    return TimedRange(source, said.number, said.time_s, said.anchor, said.range_m, said.bound_m, checks, said.spare)
+    clear_m = math.inf if said.clear_m is UNSET else said.clear_m
+    return TimedRange(
+        source, said.number, said.time_s, said.anchor, said.range_m, said.bound_m, checks, said.spare, clear_m
+    )
 
 
 def digest_to_wire(digest: Digest) -> RangeDigest:

@@ -17,7 +17,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+import numpy as np
 from msgspec import structs
+from numpy.typing import NDArray
 
 from agents.briefing import Person, Ranging, Team
 from agents.records import Estimate, LogLine
@@ -38,6 +40,7 @@ from agents.sensing.range_message import (
 from agents.sensing.range_turns import RangeTurns
 from agents.sensing.sighted_set import AgentSight, PersonSet, SightedSet
 from agents.sensing.target_set import RECORD_S, TargetSet
+from agents.sensing.things_between import NO_THINGS, find_clear_m
 from agents.sensing.walked_region import WalkedRegion
 from estimation.measurements.learned_bounds import Check, LearnedBounds
 from estimation.measurements.log_summaries import misses
@@ -90,6 +93,7 @@ class SharedEstimate:
         begun_s: mission time when its process began. Records are due from then on: processes begin one after the other,
             and each takes some 20 ms to work out the set, so together they would keep one another from their bodies.
         is_calm: tells at a mission time whether messages have lately all arrived.
+        things: returns the shapes (n,) of the present map that stop sight, and that the plan lacks.
     """
 
     hears = frozenset({"ranges", "range_digest", "range_base"})
@@ -106,6 +110,7 @@ class SharedEstimate:
         seed: int,
         begun_s: float = 0.0,
         is_calm: Callable[[float], bool] = lambda _: False,
+        things: Callable[[], NDArray[np.object_]] = lambda: NO_THINGS,
     ) -> None:
         self._name, self._speaks_for_all = name, name == team.base
         self.agent = person.name
@@ -113,6 +118,7 @@ class SharedEstimate:
         self._checks: tuple[Check, ...] = ()
         voters, first = team.voters.voters, sight()
         self._present_sight, self._ranging = sight, ranging
+        self._things, self._speed_m_s = things, person.speed_m_s
         self._sights, self._vetting = [first], Vetting(voters, ranging, first)
         """The walls that ranges are read with, each from its time on."""
         self._ranges: SharedRanges[PersonSet] = SharedRanges(
@@ -238,11 +244,21 @@ class SharedEstimate:
         self._said_s = max(now_s, self._said_s)
         spare = self._turns.is_spare(anchor, self.seen_by(now_s), self.radios, now_s)
         checks, self._checks = ((), self._checks) if spare else (self._checks, ())
-        self._own.append(self._ranges.record(self._said_s, anchor, range_m, bound_m, checks, spare=spare))
+        clear_m = math.inf if spare else self._find_clear_m(anchor, range_m - bound_m, now_s)
+        own = self._ranges.record(self._said_s, anchor, range_m, bound_m, checks, spare=spare, clear_m=clear_m)
+        self._own.append(own)
         self._ages_s.append(age_s)
         self.newest_s = max(self.newest_s, self._said_s)
         self._batches.note(self._name, self._said_s, now_s)
         return (Publish(Ranges(ranges=tuple(map(range_to_wire, self._own)), agent=self.agent)),)
+
+    def _find_clear_m(self, anchor: Point, shortest_m: float, now_s: float) -> float:
+        """How far the view of the person is clear of things. Only a worn tag is known to answer through them."""
+        if self._ranging.tag is None or not len(things := self._things()):
+            return math.inf
+        region, since_s = self.where(now_s) or (None, now_s)
+        least_m, walked_m = shortest_m - self._ranging.longer_m, self._speed_m_s * (now_s - since_s)
+        return find_clear_m(things, anchor, self._sights[-1].pose_error_m, least_m, region, walked_m)
 
     @property
     def radios(self) -> LearnedBounds:

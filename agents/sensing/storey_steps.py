@@ -162,12 +162,14 @@ class StoreySteps(OneSidedSteps):
         wedge = shapely.convex_hull(shapely.multipoints([gate.at(gate.storey, *corner) for corner in corners]))
         return widened(shapely.intersection(wedge, disc(gate.at(gate.storey), AROUND * looks_m)), moved_m + SIMPLER_M)
 
-    def _without_near(self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float) -> shapely.Geometry:
+    def _without_near(
+        self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float, clear_m: float
+    ) -> shapely.Geometry:
         own, parts = self._building.layer_of(anchor), self._by_layer(shape)
         slack_m = bound_m + self._longer_m
         if own in parts:
             level_m = self._level_m(own, range_m - slack_m) + slack_m
-            parts[own] = super()._without_near(parts[own], anchor, level_m, bound_m)
+            parts[own] = super()._without_near(parts[own], anchor, level_m, bound_m, clear_m)
         for gate, flight in self._gates_of(own):
             least_m = self._level_m(flight, range_m - slack_m)
             if own == gate.storey and flight in parts and least_m > 0.0 and (view := self._look_along(gate, anchor)):

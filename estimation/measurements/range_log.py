@@ -42,6 +42,7 @@ class TimedRange:
         bound_m: ε, or (below, above), metres.
         checks: what the same radio has read to known places since the peer's range before.
         spare: whether it is only kept in the log, and replayed into no set.
+        clear_m: beyond this distance from the anchor, a thing that the map lacks may hide the target; metres.
         key: place in the canonical order.
 
     Raises:
@@ -56,6 +57,7 @@ class TimedRange:
     bound_m: float | tuple[float, float]
     checks: tuple[Check, ...] = ()
     spare: bool = False
+    clear_m: float = math.inf
     key: RangeKey = field(init=False, repr=False, compare=False)
     _hash: int = field(init=False, repr=False, compare=False)
 
@@ -88,6 +90,8 @@ def _fingerprint(record: TimedRange) -> int:
     numbers = pack("<Q6d", record.number, record.time_s, *record.anchor, record.range_m, below, above)
     numbers += b"".join(pack("<2d2?", *check) for check in record.checks)
     numbers += b"spare" * record.spare
+    if record.clear_m < math.inf:
+        numbers += pack("<d", record.clear_m)
     return int.from_bytes(blake2b(record.peer.encode() + numbers, digest_size=6).digest(), "little")
 
 

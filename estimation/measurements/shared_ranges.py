@@ -146,6 +146,7 @@ class SharedRanges(Generic[StateT]):
         checks: tuple[Check, ...] = (),
         *,
         spare: bool = False,
+        clear_m: float = math.inf,
     ) -> TimedRange:
         """Add a range that this peer has measured, and return it in the form that peers share.
 
@@ -157,7 +158,7 @@ class SharedRanges(Generic[StateT]):
                 f"{self._peer}: a range at {time_s} s is earlier than the last message at {self._last_s} s: "
                 "stamp ranges with a clock that never goes back"
             )
-        record = TimedRange(self._source, self._made, time_s, anchor, range_m, bound_m, checks, spare)
+        record = TimedRange(self._source, self._made, time_s, anchor, range_m, bound_m, checks, spare, clear_m)
         self._last_s, self._made = time_s, self._made + 1
         self.receive([record])
         return record

@@ -130,6 +130,9 @@ class SharedRange(msgspec.Struct, frozen=True, kw_only=True):
     spare: bool = False
     """Whether the set does without this range. Of four or more peers that range the person, those that stand take
     turns."""
+    clear_m: Extent | msgspec.UnsetType = msgspec.UNSET
+    """With ``ranging.tag``: beyond this distance from the anchor, an obstacle that scanners have found may hide the
+    person, so that the range may be too long as through a wall. Left out if the owner knows of no such obstacle."""
 
 
 class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):

@@ -1,0 +1,57 @@
+"""Finds the things between a radio and the person that the plan lacks, such as furniture.
+
+A range through such a thing reads too long, as through a wall, although the plan shows sight. Scanners find the things,
+but peers learn of them at different times, and the sets of all peers have to be equal. So the peer that measures a
+range looks them up, and says with the range how far its view of the person is clear.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+import shapely
+from numpy.typing import NDArray
+
+from agents.sensing.one_sided_set import AROUND, disc
+from agents.sensing.walkable_ground import widened
+from agents.sensing.walked_region import WalkedRegion
+from protocol.messages import Point
+
+UNSCANNED_M: Final = 0.1
+"""A thing may reach so far beyond its outline on the map, since scanners seldom see all of its sides."""
+
+NO_THINGS: Final[NDArray[np.object_]] = np.empty(0, dtype=np.object_)
+
+
+def find_clear_m(
+    things: NDArray[np.object_],
+    anchor: Point,
+    pose_error_m: float,
+    least_m: float,
+    region: WalkedRegion | None,
+    walked_m: float,
+) -> float:
+    """The distance from a radio to the nearest thing that may hide the person. Metres, map frame.
+
+    Args:
+        things: (n,) shapes that stop sight, and that the plan lacks.
+        anchor: the position of the radio.
+        pose_error_m: the greatest error of that position.
+        least_m: the least distance that the range allows in sight. Farther positions agree with it anyway.
+        region: where the person was a moment ago; None: anywhere.
+        walked_m: how far the person may have walked since.
+
+    Returns:
+        The distance, rounded down to centimetres; infinite if no thing hides a position that the range would exclude.
+    """
+    slack_m = UNSCANNED_M + pose_error_m
+    away_m = np.maximum(shapely.distance(things, shapely.points(anchor)) - slack_m, 0.0)
+    things, away_m = things[away_m < least_m], away_m[away_m < least_m]
+    if len(things) and region is not None:
+        too_near = shapely.intersection(widened(region.shape, walked_m), disc(anchor, AROUND * least_m))
+        parts = shapely.get_parts(too_near)
+        views = shapely.convex_hull(shapely.union(parts[~shapely.is_empty(parts)], shapely.points(anchor)))
+        away_m = away_m[shapely.dwithin(things[:, None], views, slack_m).any(axis=1)]
+    return math.floor(100.0 * away_m.min()) / 100.0 if len(away_m) else math.inf
