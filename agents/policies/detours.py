@@ -15,6 +15,7 @@ import shapely
 from agents.policies.fleet import RobotKind
 from planning.arrays import Floats, Ints
 from planning.environment.polygon_validation import InvalidEnvironment
+from planning.method_cache import cache_method
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
 from planning.placements.placement_graph import PlacementGraph
@@ -57,7 +58,7 @@ class Detours:
         self._inside = shapely.buffer(self._left, -INSIDE_M, join_style="mitre")
         self._parts: list[tuple[GeodesicTable, Ints]] = []
         """For each part of the floor that was asked for, the paths to its placements, and the rows of these."""
-        self.to_placements_m = lru_cache(KEPT_POINTS)(self._to_placements_m)
+        self.to_placements_m = cache_method(self._to_placements_m, KEPT_POINTS)
         """The lengths (N,) from a position to the placements; inf where no path leads. Read only."""
 
     def lengths_m(self, start: Point, ends: Floats) -> Floats:

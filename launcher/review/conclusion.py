@@ -20,6 +20,7 @@ from launcher.review.referee import record_verdicts
 from launcher.review.refuted_motions import refuted_motions
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
+from launcher.trace.lean_records import without_drawings
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 
@@ -102,7 +103,8 @@ def recorded(folder: RunFolder) -> Iterator[Path]:
 def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, MissionTrace]:
     mission = folder.read_mission()
     environment, true_floor = load_floors(folder.path, mission)
-    trace = MissionTrace.of(read_records(recording), mission, true_floor=true_floor, scenery=load_scenery(folder.path))
+    records = read_records(recording, without_drawings)
+    trace = MissionTrace.of(records, mission, true_floor=true_floor, scenery=load_scenery(folder.path))
     return mission, environment, _until_stopped(trace)
 
 

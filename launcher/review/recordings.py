@@ -90,10 +90,13 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
     return merged
 
 
-def read_records(rrd: Path) -> list[tuple[float, str, AnyRecord]]:
+def read_records(
+    rrd: Path, kept_of: Callable[[AnyRecord], AnyRecord] = lambda whole: whole
+) -> list[tuple[float, str, AnyRecord]]:
     """Read all records: (mission time in seconds, peer, record), by time and then by peer.
 
-    A file may hold several recordings: processes on other machines may have recorded under another id.
+    A file may hold several recordings: processes on other machines may have recorded under another id. ``kept_of``
+    returns what is kept of each record, so that a long recording is never in memory as a whole.
 
     Raises:
         RecordingFault: the file is missing, damaged, of another version, or not of a run.
@@ -110,7 +113,7 @@ def read_records(rrd: Path) -> list[tuple[float, str, AnyRecord]]:
                 batch = chunk.to_record_batch()
                 times = batch.column(TIMELINE).cast("int64").to_pylist()
                 for time_ns, texts in zip(times, batch.column("TextDocument:text").to_pylist(), strict=True):
-                    records.extend((time_ns * 1e-9, peer, _decoder.decode(text)) for text in texts)
+                    records.extend((time_ns * 1e-9, peer, kept_of(_decoder.decode(text))) for text in texts)
     except (RuntimeError, ValueError, KeyError) as problem:
         raise RecordingFault(
             f"{rrd}: not a recording of a run by this version, or damaged ({problem}); remove it, and `sightline "

@@ -21,6 +21,7 @@ from launcher.simulation.shared_channel import SharedChannel
 from launcher.simulation.simulated_peer import SimulatedPeer, draw_phases_s, holds_lease
 from launcher.simulation.simulated_radio import SimulatedRadio
 from launcher.simulation.simulator_clock import keep_step
+from launcher.trace.lean_records import without_drawings
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
@@ -185,7 +186,7 @@ def simulate(
     records: list[tuple[float, str, AnyRecord]] = []
 
     def record(time_s: float, peer: str, what: AnyRecord) -> None:
-        records.append((time_s, peer, what))
+        records.append((time_s, peer, without_drawings(what)))
         if recorder is not None:
             recorder.record(time_s, peer, what)
 

@@ -170,7 +170,8 @@ class MissionTrace:
     breaches: tuple[str, ...] = ()
     """What :mod:`launcher.trace.ground_ledger` has found in a simulation of robots that steer themselves."""
     steered: Mapping[str, tuple[tuple[float, Track], ...]] = field(default_factory=dict)
-    """The records of each robot's control periods, with what held it up; empty if the team drove in stages."""
+    """The records of each robot's control periods, with what held it up; empty if the team drove in stages. They
+    may lack paths and most of each intention (:mod:`launcher.trace.lean_records`)."""
     has_tags: bool = False
     """Whether the persons wore tags, whose ranges have no strict bound."""
     rules: int = RULES

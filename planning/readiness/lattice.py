@@ -16,6 +16,7 @@ from scipy.spatial.distance import cdist
 
 from planning.arrays import Bools, Float32s, Floats, Ints
 from planning.environment.places_in_view import visible_places
+from planning.method_cache import cache_method
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.placement_points import GRID_SHARE, HEXAGON
 
@@ -56,7 +57,7 @@ class Lattice:
         self._sees = lru_cache(KEPT_POINTS)(graph.sees)
         self._last: tuple[dict[tuple[float, float], int], Bools] = {}, np.empty((0, 0), dtype=np.bool_)
         """The row of each point of the last plan, and which of them see each other: most are the same in the next."""
-        self._around = lru_cache(KEPT_POSITIONS)(self._find_around)
+        self._around = cache_method(self._find_around, KEPT_POSITIONS)
 
     def around(self, position: tuple[float, float]) -> Neighbourhood:
         """The neighbourhood of a robot at a position, metres. Read only.

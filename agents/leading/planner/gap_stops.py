@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Mapping, Sequence
-from functools import cache
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -15,6 +14,7 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from planning.arrays import Bools, Floats
 from planning.environment.certain_sight import pulled_inside
+from planning.method_cache import cache_method
 from planning.placements.wider_placements import WiderPlacements
 from planning.plane import step_m
 from planning.segments import find_clear
@@ -91,7 +91,7 @@ class GapStops:
         self._linked = links.add_routers(direct, stops, stops)
         self._stops, doors = stops, find_doors(request.world.likely).gaps(roadmap.apart_m)
         self._door_s2 = DOOR_S2 * _within(stops, doors, 0.0)
-        self._drives_s = cache(self._find_drives_s)
+        self._drives_s = cache_method(self._find_drives_s, None)
 
     def joined(self, first: Point, others: Mapping[str, Point]) -> list[str]:
         """Those of some members that are joined to a position over each other, if weak links count too."""

@@ -89,8 +89,11 @@ class Foresight:
         successors = {names[move.chosen_by]: name for name, move in chosen.items() if move.chosen_by is not None}
         allotment = allotment.renamed(successors)
         kept = {one.target.name: keep(one, chosen) for one in scenes}
+        tree = self._read_tree(request, crew, scenes, allotment, goals_of(chosen))
+        for scene in scenes:
+            scene.crew = ()  # the cycle would keep the tables of this plan until the next full garbage collection
         return PlannedPosts.of(
-            self._read_tree(request, crew, scenes, allotment, goals_of(chosen)),
+            tree,
             short_moves=True,
             costs={name: move.costs for name, move in chosen.items()},
             memory=replace(memory, allotment=allotment, kept=kept),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from functools import cached_property, lru_cache
+from functools import cached_property
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -14,6 +14,7 @@ from agents.policies.fleet import Fleet, RobotKind
 from agents.policies.foresight.constants import FORESIGHT_COSTS
 from agents.tracking.forecast import PathForecast
 from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.method_cache import cache_method
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import WiderPlacements
 from planning.plane import mean_place
@@ -134,7 +135,7 @@ class MoveModel:
             kind: Lattice(kind.graph, self.move_s * kind.speed_m_s / ROWS, self._reach_m(kind))
             for kind in dict.fromkeys(self._fleet.values() or [self._usual])
         }
-        self._drives = lru_cache(KEPT_POSITIONS)(self._find_drives)
+        self._drives = cache_method(self._find_drives, KEPT_POSITIONS)
 
     def list_moves(self, team: Lineup, person: PathForecast) -> tuple[list[RobotMoves], Stops]:
         """The moves of each robot, and the stops that their efforts refer to.

@@ -27,6 +27,7 @@ from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_memory import LinkMemory
 from planning.links.link_model import LinkModel
+from planning.method_cache import cache_method
 from protocol.messages import Point
 
 KEPT_MODELS: Final = 4
@@ -67,7 +68,7 @@ class SceneMaker:
             waits_m=_keeps_off_m(self._team, briefing.rates, briefing.ranging),
             fleet=site.roadmap.fleet,
         )
-        self._itinerary_maker = lru_cache(KEPT_MODELS)(self._build_itinerary_maker)
+        self._itinerary_maker = cache_method(self._build_itinerary_maker, KEPT_MODELS)
         self._link_memory = lru_cache(KEPT_MODELS)(partial(LinkMemory, self.model.graph.positions))
 
     def stage(
