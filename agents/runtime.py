@@ -317,7 +317,7 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
             f"start {name} with a greater --incarnation than all before"
         )
     try:
-        recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name)
+        recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name, indexed=False)
         recorder.know(mission, casting.environment)
         recorder.know_truth(mission, casting.true_floor, draws=name == mission.base_station.name and incarnation == 0)
     except (OSError, RuntimeError) as problem:  # rerun raises the latter when the disk is full

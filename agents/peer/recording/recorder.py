@@ -165,13 +165,15 @@ class RerunRecorder:
         team: shown as the recording's name.
         recording_id: id of the run; files with the same id merge into one recording.
         peer: name of this process's peer; the recording's properties list it with its file.
+        indexed: whether the file ends with an index. That grows in memory until the end, by some 50 MB in an hour of
+            one peer. Merging adds the index to a file that has none.
 
     Raises:
         OSError: the file cannot be created.
     """
 
-    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str) -> None:
-        self._file = RecordingFile(file, team=team, recording_id=recording_id, peer=peer)
+    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str, indexed: bool = True) -> None:
+        self._file = RecordingFile(file, team=team, recording_id=recording_id, peer=peer, indexed=indexed)
         self._plan: Environment | None = None
         self._revision = (0, 0)
         self._roles: dict[str, str] = {}

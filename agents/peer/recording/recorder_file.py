@@ -48,7 +48,7 @@ class RecordingFile:
         OSError: the file cannot be created.
     """
 
-    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str) -> None:
+    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str, indexed: bool = True) -> None:
         if isinstance(file, Path):
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_bytes(b"")  # fails with a clear error if the place is unusable, which rerun does not
@@ -59,7 +59,7 @@ class RecordingFile:
         )
         rr.set_log_time_enabled(False, recording=self._stream)
         if isinstance(file, Path):
-            self._stream.set_sinks(rr.FileSink(str(file)))
+            self._stream.set_sinks(rr.FileSink(str(file), write_footer=indexed))
             self._stream.send_property("recorded_by", rr.AnyValues(**{peer: file.name}))
         else:
             self._stream.set_sinks(rr.GrpcServerSink("127.0.0.1", file.port, server_memory_limit=SERVED_MOST))
