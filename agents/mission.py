@@ -10,7 +10,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, Final, Literal, TypeAlias
+from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
@@ -22,9 +22,6 @@ from planning.world.door_radii import DoorRadii
 from protocol.carrying.channels import ChannelKind
 from protocol.election.roster import Roster
 from protocol.messages import Name, Point, RoleName, TreeMethod
-
-if TYPE_CHECKING:
-    from planning.environment import Environment
 
 
 class RosterEntry(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -621,14 +618,6 @@ def _person_of(mission: Mission, entry: RosterEntry) -> Person:
         range_bias_m=mission.ranging.bias_m.get(entry.name if is_named else "agent", 0.0),
         **_take(traits, ("radius_m", "speed_m_s", "announces", "simulated", "priority", "enters_s", "leaves_s")),
     )
-
-
-def needs_referee(mission: Mission, true_floor: Environment | None) -> bool:
-    """Whether no peer can know which links truly hold, so that the review has to add them to the recording.
-
-    The contact of each named person is always judged there.
-    """
-    return bool(mission.crew) or not mission.announces or true_floor is not None or mission.radio.model == "path-loss"
 
 
 class _StoredRules(msgspec.Struct, frozen=True):

@@ -149,6 +149,13 @@ class Planned(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     """Robot → name of each cost term → its cost of the chosen move; empty if the policy names no costs."""
 
 
+class Weighed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="weighed"):
+    """What the motion costs that the recording robot wishes to make, at most twice a second."""
+
+    costs: dict[str, float]
+    """The name of each term of :mod:`agents.steering.terms` → its cost; empty while the robot has no task."""
+
+
 class Lateness(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="lateness"):
     """How late the recording peer's process woke for its work, in about the second before; not in virtual time."""
 
@@ -371,6 +378,7 @@ AnyRecord: TypeAlias = (
     | Ordered
     | Advance
     | Planned
+    | Weighed
     | Lateness
     | JobFailure
     | Connectivity

@@ -11,7 +11,7 @@ from pathlib import Path
 from msgspec import structs
 
 from launcher.review.recorded_simulation import record_simulation
-from launcher.review.report import Metrics, measure
+from launcher.review.report import Metrics
 from launcher.scenario_file.drivers import check_virtual
 from launcher.scenario_file.fault_timetable import Timetable
 from launcher.scenario_file.preparation import Preparation, prepare
@@ -96,7 +96,7 @@ def simulate_prepared(
     The other arguments are those of :func:`launcher.simulation.simulate`.
     """
     faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)
-    trace = record_simulation(
+    trace, metrics = record_simulation(
         record,
         preparation,
         seed,
@@ -112,7 +112,6 @@ def simulate_prepared(
             conduct=conduct,
         ),
     )
-    metrics = measure(trace, preparation.environment)
     if report is not None:
         from launcher.pages.run_page import RunPage
         from launcher.review.conclusion import MeasuredRun

@@ -120,6 +120,8 @@ class DriverSeat:
             Strangers(others, team.starts, self.scans.watch),
             briefing.drives_in_parts,
         )
+        self.costs: Mapping[str, float] = {}
+        """Of the motion that the robot wished in the last period, by term; empty without a task."""
         self._path: Floats | None = None
         """The path to its goal, as of the last period."""
         minded = {person: MindedPerson(one.hazards, one.is_near) for person, one in persons.items()}
@@ -172,6 +174,7 @@ class DriverSeat:
             command, manoeuvre = self._commander.choose(scene, _STANDING, now_s), Manoeuvre()
         else:
             command, manoeuvre = self._steer(scene, state, near, floor, task, teammates, part, now_s)
+        self.costs = manoeuvre.costs
         if woken.lost:
             turning = Scene(body=body, motion=motion, lease_s=lease_s, is_held=is_held)
             command = command._replace(drive=self._commander.let_turn(turning, TURNS_S, now_s))

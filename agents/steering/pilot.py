@@ -8,6 +8,7 @@ difference, a robot that stands could only ever choose to stand. Nothing here ke
 from __future__ import annotations
 
 import math
+from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -17,7 +18,7 @@ from agents.steering.commander import TURNS_RAD_S, Command, Options
 from agents.steering.course import Course, CourseKeeper
 from agents.steering.flank import find_flank
 from agents.steering.snapshot import Snapshot
-from agents.steering.terms import PROGRESS_MOMENTS, Rollouts, add_up, price
+from agents.steering.terms import PROGRESS_MOMENTS, TERM_NAMES, Rollouts, add_up, price
 from planning.arrays import Floats
 from planning.guard.limits import CRAWL_M_S
 from planning.guard.stopping import STANDS_M_S
@@ -96,6 +97,8 @@ class Manoeuvre(NamedTuple):
     """How far it still has to drive to be where it should."""
     waits_for: str | None = None
     """The person on a flight, if it stays in front of that."""
+    costs: Mapping[str, float] = {}
+    """Of its wish, by the name of the term."""
 
 
 class _Proposal(NamedTuple):
@@ -106,6 +109,7 @@ class _Proposal(NamedTuple):
     """(STEPS + 1, 5): the track of the wish."""
     course: Course
     left_m: float
+    costs: Mapping[str, float]
 
 
 class Pilot:
@@ -147,7 +151,8 @@ class Pilot:
         totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
         rows = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
         left_m = max(length(course.path) - float(enough_m[0]) - THERE_M * bool(task.escorts), 0.0)
-        self._proposal, tracks = _Proposal(aims[rows], tracks[rows[0]], course, left_m), tracks[rows]
+        wished = dict.fromkeys(TERM_NAMES, 0.0) | {name: cost.item(rows[0]) for name, cost in costs.items()}
+        self._proposal, tracks = _Proposal(aims[rows], tracks[rows[0]], course, left_m, wished), tracks[rows]
         speeds_m_s, turnings_rad_s, headings_rad = np.ascontiguousarray(commands[rows].T)
         if body.takes == "paths":
             speeds_m_s = np.array([*map(_set_off, tracks, speeds_m_s.tolist(), turnings_rad_s.tolist())])
@@ -156,7 +161,7 @@ class Pilot:
     def conclude(self, snapshot: Snapshot, command: Command) -> Manoeuvre:
         """The intention and the claim, given what has become of the last options."""
         assert self._proposal is not None
-        (aims, wish, course, left_m), drive = self._proposal, command.drive
+        (aims, wish, course, left_m, costs), drive = self._proposal, command.drive
         self._kept, self._chosen_s = aims[[0, command.row]], snapshot.time_s
         path, figures = measure_rollout(wish, *snapshot.position, STEPS // 3, _FAR_STEPS)
         length_m, far_m, first_m_s, fastest_m_s, farthest_m = figures.tolist()
@@ -169,6 +174,7 @@ class Pilot:
             path=course.path,
             left_m=left_m,
             waits_for=course.waits_for if stays else None,
+            costs=costs,
         )
         is_alone = not (snapshot.scene.persons or snapshot.passers_by)
         rests = stays and is_alone and drive.wheels is None and command.track is None

@@ -9,8 +9,8 @@ from typing import Final
 from msgspec import structs
 
 from agents.briefing import Rates, RobotTraits
-from agents.records import LogLine
-from agents.rhythm import EARLY_S
+from agents.records import LogLine, Weighed
+from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Record, Woken
 from agents.steering.driver_seat import WHOLE, DriverSeat, PartView
 from agents.team.direction import Direction, Directive
@@ -23,6 +23,9 @@ from protocol.messages import Gap, MapRevision, Point, RobotTask, State
 
 JOINS_S: Final = 1.5
 """A leader needs up to so long to give a task to a robot that it hears again."""
+
+WEIGH_S: Final = 0.5
+"""Time between two records of the costs of the robot's motion."""
 
 RETREATS: Final = "no leader: retreating to where one was last heard"
 
@@ -69,6 +72,7 @@ class SteeredRobot:
         self._revision, self._report = revision, SelfReport(rates, "robot", robot.radius_m, now_s)
         self._period_s, self._steered_s = 1.0 / rates.control_hz, -math.inf
         self._silences, self._complaint = silences, ""
+        self._weighing, self._weighed = Rhythm(WEIGH_S, now_s), Weighed(costs={})
         self._given: tuple[RobotTask, str, float] | None = None
         """The last task, who gave it, and when it was last in force."""
 
@@ -111,6 +115,10 @@ class SteeredRobot:
         lines: list[Effect] = [Record(LogLine(level="warning", text=RETREATS))] if turns_back else self._explain(state)
         if has_braked_well and state.brakes_m_s2 is not None:
             lines.append(Record(LogLine(level="warning", text=describe_braking(self._name))))
+        if self._weighing.due(now_s) and (self._seat.costs or self._weighed.costs):
+            costs = {name: round(cost, 2) for name, cost in self._seat.costs.items() if math.isfinite(cost)}
+            self._weighed = Weighed(costs=costs)
+            lines.append(Record(self._weighed))
         return [command, *lines, *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
 
     def _tasks_by(self, directive: Directive, now_s: float) -> tuple[RobotTask, ...]:

@@ -235,6 +235,8 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
 )
 """Each returns the cost (c,) of every rollout, or None if it does not apply."""
 
+TERM_NAMES: Final = (*(term.__name__ for term in TERMS), *LINK_TERMS)
+
 
 def add_up(costs: Iterable[Floats]) -> Floats:
     """The sum of some costs (c,), as a new array."""

@@ -74,7 +74,7 @@ def review(
         folder = RunFolder.find(run)
         new = sum(folder.take_in(RunFolder(other)) for other in others or ())
         with busy("Measuring ..."):
-            from launcher.review.conclusion import review_run
+            from launcher.review.conclusion import files_to_view, review_run
             from launcher.review.recordings import open_viewer
             from launcher.review.report_table import render
 
@@ -118,7 +118,7 @@ def review(
                 film = RecordedFilm(folder)
             show_page(Player(film), browser=show is not False)
         elif show if show is not None else not files:
-            tell(open_viewer(recording))
+            tell(open_viewer(*files_to_view(folder, reviewed)))
 
 
 def check_map_file(file: Path | None) -> None:

@@ -80,6 +80,7 @@ class LiveRecords:
                 yield from self._direct(speaker, envelope.sent_at_s, body)
             case EstimateReport(center=center, agent=agent) if center is not None and agent in self._persons:
                 self._places[agent] = center
+                yield speaker, Told(body=body)
                 if not self._persons[agent].announces:
                     yield self._mission.base_station.name, _estimate(body, center)
             case BatteryReport():

@@ -29,8 +29,8 @@ from protocol.credentials.holders import LAUNCHER
 
 LOOK_S = 0.1
 
-UNTOLD: Final = ("lambda2", "planning_ms", "in_sight_s", "move_costs")
-"""Curves of what only the planners know."""
+UNTOLD: Final = ("lambda2", "planning_ms", "in_sight_s", "move_costs", "motion_costs", "events")
+"""The entities of what only the planners, the robots and the review know."""
 
 
 def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:

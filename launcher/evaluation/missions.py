@@ -24,7 +24,7 @@ from launcher.evaluation.outcomes import Outcome, Shift
 from launcher.evaluation.thesis_section import is_of_thesis
 from launcher.review.broken_moment import moment_at, rounded
 from launcher.review.recorded_simulation import record_simulation
-from launcher.review.report import measure, sample
+from launcher.review.report import sample
 from launcher.scenario_file.drivers import check_virtual
 from launcher.scenario_file.fault_timetable import PeerFault, Timetable, true_role
 from launcher.scenario_file.preparation import Preparation, prepare
@@ -82,14 +82,13 @@ class Cell:
         """Live through a mission, and write its recording if a file is given."""
         ready = self.preparation
         mission, away_s = hide_agent(ready, seed) if self.walk.hidden else (ready.mission, None)
-        trace = record_simulation(
+        trace, metrics = record_simulation(
             record, ready, seed,
             lambda recorder: simulate(
                 mission, ready.environment, recorder=recorder, duration_s=self.duration_s, seed=seed,
                 casting=ready.casting, faults=Timetable(faults=ready.scenario.faults),
             ),
         )  # fmt: skip
-        metrics = measure(trace, ready.environment)
         shares = metrics.since_first_deployment or metrics.whole_run
         breaks = metrics.chain_breaks or ()
         longest = max(breaks, key=lambda one: one.lasted_s, default=None)

@@ -6,17 +6,16 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
-from tempfile import TemporaryDirectory
+from tempfile import TemporaryDirectory, mkdtemp
 from typing import Final
 
 from msgspec import json, structs
 
-from agents.mission import Mission, needs_referee
+from agents.mission import Mission
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.recording.recorder import REFEREE, RerunRecorder
-from launcher.review.radio_hops import record_hops
+from launcher.review.account import record_account
 from launcher.review.recordings import merge, read_records
-from launcher.review.referee import record_verdicts
 from launcher.review.refuted_motions import refuted_motions
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
@@ -26,6 +25,8 @@ from planning.environment import Environment
 
 STOPPING_S: Final = 2.0
 """The peers of a run have so long to end."""
+
+_ACCOUNT: Final = f"{REFEREE}.rrd"
 
 
 @dataclass(frozen=True, eq=False)
@@ -58,13 +59,12 @@ def conclude_run(folder: RunFolder) -> MeasuredRun:
         ValueError: recordings, mission or map are missing or damaged.
     """
     merge(folder.path, folder.recording)
-    mission, environment, trace = _read(folder, folder.recording)
-    if needs_referee(mission, trace.true_floor) or trace.hearings:
-        _add_findings(folder, mission, environment, trace)
-        merge(folder.path, folder.recording)
-    metrics = _measure(mission, environment, trace)
-    folder.metrics_file.write_bytes(json.format(json.encode(metrics), indent=1) + b"\n")
-    return MeasuredRun(mission, environment, trace, metrics)
+    read = _read(folder, folder.recording)
+    run = MeasuredRun(*read, _measure(*read))
+    _write_account(folder.path / RECORDINGS / _ACCOUNT, run)
+    merge(folder.path, folder.recording)
+    folder.metrics_file.write_bytes(json.format(json.encode(run.metrics), indent=1) + b"\n")
+    return run
 
 
 def measure_run(folder: RunFolder) -> Metrics:
@@ -84,6 +84,21 @@ def review_run(folder: RunFolder) -> MeasuredRun:
     with recorded(folder) as recording:
         read = _read(folder, recording)
         return MeasuredRun(*read, _measure(*read))
+
+
+def files_to_view(folder: RunFolder, run: MeasuredRun) -> list[Path]:
+    """What the viewer needs to show a run with its account.
+
+    A run that still goes on, or was killed, has no merged recording. Its account so far is written into a temporary
+    folder, which stays because the viewer outlives the command.
+    """
+    if folder.recording.is_file():
+        return [folder.recording]
+    pieces = folder.path / RECORDINGS
+    if (pieces / _ACCOUNT).is_file():
+        return [pieces]
+    _write_account(file := Path(mkdtemp(prefix="sightline-")) / _ACCOUNT, run)
+    return [pieces, file]
 
 
 @contextmanager
@@ -115,15 +130,13 @@ def _until_stopped(trace: MissionTrace) -> MissionTrace:
     return replace(trace, duration_s=min(first_s + 1.0 / trace.control_hz, trace.duration_s))
 
 
-def _add_findings(folder: RunFolder, mission: Mission, environment: Environment, trace: MissionTrace) -> None:
-    """Record who truly saw whom, and which way words travelled, as far as no peer could know it."""
-    file = folder.path / RECORDINGS / f"{REFEREE}.rrd"
-    recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=REFEREE)
-    recorder.know(mission, environment)
-    if needs_referee(mission, trace.true_floor):
-        record_verdicts(trace, environment, recorder)
-    record_hops(trace, recorder)
-    recorder.close()
+def _write_account(file: Path, run: MeasuredRun) -> None:
+    recorder = RerunRecorder(file, team=run.mission.team, recording_id=run.mission.recording_id, peer=REFEREE)
+    try:
+        recorder.know(run.mission, run.environment)
+        record_account(recorder, run.mission, run.environment, run.trace, run.metrics)
+    finally:
+        recorder.close()
 
 
 def _measure(mission: Mission, environment: Environment, trace: MissionTrace) -> Metrics:

@@ -7,9 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from agents.mission import needs_referee
-from launcher.review.radio_hops import record_hops
-from launcher.review.referee import record_verdicts
+from launcher.review.report import Metrics, measure
 
 if TYPE_CHECKING:
     from agents.peer.recording.recorder import Recorder
@@ -22,8 +20,8 @@ def record_simulation(
     preparation: Preparation,
     seed: int,
     live: Callable[[Recorder | None], MissionTrace],
-) -> MissionTrace:
-    """Live through a mission, and record it if there is a file.
+) -> tuple[MissionTrace, Metrics]:
+    """Live through a mission, measure it, and record it if there is a file.
 
     Args:
         file: the ``.rrd`` to write; None: nothing is recorded.
@@ -35,8 +33,10 @@ def record_simulation(
         OSError: the file cannot be written, or not all of it.
     """
     if file is None:
-        return live(None)
+        trace = live(None)
+        return trace, measure(trace, preparation.environment)
     from agents.peer.recording.recorder import RerunRecorder
+    from launcher.review.account import record_account
 
     mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.roadmap.graph
     name = f"{mission.team}-{seed}"
@@ -46,11 +46,10 @@ def record_simulation(
         recorder.log_blueprint(mission)
         recorder.know_truth(mission, preparation.casting.true_floor, draws=True)
         trace = live(recorder)
-        if needs_referee(mission, trace.true_floor):
-            record_verdicts(trace, environment, recorder)
-        record_hops(trace, recorder)
+        metrics = measure(trace, environment)
+        record_account(recorder, mission, environment, trace, metrics)
     finally:
         recorder.close()
     if recorder.is_cut_short:
         raise OSError(errno.EIO, "the recording is cut short, probably because the disk is full", str(file))
-    return trace
+    return trace, metrics

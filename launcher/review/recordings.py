@@ -129,28 +129,30 @@ def _journal(reader: RrdReader, store: StoreEntry) -> LazyChunkStream:
     return reader.stream(store=store).filter(content=f"/{JOURNAL}/**", components="TextDocument:text")
 
 
-def open_viewer(shown: Path | str) -> str:
+def open_viewer(shown: Path | str, *more: Path) -> str:
     """Open rerun's viewer if there is a display. Return a sentence on what was done.
 
     Args:
         shown: a recording, the folder with the files of a run's processes, or the address of a run that is streamed.
+        more: further files of the same recording.
     """
     files = [str(shown)]
     if isinstance(shown, Path) and shown.is_dir():
         files, shown = sorted(map(str, shown.glob("*.rrd"))), shown / "*.rrd"
     what = "recording" if isinstance(shown, Path) else "run"
+    command = " ".join(map(str, ("rerun", shown, *more)))
     if sys.platform.startswith("linux") and not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
-        return f"No display here; where there is one, `rerun {shown}` shows the {what}."
+        return f"No display here; where there is one, `{command}` shows the {what}."
     try:
         subprocess.Popen(
-            [_rerun(), *files],
+            [_rerun(), *files, *map(str, more)],
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
             start_new_session=True,
         )
     except OSError as problem:
-        return f"The viewer does not start ({problem}); `rerun {shown}` shows the {what} where it does."
+        return f"The viewer does not start ({problem}); `{command}` shows the {what} where it does."
     return f"The {what} {shown} opens in rerun's viewer."
 
 

@@ -1,7 +1,7 @@
-"""Records who was truly linked with whom, for a team that cannot know it.
+"""Records who was truly linked with whom.
 
-No peer knows that if the person announces nothing, or the floor or the radio differs from what the team expects. So it
-is computed after the mission, from the true tracks of all.
+No peer knows that if the person announces nothing, the floor or the radio differs from what the team expects, or a
+fault splits the team. So it is computed after the mission, from the true tracks of all.
 """
 
 from __future__ import annotations
@@ -27,13 +27,16 @@ NOBODY = Connectivity(links=(), agent_visible=False, chain_connected=False, team
 
 
 def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float, Connectivity]]:
-    """Yield who saw whom, once per control period, with its mission time in seconds.
+    """Yield who saw whom, at the middle of each control period, with that mission time in seconds.
 
     Complexity: O(periods · (peers² · walls + persons · peers³)).
     """
-    times_s = np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz)
+    times_s = np.arange(0.5 / trace.control_hz, trace.duration_s, 1.0 / trace.control_hz)
     there, places = add_routers(trace, *sample(trace, times_s), times_s)
-    linked = TrueLinks(trace, environment).over_time(places, there, times_s)
+    links = TrueLinks(trace, environment)
+    seen = linked = links.over_time(places, there, times_s)
+    if not links.needs_sight:  # a link by radio does not make the person visible
+        seen = TrueLinks(trace, environment, in_sight=True).over_time(places, there, times_s)
     names, routers = (
         [trail.peer for trail in (*trace.trails, *trace.routers)],
         {router.peer for router in trace.routers},
@@ -60,6 +63,8 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
             verdict = describe_network(
                 linked[row][np.ix_(present, present)], base, person, own, edges, complete, routers
             )
+            eyes = [member for member in present if names[member] not in (person, *routers)]
+            verdict = replace(verdict, agent_visible=bool(seen[row, names.index(person), eyes].any()))
             if person not in persons or not trace.persons[person].is_known:
                 verdict = replace(verdict, agent_visible=None, chain_connected=None, team_connected=None)
             verdicts[person] = verdict

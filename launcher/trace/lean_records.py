@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from msgspec import structs
 
-from agents.records import AnyRecord, Connectivity, Track
+from agents.records import AnyRecord, Connectivity, Track, Weighed
 
 
 def without_drawings(record: AnyRecord) -> AnyRecord:
-    """The record without a robot's path, and without the lines between peers. No figure depends on them.
+    """The record without a robot's path and costs, and without the lines between peers. No figure depends on them.
 
     Of a robot's intention only the first point stays, which tells that the robot wants to move. These lines are
     recorded in every control period, and take half of the memory of all records.
@@ -18,4 +18,6 @@ def without_drawings(record: AnyRecord) -> AnyRecord:
         if driving is not None and driving.intention:
             return structs.replace(record, path=(), driving=structs.replace(driving, intention=driving.intention[:1]))
         return structs.replace(record, path=()) if record.path else record
+    if isinstance(record, Weighed):
+        return Weighed(costs={})
     return structs.replace(record, links=(), tree_links=()) if isinstance(record, Connectivity) else record

@@ -1,49 +1,11 @@
 """Writes the recording: one rerun file for each process, merged by ``launcher.review`` after the run.
 
 Every record goes into the file twice: as exact JSON under ``journal/<peer>``, for the review and other programs, and as
-a drawing:
+a drawing. ``docs/recording.md`` lists the entities. The journal has positions of the plane (:mod:`planning.plane`), and
+:mod:`agents.peer.recording.drawn_space` says where they are drawn.
 
-======================  ==============================================================================
-entity                  what is there
-======================  ==============================================================================
-``world``               mirrors the map frame (y up) into the viewer's (y down); holds all that follows
-``world/map/...``       ``free`` (picture), ``cells``, ``placements``, ``walls``, ``true_walls``, ``routers``,
-                        ``frontier`` (where unexplored space begins); in a building ``storeys`` and ``stairs``; static
-``world/map/found/...`` each revision of the map: ``areas`` (picture), their ``outlines``, and seen ``walls``
-``world/map/radio/...`` with links by radio: the ``covered`` floor, and ``lossy`` places
-``world/sight``         all lines of sight between peers
-``world/chain/...``     links of the current deployment tree: ``in_sight``, ``broken``
-``world/silent/...``    ``<robot>``: where a robot that the team reports as silent was last heard
-``world/gaps/...``      ``<peer>``: where the part that it leads or acts for needs a link, and who drives where for it
-``world/radio/...``     ``links`` between peers that pass messages on; which way the words of the base station
-                        (``from_base``) and of another leader (``from_leader``) travel
-``world/motion/...``    a motion in stages: ``ways`` with the ends of their ``stages``, ``released`` ones again
-``world/estimate/...``  ``<peer>/outline`` of where the person may be; the base station's ``area`` and ``center``;
-                        in a crew ``<person>/<peer>/...``, as in ``estimate_area`` and ``estimate_age``
-``world/peers/...``     ``<peer>/body`` (dot, true disc, velocity), ``/trail``, ``/path``, ``/target``, ``/intention``
-``tree``                the deployment tree as a graph, in columns by hops from the base station
-``connected``           person visible, chain connected, team connected: 0 or 1 each; in a crew, of all persons
-``contact/<person>``    of each person of a crew: in contact, no contact, unknown, or outside
-``storey/<person>``     in a building, where the person is; ``storey/shown/<person>``: what the base station names
-``charge/<robot>``      of its battery, per cent
-``lambda2``             algebraic connectivity of the team's visibility graph
-``planning_ms``         how long each planning job took
-``cost``                of each decision, metres, and the least of chains such as its reason names
-``move_costs/...``      ``<robot>/<term>``: each cost term of the move that the planner chose
-``certified``           what a motion in stages keeps joined: nothing, chain, team, team and person (0 to 3)
-``in_hand``             of each robot, how many stages are released and not finished
-``in_sight_s``          how long the last relay of a motion in stages will see the person wherever they go
-``estimate_area/...``   of each peer's estimate, square metres
-``estimate_age/...``    of the newest range in it, seconds
-``mode/<peer>``         what the peer's body does
-``leading/<peer>``      whether a voter leads, acts as a leader, follows, or is down
-``limit/<robot>``       what holds up a robot that steers itself, in words
-``task/<robot>``        whom such a robot escorts, or whether it has a goal or holds
-``log/<peer>``          log lines, and the leader's decisions with their reasons
-======================  ==============================================================================
-
-The storeys of a building are drawn side by side (:mod:`agents.peer.recording.storey_panels`). The journal has positions
-of the plane (:mod:`planning.plane`).
+No peer knows which links truly held, or which of several peers' messages counts. So the review draws that afterwards
+(:mod:`launcher.review.account`). Only a recorder that streams a running mission draws what the team reports instead.
 
 Times are on the timeline ``run_time``: seconds of mission time, rounded to nanoseconds. The recorder never waits for a
 network or a viewer: it writes only to a file, in a thread of rerun's. Records of every control period are gathered and
@@ -62,23 +24,19 @@ import numpy as np
 import rerun as rr
 from numpy.typing import NDArray
 
-from agents.mission import Mission, needs_referee
+from agents.mission import Mission
 from agents.peer.recording.corrections_picture import draw_corrections
+from agents.peer.recording.drawn_space import BuildingSpace, space_of
 from agents.peer.recording.map_picture import draw_map
-from agents.peer.recording.recorder_columns import (
-    Columns,
-    body_columns,
-    journal_columns,
-    links_columns,
-    places_columns,
-    scalar_columns,
-)
+from agents.peer.recording.recorder_account import AccountDrawing
+from agents.peer.recording.recorder_columns import Columns, journal_columns, scalar_columns
 from agents.peer.recording.recorder_crew import CrewDrawing
 from agents.peer.recording.recorder_driving import DrivingDrawing
 from agents.peer.recording.recorder_estimate import clear_estimates, draw_estimate, style_estimates
 from agents.peer.recording.recorder_file import RecordingFile, Served
 from agents.peer.recording.recorder_gaps import GapDrawing
-from agents.peer.recording.recorder_layout import MOVE_COSTS, STOREY, lay_out_views
+from agents.peer.recording.recorder_layout import EVENTS, MOVE_COSTS, STOREY, lay_out_views
+from agents.peer.recording.recorder_legend import draw_legend
 from agents.peer.recording.recorder_map import (
     FOUND,
     draw_borders,
@@ -88,10 +46,20 @@ from agents.peer.recording.recorder_map import (
     draw_rooms,
     place_walls,
 )
+from agents.peer.recording.recorder_published import PublishedDrawing
 from agents.peer.recording.recorder_radio import Hops, draw_hops, style_hops
-from agents.peer.recording.recorder_storeys import draw_found_areas, draw_storeys
-from agents.peer.recording.recorder_style import CELL, ROLE_COLOURS, TRUE_WALL, UNKNOWN, colours_of, faded, style
-from agents.peer.recording.storey_panels import StoreyPanels, panels_of
+from agents.peer.recording.recorder_storeys import draw_found_areas, draw_storeys, raise_walls
+from agents.peer.recording.recorder_style import (
+    CELL,
+    LEVELS,
+    ROLE_COLOURS,
+    TRUE_WALL,
+    UNKNOWN,
+    colours_of,
+    faded,
+    style,
+)
+from agents.peer.recording.storey_marks import frame_bounds
 from agents.peer.recording.tree_layout import lay_out
 from agents.records import (
     Advance,
@@ -113,12 +81,22 @@ from agents.records import (
     TopologyChange,
     Track,
     TreeAnswer,
+    Weighed,
 )
 from agents.team.motion_level import certified_level
+from agents.team.self_report import silence_s
 from agents.wording import describe_cost
 from planning.world.start_floor import has_plan
 from protocol.carrying.channels import MAYDAY
-from protocol.messages import ChainReport, CoverageReport, MapCorrections, OrderedMotion, Point, ReliefReport
+from protocol.messages import (
+    ChainReport,
+    CoverageReport,
+    EstimateReport,
+    MapCorrections,
+    OrderedMotion,
+    Point,
+    ReliefReport,
+)
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -127,13 +105,6 @@ JOURNAL = "journal"
 
 REFEREE = "referee"
 """Source of records that the review adds afterwards, on facts that no peer can know; not a peer."""
-
-_LEVELS = {
-    "debug": rr.TextLogLevel.DEBUG,
-    "info": rr.TextLogLevel.INFO,
-    "warning": rr.TextLogLevel.WARN,
-    "error": rr.TextLogLevel.ERROR,
-}
 
 
 class Recorder(Protocol):
@@ -185,12 +156,12 @@ class RerunRecorder:
         self._crew_drawing = CrewDrawing(self._file)
         self._driving_drawing = DrivingDrawing(self._file)
         self._gap_drawing = GapDrawing(self._file)
-        self._announces = self._has_stages = True
-        self._has_referee = False
+        self._published: PublishedDrawing | None = None
+        """None unless this recorder draws the team's messages as they come."""
+        self._has_stages, self._is_reviewed = True, False
+        self._silence_s = math.inf
         self._motion: OrderedMotion | None = None
-        self._last: dict[str, Track] = {}
-        self._storeys: dict[str, str] = {}
-        """The entity of a lane of storeys → its present words."""
+        self._last: dict[str, tuple[float, Track]] = {}
 
     def log_map(
         self,
@@ -205,23 +176,24 @@ class RerunRecorder:
             cell_polygons: (m, 2) float rings, metres, map frame.
             placements: (n, 2) float, metres, map frame: places where relays can stand.
         """
-        self._plan, self._file.panels = environment, panels_of(environment)
-        panels = self._file.panels
-        self._static("world", rr.Transform3D(scale=(1.0, -1.0, 1.0)))
+        self._plan, self._file.space = environment, space_of(environment)
+        space = self._file.space
         if not has_plan(environment):  # the cells of the first patch of floor say nothing about the building
             cell_polygons, placements = (), None
-        if isinstance(panels, StoreyPanels):
-            draw_storeys(self._file, environment, panels)
-            if placements is not None:
-                placements = np.array([panels.point((x, y)) for x, y in placements.tolist()])
+        walls = draw_borders(self._file, environment)
+        if isinstance(space, BuildingSpace):
+            self._static("world", rr.ViewCoordinates.RIGHT_HAND_Z_UP)
+            draw_storeys(self._file, environment, space)
+            raise_walls(self._file, [np.asarray(wall) for wall in walls])
         else:
+            self._static("world", rr.Transform3D(scale=(1.0, -1.0, 1.0)))  # the viewer's y points down
             draw_picture(self._file, "world/map/free", draw_map(environment, cell_polygons), -20.0, static=True)
         if len(cell_polygons):
-            outlines = panels.shapes([np.vstack([ring, ring[:1]]) for ring in cell_polygons])
-            self._static("world/map/cells", rr.LineStrips2D(outlines, colors=CELL, radii=-0.5, draw_order=-10.0))
+            outlines = space.shapes([np.vstack([ring, ring[:1]]) for ring in cell_polygons])
+            self._static("world/map/cells", space.lines(outlines, colors=CELL, radii=-0.5, order=-10.0))
         if placements is not None:
-            self._static("world/map/placements", rr.Points2D(placements, colors=CELL, radii=-1.5, draw_order=-8.0))
-        draw_borders(self._file, environment)
+            places = [space.point((x, y)) for x, y in placements.tolist()]
+            self._static("world/map/placements", space.points(places, colors=CELL, radii=-1.5, order=-8.0))
         draw_rooms(self._file, environment)
 
     def log_blueprint(self, mission: Mission, without: Collection[str] = ()) -> None:
@@ -229,7 +201,7 @@ class RerunRecorder:
 
         Args:
             mission: the team's.
-            without: entities of curves that the recording will not have.
+            without: entities that the recording will not have. Without ``events``, no review is to finish it.
         """
         self.know(mission)
         style(self._file, mission)
@@ -238,28 +210,42 @@ class RerunRecorder:
             style_estimates(self._file, mission)
         if mission.is_relayed:
             style_hops(self._file)
-        bounds = self._plan.bounds if self._plan is not None and has_plan(self._plan) else None
-        if isinstance(panels := self._file.panels, StoreyPanels):
-            bounds = panels.bounds
-        self._file.open_with(lay_out_views(mission, bounds, without, has_storeys=isinstance(panels, StoreyPanels)))
+        draw_legend(self._file, mission, is_reviewed=EVENTS not in without)
+        if EVENTS in without:
+            self._published = PublishedDrawing(self._file, mission)
+            self._published.style()
+        plan = self._plan
+        if plan is None or plan.building is None:
+            layout = lay_out_views(mission, plan.bounds if plan is not None and has_plan(plan) else None, without)
+        else:
+            bounds, elevations_m = frame_bounds(plan, plan.building), [one.elevation_m for one in plan.building.storeys]
+            layout = lay_out_views(mission, bounds, without, has_storeys=True, elevations_m=elevations_m)
+        self._file.open_with(layout)
 
     def know(self, mission: Mission, plan: Environment | None = None) -> None:
         """Learn every peer's role, and the plan: any voter may come to lead, and then draws the tree and revisions."""
         if plan is not None:
-            self._plan, self._file.panels = plan, panels_of(plan)
+            self._plan, self._file.space = plan, space_of(plan)
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
         self._colours, self._crew = colours_of(mission), tuple(mission.crew)
-        self._announces, self._has_stages = mission.announces, mission.motion == "stages"
+        self._has_stages, self._silence_s = mission.motion == "stages", silence_s(mission.control_hz)
         self._gap_drawing.know(mission)
 
     def know_truth(self, mission: Mission, true_floor: Environment | None, *, draws: bool) -> None:
-        """Leave the drawing of links to the referee where peers cannot know them; draw the true walls if ``draws``."""
-        self._has_referee = needs_referee(mission, true_floor)
+        """Leave the drawing of links to the review of the mission; draw the true walls if ``draws``."""
+        self.know(mission)
+        self._is_reviewed = True
         if draws and true_floor is not None:
             rings = place_walls(self._file, true_floor, [np.concatenate((ring, ring[:1])) for ring in true_floor.rings])
             colour = TRUE_WALL if self._plan is None or has_plan(self._plan) else faded(TRUE_WALL, 0x10)
-            self._static("world/map/true_walls", rr.LineStrips2D(rings, colors=colour, radii=-1.0, draw_order=-6.0))
+            self._static("world/map/true_walls", self._file.space.lines(rings, colors=colour, radii=-1.0, order=-6.0))
+
+    def begin_account(self, mission: Mission) -> tuple[AccountDrawing, PublishedDrawing]:
+        """The drawings with which the review finishes the recording. It calls this once, after :meth:`know`."""
+        published = PublishedDrawing(self._file, mission)
+        published.style()
+        return AccountDrawing(self._file, mission), published
 
     def record(self, time_s: float, peer: str, record: AnyRecord) -> None:
         """Write a record and draw it."""
@@ -270,10 +256,12 @@ class RerunRecorder:
         self._gather(now_ns, f"{JOURNAL}/{peer}", journal_columns, msgspec.json.encode(record).decode())
         match record:
             case Track():
-                self._draw_track(now_ns, peer, record)
+                self._draw_track(time_s, peer, record)
+            case Weighed():
+                self._driving_drawing.costs(now_ns, peer, record)
             case Decision():
                 self._draw_decision(now_ns, peer, record)
-            case Connectivity() if (self._announces and not self._has_referee) or peer == REFEREE:
+            case Connectivity() if not self._is_reviewed or peer == REFEREE:
                 self._draw_connectivity(now_ns, record)
             case Ordered():
                 self._draw_motion(now_ns, record.motion)
@@ -301,11 +289,13 @@ class RerunRecorder:
             case Estimate() if record.agent not in self._gone:
                 first = self._roles.get(peer) == "base_station"
                 draw_estimate(self._file, now_ns, peer, record, base_station=first, in_crew=bool(self._crew))
-                if first and record.storeys:
-                    self._name_storey(f"shown/{self._label(record.agent)}", " or ".join(record.storeys))
+            case Told(body=EstimateReport() as estimate) if self._published is not None:
+                self._published.estimate(time_s, estimate)
             case Told(body=ChainReport() as chain):
                 self._gap_drawing.report(time_s, peer, chain)
                 self._draw_crew(now_ns, peer, record)
+                if self._published is not None:
+                    self._published.chain(time_s, chain)
             case Attended() | Charge() | Told(body=ReliefReport()):
                 self._draw_crew(now_ns, peer, record)
             case TopologyChange():
@@ -321,7 +311,7 @@ class RerunRecorder:
                 level = rr.TextLogLevel.WARN if record.channel == MAYDAY else rr.TextLogLevel.INFO
                 self._log(f"log/{peer}", rr.TextLog(f"{record.sender} on {record.channel}: {said}", level=level))
             case LogLine():
-                self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=_LEVELS[record.level]))
+                self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=LEVELS[record.level]))
         if isinstance(record, Decision | Directed | LogLine | Mishap | TopologyChange | TreeAnswer):
             self._file.write(f"{JOURNAL}/{peer}", journal_columns)  # not the drawings: a host in trouble logs much
         self._file.flush(now=isinstance(record, LogLine) and record.level == "error")
@@ -354,58 +344,54 @@ class RerunRecorder:
     def _label(self, person: str) -> str:
         return person if person in self._crew else "person"
 
-    def _name_storey(self, lane: str, words: str) -> None:
-        if self._storeys.get(lane) != words:
-            self._storeys[lane] = words
-            self._log(f"{STOREY}/{lane}", rr.StateChange(state=words))
-
     def _draw_revision(self, plan: Environment, found: MapCorrections) -> None:
         if not found.areas:
             self._log(FOUND, rr.Clear(recursive=True))
             return
-        if isinstance(panels := self._file.panels, StoreyPanels):
-            draw_found_areas(self._file, plan, found.areas, panels)
+        if isinstance(space := self._file.space, BuildingSpace):
+            draw_found_areas(self._file, found.areas, space)
         else:
             draw_picture(self._file, f"{FOUND}/areas", draw_corrections(plan, found.areas), -4.0)
         draw_found_lines(self._file, found.areas)
 
-    def _draw_track(self, now_ns: int, peer: str, track: Track) -> None:
-        before = self._last.get(peer)
-        self._last[peer] = track
-        home, panels = f"world/peers/{peer}", self._file.panels
-        colour = self._colours.get(peer, ROLE_COLOURS[track.role])
-        if before is None:
-            label = self._label(peer) if track.role == "tracked_agent" else peer
-            self._static(f"{home}/trail", rr.LineStrips2D.from_fields(colors=faded(colour, 0x70), radii=-1.0))
-            self._static(f"{home}/path", rr.LineStrips2D.from_fields(colors=colour, radii=-0.5))
-            self._static(f"{home}/target", rr.Ellipses2D.from_fields(colors=faded(colour, 0xA0), line_radii=-0.5))
-            self._static(
-                f"{home}/body",
-                rr.Points2D.from_fields(colors=colour, radii=-4.0, labels=label, show_labels=True, draw_order=30.0),
-                rr.Ellipses2D.from_fields(colors=colour, line_radii=-0.75),
-                rr.Arrows2D.from_fields(colors=colour, radii=-1.0),
-            )
-            size = rr.Ellipses2D.from_fields(half_sizes=[(track.radius_m,) * 2])
-            self._file.log(f"{home}/body", size, static=peer not in self._crew)  # a static disc could not leave
+    def _draw_track(self, time_s: float, peer: str, track: Track) -> None:
+        now_ns, home, space = round(time_s * 1e9), f"world/peers/{peer}", self._file.space
+        before_s, before = self._last.get(peer, (-math.inf, None))
+        self._last[peer] = time_s, track
+        if before is None or time_s > before_s + self._silence_s:  # the review draws a silent peer as down
+            before = None
+            self._style_peer(peer, track)
         if before is None or _body(before) != _body(track):
-            shown = track
-            if isinstance(panels, StoreyPanels):
-                shown = msgspec.structs.replace(track, position=panels.point(track.position))
-                if track.role == "tracked_agent":
-                    layer = panels.building.layer_of(track.position)
-                    self._name_storey(self._label(peer), panels.building.name_layer(layer))
-            self._gather(now_ns, f"{home}/body", body_columns, shown)
+            self._gather(now_ns, f"{home}/body", space.body_columns, track)
+            if track.role == "tracked_agent" and (building := space.building) is not None:
+                layer = building.layer_of(track.position)
+                self._file.enter(f"{STOREY}/{self._label(peer)}", building.name_layer(layer))
         if before is None or before.mode != track.mode:
             self._log(f"mode/{peer}", rr.StateChange(state=track.mode))
         if before is not None and before.position != track.position:
-            self._gather(now_ns, f"{home}/trail", links_columns, panels.ways([(before.position, track.position)]))
+            self._gather(now_ns, f"{home}/trail", space.line_columns, space.ways([(before.position, track.position)]))
         if before is None or before.path != track.path:
-            self._gather(now_ns, f"{home}/path", links_columns, panels.ways([track.path]))
+            self._gather(now_ns, f"{home}/path", space.line_columns, space.ways([track.path]))
         if before is None or before.target != track.target:
-            centres = [] if track.target is None else [panels.point(track.target)]
-            sizes = [(track.radius_m, track.radius_m)] * len(centres)
-            self._log(f"{home}/target", rr.Ellipses2D.from_fields(centers=centres, half_sizes=sizes))
+            centres = [] if track.target is None else [space.point(track.target)]
+            self._log(f"{home}/target", space.discs([track.radius_m] * len(centres), centers=centres))
         self._driving_drawing.draw(now_ns, peer, track, before, () if self._plan is None else self._plan.rooms)
+
+    def _style_peer(self, peer: str, track: Track) -> None:
+        home, space = f"world/peers/{peer}", self._file.space
+        colour = self._colours.get(peer, ROLE_COLOURS[track.role])
+        self._static(f"{home}/trail", space.lines(colors=faded(colour, 0x70), radii=-1.0))
+        self._static(f"{home}/path", space.lines(colors=colour, radii=-0.5))
+        self._static(f"{home}/target", space.discs(colors=faded(colour, 0xA0), line_radii=-0.5))
+        self._static(f"{home}/body", space.points(show_labels=True, order=30.0), space.arrows(radii=-1.0))
+        # What is static could neither change with the peer's condition, nor leave with a person.
+        label = self._label(peer) if track.role == "tracked_agent" else peer
+        self._log(
+            f"{home}/body",
+            space.points(colors=colour, radii=-4.0, labels=label),
+            space.discs([track.radius_m], colors=colour, line_radii=-0.75),
+            space.arrows(colors=colour),
+        )
 
     def _draw_crew(self, now_ns: int, peer: str, record: Attended | Charge | Told) -> None:
         match record:
@@ -452,11 +438,11 @@ class RerunRecorder:
             self._gather(now_ns, "cost", scalar_columns, [deployment.total_cost_m, deployment.lower_bound_m])
 
     def _draw_motion(self, now_ns: int, motion: OrderedMotion) -> None:
-        self._motion = motion
+        self._motion, space = motion, self._file.space
         ways = [way.waypoints for way in motion.ways if way.scheduled and len(way.waypoints) > 1]
         ends = [way.waypoints[mark] for way in motion.ways if way.scheduled for mark in sorted({*way.stages[1:]})]
-        self._gather(now_ns, "world/motion/ways", links_columns, ways)
-        self._gather(now_ns, "world/motion/stages", places_columns, ends if ways else [])
+        self._gather(now_ns, "world/motion/ways", space.line_columns, space.ways(ways))
+        self._gather(now_ns, "world/motion/stages", space.point_columns, [*map(space.point, ends if ways else ())])
         persons = [name for name, role in self._roles.items() if role == "tracked_agent"]
         planned = [way.member for way in motion.ways if way.member in persons]
         level = min(certified_level(motion, person) for person in planned or persons or [""])
@@ -476,7 +462,7 @@ class RerunRecorder:
                 if way.scheduled
                 for begin in [min(max(advance.finished.get(way.member, 0) - self._motion.first_stage, 0), end)]
             ]
-            self._gather(now_ns, "world/motion/released", links_columns, [way for way in ways if len(way) > 1])
+            self._gather(now_ns, "world/motion/released", self._file.space.line_columns, self._file.space.ways(ways))
 
     def _draw_connectivity(self, now_ns: int, connectivity: Connectivity) -> None:
         in_sight = {frozenset(link) for link in connectivity.links}
@@ -486,13 +472,14 @@ class RerunRecorder:
             ("world/chain/in_sight", [link for link, seen in in_tree.items() if seen]),
             ("world/chain/broken", [link for link, seen in in_tree.items() if not seen]),
         ):
-            self._gather(now_ns, entity, links_columns, self._file.panels.ways(links))
+            self._gather(now_ns, entity, self._file.space.line_columns, self._file.space.ways(links))
         shown = (connectivity.agent_visible, connectivity.chain_connected, connectivity.team_connected)
         if shown != (None, None, None):
             known = [math.nan if value is None else float(value) for value in shown]
             self._gather(now_ns, "connected", scalar_columns, known)
         self._gather(now_ns, "lambda2", scalar_columns, [connectivity.lambda2])
-        self._crew_drawing.contact(self._crew, connectivity.persons)
+        persons = connectivity.persons if self._crew else {"person": connectivity.chain_connected}
+        self._crew_drawing.contact(self._crew or ("person",), persons)
 
 
 def _body(track: Track) -> tuple[Point, Point, float | None]:

@@ -6,20 +6,19 @@ from collections.abc import Mapping
 from itertools import cycle
 from typing import Final
 
-import numpy as np
 import rerun as rr
 
 from agents.mission import Mission
 from agents.peer.recording.recorder_columns import scalar_columns
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import CHARGE, CONTACT
-from agents.peer.recording.recorder_style import IN_SIGHT, OUT_OF_SIGHT, ROBOT_CURVES, UNKNOWN
+from agents.peer.recording.recorder_style import IN_SIGHT, OUT_OF_SIGHT, ROBOT_CURVES, UNKNOWN, style_lane
 from agents.records import Charge
 from protocol.messages import ReliefReport
 
 STATES: Final = {"in contact": IN_SIGHT, "no contact": OUT_OF_SIGHT, "unknown": UNKNOWN, "outside": 0x4A505AFF}
 
-_STATE_OF: Final = {True: "in contact", False: "no contact", None: "unknown"}
+STATE_OF: Final = {True: "in contact", False: "no contact", None: "unknown"}
 
 _DUTIES: Final = {
     "in_use": "is in use",
@@ -40,14 +39,12 @@ class CrewDrawing:
 
     def __init__(self, file: RecordingFile) -> None:
         self._file = file
-        self._states: dict[str, str] = {}
         self._duties: dict[str, str] = {}
 
     def style(self, mission: Mission) -> None:
         """Set the style of the lanes and curves, once."""
-        colours = np.array(list(STATES.values()), dtype=np.uint32)
-        for name in mission.crew:
-            self._file.log(f"{CONTACT}/{name}", rr.StateConfiguration(values=list(STATES), colors=colours), static=True)
+        for name in mission.crew or ("person",):
+            style_lane(self._file, f"{CONTACT}/{name}", STATES)
         if mission.battery_s is not None or mission.drivers:
             for robot, colour in zip(mission.robots, cycle(ROBOT_CURVES)):
                 curve = rr.SeriesLines(colors=colour, widths=1.5, names=robot.name)
@@ -56,10 +53,7 @@ class CrewDrawing:
     def contact(self, crew: tuple[str, ...], inside: Mapping[str, bool | None]) -> None:
         """Draw the contact of each person of a crew. ``inside`` says it of those in the building."""
         for name in crew:
-            state = _STATE_OF[inside[name]] if name in inside else "outside"
-            if self._states.get(name) != state:
-                self._states[name] = state
-                self._file.log(f"{CONTACT}/{name}", rr.StateChange(state=state))
+            self._file.enter(f"{CONTACT}/{name}", STATE_OF[inside[name]] if name in inside else "outside")
 
     def charge(self, now_ns: int, robot: str, record: Charge) -> None:
         """Add a point to a robot's curve."""

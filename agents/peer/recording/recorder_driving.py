@@ -1,16 +1,18 @@
-"""Draws what a robot that steers itself intends, whom it escorts, and what holds it up."""
+"""Draws what a robot that steers itself intends, what that costs, whom it escorts, and what holds it up."""
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 
+import numpy as np
 import rerun as rr
 
-from agents.peer.recording.recorder_columns import links_columns
+from agents.peer.recording.recorder_columns import scalar_columns
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_layout import LIMIT, TASK
-from agents.peer.recording.recorder_style import ROBOT
-from agents.records import Track
+from agents.peer.recording.recorder_layout import LIMIT, MOTION_COSTS, TASK
+from agents.peer.recording.recorder_style import ROBOT, TERM_CURVES
+from agents.records import Track, Weighed
 from agents.wording import describe_escort, describe_hold_up, hold_up_of
 from planning.environment.named_rooms import Room, room_at
 
@@ -24,28 +26,36 @@ class DrivingDrawing:
 
     def __init__(self, file: RecordingFile) -> None:
         self._file = file
-        self._states: dict[str, str] = {}
-        """The entity of a lane → its present words."""
+        self._terms: dict[str, list[str]] = {}
+        """Robot → the names of its curves."""
 
     def draw(self, now_ns: int, robot: str, track: Track, before: Track | None, rooms: Sequence[Room]) -> None:
         """Draw one control period, given the robot's last one. A robot that drives in stages has nothing to draw."""
         if (driving := track.driving) is None:
             return
+        file, space = self._file, self._file.space
         entity, last = f"world/peers/{robot}/intention", None if before is None else before.driving
         if last is None:
-            self._file.log(entity, rr.LineStrips2D.from_fields(colors=ROBOT, radii=-2.0, draw_order=7.0), static=True)
+            file.log(entity, space.lines(colors=ROBOT, radii=-2.0, order=7.0), static=True)
         if last is None or last.intention != driving.intention:
             line = (track.position, *driving.intention) if driving.intention else ()
-            self._file.gather(now_ns, entity, links_columns, self._file.panels.ways([line]))
+            file.gather(now_ns, entity, space.line_columns, space.ways([line]))
         room = room_at(rooms, track.position) if hold_up_of(driving) else None
         hold_up = describe_hold_up("", driving, "" if room is None else room.name)
-        self._enter(f"{LIMIT}/{robot}", hold_up or ("rests" if driving.activity == "resting" else "drives freely"))
+        free = "rests" if driving.activity == "resting" else "drives freely"
+        file.enter(f"{LIMIT}/{robot}", hold_up or free, anew=last is None)
         task = "holds" if track.target is None else "has a goal"
         if driving.escorts is not None:
             task = describe_escort(driving.escorts)
-        self._enter(f"{TASK}/{robot}", task)
+        file.enter(f"{TASK}/{robot}", task, anew=last is None)
 
-    def _enter(self, lane: str, words: str) -> None:
-        if self._states.get(lane) != words:
-            self._states[lane] = words
-            self._file.log(lane, rr.StateChange(state=words))
+    def costs(self, now_ns: int, robot: str, record: Weighed) -> None:
+        """Add a point to the curve of each cost term. The curves pause while the robot weighs nothing."""
+        entity = f"{MOTION_COSTS}/{robot}"
+        if record.costs and robot not in self._terms:
+            names = self._terms[robot] = list(record.costs)
+            colours = np.resize(np.array(TERM_CURVES, dtype=np.uint32), len(names))
+            self._file.log(entity, rr.SeriesLines(names=names, colors=colours), static=True)
+        if robot in self._terms:
+            costs = [record.costs.get(name, math.nan) for name in self._terms[robot]]
+            self._file.gather(now_ns, entity, scalar_columns, costs)

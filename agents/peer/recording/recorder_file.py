@@ -10,9 +10,9 @@ import numpy as np
 import rerun as rr
 import rerun.blueprint as rrb
 
+from agents.peer.recording.drawn_space import FlatSpace
 from agents.peer.recording.recorder_columns import Columns, journal_columns
 from agents.peer.recording.recorder_layout import TIMELINE
-from agents.peer.recording.storey_panels import Panels
 
 APPLICATION: Final = "sightline"
 
@@ -69,8 +69,9 @@ class RecordingFile:
         self.is_cut_short = False
         """Whether the file could not take all, as on a full disk. That is known once it is closed."""
         self._has_file = isinstance(file, Path)
-        self.panels = Panels()
-        """Says where positions are drawn."""
+        self.space = FlatSpace()
+        """Says where positions are drawn, and with which shapes."""
+        self._lanes: dict[str, str] = {}
         self._now_ns = 0
         self._rows: dict[tuple[str, Columns], list[tuple[int, Any]]] = {}
         self._flushed_at = self._drawn_at = time.monotonic()
@@ -78,6 +79,11 @@ class RecordingFile:
         """The drawings whose rows are next to be written."""
         self._pauses_until = 0.0
         self._draw_period_s = DRAW_PERIOD_S if isinstance(file, Path) else FLUSH_PERIOD_S
+
+    @property
+    def panels(self) -> FlatSpace:
+        """The former name of :attr:`space`."""
+        return self.space
 
     def set_time(self, now_ns: int) -> None:
         """Set the mission time of the following entries."""
@@ -88,6 +94,12 @@ class RecordingFile:
         if not static:
             self._stream.set_time(TIMELINE, duration=np.timedelta64(self._now_ns, "ns"))
         self._stream.log(entity, *values, static=static)
+
+    def enter(self, lane: str, state: str, *, anew: bool = False) -> None:
+        """Write the state of a lane, if it has changed or ``anew`` is set."""
+        if anew or self._lanes.get(lane) != state:
+            self._lanes[lane] = state
+            self.log(lane, rr.StateChange(state=state))
 
     def open_with(self, blueprint: rrb.Blueprint) -> None:
         """Set the layout with which the recording opens."""

@@ -5,13 +5,12 @@ from __future__ import annotations
 import math
 from typing import Final
 
-import numpy as np
 import rerun as rr
 
 from agents.mission import Mission
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import LEADING
-from agents.peer.recording.recorder_style import BASE_STATION, GAP, IN_SIGHT, OUT_OF_SIGHT
+from agents.peer.recording.recorder_style import BASE_STATION, GAP, IN_SIGHT, OUT_OF_SIGHT, style_lane
 from agents.records import Directed, Mishap, TermChange
 from protocol.messages import ChainReport, Point
 
@@ -87,15 +86,15 @@ class GapDrawing:
 
     def _name_state(self, peer: str, state: str) -> None:
         if peer not in self._lanes:
-            colours = np.array(list(STATES.values()), dtype=np.uint32)
-            self._file.log(f"{LEADING}/{peer}", rr.StateConfiguration(values=list(STATES), colors=colours), static=True)
+            style_lane(self._file, f"{LEADING}/{peer}", STATES)
         if self._lanes.get(peer) != state:
             self._lanes[peer] = state
             self._file.log(f"{LEADING}/{peer}", rr.StateChange(state=state))
 
     def _mark(self, entity: str, marks: list[tuple[Point, str]], colour: int) -> None:
         """The labels begin with an empty line, which leaves room for the name of a peer at the same position."""
-        points, labels = [self._file.panels.point(at) for at, _ in marks], [f"\n{label}" for _, label in marks]
+        space = self._file.space
+        points, labels = [space.point(at) for at, _ in marks], [f"\n{label}" for _, label in marks]
         self._file.log(
-            entity, rr.Points2D(points, colors=colour, radii=-9.0, labels=labels, show_labels=True, draw_order=25.0)
+            entity, space.points(points, colors=colour, radii=-9.0, labels=labels, show_labels=True, order=25.0)
         )

@@ -1,7 +1,11 @@
-"""The layout with which a recording opens: its views, and what each shows."""
+"""The layout with which a recording opens: its views, and what each shows.
+
+The title of each view says whether it shows the truth or the team's belief.
+"""
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection, Sequence
 from typing import Final
 
@@ -16,16 +20,16 @@ TRAIL_S: Final = 15.0
 """Length of the trails that the layout shows."""
 
 CURVES: Final = (
-    ("lambda2", "Connectivity λ2"),
-    ("planning_ms", "Planning time [ms]"),
-    ("cost", "Cost and lower bound [m]"),
+    ("lambda2", "True connectivity λ2"),
+    ("planning_ms", "Measured planning time [ms]"),
+    ("cost", "Believed cost and lower bound [m]"),
 )
 """Entity and title of the curves for developers."""
 
 STAGE_CURVES: Final = (
-    ("certified", "Certified: 1 chain, 2 team, 3 person"),
-    ("in_hand", "Stages released, not finished"),
-    ("in_sight_s", "Person guaranteed in sight [s]"),
+    ("certified", "Believed certified: 1 chain, 2 team, 3 person"),
+    ("in_hand", "Believed stages released, not finished"),
+    ("in_sight_s", "Believed time of the person in sight [s]"),
 )
 """Entity and title of the curves for a team that drives in stages."""
 
@@ -34,6 +38,7 @@ TASK: Final = "task"
 LEADING: Final = "leading"
 
 MOVE_COSTS: Final = "move_costs"
+MOTION_COSTS: Final = "motion_costs"
 
 CONTACT: Final = "contact"
 CHARGE: Final = "charge"
@@ -42,115 +47,213 @@ STOREY: Final = "storey"
 AREA: Final = "estimate_area"
 AGE: Final = "estimate_age"
 
+PUBLISHED: Final = "published"
+WHERE: Final = f"{PUBLISHED}/where"
+
+EVENTS: Final = "events"
+VERDICT: Final = "verdict"
+TEAM: Final = "team"
+CHAIN: Final = "world/chain/to_person"
+
+LEGEND: Final = "legend"
+LEGEND_WIDTH, LEGEND_ROWS = 7.0, 22
+"""The size of the legend, in heights of a row."""
+
 ESTIMATE_CURVES: Final = (
-    (AREA, "Area of the estimate [m²]"),
-    (AGE, "Age of the newest range [s]"),
+    (AREA, "Believed by each peer: its set, before barometers [m²]"),
+    (AGE, "Believed by each peer: the age of its newest range [s]"),
 )
 """Entity and title of the curves for a person who announces no position."""
+
+DETAILS: Final = ("estimate", "radio", "map/cells", "map/placements")
+"""What only the developer's map shows of ``world``."""
+
+EYE_RAD, EYE_TURN_RAD = 0.33, 0.2
+"""The eye looks down on a building by this angle, and is turned so far from the normal of its longer side."""
+
+Bounds = tuple[float, float, float, float]
 
 
 def lay_out_views(
     mission: Mission,
-    bounds: tuple[float, float, float, float] | None,
+    bounds: Bounds | None,
     without: Collection[str] = (),
     *,
     has_storeys: bool = False,
+    elevations_m: Sequence[float] = (0.0,),
 ) -> rrb.Blueprint:
-    """The tab "Mission", which is open at first, and the tab "Developer".
+    """The tab "Mission", which is open at first, and the tabs "Curves", "Robots" and "Developer".
 
     Args:
         mission: its roster, and whether the person announces a position.
         bounds: of the map, metres: least x and y, greatest x and y.
-        without: entities of curves that this recording does not have.
+        without: entities that this recording does not have. Without :data:`EVENTS`, no review adds the truth to it.
         has_storeys: whether the map is that of a building.
+        elevations_m: of its storeys.
     """
+    views = _Views(mission, bounds, without, elevations_m if has_storeys else None)
+    tabs = [views.mission_tab(), views.curves_tab()]
+    if mission.motion == "steering" and mission.robots:
+        tabs.append(views.robots_tab())
     return rrb.Blueprint(
-        rrb.Tabs(_mission_tab(mission, bounds, without, has_storeys), _developer_tab(mission, without), active_tab=0),
+        rrb.Tabs(*tabs, views.developer_tab(), active_tab=0),
         rrb.TimePanel(timeline=TIMELINE, state="collapsed"),
         rrb.SelectionPanel(state="hidden"),
         rrb.BlueprintPanel(state="hidden"),
     )
 
 
-def _mission_tab(
-    mission: Mission, bounds: tuple[float, float, float, float] | None, without: Collection[str], has_storeys: bool
-) -> rrb.Container:
-    """The map; beside it contact, the estimate, batteries and leaders; below them the log and the robots' limits."""
-    recent = rrb.VisibleTimeRange(
-        TIMELINE,
-        start=rrb.TimeRangeBoundary.cursor_relative(seconds=-TRAIL_S),
-        end=rrb.TimeRangeBoundary.cursor_relative(),
+class _Views:
+    """Makes the tabs. ``elevations_m`` is None for a single floor."""
+
+    def __init__(
+        self, mission: Mission, bounds: Bounds | None, without: Collection[str], elevations_m: Sequence[float] | None
+    ) -> None:
+        self._mission, self._bounds, self._without, self._elevations_m = mission, bounds, without, elevations_m
+        self._is_reviewed = EVENTS not in without
+        self._true = "True" if self._is_reviewed else "Reported"
+
+    def mission_tab(self) -> rrb.Container:
+        """The legend and the map; beside them what the team believed and what was true; below them the events."""
+        legend = rrb.Spatial2DView(
+            origin=f"/{LEGEND}",
+            name="Legend",
+            background=OBSTACLE,
+            visual_bounds=rrb.VisualBounds2D(x_range=(0.0, LEGEND_WIDTH), y_range=(0.0, LEGEND_ROWS)),
+        )
+        hidden = [*DETAILS]
+        if self._is_reviewed:  # the true chain, and the look of a peer that is down, stand in the same places
+            hidden += ["chain/in_sight", "silent"]
+        if self._elevations_m is not None:  # the outlines of several storeys would cover the chain
+            hidden.append("map/radio")
+        plan = self._map(f"Map: {self._true.lower()} positions and links, believed region", hidden)
+        storeys = " and storey" * (self._elevations_m is not None)
+        beside: list[rrb.View] = [
+            rrb.TextDocumentView(origin=f"/{WHERE}", name="Believed: where is the person?"),
+            _lanes(f"Believed contact{storeys}", "", f"+ /{PUBLISHED}/contact/**", f"+ /{STOREY}/shown/**"),
+        ]
+        persons = len(self._mission.person_traits)
+        lanes = persons * (2 if storeys else 1)
+        shares = [1.2 + 1.4 * persons, 1.4 + lanes]
+        columns = rrb.TextLogColumns(text_log_columns=["loglevel", "body"])
+        texts: list[rrb.View] = [rrb.TextLogView(origin="/log", name="Log: what the peers believed", columns=columns)]
+        if self._is_reviewed:
+            true = f"+ /{CONTACT}/**", f"+ /{STOREY}/**", f"- /{STOREY}/shown/**", f"+ /{TEAM}/**"
+            beside.append(_lanes(f"True contact{storeys}, and each peer", "", *true))
+            shares.append(2.4 + lanes + min(len(self._mission.robots), 4))
+            texts[:0] = (
+                rrb.TextLogView(origin=f"/{EVENTS}", name="True events: click a time to go there", columns=columns),
+                rrb.TextDocumentView(origin=f"/{VERDICT}", name="Verdict, by the truth"),
+            )
+        above = rrb.Horizontal(legend, plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[1.2, 6, 2.8])
+        return rrb.Vertical(above, rrb.Tabs(*texts, active_tab=0), row_shares=[7, 3], name="Mission")
+
+    def curves_tab(self) -> rrb.Container:
+        """Contact, the published estimate, batteries and leaders."""
+        mission = self._mission
+        views: list[rrb.View] = [
+            rrb.TimeSeriesView(
+                origin="/connected",
+                name=f"{self._true} contact (1 yes, 0 no)",
+                axis_y=rrb.ScalarAxis(range=(-0.6, 1.1), zoom_lock=True),  # the legend needs room below the curves
+            )
+        ]
+        if not all(person.announces for person in mission.person_traits.values()):
+            views.append(rrb.TimeSeriesView(origin=f"/{PUBLISHED}/area", name="Believed region, as published [m²]"))
+            views.append(rrb.TimeSeriesView(origin=f"/{PUBLISHED}/age", name="Believed age of the last range [s]"))
+        if mission.battery_s is not None or mission.drivers:  # a driver may say its charge
+            views.append(
+                rrb.TimeSeriesView(
+                    origin=f"/{CHARGE}",
+                    name="Measured charge [%]",
+                    axis_y=rrb.ScalarAxis(range=(0.0, 105.0), zoom_lock=True),
+                    plot_legend=rrb.PlotLegend(corner=rrb.Corner2D.LeftBottom),
+                )
+            )
+        views.append(_lanes("Believed by each voter: whether it leads", LEADING))
+        return rrb.Grid(*views, grid_columns=2, name="Curves")
+
+    def robots_tab(self) -> rrb.Container:
+        """Each robot's binding limit and task on the left, and its cost terms on the right."""
+        lanes = rrb.Vertical(
+            _lanes("Believed by each robot: the limit that binds", LIMIT),
+            _lanes("Believed by each robot: its task", TASK),
+        )
+        costs = [
+            rrb.Tabs(
+                *(
+                    rrb.TimeSeriesView(origin=f"/{entity}/{robot.name}", name=f"{robot.name}: {title}")
+                    for robot in self._mission.robots
+                )
+            )
+            for entity, title in ((MOTION_COSTS, "believed costs"), (MOVE_COSTS, "leader's believed costs"))
+            if entity not in self._without
+        ]
+        return rrb.Horizontal(lanes, *([rrb.Vertical(*costs)] if costs else []), name="Robots")
+
+    def developer_tab(self) -> rrb.Container:
+        """A map with all details, the tree and the peers' modes on the left; the planner's curves on the right."""
+        mission = self._mission
+        team = rrb.Horizontal(
+            rrb.GraphView(origin="/tree", name="Believed tree of the deployment"),
+            _lanes("Believed by each peer: its mode", "mode"),
+        )
+        plan = self._map(f"Map: {self._true.lower()} positions, each peer's believed set and routes", (PUBLISHED,))
+        curves = (*CURVES, *(STAGE_CURVES * (mission.motion == "stages")), *(ESTIMATE_CURVES * (not mission.announces)))
+        views = (
+            rrb.TimeSeriesView(origin=f"/{entity}", name=title, plot_legend=rrb.PlotLegend(visible=False))
+            for entity, title in curves
+            if entity not in self._without
+        )
+        left = rrb.Vertical(plan, team, row_shares=[2, 1])
+        return rrb.Horizontal(left, rrb.Vertical(*views), column_shares=[2, 1], name="Developer")
+
+    def _map(self, name: str, hidden: Sequence[str]) -> rrb.View:
+        recent = rrb.VisibleTimeRange(
+            TIMELINE,
+            start=rrb.TimeRangeBoundary.cursor_relative(seconds=-TRAIL_S),
+            end=rrb.TimeRangeBoundary.cursor_relative(),
+        )
+        trails = {f"world/peers/{entry.name}/trail": rrb.VisibleTimeRanges(recent) for entry in self._mission.roster}
+        contents, bounds = ["+ /world/**", *(f"- /world/{part}/**" for part in hidden)], self._bounds
+        if self._elevations_m is None:
+            section = None if bounds is None else _seen_from_above(bounds)
+            return rrb.Spatial2DView(
+                origin="/", contents=contents, name=name, background=OBSTACLE, visual_bounds=section, overrides=trails
+            )
+        eye = None if bounds is None else _seen_from_aside(bounds, self._elevations_m)
+        return rrb.Spatial3DView(
+            origin="/world", contents=contents, name=name, background=OBSTACLE, line_grid=False, eye_controls=eye,
+            overrides=trails,
+        )  # fmt: skip
+
+
+def _lanes(name: str, origin: str, *contents: str) -> rrb.StateTimelineView:
+    """Lanes over the whole mission: all below the origin, or those that some rules choose."""
+    whole = rrb.TimeRange(start=rrb.TimeRangeBoundary.infinite(), end=rrb.TimeRangeBoundary.infinite())
+    return rrb.StateTimelineView(
+        origin=f"/{origin}",
+        contents=list(contents) or "$origin/**",
+        name=name,
+        time_view=rrb.TimeAxis(view_range=whole),
     )
-    plan = rrb.Spatial2DView(
-        origin="/",
-        contents="/world/**",
-        name="Map",
-        background=OBSTACLE,
-        visual_bounds=None if bounds is None else _seen_from_above(bounds),
-        overrides={f"world/peers/{entry.name}/trail": rrb.VisibleTimeRanges(recent) for entry in mission.roster},
-    )
-    contact = rrb.TimeSeriesView(
-        origin="/connected",
-        name="Contact (1 yes, 0 no)",
-        axis_y=rrb.ScalarAxis(range=(-1.2, 1.1), zoom_lock=True),  # the legend needs room below the curves
-    )
-    beside: list[rrb.View] = [contact, *([] if mission.announces else _curves(ESTIMATE_CURVES, without))]
-    if mission.crew and CONTACT not in without:  # the lanes say more than the curves of all, and need their room
-        beside = [rrb.StateTimelineView(origin=f"/{CONTACT}", name="Contact of each person"), *beside[1:2]]
-    if has_storeys:
-        beside.insert(1, rrb.StateTimelineView(origin=f"/{STOREY}", name="Storey"))
-    if mission.battery_s is not None:
-        beside.append(_charges())
-    shares = [1.0] * len(beside)
-    if mission.motion == "steering" and mission.robots:
-        beside.append(rrb.StateTimelineView(origin=f"/{LEADING}", name="Who leads or acts"))
-        shares.append(1.4)
-    log = rrb.TextLogView(origin="/log", name="Log", columns=rrb.TextLogColumns(text_log_columns=["loglevel", "body"]))
-    above = rrb.Horizontal(plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[2, 1])
-    below: rrb.View | rrb.Container = log
-    if mission.motion == "steering" and mission.robots:
-        below = rrb.Horizontal(log, rrb.StateTimelineView(origin=f"/{LIMIT}", name="What holds robots up"))
-    return rrb.Vertical(above, below, row_shares=[3, 1], name="Mission")
 
 
-def _developer_tab(mission: Mission, without: Collection[str]) -> rrb.Container:
-    """The tree and the peers' modes on the left; the planner's curves and each robot's cost terms on the right."""
-    team = rrb.Vertical(
-        rrb.GraphView(origin="/tree", name="Deployment tree"), rrb.StateTimelineView(origin="/mode", name="Modes")
-    )
-    curves: list[rrb.View] = [*_curves(CURVES, without)]
-    if mission.motion == "stages":
-        curves += _curves(STAGE_CURVES, without)
-    else:
-        curves.append(rrb.StateTimelineView(origin=f"/{TASK}", name="Tasks"))
-    if mission.drivers and mission.battery_s is None:  # a driver may say its charge
-        curves.append(_charges())
-    planner: list[rrb.Container] = [rrb.Grid(*curves, grid_columns=2)]
-    if MOVE_COSTS not in without and mission.robots:
-        costs = (rrb.TimeSeriesView(origin=f"/{MOVE_COSTS}/{one.name}", name=one.name) for one in mission.robots)
-        planner.append(rrb.Tabs(rrb.Tabs(*costs, name="Cost terms of each robot's chosen move")))
-    return rrb.Horizontal(team, rrb.Vertical(*planner), column_shares=[1, 2], name="Developer")
-
-
-def _charges() -> rrb.TimeSeriesView:
-    return rrb.TimeSeriesView(
-        origin=f"/{CHARGE}",
-        name="Charge [%]",
-        axis_y=rrb.ScalarAxis(range=(0.0, 105.0), zoom_lock=True),
-        plot_legend=rrb.PlotLegend(corner=rrb.Corner2D.LeftBottom),
-    )
-
-
-def _curves(curves: Sequence[tuple[str, str]], without: Collection[str]) -> list[rrb.TimeSeriesView]:
-    return [
-        rrb.TimeSeriesView(origin=f"/{entity}", name=title, plot_legend=rrb.PlotLegend(visible=False))
-        for entity, title in curves
-        if entity not in without
-    ]
-
-
-def _seen_from_above(bounds: tuple[float, float, float, float]) -> rrb.VisualBounds2D:
+def _seen_from_above(bounds: Bounds) -> rrb.VisualBounds2D:
     """The initial section: the bounds with a margin, y negated because the view's y axis points down."""
     x_min, y_min, x_max, y_max = bounds
     margin = 0.03 * max(x_max - x_min, y_max - y_min)
     return rrb.VisualBounds2D(x_range=(x_min - margin, x_max + margin), y_range=(-y_max - margin, -y_min + margin))
+
+
+def _seen_from_aside(bounds: Bounds, elevations_m: Sequence[float]) -> rrb.EyeControls3D:
+    """The initial eye: it faces the longer side of the building, from where all of it is in view."""
+    x_min, y_min, x_max, y_max = bounds
+    short_m, long_m = sorted((x_max - x_min, y_max - y_min))
+    low_m, high_m = min(elevations_m), max(elevations_m)
+    x, y, z = 0.5 * (x_min + x_max), 0.5 * (y_min + y_max), 0.5 * (low_m + high_m)
+    away_m = 0.5 * short_m + max(0.7 * long_m, 1.2 * (high_m - low_m) + 0.4 * short_m)
+    towards_rad = EYE_TURN_RAD - 0.5 * math.pi * (x_max - x_min >= y_max - y_min)
+    level_m, up_m = away_m * math.cos(EYE_RAD), away_m * math.sin(EYE_RAD)
+    position = x + level_m * math.cos(towards_rad), y + level_m * math.sin(towards_rad), z + up_m
+    return rrb.EyeControls3D(kind="Orbital", position=position, look_target=(x, y, z), eye_up=(0.0, 0.0, 1.0))

@@ -10,10 +10,10 @@ import rerun as rr
 import shapely
 
 from agents.mapping.areas import seen_walls
+from agents.peer.recording.drawn_space import Line
 from agents.peer.recording.map_picture import MapPicture
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_style import AREA_COLOURS, COVERED, FRONTIER, LOSSY, WALL
-from agents.peer.recording.storey_panels import Line
+from agents.peer.recording.recorder_style import AREA_COLOURS, COVERED, FRONTIER, LOSSY, WALL, faded
 from agents.situation.shown_coverage import covered_floor, lossy_floor
 from agents.situation.shown_floor import ShownFloor
 from planning.arrays import Floats
@@ -40,17 +40,19 @@ def draw_picture(file: RecordingFile, entity: str, picture: MapPicture, order: f
     )
 
 
-def draw_borders(file: RecordingFile, plan: Environment) -> None:
-    """Draw the plan's walls, and where its floor borders on unexplored space."""
+def draw_borders(file: RecordingFile, plan: Environment) -> Sequence[Line]:
+    """Draw the plan's walls, and where its floor borders on unexplored space. Return the walls as they are drawn."""
     walls = [np.vstack([ring, ring[:1]]) for ring in plan.rings]
     if plan.unwalled is not None:
         shown = ShownFloor(plan)
         walls = [shapely.get_coordinates(line) for line in shapely.get_parts(shown.walls)]
-        edges = file.panels.shapes(list(shown.corrected.frontier))
-        frontier = rr.LineStrips2D(edges, colors=FRONTIER, radii=0.03, draw_order=-5.5)
+        edges = file.space.shapes(list(shown.corrected.frontier))
+        frontier = file.space.lines(edges, colors=FRONTIER, radii=0.03, order=-5.5)
         file.log("world/map/frontier", frontier, static=True)
     lines = place_walls(file, plan, walls)
-    file.log("world/map/walls", rr.LineStrips2D(lines, colors=WALL, radii=-1.0, draw_order=-5.0), static=True)
+    colour, width = (WALL, 1.0) if plan.building is None else (faded(WALL, 0x70), 0.5)  # storeys cover each other
+    file.log("world/map/walls", file.space.lines(lines, colors=colour, radii=-width, order=-5.0), static=True)
+    return lines
 
 
 def place_walls(file: RecordingFile, floor: Environment, walls: Sequence[Floats]) -> Sequence[Line]:
@@ -63,15 +65,16 @@ def place_walls(file: RecordingFile, floor: Environment, walls: Sequence[Floats]
     own = [wall for wall in walls if building.flight_of(building.layer_of((wall[0, 0], wall[0, 1]))) is None]
     ends = shapely.union_all([gate.strip(gate.storey, 0.0, OVERLAP_M + 0.01, -0.01) for gate in building.gates])
     lines = shapely.get_parts(shapely.difference([shapely.LineString(wall) for wall in own], ends))
-    return file.panels.shapes([shapely.get_coordinates(line) for line in lines if not line.is_empty])
+    return file.space.shapes([shapely.get_coordinates(line) for line in lines if not line.is_empty])
 
 
 def draw_rooms(file: RecordingFile, plan: Environment) -> None:
-    """Mark each named room. The viewer's labels keep their size at any zoom, so it shows them only if they are few."""
+    """Mark each named room. Labels keep their size at any zoom, so they show only on a floor with few rooms."""
     if spaces := find_spaces(plan.rooms, plan.polygon):
-        marks = rr.Points2D(
-            [file.panels.point(space.position) for space in spaces], labels=[space.name for space in spaces],
-            colors=ROOM, radii=-1.5, show_labels=len(spaces) <= MOST_LABELS, draw_order=-6.0,
+        is_clear = len(spaces) <= MOST_LABELS and plan.building is None
+        marks = file.space.points(
+            [file.space.point(space.position) for space in spaces], labels=[space.name for space in spaces],
+            colors=ROOM, radii=-1.5, show_labels=is_clear, order=-6.0,
         )  # fmt: skip
         file.log("world/map/rooms", marks, static=True)
 
@@ -79,20 +82,20 @@ def draw_rooms(file: RecordingFile, plan: Environment) -> None:
 def draw_found_lines(file: RecordingFile, areas: Sequence[MapArea]) -> None:
     """Replace the walls and the outlines of the corrections."""
     walls = np.concatenate([np.empty((0, 2, 2)), *(seen_walls(area) for area in areas if area.walls)])
-    file.log(f"{FOUND}/walls", rr.LineStrips2D(file.panels.shapes([*walls]), colors=WALL, radii=-1.0, draw_order=-3.0))
+    file.log(f"{FOUND}/walls", file.space.lines(file.space.shapes([*walls]), colors=WALL, radii=-1.0, order=-3.0))
     marked = [
         (line, AREA_COLOURS[area.kind])
         for area in areas
         if area.kind in AREA_COLOURS
-        for line in file.panels.shapes([np.array([*area.outline, area.outline[0]])])
+        for line in file.space.shapes([np.array([*area.outline, area.outline[0]])])
     ]
     file.log(
         f"{FOUND}/outlines",
-        rr.LineStrips2D(
+        file.space.lines(
             [line for line, _ in marked],
             colors=np.array([colour for _, colour in marked], dtype=np.uint32),
             radii=-0.75,
-            draw_order=-2.0,
+            order=-2.0,
         ),
     )
 
@@ -104,6 +107,4 @@ def draw_coverage(file: RecordingFile, plan: Environment, report: CoverageReport
         ("lossy", lossy_floor(report.learned), LOSSY),
     ):
         rings = [shapely.get_coordinates(ring) for ring in shapely.get_rings(shapely.get_parts(shape))]
-        file.log(
-            f"{RADIO}/{name}", rr.LineStrips2D(file.panels.shapes(rings), colors=colour, radii=-1.5, draw_order=-2.5)
-        )
+        file.log(f"{RADIO}/{name}", file.space.lines(file.space.shapes(rings), colors=colour, radii=-1.5, order=-2.5))

@@ -1,56 +1,86 @@
-"""Draws the storeys of a building into a recording, each in its panel, with their stairs, lifts and corrections."""
+"""Draws a building into a recording: each storey at its elevation, the stairs and lifts, and the corrections."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Final
 
+import numpy as np
 import rerun as rr
 import shapely
 
-from agents.peer.recording.corrections_picture import draw_corrections
-from agents.peer.recording.map_picture import MapPicture, draw_map
+from agents.mapping.areas import ADDS_FLOOR
+from agents.peer.recording.drawn_space import BuildingSpace
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_map import FOUND, ROOM, draw_picture
-from agents.peer.recording.recorder_style import WALL, faded
-from agents.peer.recording.storey_marks import mark_storey
-from agents.peer.recording.storey_panels import StoreyPanels
+from agents.peer.recording.recorder_map import FOUND, ROOM
+from agents.peer.recording.recorder_style import AREA_COLOURS, GAINED, LIFT, STAIRS, TITLE, WALL, faded
+from agents.peer.recording.storey_marks import find_treads, frame_bounds, mark_storey
+from planning.arrays import Floats
 from planning.environment import Environment
 from protocol.messages import MapArea
 
-TITLE: Final = 0xF2F2F2FF
+FLOOR: Final = 0x6B7A9430
+"""Floors and walls are transparent, so that the storeys below show."""
+
+WALL_HEIGHT_M, CABIN_M = 0.6, 2.2
+"""Walls are cut off at this height, as in a model; and the height of a lift's cabin."""
 
 
-def draw_storeys(file: RecordingFile, plan: Environment, panels: StoreyPanels) -> None:
-    """Draw the floor and the name of each storey, and its stairs and lifts."""
-    for storey, floor in _storeys(plan, panels).items():
-        draw_picture(file, f"world/map/free/{storey}", _placed(draw_map(floor), panels), -20.0, static=True)
-    titles = rr.Points2D([*panels.titles.values()], labels=[*panels.titles], colors=TITLE, radii=0.0, show_labels=True)
+def draw_storeys(file: RecordingFile, plan: Environment, space: BuildingSpace) -> None:
+    """Draw the floor and the name of each storey, and the stairs and lifts."""
+    building = space.building
+    for floor in plan.layers:
+        if building.flight_of(storey := building.layer_of(floor.bounds[:2])) is None:
+            _draw_face(file, f"world/map/free/{storey}", space.face(floor.rings, 0.0), FLOOR, static=True)
+    west, south, _, _ = frame_bounds(plan, building)
+    corners = [(west, south, storey.elevation_m) for storey in building.storeys]
+    names = [storey.name for storey in building.storeys]
+    titles = space.points(corners, labels=names, colors=TITLE, radii=-1.0, show_labels=True)
     file.log("world/map/storeys", titles, static=True)
-    marks = [mark for storey in range(len(panels.building.storeys)) for mark in mark_storey(panels.building, storey)]
-    if marks:
-        parts = shapely.get_parts([shape for mark in marks for shape in (shapely.boundary(mark.area), mark.lines)])
-        lines = panels.shapes([shapely.get_coordinates(part) for part in parts])
-        file.log("world/map/stairs", rr.LineStrips2D(lines, colors=faded(WALL, 0xA0), radii=-0.5), static=True)
-        places, labels = [panels.point(mark.position) for mark in marks], [mark.label for mark in marks]
-        names = rr.Points2D(places, labels=labels, colors=ROOM, radii=-1.5, show_labels=False, draw_order=-6.0)
-        file.log("world/map/stairs/ends", names, static=True)
+    _draw_stairs(file, space)
+    _draw_lifts(file, space)
 
 
-def draw_found_areas(file: RecordingFile, plan: Environment, areas: Sequence[MapArea], panels: StoreyPanels) -> None:
-    """Replace the picture of the corrections of each storey."""
-    for storey, floor in _storeys(plan, panels).items():
-        if own := [area for area in areas if panels.building.layer_of(area.outline[0]) == storey]:
-            draw_picture(file, f"{FOUND}/areas/{storey}", _placed(draw_corrections(floor, own), panels), -4.0)
-        else:
-            file.log(f"{FOUND}/areas/{storey}", rr.Clear(recursive=True))
+def raise_walls(file: RecordingFile, walls: Sequence[Floats]) -> None:
+    """Let walls stand on their lines, each (m, 3) metres."""
+    feet = np.concatenate([np.empty((0, 2, 3)), *(np.stack([wall[:-1], wall[1:]], axis=1) for wall in walls)])
+    corners = np.concatenate([feet, np.add(feet, (0.0, 0.0, WALL_HEIGHT_M))], axis=1)[:, (0, 1, 3, 0, 3, 2)]
+    _draw_face(file, "world/map/walls/upright", corners.reshape(-1, 3), faded(WALL, 0x18), static=True)
 
 
-def _storeys(plan: Environment, panels: StoreyPanels) -> dict[int, Environment]:
-    layers = {panels.building.layer_of(layer.bounds[:2]): layer for layer in plan.layers}
-    return {number: layer for number, layer in layers.items() if panels.building.flight_of(number) is None}
+def draw_found_areas(file: RecordingFile, areas: Sequence[MapArea], space: BuildingSpace) -> None:
+    """Replace the faces of the corrections."""
+    file.log(f"{FOUND}/areas", rr.Clear(recursive=True))
+    for kind, colour in (dict.fromkeys(ADDS_FLOOR, GAINED) | AREA_COLOURS).items():
+        if faces := [space.face([area.outline, *area.holes], 0.02) for area in areas if area.kind == kind]:
+            _draw_face(file, f"{FOUND}/areas/{kind}", np.concatenate(faces), faded(colour, 0x70))
 
 
-def _placed(picture: MapPicture, panels: StoreyPanels) -> MapPicture:
-    return replace(picture, origin=panels.point(picture.origin))
+def _draw_stairs(file: RecordingFile, space: BuildingSpace) -> None:
+    building, lines = space.building, []
+    for layer, flight in enumerate(building.flights, len(building.storeys)):
+        treads = space.on_floor(find_treads(flight, layer)).reshape(-1, 2, 3)
+        lines += [*treads, treads[:, 0], treads[:, 1]]
+    if lines:
+        file.log("world/map/stairs", space.lines(lines, colors=STAIRS, radii=-0.6), static=True)
+    if marks := [mark for storey in range(len(building.storeys)) for mark in mark_storey(building, storey)]:
+        places, labels = [space.point(mark.position) for mark in marks], [mark.label for mark in marks]
+        ends = space.points(places, labels=labels, colors=ROOM, radii=-1.5, show_labels=False)
+        file.log("world/map/stairs/ends", ends, static=True)
+
+
+def _draw_lifts(file: RecordingFile, space: BuildingSpace) -> None:
+    """Each lift is a shaft with a ring at each of its storeys."""
+    lines: list[Floats] = []
+    for lift in space.building.lifts:
+        rings = [space.on_floor(shapely.get_coordinates(cabin)) for cabin in space.building.cabins(lift)]
+        rings.sort(key=lambda ring: ring[0, 2])
+        roof = np.add(rings[-1], (0.0, 0.0, CABIN_M))
+        lines += [*rings, roof, *np.stack([rings[0], roof], axis=1)]
+    if lines:
+        file.log("world/map/lifts", space.lines(lines, colors=LIFT, radii=-0.75), static=True)
+
+
+def _draw_face(file: RecordingFile, entity: str, corners: Floats, colour: int, *, static: bool = False) -> None:
+    if len(corners):
+        file.log(entity, rr.Mesh3D(vertex_positions=corners, albedo_factor=colour), static=static)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from itertools import cycle
 
 import numpy as np
@@ -9,6 +10,7 @@ import rerun as rr
 
 from agents.mission import Mission
 from agents.peer.recording.recorder_file import RecordingFile
+from agents.peer.recording.recorder_layout import CHAIN
 
 BASE_STATION, ROBOT, AGENT, UNKNOWN = 0xF5B83DFF, 0x4DB8FFFF, 0xFF5D7EFF, 0xC0C4CCFF
 ROLE_COLOURS = {"base_station": BASE_STATION, "robot": ROBOT, "tracked_agent": AGENT}
@@ -16,6 +18,13 @@ PERSONS = (AGENT, 0xD98CFFFF, 0xFF9A52FF, 0xF2F2F2FF, 0xC6E85AFF, 0xFFB3D1FF, 0x
 """The persons of a crew, in their order."""
 ROBOT_CURVES = (ROBOT, 0x5BE0C8FF, 0xF5E03DFF, 0xB48CFFFF, 0xFF8C42FF, 0xC0C4CCFF, 0x7FD45BFF, 0xFF9CC0FF)
 """Tell the curves of robots apart."""
+TERM_CURVES = (*ROBOT_CURVES, AGENT, 0x8C6D4FFF, 0xF2F2F2FF, 0x2F8496FF, 0x9D2F5BFF)
+"""Tell the curves of cost terms apart."""
+CUT_OFF, DOWN = 0xB48CFFFF, 0xA9B0BCFF
+"""A peer that no links join to the base station, and one whose process does not run."""
+BEST, MAYDAY = 0xFFFFFFFF, 0xFFE600FF
+"""The likeliest position of a person, and the true position of a call for help."""
+TITLE, STAIRS, LIFT = 0xF2F2F2FF, 0xD9C9A8FF, 0x8FB4C8FF
 WALL, CELL, SIGHT = 0xB9C2D0FF, 0x8A94A638, 0xC8D2E070
 TRUE_WALL = 0xFFA040FF
 FRONTIER, GAINED = 0x4F7F8CFF, 0x2F8496FF
@@ -39,6 +48,13 @@ MODES = {
     "arrived": 0x5BE08AFF,
     "holding": 0xF5B83DFF,
     "retreating": 0xFF8C42FF,
+    "down": OUT_OF_SIGHT,
+}
+LEVELS = {
+    "debug": rr.TextLogLevel.DEBUG,
+    "info": rr.TextLogLevel.INFO,
+    "warning": rr.TextLogLevel.WARN,
+    "error": rr.TextLogLevel.ERROR,
 }
 SERIES = {"connected": ["person visible", "in contact", "team connected"], "cost": ["cost", "lower bound"]}
 
@@ -49,11 +65,7 @@ def style(file: RecordingFile, mission: Mission) -> None:
     if mission.crew:
         series["connected"] = ["all persons visible", "all in contact", "team connected"]
     for entry in mission.roster:
-        file.log(
-            f"mode/{entry.name}",
-            rr.StateConfiguration(values=list(MODES), colors=np.array(list(MODES.values()), dtype=np.uint32)),
-            static=True,
-        )
+        style_lane(file, f"mode/{entry.name}", MODES)
     for entity, colours, widths in (
         ("connected", [AGENT, IN_SIGHT, ROBOT], [6.0, 3.5, 1.5]),  # later ones are drawn over earlier ones
         ("lambda2", [ROBOT], [1.5]),
@@ -75,20 +87,24 @@ def style(file: RecordingFile, mission: Mission) -> None:
         )
     for entity, colour, width, order in (
         ("world/sight", SIGHT, 0.5, 5.0),
+        (CHAIN, IN_SIGHT, 2.0, 10.0),
         ("world/chain/in_sight", IN_SIGHT, 2.0, 10.0),
-        ("world/chain/broken", OUT_OF_SIGHT, 2.0, 10.0),
+        ("world/chain/broken", OUT_OF_SIGHT, 1.0, 9.0),
         ("world/motion/ways", faded(ROBOT, 0x60), 1.0, 6.0),
         ("world/motion/released", ROBOT, 2.0, 7.0),
     ):
-        file.log(entity, rr.LineStrips2D.from_fields(colors=colour, radii=-width, draw_order=order), static=True)
-    file.log(
-        "world/motion/stages",
-        rr.Points2D.from_fields(colors=faded(ROBOT, 0x60), radii=-2.0, draw_order=6.0),
-        static=True,
-    )
+        file.log(entity, file.space.lines(colors=colour, radii=-width, order=order), static=True)
+    file.log("world/motion/stages", file.space.points(colors=faded(ROBOT, 0x60), radii=-2.0, order=6.0), static=True)
     if mission.routers:
-        places, names = [*map(file.panels.point, mission.routers.values())], list(mission.routers)
-        file.log("world/map/routers", rr.Points2D(places, colors=BASE_STATION, radii=-3.0, labels=names), static=True)
+        places, names = [*map(file.space.point, mission.routers.values())], list(mission.routers)
+        routers = file.space.points(places, colors=BASE_STATION, radii=-3.0, labels=names)
+        file.log("world/map/routers", routers, static=True)
+
+
+def style_lane(file: RecordingFile, lane: str, colours: Mapping[str, int]) -> None:
+    """Give each state of a lane its colour."""
+    values = np.array(list(colours.values()), dtype=np.uint32)
+    file.log(lane, rr.StateConfiguration(values=list(colours), colors=values), static=True)
 
 
 def colours_of(mission: Mission) -> dict[str, int]:

@@ -9,7 +9,8 @@ import numpy as np
 import shapely
 from shapely.affinity import translate
 
-from planning.building import Building
+from planning.arrays import Floats
+from planning.building import Building, Flight
 from planning.environment import Environment
 from planning.plane import PITCH_M
 from protocol.messages import Point
@@ -36,10 +37,7 @@ def mark_storey(building: Building, storey: int) -> Iterator[StoreyMark]:
         flight = building.flight_of(gate.flight)
         assert flight is not None
         middle, area = translate(shapely.LineString(flight.path), shift_m), translate(flight.outline(), shift_m)
-        along_m = np.arange(0.5 * TREAD_M, middle.length - 0.01, TREAD_M)
-        at, ahead = (shapely.get_coordinates(shapely.line_interpolate_point(middle, along_m + m)) for m in (0.0, 0.01))
-        across = (ahead - at)[:, ::-1] * (-1.0, 1.0) * (0.5 * flight.width_m / 0.01)
-        steps = shapely.MultiLineString(np.stack([at - across, at + across], axis=1).tolist())
+        steps = shapely.MultiLineString(find_treads(flight, storey).tolist())
         way, other = ("up", flight.head) if storey == flight.foot else ("down", flight.foot)
         label = f"{way} to {building.storeys[other].name}"
         x, y = middle.interpolate(0.3 if storey == flight.foot else 0.7, normalized=True).coords[0]
@@ -50,6 +48,15 @@ def mark_storey(building: Building, storey: int) -> Iterator[StoreyMark]:
             corners = shapely.get_coordinates(shapely.oriented_envelope(cabin)).tolist()
             diagonals = shapely.intersection(shapely.MultiLineString([corners[0:3:2], corners[1:4:2]]), cabin)
             yield StoreyMark(cabin, diagonals, "lift", building.place(lift.middle, storey))
+
+
+def find_treads(flight: Flight, layer: int) -> Floats:
+    """The ends (n, 2, 2) of the steps that are drawn of a flight, from its foot on; metres, in a layer of the plane."""
+    middle = translate(shapely.LineString(flight.path), layer * PITCH_M)
+    along_m = np.arange(0.5 * TREAD_M, middle.length - 0.01, TREAD_M)
+    at, ahead = (shapely.get_coordinates(shapely.line_interpolate_point(middle, along_m + m)) for m in (0.0, 0.01))
+    across = (ahead - at)[:, ::-1] * (-1.0, 1.0) * (0.5 * flight.width_m / 0.01)
+    return np.stack([at - across, at + across], axis=1)
 
 
 def frame_bounds(floor: Environment, building: Building) -> tuple[float, float, float, float]:

@@ -8,11 +8,13 @@ import pytest
 from rerun.chunk import RrdReader
 
 from agents.peer.recording.recorder import RerunRecorder
-from agents.records import AnyRecord, Directed, LogLine, Mishap, TermChange
+from agents.records import AnyRecord, Directed, LogLine, Mishap, TermChange, Weighed
+from agents.steering.terms import TERM_NAMES
 from launcher.pages.run_page import RunPage
 from launcher.review.chain_breaks import describe_break
 from launcher.review.conclusion import MeasuredRun
 from launcher.review.figures_in_words import tell_succession
+from launcher.review.mission_events import list_events
 from launcher.review.report import measure
 from launcher.review.verdict import tell_verdict
 from launcher.trace.acting_leaders import find_acting
@@ -57,6 +59,9 @@ def test_the_review_tells_who_died_whom_the_team_sent_and_who_acted() -> None:
     assert text.count("closed the gap") == 1 and "; robot3 closed the gap" in text
     assert one.response is not None and "base" in one.response.acting and "robot3" in one.response.sent
     assert "robot2 was down; robot3 closed the gap" in dict(tell_verdict({1: metrics}))["Breaks"]
+    assert any(
+        event.text == "Contact came back: robot3 closed the gap." for event in list_events(trace, WINDING, metrics)
+    )
     assert not metrics.failures and not trace.leader_terms.broken
     assert "base acted from" in RunPage("team", MeasuredRun(MISSION, WINDING, trace, metrics), True).write()
 
@@ -78,3 +83,5 @@ def test_the_recording_marks_the_dead_relay_alone_and_the_gap_of_each_side(tmp_p
     assert [entity for entity in shown if entity.startswith("/world/silent")] == ["/world/silent/robot2"]
     assert "robot3 closes the gap" in shown["/world/gaps/robot3"] and shown["/world/gaps/base"]
     assert (shown["/leading/base"], shown["/leading/robot2"]) == ({"leads", "acts", "follows"}, {"down"})
+    weighed = [one.costs for _, _, one in split_mission().records if isinstance(one, Weighed) and one.costs]
+    assert {tuple(costs) for costs in weighed} == {TERM_NAMES} and any(costs["progress"] for costs in weighed)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import tempfile
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +16,7 @@ from agents.mission import Mission
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Connectivity
 from launcher.cli import app
-from launcher.review.conclusion import conclude, measure_run
+from launcher.review.conclusion import conclude, files_to_view, measure_run, review_run
 from launcher.review.recordings import merge, read_records
 from launcher.scenario_file.run_folder import RunFolder
 from tests.agents.peer.recording import synthetic_mission as synthetic
@@ -84,6 +85,18 @@ def test_verdicts_of_the_referee_join_the_recording_of_the_peers(tmp_path: Path,
     conclude(renamed)
     assert len(RrdReader(renamed.recording).recordings()) == 1
     assert any(isinstance(record, Connectivity) for _, _, record in read_records(renamed.recording))
+
+
+def test_a_killed_run_is_shown_with_its_account_and_its_folder_stays_as_it_is(
+    tmp_path: Path, silent: Mission, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    run = leave_run(tmp_path / "run", silent)
+    before = contents(run.path)
+    pieces, account = files_to_view(run, review_run(run))
+    assert contents(run.path) == before and pieces == run.path / "recordings"
+    assert [one.recording_id for one in RrdReader(account).recordings()] == [silent.recording_id]
+    assert {"/events/contact", "/verdict"} <= {chunk.entity_path for chunk in RrdReader(account).stream()}
 
 
 def test_a_file_with_several_recordings_is_read_whole(tmp_path: Path, silent: Mission) -> None:

@@ -3,6 +3,7 @@ from __future__ import annotations
 import math
 import os
 import random
+import shutil
 import signal
 import subprocess
 import sys
@@ -155,7 +156,7 @@ print(*sys.modules)
 def test_merging_twice_changes_nothing(run_folder: Path, tmp_path: Path) -> None:
     for name in ("mission.json", "map.json"):
         (tmp_path / name).write_bytes((run_folder / name).read_bytes())
-    (tmp_path / "recordings").symlink_to(run_folder / "recordings")
+    shutil.copytree(run_folder / "recordings", tmp_path / "recordings")
     first, second = conclude(RunFolder(tmp_path)), conclude(RunFolder(tmp_path))
     assert first == second == measure_run(RunFolder(run_folder))
 
@@ -317,7 +318,7 @@ def test_the_picture_is_not_mirrored_and_no_view_complains(
             raise
         pytest.skip(str(fault))
     assert reports == []
-    pixels = np.asarray(Image.open(picture).convert("RGB")).astype(int)[:, : int(0.6 * 1600)]
+    pixels = np.asarray(Image.open(picture).convert("RGB")).astype(int)[:620, 200:1140]  # the view of the map
 
     def places(colour: tuple[int, int, int]) -> tuple[np.ndarray, np.ndarray]:
         return np.nonzero((abs(pixels - np.array(colour)) < 12).all(axis=2))

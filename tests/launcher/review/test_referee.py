@@ -42,7 +42,7 @@ def test_verdicts_have_the_shares_that_the_report_has() -> None:
     for share, measured in zip(
         shown.mean(axis=0), (shares.agent_visible, shares.chain_connected, shares.team_connected), strict=True
     ):
-        assert share == pytest.approx(measured, abs=0.05)  # one is judged at the middles of the control periods
+        assert share == pytest.approx(measured, abs=1e-9)
     assert any(verdict.tree_links for verdict in verdicts)
 
 

@@ -3,6 +3,7 @@ from __future__ import annotations
 import io
 import itertools
 import math
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -19,7 +20,8 @@ from agents.peer.recording.map_picture import OBSTACLE, draw_map
 from agents.peer.recording.recorder import NullRecorder, Recorder, RerunRecorder
 from agents.peer.recording.recorder_layout import lay_out_views
 from agents.peer.recording.tree_layout import lay_out
-from agents.records import Advance, AnyRecord, Connectivity, LogLine, Ordered, Planned, Track
+from agents.records import Advance, AnyRecord, Connectivity, LogLine, Ordered, Planned, Track, Weighed
+from launcher.console.streaming import UNTOLD
 from planning.environment import Environment
 from protocol.messages import DrivingReport, MemberWay, OrderedMotion
 from tests.agents.peer.recording import synthetic_mission as synthetic
@@ -82,21 +84,40 @@ def test_the_recording_brings_its_own_layout_and_one_timeline(file: Path) -> Non
     assert {name for chunk in reader.stream() for name in chunk.timeline_names} == {"run_time"}
 
 
-def origins(part: Any) -> set[str]:
-    """The entities that the views in a part of a layout show."""
-    if isinstance(part, rrb.View):
-        return {str(part.origin)}
-    return {origin for inner in part.contents for origin in origins(inner)}
+def views(part: Any) -> list[rrb.View]:
+    """The views in a part of a layout."""
+    return [part] if isinstance(part, rrb.View) else [view for inner in part.contents for view in views(inner)]
 
 
-def test_the_layout_opens_on_what_a_user_wants_and_keeps_the_rest_in_another_tab() -> None:
+def test_the_layout_opens_on_what_a_user_wants_and_keeps_the_rest_in_other_tabs() -> None:
     mission = structs.replace(synthetic.mission(), announces=False, motion="steering")
     tabs = lay_out_views(mission, None).root_container
-    first, second = tabs.contents
+    first, curves, robots, developer = ({str(view.origin) for view in views(tab)} for tab in tabs.contents)
     assert tabs.active_tab == 0
-    assert origins(first) == {"/", "/connected", "/estimate_area", "/estimate_age", "/log", "/limit", "/leading"}
-    assert "/task" in origins(second) and not origins(second) & {"/certified", "/in_hand", "/in_sight_s"}
-    assert origins(second) >= {"/tree", "/planning_ms", *(f"/move_costs/{robot.name}" for robot in mission.robots)}
+    assert first == {"/", "/legend", "/published/where", "/events", "/verdict", "/log"}
+    assert curves >= {"/connected", "/leading"} and developer >= {"/tree", "/planning_ms", "/estimate_area"}
+    costs = {f"/{entity}/{robot.name}" for robot in mission.robots for entity in ("move_costs", "motion_costs")}
+    assert robots == {"/limit", "/task", *costs}
+    assert not developer & {"/certified", "/in_hand", "/in_sight_s"}
+
+
+@pytest.mark.parametrize("motion", ["steering", "stages"])
+def test_each_view_says_whose_account_it_is_and_a_stream_claims_no_truth(motion: str) -> None:
+    mission = structs.replace(synthetic.mission(), announces=False, motion=motion, battery_s=60.0)
+    for view in views(lay_out_views(mission, None).root_container):
+        assert re.search("tru|believed|measured|legend", str(view.name).lower()), view.name
+    for view in views(lay_out_views(mission, None, UNTOLD).root_container):
+        assert "tru" not in str(view.name).lower()
+
+
+def test_a_robot_has_a_curve_for_each_cost_term_which_pauses_while_it_has_no_task(tmp_path: Path) -> None:
+    recorder = RerunRecorder(file := tmp_path / "one.rrd", team="demo", recording_id="run", peer="r")
+    for time_s, costs in enumerate(({"progress": 0.5, "chain": 3.0}, {}, {"chain": 1.0, "progress": 2.0})):
+        recorder.record(time_s, "r", Weighed(costs=costs))
+    recorder.close()
+    assert rows(file, "/motion_costs/r", "SeriesLines:names") == [(None, ["progress", "chain"])]
+    drawn = [row for _, row in rows(file, "/motion_costs/r", "Scalars:scalars")]
+    np.testing.assert_equal(drawn, [[0.5, 3.0], [math.nan] * 2, [2.0, 1.0]])
 
 
 def test_the_recording_says_which_files_it_was_made_of(file: Path) -> None:

@@ -1,8 +1,11 @@
-"""A recording draws the storeys of a building side by side, and its journal keeps the records as they are."""
+"""A recording draws a building in space, and its journal keeps the records as they are."""
 
 import numpy as np
 import pytest
+import shapely
+from rerun.chunk import RrdReader
 
+from agents.peer.recording.drawn_space import space_of
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Connectivity, Told
 from launcher.review.recordings import read_records
@@ -12,7 +15,7 @@ from tests.launcher.review.two_storeys import FIRST, at, estimate, house, upward
 from tests.missions import make_mission
 
 
-def test_everything_is_drawn_within_the_panel_of_its_storey(tmp_path):
+def test_everything_is_drawn_in_the_frame_of_the_building_at_the_height_of_its_floor(tmp_path):
     mission, file = make_mission((2.5, 2.0), (3.0, 2.0), [], announces=False), tmp_path / "run.rrd"
     link = (2.5, 2.0), at(10.0, 6.0, FIRST)
     seen = Connectivity(links=(link,), agent_visible=True, chain_connected=True, team_connected=True, lambda2=1.0)
@@ -25,20 +28,26 @@ def test_everything_is_drawn_within_the_panel_of_its_storey(tmp_path):
         recorder.record(*record)
     recorder.close()
 
-    def strips(entity):
-        return [np.array(line) for _, row in rows(file, f"/world/{entity}", "LineStrips2D:strips") for line in row]
+    def drawn(entity, component="LineStrips3D:strips"):
+        return np.vstack([one for _, row in rows(file, f"/world/{entity}", component) for one in row])
 
     assert [one[1:] for one in read_records(file)] == [one[1:] for one in records]
-    ((_, titles),) = rows(file, "/world/map/storeys", "Points2D:positions")
-    offset = np.subtract(*titles[::-1])
-    assert 8.0 < np.hypot(*offset) < 16.0, "the storeys are 12 m by 8 m"
-    below, above = strips("sight")
-    assert np.allclose(below, [(2.5, 2.0), (10.0, 6.0)]) and np.allclose(above - offset, below, atol=1e-4)
-    last = rows(file, "/world/peers/agent/body", "Points2D:positions")[-1][1][0]
-    assert last - offset == pytest.approx((11.03, 2.0), abs=1e-4)
-    assert max(np.hypot(*np.ptp(line, axis=0)) for line in strips("peers/agent/trail")) < 0.11
-    assert len(strips("estimate/base/outline")) == 3, "the part on the flight is drawn at both its ends"
-    assert strips("map/found/outlines")[0].min(axis=0) - offset == pytest.approx((5.0, 5.0), abs=1e-4)
-    for entity in ("map/walls", "map/stairs", "estimate/base/area"):
-        assert np.abs(np.concatenate(strips(entity))).max() < 30.0
-    assert rows(file, "/storey/shown/person", "StateChange:state") == [(10.0, ["first or ground"])]
+    assert np.allclose(drawn("sight"), [(2.5, 2.0, 0.3), (10.0, 6.0, 3.3)])
+    x, _, z = drawn("peers/agent/body", "Points3D:positions").T
+    assert z - 0.3 == pytest.approx(np.interp(x, (4.0, 8.0), (0.0, 3.0)), abs=1e-4) and x[-1] == pytest.approx(11.03)
+    x, _, z = drawn("map/stairs").T
+    assert z == pytest.approx(np.interp(x, (4.0, 8.0), (0.0, 3.0)), abs=0.05) and np.ptp(z) > 2.5
+    assert np.ptp(drawn("map/lifts"), axis=0) == pytest.approx((2.0, 2.0, 5.2), abs=1e-4)
+    assert drawn("map/found/outlines").min(axis=0) == pytest.approx((5.0, 5.0, 3.0), abs=0.05)
+    assert {*drawn("map/free/1", "Mesh3D:vertex_positions")[:, 2]} == {3.0}
+    for entity in ("map/walls", "estimate/base/outline", "peers/agent/trail"):
+        assert np.abs(drawn(entity)).max() < 13.0
+    in_map = (chunk for chunk in RrdReader(file).stream() if chunk.entity_path.startswith("/world"))
+    assert not [name for chunk in in_map for name in chunk.to_record_batch().schema.names if "2D:" in name]
+
+
+def test_the_face_of_a_region_leaves_its_holes_open_and_takes_rings_without_an_area():
+    outer, hole, island = (shapely.box(5 - m, 4 - m, 5 + m, 4 + m).exterior.coords[:-1] for m in (3.0, 2.0, 1.0))
+    space = space_of(house())
+    for rings, area_m2 in (([outer, hole, island], 24.0), ([[(0, 0), (1, 1), (2, 2)], [(1, 1)]], 0.0), ([], 0.0)):
+        assert shapely.area(shapely.polygons(space.face(rings).reshape(-1, 3, 3))).sum() == pytest.approx(area_m2)

@@ -1,0 +1,213 @@
+"""Where a recording draws a position, and with which of rerun's shapes: a floor from above, a building in space."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from typing import Any, Final, TypeAlias
+
+import numpy as np
+import rerun as rr
+import shapely
+
+from agents.peer.recording.recorder_columns import (
+    arrow_columns,
+    arrow_of,
+    body_columns,
+    links_columns,
+    places_columns,
+    stacked,
+)
+from agents.records import Track
+from planning.arrays import Floats
+from planning.building import Building
+from planning.environment import Environment
+from planning.plane import PITCH_M
+from protocol.messages import Point
+
+Place: TypeAlias = tuple[float, ...]
+"""Metres in the map's frame: x and y, and in a building the elevation."""
+
+Line: TypeAlias = Sequence[Place] | Floats
+Rings: TypeAlias = Sequence[Sequence[Point] | Floats]
+"""The borders of the parts of an area and of their holes, in the plane. They do not cross each other."""
+
+BODY_M, MARK_M = 0.3, 0.04
+"""In a building, bodies and their links are drawn so high above the floor, and outlines so high."""
+
+HATCHES: Final = 40
+"""Lines across the height of an area; rerun's 2D views have no filled polygons."""
+
+LEAST_PITCH_M: Final = 0.05
+
+
+class FlatSpace:
+    """The drawing of a single floor. Drawings of a higher ``order`` cover the others; radii below 0 are in pixels."""
+
+    building: Building | None = None
+
+    def point(self, position: Point) -> Place:
+        """Where a body at a position is drawn."""
+        return position
+
+    def ways(self, lines: Iterable[Sequence[Point]]) -> list[Sequence[Place]]:
+        """How paths and links are drawn. Those with fewer than two points are left out."""
+        return [line for line in lines if len(line) > 1]
+
+    def shapes(self, lines: Rings) -> Sequence[Line]:
+        """How outlines are drawn, each of which lies in one layer."""
+        return lines
+
+    def lines(self, strips: Sequence[Line] | None = None, *, order: float | None = None, **style: Any) -> Any:
+        """Lines, or only their style."""
+        return rr.LineStrips2D.from_fields(strips=strips, draw_order=order, **style)
+
+    def points(self, places: Sequence[Place] | None = None, *, order: float | None = None, **style: Any) -> Any:
+        """Dots, or only their style."""
+        return rr.Points2D.from_fields(positions=places, draw_order=order, **style)
+
+    def arrows(self, *, order: float | None = None, **style: Any) -> Any:
+        """The style of arrows."""
+        return rr.Arrows2D.from_fields(draw_order=order, **style)
+
+    def discs(self, radii_m: Sequence[float] | None = None, **fields: Any) -> Any:
+        """The outlines of discs, or only their style."""
+        sizes = None if radii_m is None else [(one, one) for one in radii_m]
+        return rr.Ellipses2D.from_fields(half_sizes=sizes, **fields)
+
+    def filling(self, colour: int) -> Any:
+        """The style of what :meth:`area_columns` draws, in a tint of an opaque colour 0xRRGGBBAA."""
+        return self.lines(colors=colour & 0xFFFFFF50, radii=-0.75, order=3.0)
+
+    def line_columns(self, rows: list[Any]) -> Iterable[Any]:
+        """Any number of placed lines per row; a row without any removes the previous ones."""
+        return links_columns(rows)
+
+    def point_columns(self, rows: list[Any]) -> Iterable[Any]:
+        """Any number of places per row."""
+        return places_columns(rows)
+
+    def arrow_columns(self, rows: list[Any]) -> Iterable[Any]:
+        """Any number of pairs of places per row."""
+        return arrow_columns(rr.Arrows2D, rows)
+
+    def body_columns(self, tracks: list[Track]) -> Iterable[Any]:
+        """Dot, disc and arrow of one body per row."""
+        return body_columns(tracks)
+
+    def area_columns(self, rows: list[Rings]) -> Iterable[Any]:
+        """One area per row."""
+        return links_columns([hatch(rings) for rings in rows])
+
+
+class BuildingSpace(FlatSpace):
+    """The drawing of a building in its frame, with the elevation as z. What is nearer to the eye covers the rest."""
+
+    building: Building
+
+    def __init__(self, building: Building) -> None:
+        self.building = building
+
+    def point(self, position: Point) -> Place:
+        """Above its floor or its step."""
+        building = self.building
+        if building.flight_of(layer := building.layer_of(position)) is None:
+            elevation_m = building.storeys[layer].elevation_m
+        else:
+            elevation_m = float(building.elevations_m([position])[0])
+        return position[0] - layer * PITCH_M, position[1], elevation_m + BODY_M
+
+    def on_floor(self, positions: Sequence[Point] | Floats, above_m: float = MARK_M) -> Floats:
+        """Positions (n, 2) of the plane as places (n, 3) so high above their floor; metres."""
+        points = np.asarray(positions, dtype=np.float64).reshape(-1, 2)
+        x = points[:, 0] - PITCH_M * self.building.layers_of(points)
+        return np.column_stack([x, points[:, 1], self.building.elevations_m(points) + above_m])
+
+    def ways(self, lines: Iterable[Sequence[Point]]) -> list[Sequence[Place]]:
+        """A link between two storeys passes through their floors."""
+        return [[self.point(position) for position in line] for line in lines if len(line) > 1]
+
+    def shapes(self, lines: Rings) -> Sequence[Line]:
+        """On their floor."""
+        return [self.on_floor(line) for line in lines]
+
+    def lines(self, strips: Sequence[Line] | None = None, *, order: float | None = None, **style: Any) -> Any:  # noqa: ARG002
+        """In space."""
+        return rr.LineStrips3D.from_fields(strips=strips, **style)
+
+    def points(self, places: Sequence[Place] | None = None, *, order: float | None = None, **style: Any) -> Any:  # noqa: ARG002
+        """In space."""
+        return rr.Points3D.from_fields(positions=places, **style)
+
+    def arrows(self, *, order: float | None = None, **style: Any) -> Any:  # noqa: ARG002
+        """In space."""
+        return rr.Arrows3D.from_fields(**style)
+
+    def discs(self, radii_m: Sequence[float] | None = None, **fields: Any) -> Any:
+        """Level."""
+        sizes = None if radii_m is None else [(one, one, 0.01) for one in radii_m]
+        return rr.Ellipsoids3D.from_fields(half_sizes=sizes, **fields)
+
+    def filling(self, colour: int) -> Any:
+        """A face, through which the storeys below show."""
+        return rr.Mesh3D.from_fields(albedo_factor=colour & 0xFFFFFF10)
+
+    def line_columns(self, rows: list[Any]) -> Iterable[Any]:
+        """In space."""
+        columns = rr.LineStrips3D.columns(strips=stacked([line for row in rows for line in row]))
+        return columns.partition([len(row) for row in rows])  # type: ignore[no-any-return]
+
+    def point_columns(self, rows: list[Any]) -> Iterable[Any]:
+        """In space."""
+        columns = rr.Points3D.columns(positions=[place for row in rows for place in row])
+        return columns.partition([len(row) for row in rows])  # type: ignore[no-any-return]
+
+    def arrow_columns(self, rows: list[Any]) -> Iterable[Any]:
+        """In space."""
+        return arrow_columns(rr.Arrows3D, rows)
+
+    def body_columns(self, tracks: list[Track]) -> Iterable[Any]:
+        """In space."""
+        places = self.on_floor([track.position for track in tracks], BODY_M)
+        return [
+            *rr.Points3D.columns(positions=places),
+            *rr.Ellipsoids3D.columns(centers=places),
+            *rr.Arrows3D.columns(origins=places, vectors=[(*arrow_of(track), 0.0) for track in tracks]),
+        ]
+
+    def area_columns(self, rows: list[Rings]) -> Iterable[Any]:
+        """As triangles."""
+        faces = [self.face(rings) for rings in rows]
+        columns = rr.Mesh3D.columns(vertex_positions=np.concatenate(faces))
+        return columns.partition([len(face) for face in faces])  # type: ignore[no-any-return]
+
+    def face(self, rings: Rings, above_m: float = MARK_M) -> Floats:
+        """The corners (3 t, 3) of the triangles of an area so high above its floor; metres."""
+        parts = shapely.MultiPolygon([shapely.Polygon(ring) for ring in rings if len(ring) > 2])
+        try:  # making it valid turns a ring within another into a hole
+            triangles = shapely.constrained_delaunay_triangles(shapely.make_valid(parts))
+        except shapely.errors.GEOSException:  # a sliver must not stop a peer; its outline is still drawn
+            return np.empty((0, 3))
+        return self.on_floor(shapely.get_coordinates(triangles).reshape(-1, 4, 2)[:, :3], above_m)
+
+
+def space_of(floor: Environment) -> FlatSpace:
+    """How a map is drawn."""
+    return FlatSpace() if floor.building is None else BuildingSpace(floor.building)
+
+
+def hatch(rings: Rings) -> list[tuple[Point, Point]]:
+    """Horizontal lines across the inside of rings that do not cross each other; a ring within another is a hole."""
+    if not rings:
+        return []
+    begins = np.concatenate([np.asarray(ring, dtype=np.float64) for ring in rings])
+    ends = np.concatenate([np.roll(np.asarray(ring, dtype=np.float64), -1, axis=0) for ring in rings])
+    low, high = float(begins[:, 1].min()), float(begins[:, 1].max())
+    pitch = max((high - low) / HATCHES, LEAST_PITCH_M)
+    lines: list[tuple[Point, Point]] = []
+    for y in np.arange(math.ceil(low / pitch) * pitch, high, pitch).tolist():
+        crossing = (begins[:, 1] <= y) != (ends[:, 1] <= y)
+        (x0, y0), (x1, y1) = begins[crossing].T, ends[crossing].T
+        across = np.sort(x0 + (x1 - x0) * (y - y0) / (y1 - y0)).tolist()
+        lines += [((left, y), (right, y)) for left, right in zip(across[::2], across[1::2], strict=True)]
+    return lines

@@ -1,0 +1,71 @@
+"""Draws the legend of the map: each mark as the map has it, with its meaning, under the headings true and believed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final, Literal, NamedTuple
+
+import rerun as rr
+
+from agents.mission import Mission
+from agents.peer.recording import recorder_style as colours
+from agents.peer.recording.recorder_file import RecordingFile
+from agents.peer.recording.recorder_layout import LEGEND, LEGEND_ROWS, LEGEND_WIDTH
+
+TEXT: Final = 0xD8DCE4FF
+
+
+class Entry(NamedTuple):
+    """One row of the legend."""
+
+    mark: Literal["heading", "dot", "line", "area"]
+    text: str
+    colour: int = TEXT
+    radius: float = 1.0
+    """Of the dot or the line, in pixels."""
+
+
+def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> Iterator[Entry]:
+    """The rows for a mission. Only a recording that the review has finished knows the truth."""
+    yield Entry("heading", "THE TRUTH" if is_reviewed else "AS REPORTED")
+    yield Entry("dot", "base station", colours.BASE_STATION, 4.0)
+    yield Entry("dot", "robot, its trail", colours.ROBOT, 4.0)
+    yield Entry("dot", "persons (by name)" if mission.crew else "person, their trail", colours.AGENT, 4.0)
+    if is_reviewed:
+        yield Entry("dot", "cut off from base", colours.CUT_OFF, 6.0)
+        yield Entry("dot", "down", colours.DOWN, 6.0)
+        yield Entry("dot", "mayday called here", colours.MAYDAY, 8.0)
+        yield Entry("line", "chain to the person", colours.IN_SIGHT, 2.0)
+        yield Entry("line", "any other link", colours.SIGHT, 0.5)
+    else:
+        yield Entry("line", "planned link, holds", colours.IN_SIGHT, 2.0)
+    yield Entry("line", "planned link, broken", colours.OUT_OF_SIGHT, 1.0)
+    if has_storeys:
+        yield Entry("line", "stairs", colours.STAIRS)
+        yield Entry("line", "lift", colours.LIFT)
+    yield Entry("heading", "THE TEAM'S BELIEF")
+    yield Entry("area", "person may be here", colours.AGENT)
+    yield Entry("dot", "likeliest position", colours.BEST, 3.0)
+    yield Entry("line", "robot's intention", colours.ROBOT, 2.0)
+    if not is_reviewed:
+        yield Entry("dot", "silent robot", colours.OUT_OF_SIGHT, 9.0)
+    yield Entry("dot", "gap to be closed", colours.GAP, 9.0)
+    yield Entry("line", "obstacle found", colours.AREA_COLOURS["obstacle"])
+    if mission.radio.links == "radio" and not has_storeys:
+        yield Entry("line", "edge of radio cover", colours.COVERED, 1.0)
+
+
+def draw_legend(file: RecordingFile, mission: Mission, *, is_reviewed: bool) -> None:
+    """Draw the legend, once. Its view is :data:`LEGEND_WIDTH` wide, and each row is one unit high."""
+    entries = list_entries(mission, has_storeys=file.space.building is not None, is_reviewed=is_reviewed)
+    for row, (mark, text, colour, radius) in zip(range(LEGEND_ROWS), entries, strict=False):
+        entity, y = f"{LEGEND}/{row}", row + 0.5
+        x = 0.5 * LEGEND_WIDTH + 0.6 * (mark != "heading")
+        words = rr.Points2D([(x, y - 0.45)], radii=0.0, colors=TEXT, labels=[text], show_labels=True)
+        file.log(f"{entity}/text", words, static=True)  # the viewer writes a label below its point
+        if mark == "dot":
+            file.log(entity, rr.Points2D([(0.7, y)], radii=-radius, colors=colour), static=True)
+        elif mark == "line":
+            file.log(entity, rr.LineStrips2D([[(0.2, y), (1.2, y)]], radii=-radius, colors=colour), static=True)
+        elif mark == "area":
+            file.log(entity, rr.Boxes2D(centers=[(0.7, y)], half_sizes=[(0.45, 0.3)], colors=colour), static=True)

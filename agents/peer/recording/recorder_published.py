@@ -1,0 +1,133 @@
+"""Draws what the team has published of each person: where they are, and whether they are in contact.
+
+Nothing is computed here, so the recording shows what operators and programs were told. Each part of a split team
+publishes. The message of the higher epoch then counts, and in the same epoch the one with the newer range.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import rerun as rr
+
+from agents.mission import Mission
+from agents.peer.recording.recorder_columns import as_markdown, journal_columns, scalar_columns
+from agents.peer.recording.recorder_crew import STATE_OF, STATES
+from agents.peer.recording.recorder_file import RecordingFile
+from agents.peer.recording.recorder_layout import PUBLISHED, STOREY, WHERE
+from agents.peer.recording.recorder_style import BEST, colours_of, style_lane
+from protocol.messages import ChainReport, EstimateReport
+
+HOME: Final = f"world/{PUBLISHED}"
+
+RIVALS_S: Final = 0.75
+"""Messages that follow each other within this time may come from two parts of the team."""
+
+LASTS_S: Final = 2.0
+"""A message that no other has followed for so long is marked as old."""
+
+
+class PublishedDrawing:
+    """Draws the messages ``estimate`` and ``chain``. Each kind has to come by time.
+
+    Args:
+        file: of the recording.
+        mission: has the persons.
+    """
+
+    def __init__(self, file: RecordingFile, mission: Mission) -> None:
+        self._file, self._is_crew = file, bool(mission.crew)
+        self._labels = {name: name if mission.crew else "person" for name in mission.person_traits}
+        self._colours = colours_of(mission)
+        self._told: dict[str, tuple[float, EstimateReport]] = {}
+        """Person → the latest estimate that is drawn, with its time."""
+        self._words = dict.fromkeys(self._labels, "Nothing is known yet.")
+        self._chain = -math.inf, 0
+        """The time and the epoch of the latest chain that is drawn."""
+
+    def style(self) -> None:
+        """Set the style of the drawings, once."""
+        file, space = self._file, self._file.space
+        file.log(WHERE, rr.TextDocument.from_fields(media_type=rr.MediaType.MARKDOWN), static=True)
+        for person, label in self._labels.items():
+            colour, home = self._colours[person], f"{HOME}/{label}"
+            file.log(f"{home}/area", space.filling(colour), static=True)
+            file.log(f"{home}/outline", space.lines(colors=colour, radii=-0.6, order=4.0), static=True)
+            name = person if self._is_crew else None  # no body bears the name of a real person
+            file.log(f"{home}/center", space.points(colors=BEST, radii=-3.0, order=31.0, labels=name), static=True)
+            style_lane(file, f"{PUBLISHED}/contact/{label}", STATES)
+            for curve in ("area", "age"):
+                file.log(f"{PUBLISHED}/{curve}/{label}", rr.SeriesLines(colors=colour, names=label), static=True)
+        self._write(0.0)
+
+    def estimate(self, time_s: float, report: EstimateReport) -> None:
+        """Draw a person's region, its likeliest position, and its words."""
+        if report.agent not in self._labels or report.center is None or self._is_outranked(time_s, report):
+            return
+        self._age_estimates(time_s)
+        self._told[report.agent] = time_s, report
+        file, space, label, now_ns = self._file, self._file.space, self._labels[report.agent], round(time_s * 1e9)
+        file.set_time(now_ns)
+        if report.outline:
+            rings = space.shapes([(*ring, ring[0]) for ring in report.outline])
+            file.gather(now_ns, f"{HOME}/{label}/outline", space.line_columns, rings)
+            file.gather(now_ns, f"{HOME}/{label}/area", space.area_columns, report.outline)
+        file.gather(now_ns, f"{HOME}/{label}/center", space.point_columns, [space.point(report.center)])
+        self._draw_curves(now_ns, label, report.area_m2, report.age_s or 0.0)
+        if report.storeys:
+            file.enter(f"{STOREY}/shown/{label}", " or ".join(report.storeys))
+        self._words[report.agent] = report.text
+        self._write(time_s)
+        file.flush(now=False)
+
+    def chain(self, time_s: float, report: ChainReport) -> None:
+        """Draw whether each person is in contact. Remove the region of a person who is outside."""
+        if time_s < self._chain[0] + RIVALS_S and report.epoch < self._chain[1]:
+            return
+        self._age_chain(time_s)
+        self._chain = time_s, report.epoch
+        self._file.set_time(round(time_s * 1e9))
+        outside = {one.agent for one in report.persons if one.state == "outside"}
+        for person, label in self._labels.items():
+            state = "outside" if person in outside else STATE_OF[report.for_person(person).holds]
+            self._file.enter(f"{PUBLISHED}/contact/{label}", state)
+            if person in outside and self._told.pop(person, None) is not None:
+                self._file.log(f"{HOME}/{label}", rr.Clear(recursive=True))
+                self._words[person] = "Has left the building."
+                self._write(time_s)
+
+    def finish(self, end_s: float) -> None:
+        """Mark what has grown old by the end of the mission."""
+        self._age_estimates(end_s)
+        self._age_chain(end_s)
+
+    def _is_outranked(self, time_s: float, report: EstimateReport) -> bool:
+        told_s, told = self._told.get(report.agent, (-math.inf, report))
+        older_s = (told_s - (told.age_s or 0.0)) - (time_s - (report.age_s or 0.0))
+        return time_s < told_s + RIVALS_S and (-report.epoch, older_s) > (-told.epoch, RIVALS_S)
+
+    def _age_estimates(self, now_s: float) -> None:
+        """An old answer must not pass for the present one."""
+        for person, (told_s, report) in self._told.items():
+            if now_s > told_s + LASTS_S and self._words[person] == report.text:
+                self._words[person] = f"Nothing was published after {told_s:.1f} s. Then: {report.text}"
+                self._write(told_s + LASTS_S)
+                self._draw_curves(round((told_s + LASTS_S) * 1e9), self._labels[person], math.nan, math.nan)
+
+    def _age_chain(self, now_s: float) -> None:
+        if -math.inf < (old_s := self._chain[0] + LASTS_S) < now_s:
+            self._file.set_time(round(old_s * 1e9))
+            for label in self._labels.values():
+                self._file.enter(f"{PUBLISHED}/contact/{label}", STATE_OF[None])
+
+    def _draw_curves(self, now_ns: int, label: str, area_m2: float, age_s: float) -> None:
+        self._file.gather(now_ns, f"{PUBLISHED}/area/{label}", scalar_columns, [area_m2])
+        self._file.gather(now_ns, f"{PUBLISHED}/age/{label}", scalar_columns, [age_s])
+
+    def _write(self, time_s: float) -> None:
+        lines = (
+            f"**{as_markdown(person)}**: {as_markdown(words)}" if self._is_crew else f"**{as_markdown(words)}**"
+            for person, words in self._words.items()
+        )
+        self._file.gather(round(time_s * 1e9), WHERE, journal_columns, "\n\n".join(lines))
