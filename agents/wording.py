@@ -44,9 +44,8 @@ def describe_plan(plan: Plan, rooms: Sequence[Room] = ()) -> str:
     elif plan.serves:
         text = f"{manned} {_describe_sight(why, rooms)}{_describe_search(why)}"
     elif is_on_its_way(plan):
-        text = (
-            f"{count_relays(plan.relays_needed)} needed: the robots are on their way, and the chain is not complete yet"
-        )
+        # A plan knows its links. Whether robots drive, and whether contact holds meanwhile, is told elsewhere.
+        text = f"{count_relays(plan.relays_needed)} needed: the planned links do not reach the person yet"
     elif plan.relays_needed:
         missing = plan.relays_needed - len(plan.placements)
         text = f"{count_relays(plan.relays_needed)} needed and {missing} missing: the chain does not reach the person"
@@ -80,7 +79,7 @@ def _describe_tree(plan: Plan) -> str:
         elif plan.why is not None and plan.why.meets and not chain.serves:
             does = "the robots go ahead, and wait"
         else:
-            does = count_relays(len(chain.relays)) if chain.serves else "the robots are on their way"
+            does = count_relays(len(chain.relays)) if chain.serves else "no planned link yet"
         parts.append(f"{branch.agent}: {does}")
     return f"{count_relays(len(plan.relays))} in all ({'; '.join(parts)})"
 

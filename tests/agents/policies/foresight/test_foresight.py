@@ -58,7 +58,7 @@ def test_a_plan_is_a_chain_or_its_beginning_and_leaves_room_for_everybody(seed):
     if plan.serves:
         assert plan.lower_bound_m <= plan.total_cost_m and plan.relays_needed <= len(plan.relays)
     else:
-        assert "on their way" in describe_plan(plan)
+        assert "do not reach the person yet" in describe_plan(plan)
 
 
 @pytest.mark.long
