@@ -89,7 +89,16 @@ class PersonSenses:
         self.ranger = self._build_ranger(estimate)
         self.ranger.note_slant = self.lying.note_slant
         self.tracker = tracker = RangedTracker(
-            team, person, ranging, name, reports, estimate, tables, briefing.planning, self.height
+            team,
+            person,
+            ranging,
+            name,
+            reports,
+            estimate,
+            tables,
+            briefing.planning,
+            self.height,
+            lambda: self.lying.has_called,
         )
         if self._has_regions:
             estimate.position_in = tracker.likely_position

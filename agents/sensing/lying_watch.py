@@ -61,6 +61,8 @@ class LyingWatch:
         self._is_blind = robot is not None and not robot.scanner
         self._until_s = -math.inf
         """The person may be lying until they have walked after this time."""
+        self._called_until_s = -math.inf
+        """The same by maydays alone."""
         self._walked_s = self._looks_s = self._tells_s = self._near_s = self._slant_s = -math.inf
         self._own: LyingReport | None = None
         self._shorts, self._walks = 0, False
@@ -69,6 +71,11 @@ class LyingWatch:
     def may_lie(self, now_s: float) -> bool:
         """Whether the person may be lying."""
         return not self._walks and (self._walked_s < self._until_s or now_s < self._near_s + WARY_S)
+
+    @property
+    def has_called(self) -> bool:
+        """Whether the person has called mayday, and does not walk."""
+        return not self._walks and self._walked_s < self._called_until_s
 
     def note_slant(self, slant: Slant | None, now_s: float) -> None:
         """Take this voter's distance to the tag; None if its range is horizontal, and so says nothing of heights."""
@@ -87,8 +94,11 @@ class LyingWatch:
             said = event.envelope.body
             if isinstance(said, LyingReport) and said.agent == self._person:
                 self._until_s = max(self._until_s, _until_s(said, now_s))
+                if said.why == "mayday":
+                    self._note_call(_until_s(said, now_s))
         elif isinstance(event, Called) and event.person == self._person:
             self._find(LyingReport(agent=self._person, why="mayday", since_s=now_s))
+            self._note_call(now_s + CALLED_S)
             return self._tell(now_s)
         elif isinstance(event, Woken) and now_s >= self._looks_s:
             self._looks_s, self._walks = now_s + LOOK_S, False
@@ -96,6 +106,12 @@ class LyingWatch:
                 self._look(now_s)
                 return self._tell(now_s)
         return ()
+
+    def _note_call(self, until_s: float) -> None:
+        """The walk up to a new call proves nothing: people call as they fall."""
+        if until_s > self._called_until_s:
+            self._called_until_s, self._walks = until_s, False
+            self._trail.clear()
 
     def _find(self, found: LyingReport) -> None:
         if (until_s := _until_s(found, math.inf)) > self._until_s:

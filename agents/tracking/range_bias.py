@@ -42,6 +42,9 @@ MISTAKEN: Final = 0.03
 UNLIKELY: Final = 0.003
 """Density, 1/m, of an error that nothing explains. It halves at one metre, so that a worse estimate is less likely."""
 
+HALF_M: Final = 12.0
+"""Over this distance in sight, answers come too seldom for half of the links. Through a wall it is half as far."""
+
 _ERRORS_M: Final[Floats] = np.linspace(-2.0, 10.0, 601)
 
 
@@ -56,6 +59,11 @@ def _density(*delays: tuple[float, float]) -> Floats:
 
 
 _CLEAR, _SHADOWED, _HIDDEN = _density(), _density(BODY), _density(WALL)
+
+
+def chance_of_answer(distances_m: Floats, in_sight: Bools) -> Floats:
+    """The chance that a worn tag answers over each of some distances, metres, with or without a line of sight."""
+    return np.asarray(1.0 / (1.0 + (distances_m / np.where(in_sight, HALF_M, 0.5 * HALF_M)) ** 4))
 
 
 def fit_range(

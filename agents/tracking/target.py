@@ -44,6 +44,8 @@ class Target:
     """How many chains without a common relay should reach the target: 1 or 2."""
     is_urgent: bool = False
     """Whether the person has called for help, or an operator prefers them. A search for them comes before others."""
+    has_called: bool = False
+    """Whether the person has called for help, and has not walked on. Robots then make sure of the room."""
 
     @property
     def position(self) -> Point | None:

@@ -122,6 +122,8 @@ class RangedTracker:
         estimate: the shared feasible set, and its ranges.
         tables: returns those of the present map.
         planning: says how many chains the person should have, and whether robots can take posts beside them.
+        height: knows the barometers of a building.
+        has_called: says whether the person has called for help, and does not walk.
     """
 
     next_s = math.inf
@@ -137,8 +139,9 @@ class RangedTracker:
         tables: Callable[[], TrackingTables],
         planning: PlanningChoices,
         height: HeightWatch | None = None,
+        has_called: Callable[[], bool] = lambda: False,
     ) -> None:
-        self._height = height
+        self._height, self._has_called = height, has_called
         self._person, self._name, self._reports, self._estimate = person, name, reports, estimate
         self._voters, self._chains = team.voters.voters, planning.redundancy
         self._period_s = 1.0 / ranging.rate_hz
@@ -202,6 +205,7 @@ class RangedTracker:
             standing=self._find_standing(now_s),
             ranged_by=estimate.seen_by(now_s),
             without_radio=estimate.deaf,
+            has_called=self._has_called(),
             chains=self._chains,
         )
 

@@ -97,3 +97,15 @@ def test_a_slow_person_can_walk_too():
     one = Watched(person=replace(PERSON, speed_m_s=0.4))
     assert one.live(1.0, slant_m=1.0)
     assert not one.live(6.0, speed_m_s=0.35)
+
+
+def test_a_call_in_mid_walk_counts_at_once_and_its_repetitions_do_not_count_again():
+    one = Watched(BLIND)
+    assert not one.live(6.0, speed_m_s=1.3, slant_m=2.5)
+    call = LyingReport(agent="agent", why="mayday", since_s=one.now_s)
+    one.hear(call)
+    assert all(one.live(0.25, speed_m_s=1.3) and one.watch.has_called for _ in range(8)), "a fall carries on"
+    for _ in range(6):
+        one.hear(call)
+        one.live(1.0, speed_m_s=1.3)
+    assert not one.watch.has_called
