@@ -6,7 +6,7 @@ on a shortest path to somewhere, so they turn sharply round a door post. That te
 possible ones, and goes on for some seconds when nobody ranges the person.
 
 A worn tag answers through walls, and then reads long. Each particle then learns the bias of each radio
-(:mod:`agents.tracking.range_bias`), and silence counts for nothing.
+(:mod:`agents.tracking.range_bias`), and silence counts only while no radio at all gets an answer.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ import numpy as np
 from agents.briefing import Tag
 from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
-from agents.tracking.range_bias import fit_range
+from agents.tracking.range_bias import chance_of_answer, fit_range
 from agents.tracking.track import ParticleTrack, RadioBias
 from planning.arrays import Bools, Floats
 from planning.building_limits import STAIRS_M_S
@@ -44,6 +44,9 @@ FRESH_WEIGHT: Final = 1e-3
 FRESH_M: Final = 3.0
 """The weight of a fresh particle halves at this distance from the mean of the others. Otherwise a particle behind some
 far wall would explain any silence best."""
+
+LOST_WEIGHT: Final = 0.05
+"""Weight of a fresh particle, near or far, while a worn tag answers nobody. A lighter one would never be drawn."""
 
 STALE_S: Final = 3.0
 """An estimate that is older than this is dropped."""
@@ -89,6 +92,10 @@ OVERDUE: Final = 1.3
 FAR_OFF: Final = 5.0
 """The likelihood ``UNLIKELY`` halves for a range that is off by this many standard deviations. Otherwise no wrong
 estimate would be worse than another."""
+
+DOUBT_S: Final = 0.7
+"""A position from which a worn tag should answer loses its weight to 1/e in so long a silence. One missing answer says
+little, since what hides a tag lasts."""
 
 LEAST_SCATTER_M: Final = 0.1
 """Ranges count as no better than this: so few particles cannot follow them."""
@@ -171,8 +178,11 @@ class ParticleFilter:
         biases = {peer: one.with_fresh(FRESH) for peer, one in before.biases.items()}
         if self._tag is None:
             fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
-        else:
+        elif heard.ranges:
             fit += self._fit_biased(self._tag, moved, velocities, heard, biases)
+        else:
+            fit[-FRESH:] = math.log(LOST_WEIGHT)
+            fit += self._fit_silent_tag(moved, silent)
         if allows is not None:
             fit += math.log(UNLIKELY) * ~allows(tracks[:, -1])
         total = np.cumsum(np.exp(fit - fit.max()))
@@ -278,6 +288,14 @@ class ParticleFilter:
                 likelihood, biases[one.peer] = fit_range(tag, one, then, velocities, in_sight, biases.get(one.peer))
                 fit += likelihood
         return fit
+
+    def _fit_silent_tag(self, tracks: _Tracks, silent: Floats) -> Floats:
+        """The log-likelihood (n,) that a worn tag answers nobody. Without it, a lost track stays beside the robots."""
+        places, answers = tracks.places[:, -1], np.zeros(len(tracks.places))
+        for eye in silent:
+            in_sight = np.asarray(self._environment.sees(eye, places))
+            answers = np.maximum(answers, chance_of_answer(np.hypot(*(places - eye).T), in_sight))
+        return -answers * tracks.lasts_s / DOUBT_S
 
     def _fit_silence(self, tracks: _Tracks, heard: LatestRanges, silent: Floats) -> Floats:
         """The log-likelihood (n,) of the missing ranges. A first miss shows early to which side the person turned."""

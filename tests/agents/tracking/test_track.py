@@ -55,6 +55,14 @@ def test_who_falls_silent_at_a_corner_has_gone_round_it():
     assert np.array_equal(course.places, follow(14.0, 0).places)
 
 
+def test_a_worn_tag_that_answers_nobody_is_not_beside_the_radios():
+    follower = ParticleFilter(CORNER, spread(GeodesicMap(CORNER.inflated(0.2))), 1.0, 0.25, "helmet")
+    course, anywhere = ParticleTrack(0.0, np.full((400, 2), (12.0, 1.5)), np.zeros((400, 2))), describe(CORNER.polygon)
+    for now_s in np.arange(0.5, 15.0, 0.5):
+        course = follower.follow(course, replace(anywhere, time_s=now_s), LatestRanges(()), np.array(ANCHORS))
+    assert np.mean(np.abs(course.places[:, 0] - 12.0) > 6.0) > 0.9
+
+
 DOOR = Environment([(0, 0), (20, 0), (20, 2), (11, 2), (11, 2.15), (14, 2.15), (14, 8), (4, 8), (4, 2.15), (10, 2.15),
                     (10, 2), (0, 2)])  # fmt: skip
 """A room above a corridor."""
