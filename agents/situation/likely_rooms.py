@@ -30,10 +30,11 @@ WALL_M: Final = 0.05
 DOORWAY_M: Final = 0.3
 """Floor that is this near to a named room is its doorway, and no place of its own."""
 
-TRUSTED: Final = 0.8
-"""The weight of the particles right after a range."""
+TRUSTED, VAGUE_M2 = 0.9, 70.0
+"""The weight of the particles in a small region, and the area at which it has halved. In a large region, few radios
+have measured, and the particles have settled on one of several explanations."""
 
-FADES_S: Final = 5.0
+FADES_S: Final = 10.0
 """Without ranges, that weight falls to 1/e in this time."""
 
 _Place: TypeAlias = tuple[str, int]
@@ -68,7 +69,7 @@ def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
     if region.guesses is not None and len(chances) > 1:
         places = _places_of(region.guesses, near, building)
         if counts := Counter(place for place in places if place in chances):
-            trust = TRUSTED * math.exp(-region.age_s / FADES_S)
+            trust = TRUSTED * math.exp(-region.age_s / FADES_S) / (1.0 + (whole_m2 / VAGUE_M2) ** 2)
             chances = {at: (1.0 - trust) * one + trust * counts[at] / counts.total() for at, one in chances.items()}
             first = max(chances, key=chances.__getitem__)
             if counts[first] and _places_of(np.array([center]), near, building) != [first]:

@@ -22,13 +22,12 @@ from typing import NamedTuple
 import shapely
 
 import launcher
-from agents.situation.likely_rooms import DOORWAY_M
 from launcher.review.report import measure
 from launcher.review.verdict import counted_shares
 from launcher.scenario_file.preparation import prepare
 from launcher.simulation import simulate
 
-LATER_S, WALKS_S, SURE = 15.0, (10.0, 18.0), 0.8
+LATER_S, WALKS_S, SURE, DOOR_M = 15.0, (10.0, 18.0), 0.8, 0.15
 TOWNHOUSE = Path(launcher.__file__).parent / "scenarios" / "townhouse"
 PLACES = {
     "floor": ('map = "office"\nbase.position = [1.5, 14.6]', "start = [5.5, 14.6]", ""),
@@ -91,15 +90,21 @@ speed_m_s = 1.5
     told = [(time_s, one) for time_s, one in trace.told_estimates if one.center is not None]
 
     def answer(at_s: float) -> Answer:
-        """By the last report. Somebody in a doorway is in both rooms."""
+        """By the last report. Somebody in a doorway is in both rooms, and on stairs also in the halls around them."""
         time_s, report = told[bisect_right(told, at_s, key=lambda one: one[0]) - 1]
         truth = trail.position_at(time_s)
-        names = {room.name for room in floor.rooms if room.polygon.dwithin(shapely.Point(truth), 0.5 * DOORWAY_M)}
-        layer = floor.building.name_layer(floor.building.layer_of(truth)) if floor.building else ""
+        spots, building = [truth], floor.building
+        if building and (flight := building.flight_of(building.layer_of(truth))):
+            spots += [building.place(building.in_frame(truth), storey) for storey in (flight.foot, flight.head)]
+        places = {
+            (building.name_layer(building.layer_of(spot)) if building else "", name)
+            for spot in spots
+            for name in [one.name for one in floor.rooms if one.polygon.dwithin(shapely.Point(spot), DOOR_M)] or [""]
+        }
         if not report.likely:
-            return Answer(not names, 1.0)
+            return Answer(("", "") in places, 1.0)
         first = report.likely[0]
-        is_right = first.name == layer if first.is_flight else first.storey == layer and first.name in (names or {""})
+        is_right = ((first.name, "") if first.is_flight else (first.storey, first.name)) in places
         return Answer(is_right, first.chance)
 
     metrics = measure(trace, floor)
