@@ -35,7 +35,7 @@ from launcher.usage import PlainGroup
 app = typer.Typer(
     name="sightline",
     cls=PlainGroup,
-    help="A team of robots keeps an unbroken line-of-sight chain between a base station and a walking person.",
+    help="A team of robots keeps an unbroken chain of links between a base station and a walking person.",
     no_args_is_help=True,
     add_completion=False,
     pretty_exceptions_enable=False,
