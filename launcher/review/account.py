@@ -60,7 +60,7 @@ def record_account(
             published.chain(time_s, report)
         elif isinstance(report, EstimateReport):
             published.estimate(time_s, report)
-    published.finish(trace.duration_s)
+    published.age(trace.duration_s)
 
 
 def follow_team(

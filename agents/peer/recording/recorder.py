@@ -257,6 +257,8 @@ class RerunRecorder:
         match record:
             case Track():
                 self._draw_track(time_s, peer, record)
+                if self._published is not None:
+                    self._published.age(time_s)
             case Weighed():
                 self._driving_drawing.costs(now_ns, peer, record)
             case Decision():

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Sequence
-from typing import Final
+from typing import Any, Final
 
 import rerun.blueprint as rrb
 
@@ -143,7 +143,7 @@ class _Views:
             shares.append(2.4 + lanes + min(len(self._mission.robots), 4))
             texts[:0] = (
                 rrb.TextLogView(origin=f"/{EVENTS}", name="True events: click a time to go there", columns=columns),
-                rrb.TextDocumentView(origin=f"/{VERDICT}", name="Verdict, by the truth"),
+                rrb.TextDocumentView(origin=f"/{VERDICT}", name="Verdict: true, but a mayday's place as believed"),
             )
         above = rrb.Horizontal(legend, plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[1.2, 6, 2.8])
         return rrb.Vertical(above, rrb.Tabs(*texts, active_tab=0), row_shares=[7, 3], name="Mission")
@@ -152,18 +152,18 @@ class _Views:
         """Contact, the published estimate, batteries and leaders."""
         mission = self._mission
         views: list[rrb.View] = [
-            rrb.TimeSeriesView(
+            _curves(
                 origin="/connected",
                 name=f"{self._true} contact (1 yes, 0 no)",
                 axis_y=rrb.ScalarAxis(range=(-0.6, 1.1), zoom_lock=True),  # the legend needs room below the curves
             )
         ]
         if not all(person.announces for person in mission.person_traits.values()):
-            views.append(rrb.TimeSeriesView(origin=f"/{PUBLISHED}/area", name="Believed region, as published [m²]"))
-            views.append(rrb.TimeSeriesView(origin=f"/{PUBLISHED}/age", name="Believed age of the last range [s]"))
+            views.append(_curves(origin=f"/{PUBLISHED}/area", name="Believed region, as published [m²]"))
+            views.append(_curves(origin=f"/{PUBLISHED}/age", name="Believed age of the last range [s]"))
         if mission.battery_s is not None or mission.drivers:  # a driver may say its charge
             views.append(
-                rrb.TimeSeriesView(
+                _curves(
                     origin=f"/{CHARGE}",
                     name="Measured charge [%]",
                     axis_y=rrb.ScalarAxis(range=(0.0, 105.0), zoom_lock=True),
@@ -182,7 +182,7 @@ class _Views:
         costs = [
             rrb.Tabs(
                 *(
-                    rrb.TimeSeriesView(origin=f"/{entity}/{robot.name}", name=f"{robot.name}: {title}")
+                    _curves(origin=f"/{entity}/{robot.name}", name=f"{robot.name}: {title}")
                     for robot in self._mission.robots
                 )
             )
@@ -201,7 +201,7 @@ class _Views:
         plan = self._map(f"Map: {self._true.lower()} positions, each peer's believed set and routes", (PUBLISHED,))
         curves = (*CURVES, *(STAGE_CURVES * (mission.motion == "stages")), *(ESTIMATE_CURVES * (not mission.announces)))
         views = (
-            rrb.TimeSeriesView(origin=f"/{entity}", name=title, plot_legend=rrb.PlotLegend(visible=False))
+            _curves(origin=f"/{entity}", name=title, plot_legend=rrb.PlotLegend(visible=False))
             for entity, title in curves
             if entity not in self._without
         )
@@ -230,13 +230,18 @@ class _Views:
 
 def _lanes(name: str, origin: str, *contents: str) -> rrb.StateTimelineView:
     """Lanes over the whole mission: all below the origin, or those that some rules choose."""
-    whole = rrb.TimeRange(start=rrb.TimeRangeBoundary.infinite(), end=rrb.TimeRangeBoundary.infinite())
-    return rrb.StateTimelineView(
-        origin=f"/{origin}",
-        contents=list(contents) or "$origin/**",
-        name=name,
-        time_view=rrb.TimeAxis(view_range=whole),
-    )
+    rules = list(contents) or "$origin/**"
+    return rrb.StateTimelineView(origin=f"/{origin}", contents=rules, name=name, time_view=_whole_mission())
+
+
+def _curves(**view: Any) -> rrb.TimeSeriesView:
+    return rrb.TimeSeriesView(axis_x=_whole_mission(), **view)
+
+
+def _whole_mission() -> rrb.TimeAxis:
+    """The viewer would show only the minute around the cursor."""
+    endless = rrb.TimeRangeBoundary.infinite()
+    return rrb.TimeAxis(view_range=rrb.TimeRange(start=endless, end=endless))
 
 
 def _seen_from_above(bounds: Bounds) -> rrb.VisualBounds2D:

@@ -97,10 +97,10 @@ class PublishedDrawing:
                 self._words[person] = "Has left the building."
                 self._write(time_s)
 
-    def finish(self, end_s: float) -> None:
-        """Mark what has grown old by the end of the mission."""
-        self._age_estimates(end_s)
-        self._age_chain(end_s)
+    def age(self, now_s: float) -> None:
+        """Mark what has grown old by a time, although no message has come."""
+        self._age_estimates(now_s)
+        self._age_chain(now_s)
 
     def _is_outranked(self, time_s: float, report: EstimateReport) -> bool:
         told_s, told = self._told.get(report.agent, (-math.inf, report))

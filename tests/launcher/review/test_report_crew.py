@@ -12,9 +12,9 @@ from agents.mission import Mission, OnDemand, PersonTraits, RosterEntry
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Attended, Charge, Estimate, Heeded, Told
 from launcher.pages.run_page import RunPage
+from launcher.review.account import record_account
 from launcher.review.conclusion import MeasuredRun
 from launcher.review.recordings import read_records
-from launcher.review.referee import record_verdicts
 from launcher.review.report import Metrics, measure
 from launcher.review.verdict import tell_verdict
 from launcher.trace.mission_trace import MissionTrace
@@ -114,14 +114,19 @@ def test_the_referee_the_recording_and_the_page_show_each_person(tmp_path: Path)
     recorder.log_blueprint(mission)
     for record in sorted(records, key=lambda entry: entry[0]):
         recorder.record(*record)
-    record_verdicts(trace, CORNER, recorder)
+    record_account(recorder, mission, CORNER, trace, metrics := measure(trace, CORNER))
     recorder.close()
+    assert any(
+        text.startswith("Contact with ben broke") for _, (text,) in rows(file, "/events/contact", "TextLog:text")
+    )
+    assert rows(file, "/world/peers/ben/body", "Points2D:labels")[-1][1] == ["ben (no contact)"], (
+        "he left, and is not down"
+    )
     lane = rows(file, "/contact/ben", "StateChange:state")
     assert [state for _, (state,) in lane] == ["outside", "in contact", "no contact", "outside"]
     assert [at_s for at_s, _ in lane] == pytest.approx([0.0, 2.0, 5.0, 8.0], abs=0.11)
     assert rows(file, "/charge/robot1", "Scalars:scalars") == [(4.0, [25.0])]
     assert rows(file, "/world/estimate/anna/base/outline", "LineStrips2D:strips")
-    metrics = measure(trace, CORNER)
     assert (
         measure(MissionTrace.of(read_records(file), mission, 10.0), CORNER).persons["anna"] == metrics.persons["anna"]
     )

@@ -20,10 +20,10 @@ from agents.peer.recording.map_picture import OBSTACLE, draw_map
 from agents.peer.recording.recorder import NullRecorder, Recorder, RerunRecorder
 from agents.peer.recording.recorder_layout import lay_out_views
 from agents.peer.recording.tree_layout import lay_out
-from agents.records import Advance, AnyRecord, Connectivity, LogLine, Ordered, Planned, Track, Weighed
+from agents.records import Advance, AnyRecord, Connectivity, LogLine, Ordered, Planned, Told, Track, Weighed
 from launcher.console.streaming import UNTOLD
 from planning.environment import Environment
-from protocol.messages import DrivingReport, MemberWay, OrderedMotion
+from protocol.messages import DrivingReport, EstimateReport, MemberWay, OrderedMotion
 from tests.agents.peer.recording import synthetic_mission as synthetic
 
 Row = tuple[float | None, Any]
@@ -108,6 +108,20 @@ def test_each_view_says_whose_account_it_is_and_a_stream_claims_no_truth(motion:
         assert re.search("tru|believed|measured|legend", str(view.name).lower()), view.name
     for view in views(lay_out_views(mission, None, UNTOLD).root_container):
         assert "tru" not in str(view.name).lower()
+
+
+def test_a_stream_shows_the_published_answer_at_once_and_marks_it_when_it_has_grown_old(tmp_path: Path) -> None:
+    recorder = RerunRecorder(file := tmp_path / "live.rrd", team="demo", recording_id="run", peer="live")
+    recorder.log_blueprint(synthetic.mission(), UNTOLD)
+    recorder.record(0.5, "base", Told(body=EstimateReport(epoch=1, agent="agent", center=(3.0, 4.0), text="Lab.")))
+    for time_s, track in synthetic.tracks("robot_1", 0.5, 4.0):
+        recorder.record(time_s, "robot_1", track)
+    recorder.close()
+    assert rows(file, "/world/published/person/center", "Points2D:positions") == [(0.5, [[3.0, 4.0]])]
+    assert rows(file, "/published/where", "TextDocument:text")[1:] == [
+        (0.5, ["**Lab.**"]),
+        (2.5, ["**Nothing was published after 0.5 s. Then: Lab.**"]),
+    ]
 
 
 def test_a_robot_has_a_curve_for_each_cost_term_which_pauses_while_it_has_no_task(tmp_path: Path) -> None:
