@@ -13,6 +13,7 @@ from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, out, plainly, print_json, tell
 
 if TYPE_CHECKING:
+    from launcher.scenario_file.run_folder import RunFolder
     from launcher.trace.mission_trace import MissionTrace
 
 
@@ -67,8 +68,11 @@ def review(
             check_folder(learned_file, "--learned")
         if run is not None and Path(run).suffix == ".rrd" and Path(run).is_file():
             if not RunFolder(Path(run).parent).owns(Path(run)):
-                writes = report or map_file or learned_file
-                _open_alone(Path(run), needs_run=bool(others or as_json or writes or console or show is False))
+                needs_run = bool(others or as_json or report or map_file or learned_file)
+                if console and not needs_run:
+                    _play(Path(run), browser=show is not False)
+                else:
+                    _open_alone(Path(run), needs_run=needs_run or show is False)
                 return
             run = str(Path(run).parent)
         folder = RunFolder.find(run)
@@ -110,15 +114,20 @@ def review(
         print_verdict({reviewed.mission.seed: metrics}, files)
         print_failures([f"failed: {failure}" for failure in metrics.failures], verbose=True)
         if console:
-            from launcher.console.player import Player
-            from launcher.console.recorded_film import RecordedFilm
-            from launcher.console.showing import show as show_page
-
-            with busy("Reading ..."):
-                film = RecordedFilm(folder)
-            show_page(Player(film), browser=show is not False)
+            _play(folder, browser=show is not False)
         elif show if show is not None else not files:
             tell(open_viewer(*files_to_view(folder, reviewed)))
+
+
+def _play(recording: RunFolder | Path, *, browser: bool) -> None:
+    """Show a run, or the file of a simulation, in the console until Ctrl-C."""
+    with busy("Reading ..."):
+        from launcher.console.player import Player
+        from launcher.console.recorded_film import RecordedFilm
+        from launcher.console.showing import show
+
+        film = RecordedFilm(recording)
+    show(Player(film), browser=browser)
 
 
 def check_map_file(file: Path | None) -> None:
@@ -149,8 +158,8 @@ def _open_alone(recording: Path, *, needs_run: bool) -> None:
     """Open a recording that has no run folder, such as that of a simulation."""
     if needs_run:
         raise ScenarioFault(
-            f"{recording} is a recording without the mission and map of a run, so only the viewer shows it: run "
-            f"`sightline review {recording}` without options; `sightline simulate` has --json, --report and --console"
+            f"{recording} is a recording without a run folder, so it can only be shown: run `sightline review "
+            f"{recording}` without options, or with --console; `sightline simulate` has --json and --report"
         )
     from launcher.review.recordings import open_viewer
 

@@ -1,15 +1,16 @@
-"""The recording of a run as pages see it."""
+"""The recording of a run or of a simulation as pages see it."""
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Literal
 
-from agents.situation.map_report import describe_map
 from launcher.console.frames import Ask
-from launcher.console.original_plan import plan_frames
+from launcher.console.original_plan import frames_of
 from launcher.console.recorded_messages import make_reel
 from launcher.console.source import Reply
 from launcher.review.conclusion import recorded
+from launcher.review.recorded_setting import Setting, read_setting
 from launcher.review.recordings import read_records
 from launcher.scenario_file.run_folder import RunFolder
 from planning.environment import Environment
@@ -19,7 +20,7 @@ class RecordedFilm:
     """See :class:`~launcher.console.player.Film`. Nobody hears what pages ask.
 
     Args:
-        folder: of the run; nothing changes there.
+        folder: of the run, or the file of a simulation; nothing changes there.
 
     Raises:
         ValueError: recording, mission or map are missing or damaged.
@@ -28,12 +29,16 @@ class RecordedFilm:
     source: Literal["simulation", "recording"] = "recording"
     orders: tuple[str, ...] = ()
 
-    def __init__(self, folder: RunFolder) -> None:
-        self.mission = folder.read_mission()
-        environment = Environment.load(folder.path / self.mission.map_path)
-        self.map, self.plans = describe_map(environment), plan_frames(environment)
-        with recorded(folder) as recording:
-            self.reel = make_reel(read_records(recording), self.mission)
+    def __init__(self, folder: RunFolder | Path) -> None:
+        if isinstance(folder, Path):
+            setting = read_setting(folder)
+            self.reel = make_reel(read_records(folder), setting.mission)
+        else:
+            mission = folder.read_mission()
+            setting = Setting.of(mission, Environment.load(folder.path / mission.map_path))
+            with recorded(folder) as recording:
+                self.reel = make_reel(read_records(recording), mission)
+        self.mission, self.map, self.plans = setting.mission, setting.map, frames_of(setting.pictures)
         self.duration_s = self.reel.ends_s
 
     def go_on(self, time_s: float) -> None:

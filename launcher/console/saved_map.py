@@ -8,6 +8,7 @@ from typing import NamedTuple
 from agents.situation.map_report import describe_map
 from launcher.console.frames import PlanFrame
 from launcher.console.original_plan import frames_of, plan_frames
+from launcher.review.recorded_setting import pictures_of
 from planning.environment import Environment
 from planning.map_files.polygon_file import read_polygon_file
 from protocol.messages import MapReport
@@ -24,7 +25,7 @@ class SavedMap(NamedTuple):
 def read_saved_map(file: Path) -> SavedMap:
     """What a run's map file says; nothing if it is absent or damaged."""
     try:
-        return SavedMap(frames_of([read_polygon_file(file).plan]))
+        return SavedMap(frames_of(pictures_of([read_polygon_file(file).plan])))
     except ValueError:
         floor = read_saved_building(file)
         return SavedMap() if floor is None else SavedMap(plan_frames(floor), describe_map(floor))

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from launcher.review.recorded_setting import SETTING, Setting
 from launcher.review.report import Metrics, measure
 
 if TYPE_CHECKING:
@@ -42,6 +43,7 @@ def record_simulation(
     name = f"{mission.team}-{seed}"
     recorder = RerunRecorder(file, team=mission.team, recording_id=name, peer="simulation")
     try:
+        recorder.attach(SETTING, Setting.of(mission, environment))
         recorder.log_map(environment, graph.outlines, graph.positions)
         recorder.log_blueprint(mission)
         recorder.know_truth(mission, preparation.casting.true_floor, draws=True)

@@ -325,6 +325,10 @@ class RerunRecorder:
         draw_hops(self._file, now_ns, hops)
         self._file.flush(now=False)
 
+    def attach(self, entity: str, value: msgspec.Struct) -> None:
+        """Keep a value as JSON in a static entity that no view shows."""
+        self._static(entity, rr.TextDocument(msgspec.json.encode(value).decode()))
+
     def close(self) -> None:
         """Finish the file. Safe to call twice, at exit and from a signal's handler on the main thread."""
         self._file.close()

@@ -1,0 +1,88 @@
+"""The mission and the map inside the recording of a simulation, which has no run folder to keep them."""
+
+from __future__ import annotations
+
+import contextlib
+import warnings
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from agents.mission import Mission
+from agents.situation.map_report import describe_map
+from planning.environment import Environment
+from planning.environment.building_floor import BuildingFloor
+from planning.environment.original_plan import OriginalPlan
+from planning.map_files.pictures.underlay import underlay_as_webp
+from protocol.messages import MapReport
+
+SETTING: Final = "setting"
+"""The static entity that holds a :class:`Setting` as JSON."""
+
+
+class PlanPicture(msgspec.Struct, frozen=True, kw_only=True):
+    """The picture that a map or a storey was made from."""
+
+    webp: bytes
+    bounds: tuple[float, float, float, float]
+    """Left, bottom, right and top of the picture: metres, map frame."""
+    storey: int
+
+
+class Setting(msgspec.Struct, frozen=True, kw_only=True):
+    """What the console needs besides the records."""
+
+    mission: Mission
+    map: MapReport
+    pictures: tuple[PlanPicture, ...]
+
+    @classmethod
+    def of(cls, mission: Mission, floor: Environment) -> Setting:
+        """The setting of a mission on the team's map."""
+        return cls(mission=mission, map=describe_map(floor), pictures=pictures_of(plans_of(floor)))
+
+
+def plans_of(floor: Environment) -> list[OriginalPlan | None]:
+    """The original plan of a map, or those of a building's storeys."""
+    return [one.plan for one in (floor.drawn if isinstance(floor, BuildingFloor) else (floor,))]
+
+
+def pictures_of(plans: Iterable[OriginalPlan | None]) -> tuple[PlanPicture, ...]:
+    """The pictures of the plans of all storeys, in their order. A picture that cannot be read is left out."""
+    pictures = []
+    for storey, plan in enumerate(plans):
+        if plan is not None:
+            with contextlib.suppress(ValueError):
+                pictures.append(PlanPicture(webp=underlay_as_webp(plan), bounds=plan.bounds, storey=storey))
+    return tuple(pictures)
+
+
+def read_setting(rrd: Path) -> Setting:
+    """The setting in a recording.
+
+    Raises:
+        RecordingFault: the file is damaged or of another version, or has no setting.
+    """
+    from rerun.chunk import RrdReader  # the console of a running team needs only the pictures, and starts sooner
+
+    from launcher.review.recordings import RecordingFault
+
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
+            reader = RrdReader(rrd)
+            for store in reader.recordings():
+                for chunk in reader.stream(store=store).filter(content=f"/{SETTING}", components="TextDocument:text"):
+                    [[text]] = chunk.to_record_batch().column("TextDocument:text").to_pylist()
+                    return msgspec.json.decode(text, type=Setting)
+    except (RuntimeError, ValueError, KeyError) as problem:
+        raise RecordingFault(
+            f"{rrd}: damaged, or not a recording by this version ({problem}); record it again with `sightline "
+            "simulate --record`"
+        ) from problem
+    raise RecordingFault(
+        f"{rrd} lacks the mission and the map that the console needs: name the folder of its run, or record the "
+        "simulation again with this version"
+    )
