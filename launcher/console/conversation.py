@@ -43,7 +43,8 @@ class Conversation:
         """Id of a line that the peer does not have → when it was put last; minus infinity: never."""
         self._ids: dict[tuple[str, str, float, str], str] = {}
         """Sender, channel, time and person of each text that the peer has told last → id of its line."""
-        self._has_learnt = False
+        self.has_learnt = False
+        """Whether the peer has told its texts yet."""
 
     @property
     def lines(self) -> tuple[TextLine, ...]:
@@ -93,8 +94,8 @@ class Conversation:
             if is_new or name in self._lines:
                 fields = structs.asdict(text)
                 self._add(TextLine(id=name, agents=_named(fields.pop("agent")), **fields))
-        if not self._has_learnt:  # what pages wrote before the peer's first answer is newer than its past
-            self._has_learnt, told = True, set(self._ids.values())
+        if not self.has_learnt:  # what pages wrote before the peer's first answer is newer than its past
+            self.has_learnt, told = True, set(self._ids.values())
             self._lines = dict(sorted(self._lines.items(), key=lambda entry: entry[0] not in told))
         due = [name for name, put_s in self._put_s.items() if now_s >= put_s + AGAIN_S]
         self._put_s |= dict.fromkeys(due, now_s)

@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable
 from typing import Final, TypeAlias
 
 from launcher.console.frames import MessagesFrame
+from launcher.console.worded_estimates import worded
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.keys import parse
 from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapCorrections, MapReport, decode, subject_of
@@ -81,6 +82,7 @@ class Feed:
         before = self.latest.get(_slot(envelope))
         if before is not None and _order(envelope) <= _order(before):
             return None  # late, or heard twice
+        envelope = worded(envelope)
         gather(self.latest, [envelope], replies=False)
         gather(self._new, [envelope])
         return envelope

@@ -46,6 +46,13 @@ class MapFrame(_Frame, frozen=True, kw_only=True, tag="map"):
     map: MapReport
 
 
+class OwnerFrame(_Frame, frozen=True, kw_only=True, tag="owner"):
+    """The first frame of a person's page."""
+
+    mission: str
+    """Differs between missions and between persons, so that a phone keeps a mayday for this one alone."""
+
+
 class BuildingFrame(_Frame, frozen=True, kw_only=True, tag="building"):
     """Storeys and stairs, for a person's page, which gets no map."""
 
@@ -90,6 +97,8 @@ class MessagesFrame(_Frame, frozen=True, kw_only=True, tag="messages"):
     time_s: float
     """Mission time."""
     messages: tuple[Envelope, ...]
+    is_recap: bool = False
+    """Whether they are the latest of each kind however old, so that each counts from when it was sent."""
 
 
 class PastFrame(_Frame, frozen=True, kw_only=True, tag="past"):
@@ -173,6 +182,8 @@ class TextsFrame(_Frame, frozen=True, kw_only=True, tag="texts"):
     """All the latest texts, the oldest first."""
 
     lines: tuple[TextLine, ...]
+    is_whole: bool = True
+    """False until the peer at this end has told the server which texts it keeps."""
 
 
 class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
@@ -192,6 +203,7 @@ class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
 ConsoleFrame: TypeAlias = (
     MissionFrame
     | MapFrame
+    | OwnerFrame
     | BuildingFrame
     | PlanFrame
     | RevisionFrame
@@ -286,6 +298,7 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told["roster"] = [{key: entry[key] for key in ("name", "role", "start")} for entry in told["roster"]]
     told["routers"], told["links"] = mission.routers, mission.radio.links
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
+    told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {
         name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}

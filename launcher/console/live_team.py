@@ -125,7 +125,7 @@ class LiveTeam:
             *self._contacts.frames,
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
-            MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values())),
+            MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values()), is_recap=True),
         ]
 
     def look(self) -> list[ConsoleFrame]:

@@ -176,7 +176,7 @@ class Player:
             moment = self._film.reel.moments[self._shown - 1]
             frames += [
                 self._peers(moment.up),
-                MessagesFrame(time_s=moment.time_s, messages=self._film.reel.latest(self._shown)),
+                MessagesFrame(time_s=moment.time_s, messages=self._film.reel.latest(self._shown), is_recap=True),
             ]
             if moment.agent is not None:
                 frames.append(TruthFrame(time_s=moment.time_s, agent=moment.agent, crew=dict(moment.crew)))

@@ -1,7 +1,8 @@
 """Makes the messages of a mission again from its records.
 
 Recordings hold what operators were told as it was said. Of recordings from before that was so, chain and region are
-made again from what the peers knew. Places are true ones, where messages held what the robots believed.
+made again from what the peers knew. Simulated bodies are at their true positions, where messages held what the robots
+believed.
 """
 
 from __future__ import annotations
@@ -30,6 +31,7 @@ from agents.records import (
 )
 from agents.situation.situation_words import describe_chain
 from launcher.console.reel import MOMENT_S, Instant, Reel
+from launcher.console.worded_estimates import worded
 from protocol.messages import (
     Advice,
     AnyBody,
@@ -95,7 +97,7 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
                 number += 1
                 said.append(_envelope(peer, number, mission.epoch_unix_s + at_s, state))
         up = frozenset(peer for peer, last_s in seen_s.items() if last_s > at_s - PRESENT_S)
-        places = {name: tracks[name].position for name in persons if name in tracks}
+        places = {name: tracks[name].position for name in persons if name in tracks and persons[name].simulated}
         reel.add(Instant.of(at_s, tuple(said), up, places))
     return reel
 
@@ -194,4 +196,4 @@ def _topology(leader: str, change: TopologyChange) -> Topology:
 
 
 def _envelope(speaker: str, number: int, sent_at_s: float, body: AnyBody) -> Envelope:
-    return Envelope(sender=speaker, incarnation=0, sequence=number, sent_at_s=sent_at_s, body=body)
+    return worded(Envelope(sender=speaker, incarnation=0, sequence=number, sent_at_s=sent_at_s, body=body))

@@ -85,8 +85,10 @@ class Talk:
         now_s, (refusal, refusal_s) = self._now_s(), self._refusal
         since_s, speaker = now_s - STANDS_S, self._hearing.speaker(now_s)
         fresh = {agent: capacity for agent, (capacity, at_s) in self._capacities.items() if at_s > since_s}
+        with self._lock:
+            texts = TextsFrame(lines=self._conversation.lines, is_whole=self._conversation.has_learnt)
         return [
-            TextsFrame(lines=self.lines),
+            texts,
             CapacityFrame(
                 capacity=min(fresh.values(), key=lambda one: (not one.route, one.at_least_bit_s), default=None),
                 voice_refusal=refusal if refusal_s > since_s else "",

@@ -11,7 +11,7 @@ from msgspec import structs
 
 from agents.mission import Mission
 from launcher.console.feed import Feed
-from launcher.console.frames import AnswerFrame, Ask, BuildingFrame, ConsoleFrame, MessagesFrame, Play
+from launcher.console.frames import AnswerFrame, Ask, BuildingFrame, ConsoleFrame, MessagesFrame, OwnerFrame, Play
 from launcher.console.source import Reply
 from launcher.console.talk import Talk
 from protocol.buses.inbox import Inbox
@@ -44,7 +44,7 @@ class AdviceSource:
         identity: Identity | None,
         building: MapBuilding | None = None,
     ) -> None:
-        self._building = building
+        self._building, self._owner = building, OwnerFrame(mission=f"{mission.recording_id}/{name}")
         person = mission.entry(name)
         self._person, self._epoch_unix_s, self._now_s = person.name, mission.epoch_unix_s, now_s
         self._feed, self._told_s = Feed([person.name]), -math.inf
@@ -57,8 +57,9 @@ class AdviceSource:
         """Joins pages to the person's peer, for texts and voice."""
 
     def greeting(self) -> list[ConsoleFrame]:
-        """The building, if there is one, and the advice in force."""
-        return [*([] if self._building is None else [BuildingFrame(building=self._building)]), *self._in_force()]
+        """Whose page it is, the building if there is one, and the advice in force."""
+        building = [] if self._building is None else [BuildingFrame(building=self._building)]
+        return [self._owner, *building, *self._in_force()]
 
     def _in_force(self) -> list[ConsoleFrame]:
         """The advice in force, with the time for which it is still valid; a frame without messages if there is none."""

@@ -25,12 +25,14 @@ const ENDED = {
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {Verdict} verdict on that moment
- * @param {string[]} callers whose mayday no operator has ended
+ * @param {[string, string][]} calls that no operator has ended: who has called, and from where
  */
-export function showAttention(list, moment, verdict, callers) {
+export function showAttention(list, moment, verdict, calls) {
   /** @type {Entry[]} */
   const entries = [
-    ...callers.map((caller) => entry(`mayday ${caller}`, "", ["strong", `Mayday from ${caller}.`])),
+    ...calls.map(([caller, where]) =>
+      entry(`mayday ${caller}`, "", ["strong", `Mayday from ${caller}.`], ["small", where]),
+    ),
     ...moment.alarms.map((alarm) =>
       entry(
         subject(alarm),

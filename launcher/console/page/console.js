@@ -1,6 +1,7 @@
 /** What the operator sees and can do; puts the parts together. */
 
 import { showAttention } from "./attention.js";
+import { describeBasis } from "./basis.js";
 import {
   choicesAt,
   choicesFor,
@@ -17,7 +18,7 @@ import { Feed } from "./feed.js";
 import { History } from "./history.js";
 import { listen } from "./keys.js";
 import { showCapacity, showLinks } from "./links.js";
-import { part } from "./lists.js";
+import { part, setText } from "./lists.js";
 import { Chart } from "./map/chart.js";
 import { placeOf } from "./map/scene.js";
 import { MaydayBanner } from "./mayday.js";
@@ -35,7 +36,7 @@ import { Strip } from "./strip.js";
 import { Talk } from "./talk/talk.js";
 import { Team } from "./team.js";
 import { judge, judgePast, judgeUnheard } from "./verdict.js";
-import { describeDisc, isSpread } from "./whereabouts.js";
+import { isSpread } from "./whereabouts.js";
 import { called, clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
@@ -287,12 +288,13 @@ export class OperatorConsole {
     part("plan").ariaPressed = String(this.chart.showsPlan);
     part("area").ariaPressed = String(this.chart.marking);
     this.hint(this.hintText());
+    setText(part("basis"), describeBasis(source, this.mission, shown, this.chart.showsTruth));
     if (!latest || !shown || !this.team) return;
     const isFree = latest.chain?.instructions.every((order) => order.robot || order.agent); // unknown without a report
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree ?? false;
     const { rooms } = this.chart;
-    showFacts(part("facts"), shown, this.ledFor(shown), building);
-    showAttention(part("alarms"), shown, past ? judge(past) : now, this.mayday.callers);
+    showFacts(part("facts"), shown, this.ledFor(shown));
+    showAttention(part("alarms"), shown, past ? judge(past) : now, this.mayday.calls);
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
     showOrders(part("standing"), shown, rooms, (standing) => this.choose(ending(standing)));
@@ -300,7 +302,7 @@ export class OperatorConsole {
       const box = button.getBoundingClientRect();
       this.tap(null, peer, [box.left, box.bottom - 10]);
     };
-    showPersons(part("persons"), shown, building, this.chart.selected, pick);
+    showPersons(part("persons"), shown, this.chart.selected, pick);
     showPeers(part("peers"), shown, rooms, this.chart.selected, pick);
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }
@@ -348,20 +350,6 @@ export class OperatorConsole {
   hint(text) {
     part("hint").hidden = !text;
     if (part("hint").textContent !== text) part("hint").textContent = text;
-  }
-
-  /**
-   * Where a person was at a mission time, in words with the bound.
-   * @param {string} name
-   * @param {number} time_s
-   * @returns {string} empty if the page does not know
-   */
-  locate(name, time_s) {
-    const moment = this.history.at(time_s);
-    const person = moment?.persons.find((one) => one.name === name);
-    if (!moment || !this.mission || !person) return "";
-    const speed_m_s = moment.isCrew ? this.mission.crew[name].speed_m_s : this.mission.agent_speed_m_s;
-    return describeDisc(person, speed_m_s * Math.abs(time_s - moment.time_s), this.chart.building);
   }
 
   /** For how long the leader of a moment had led, or its acting leader had acted. @param {Moment} moment */

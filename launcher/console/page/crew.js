@@ -2,17 +2,13 @@
 
 import { linkHolds } from "./links.js";
 import { fill, keep } from "./lists.js";
-import { describeWhere } from "./whereabouts.js";
-import { ADVICE, lasting, shortened, within } from "./words.js";
+import { whereIs } from "./whereabouts.js";
+import { ADVICE, lasting, shortened } from "./words.js";
 
-/** @import {Building} from "./building.js" */
 /** @import {Moment, Peer, Person, PersonContact, PersonState, Standing} from "./types.js" */
 
 /** @type {Partial<Record<PersonState, string>>} what an operator must be told besides the contact */
 const STATES = { at_risk: "at risk", given_up: "given up", sought: "searched for" };
-
-/** A region that is older is worth a word. */
-const FRESH_S = 2;
 
 /**
  * How a person of a crew stands, and that in a few words.
@@ -62,11 +58,10 @@ export function showBadges(list, moment) {
 /**
  * @param {HTMLElement} list
  * @param {Moment} moment
- * @param {Building} building
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPersons(list, moment, building, selected, choose) {
+export function showPersons(list, moment, selected, choose) {
   keep(
     list,
     moment.isCrew ? moment.persons : [],
@@ -80,7 +75,7 @@ export function showPersons(list, moment, building, selected, choose) {
         ["b", shortened(name, 14)],
         ["em", priority],
         ["span", words],
-        ["small", person.outside ? "" : details(person, building)],
+        ["small", person.outside ? "" : details(person)],
       ]);
       button.className = `${standing} ${priority}`;
       button.ariaPressed = String(name === selected);
@@ -90,15 +85,12 @@ export function showPersons(list, moment, building, selected, choose) {
   );
 }
 
-/** The person's link, storey, room, region and advice. @param {Person} person @param {Building} building */
-function details(person, building) {
-  const { name, contact, estimate, within_m, advice } = person;
+/** The person's link, advice and position. @param {Person} person */
+function details(person) {
+  const { name, contact, advice } = person;
   const last = contact?.links.at(-1);
   const via = last?.ends.includes(name) && linkHolds(last) ? `via ${last.ends.find((end) => end !== name)}` : "";
   const link = contact?.holds ? via : contact ? `for ${lasting(contact.since_s)}` : "";
-  const age_s = estimate?.age_s ?? 0;
-  const old = age_s >= FRESH_S ? `, ${lasting(age_s)} ago` : "";
-  const region = within_m === null ? "not found yet" : `within ${within(within_m)}${old}`;
   const told = advice ? `“${ADVICE[advice.body.what]}”${advice.onDevice ? "" : " not confirmed"}` : "";
-  return [link, describeWhere(person, building), region, told].filter((part) => part).join(" · ");
+  return [link, told, whereIs(person)].filter((part) => part).join(" · ");
 }

@@ -1,18 +1,19 @@
 /**
- * A mayday fills the top of the page, and sounds, until an operator acknowledges it. A quiet strip then keeps saying
- * where the caller is, until an operator ends the mayday.
+ * A mayday stands above the map, makes the window's edge flash, and sounds, until an operator acknowledges it. The
+ * banner then keeps saying where the caller is, until an operator ends the mayday.
  */
 
 import { takingBack } from "./choices.js";
 import { askFirst } from "./confirmation.js";
 import { fill, keep, part, setText } from "./lists.js";
 import { isMuted, playTune } from "./talk/sound.js";
+import { whereIs } from "./whereabouts.js";
 import { called, clock, listed } from "./words.js";
 
 /** @import {OperatorConsole} from "./console.js" */
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Talk} from "./talk/talk.js" */
-/** @import {TextLine} from "./types.js" */
+/** @import {Moment, TextLine} from "./types.js" */
 
 /** @type {Tune} */
 const SIREN = [
@@ -40,7 +41,34 @@ export class MaydayBanner {
 
   /** Those whose mayday no operator has ended. */
   get callers() {
-    return [...new Set(this.#open.map(this.#sender))];
+    return this.#lastCalls.map(([caller]) => caller);
+  }
+
+  /** Each caller, and where the team believed them to be at their last call. @returns {[string, string][]} */
+  get calls() {
+    return this.#lastCalls.map(([caller, call]) => {
+      const [at_s, then] = [call.at_s ?? 0, this.#page.history.at(call.at_s ?? 0)];
+      const when =
+        then && clock(then.time_s) !== clock(at_s)
+          ? `Before the call, ${clock(then.time_s)}`
+          : `At the call, ${clock(at_s)}`;
+      return [caller, `${when}: ${this.#locate(call, then)}`];
+    });
+  }
+
+  get #lastCalls() {
+    return [...new Map(this.#open.map((call) => [this.#sender(call), call]))];
+  }
+
+  /** @param {TextLine} call */
+  #personOf(call) {
+    return call.agents[0] ?? (this.#talk.isCrew ? this.#sender(call) : "agent");
+  }
+
+  /** @param {TextLine} call @param {Moment | null} moment */
+  #locate(call, moment) {
+    const person = moment?.persons.find(({ name }) => name === this.#personOf(call));
+    return person ? whereIs(person) : "Position unknown.";
   }
 
   get #open() {
@@ -55,14 +83,14 @@ export class MaydayBanner {
     const waiting = talk.chain ? open.filter(({ acknowledgement }) => !acknowledgement) : []; // a film takes no answer
     const calls = waiting.length ? waiting : open;
     const last = calls.at(-1);
-    part("mayday").hidden = !last;
+    part("mayday").hidden = !document.body.classList.toggle("called", Boolean(last));
     if (!last) return false;
     part("mayday").classList.toggle("answered", !waiting.length);
-    const more = calls.length > 1 ? ` (${calls.length} calls)` : "";
     const latest = new Map(calls.map((call) => [this.#sender(call), call.text]));
+    const more = calls.length > latest.size ? ` (${calls.length} calls)` : "";
     setText(part("mayday-title"), `Mayday from ${listed([...latest.keys()])} at ${clock(last.at_s ?? 0)}${more}`);
     const texts = [...latest].map(([caller, text]) => `${caller}: ${text}`);
-    setText(part("mayday-text"), latest.size > 1 ? texts.join("\n") : last.text);
+    setText(part("mayday-text"), latest.size > 1 ? texts.join(" · ") : last.text);
     this.#showCallers(open, Boolean(talk.chain) && !waiting.length);
     part("acknowledge").hidden = !waiting.length;
     part("acknowledge").onclick = () => this.#answer(waiting, false);
@@ -73,23 +101,17 @@ export class MaydayBanner {
     return waiting.length > 0;
   }
 
-  /** Say where each caller is, and was at their last call. @param {TextLine[]} open @param {boolean} mayEnd */
+  /** Say where each caller is. @param {TextLine[]} open @param {boolean} mayEnd */
   #showCallers(open, mayEnd) {
-    const page = this.#page;
-    const callers = [...new Map(open.map((call) => [this.#sender(call), call]))];
+    const { latest, isHeard } = this.#page;
     keep(
       part("callers"),
-      callers,
+      this.#lastCalls,
       ([caller]) => caller,
-      (entry, [caller, { agents, at_s }]) => {
-        const person = agents[0] ?? (this.#talk.isCrew ? caller : "agent");
-        const who = called(person, "The");
-        const now_s = page.latest?.time_s ?? 0;
-        const [now, then] = [now_s, at_s ?? 0].map((time_s) => page.locate(person, time_s));
-        const present = page.isHeard ? `${who} is ${now}.` : `${who} was ${now} at ${clock(now_s)}.`;
+      (entry, [caller, call]) => {
+        const when = isHeard || !latest ? "" : ` at ${clock(latest.time_s)}`;
         fill(entry, [
-          ["b", now ? present : `${who} is at an unknown position.`],
-          ["span", `At the call, ${clock(at_s ?? 0)}: ${then || "position unknown"}.`],
+          ["b", `${called(this.#personOf(call), "The")}${when}: ${this.#locate(call, latest)}`],
           ["button", "End the mayday"],
         ]);
         const button = /** @type {HTMLElement} */ (entry.lastElementChild);

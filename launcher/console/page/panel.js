@@ -5,10 +5,9 @@ import { describeDriving, escortOf } from "./driving.js";
 import { absenceOf, closingOf, indispensableOf, listRobots } from "./gap.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
-import { describeWhere } from "./whereabouts.js";
-import { ADVICE, lasting, MODES, shortened, within } from "./words.js";
+import { whereIs } from "./whereabouts.js";
+import { ADVICE, lasting, MODES, shortened } from "./words.js";
 
-/** @import {Building} from "./building.js" */
 /** @import {Rooms} from "./rooms.js" */
 /** @import {Moment, Peer, Person} from "./types.js" */
 
@@ -62,18 +61,13 @@ function describeIndispensable({ chain }) {
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
- * @param {Building} building
  */
-export function showFacts(list, moment, led_s, building) {
+export function showFacts(list, moment, led_s) {
   const { chain, peers, relays, persons, isCrew } = moment;
-  const [{ estimate, within_m, advice }, outlook] = [persons[0], describeOutlook(moment)];
+  const outlook = describeOutlook(moment);
   const robots = [...peers.values()].filter((peer) => peer.role === "robot");
   const there = robots.filter(isThere);
   const used = there.filter((robot) => relays.has(robot.name)).length;
-  const age_s = estimate?.age_s ?? null;
-  const heard = age_s === null ? "no signal yet" : age_s < 2 ? "updated just now" : `updated ${lasting(age_s)} ago`;
-  const size = within_m === null ? "unknown" : `within ${within(within_m)}`;
-  const room = describeWhere(persons[0], building);
   const beyond = robots.filter(({ absence }) => absence === "cut_off").length;
   const away = there.filter(
     ({ name, battery }) => !relays.has(name) && ["going_home", "charging", "empty"].includes(battery?.duty ?? ""),
@@ -86,8 +80,8 @@ export function showFacts(list, moment, led_s, building) {
   ];
   /** @type {[string, string, string][]} */
   const facts = [
-    ["The person’s position", room || size, room ? `${size}, ${heard}` : heard],
-    ["Advice to the person", ...describeAdvice(advice)],
+    ["The person’s position", whereIs(persons[0]), ""],
+    ["Advice to the person", ...describeAdvice(persons[0].advice)],
     ["Leader", ...describeLeader(moment, led_s)],
     ["Robots", `${there.length} of ${robots.length} available`, roles.filter((words) => words).join(", ")],
   ];

@@ -1,8 +1,5 @@
 /** What the team has said of one person: where they are, and what they are advised to do. */
 
-import { beside } from "./building.js";
-import { distance_m } from "./words.js";
-
 /** @import {Advice, Estimate, Person, Point} from "./types.js" */
 
 export class PersonNews {
@@ -25,7 +22,7 @@ export class PersonNews {
     this.advice.clear();
   }
 
-  /** @param {number} now_s @returns {Pick<Person, "estimate" | "within_m" | "walked_m" | "advice" | "truth">} */
+  /** @param {number} now_s @returns {Pick<Person, "estimate" | "within_m" | "walked_m" | "untold_s" | "advice" | "truth">} */
   at(now_s) {
     const { truth } = this;
     return { estimate: this.#aged(now_s), ...this.#bound(now_s), advice: this.#adviceInForce(now_s), truth };
@@ -50,18 +47,12 @@ export class PersonNews {
     return { ...body, age_s: body.age_s === null ? null : body.age_s + now_s - time_s };
   }
 
-  /**
-   * The distance to the farthest corner of the person's region as seen from above, and what the person can have walked since.
-   * @param {number} now_s
-   */
+  /** The team's bound, and what the person can have walked since. @param {number} now_s */
   #bound(now_s) {
-    if (!this.estimate?.body.center) return { within_m: null, walked_m: 0 };
-    const { center, outline, age_s, storeys } = this.estimate.body;
-    const corners = outline.flat().map((corner) => (storeys.length ? beside(corner, center) : corner));
-    const farthest_m = corners.reduce((most_m, corner) => Math.max(most_m, distance_m(center, corner)), 0);
+    if (!this.estimate?.body.center) return { within_m: null, walked_m: 0, untold_s: 0 };
+    const [{ within_m, outline, age_s }, untold_s] = [this.estimate.body, now_s - this.estimate.time_s];
     // The team lets a region grow until it reports it. An announced position stays a point.
-    const walked_s = now_s - this.estimate.time_s + (outline.length ? 0 : (age_s ?? 0));
-    const walked_m = this.#speed_m_s * walked_s;
-    return { within_m: farthest_m + walked_m, walked_m };
+    const walked_m = this.#speed_m_s * (untold_s + (outline.length ? 0 : (age_s ?? 0)));
+    return { within_m: (within_m ?? 0) + walked_m, walked_m, untold_s };
   }
 }

@@ -16,10 +16,10 @@ const NAMES_PX = 62;
 /** Room for the pointer at the end. */
 const END_PX = 7;
 const LEAST_S = 60;
-const ROWS = { contact: 2, place: 22, leader: 48, faults: 68, axis: 90 };
+const ROWS = { contact: 1, place: 17, leader: 33, faults: 48, axis: 65 };
 
 /** Height of the row of one person of a crew. Their rows take the place of the first one. */
-const PERSON_PX = 13;
+const PERSON_PX = 12;
 
 /** However short a break or a doubt is, it is drawn so wide. */
 const LEAST_PX = 3;
@@ -63,7 +63,7 @@ export class Strip {
 
   /** How much higher the strip is than for one person. */
   get #more_px() {
-    return Math.max(0, PERSON_PX * this.#persons.length - 16);
+    return Math.max(0, PERSON_PX * this.#persons.length - 14);
   }
 
   /**
@@ -86,7 +86,7 @@ export class Strip {
       ["leader", "Leader"],
       ["faults", "Faults"],
     ])) {
-      context.fillText(name, 0, ROWS[row] + (row === "place" ? 12 : 8));
+      context.fillText(name, 0, ROWS[row] + 8);
     }
     this.#drawPlace(context, history, colours);
     this.#drawLeaders(context, history, colours);
@@ -141,7 +141,7 @@ export class Strip {
    */
   #drawContacts(context, { changes }, known_s, colours) {
     const rows = this.#persons.length ? this.#persons : [null];
-    const height = this.#persons.length ? PERSON_PX - 2 : 16;
+    const height = this.#persons.length ? PERSON_PX - 2 : 14;
     for (const [i, person] of rows.entries()) {
       const top = ROWS.contact + i * PERSON_PX;
       context.fillStyle = colours.soft;
@@ -171,8 +171,8 @@ export class Strip {
     const radii = this.#runs(history, largestRegion_m);
     context.fillStyle = colours.person;
     for (const { value, from_s, to_s } of radii) {
-      const height = value === null ? 0 : 2 + 18 * Math.min(1, value / FULL_M);
-      context.fillRect(this.#x(from_s), ROWS.place + 21 - height, this.#x(to_s) - this.#x(from_s) + 0.5, height);
+      const height = value === null ? 0 : 2 + 12 * Math.min(1, value / FULL_M);
+      context.fillRect(this.#x(from_s), ROWS.place + 14 - height, this.#x(to_s) - this.#x(from_s) + 0.5, height);
     }
   }
 
@@ -183,11 +183,11 @@ export class Strip {
       if (!value || width < 1) continue;
       context.fillStyle = colours.faint;
       context.beginPath();
-      context.roundRect(x, ROWS.leader, width, 16, 3);
+      context.roundRect(x, ROWS.leader, width, 14, 3);
       context.fill();
       context.fillStyle = colours.ink;
       const text = shortened(value, 16);
-      if (context.measureText(text).width < width - 8) context.fillText(text, x + 5, ROWS.leader + 8.5);
+      if (context.measureText(text).width < width - 8) context.fillText(text, x + 5, ROWS.leader + 7.5);
     }
   }
 

@@ -51,11 +51,13 @@ export class Team {
   #routers;
   #isCrew;
   #isByRadio;
+  #epoch_unix_s;
 
   /** @param {Mission} mission */
   constructor(mission) {
     this.#routers = new Map(Object.entries(mission.routers));
     this.#isCrew = Object.keys(mission.crew).length > 0;
+    this.#epoch_unix_s = mission.epoch_unix_s;
     this.#isByRadio = mission.links === "radio";
     for (const { name, role, start } of mission.roster) {
       const place = role === "tracked_agent" ? null : start;
@@ -88,7 +90,10 @@ export class Team {
       for (const news of this.#persons.values()) news.forget();
     }
     this.#time_s = frame.time_s;
-    for (const envelope of frame.messages) this.#hear(envelope);
+    const { messages, is_recap, time_s } = frame;
+    for (const envelope of is_recap ? [...messages].sort((one, other) => one.sent_at_s - other.sent_at_s) : messages) {
+      this.#hear(envelope, is_recap ? Math.min(time_s, envelope.sent_at_s - this.#epoch_unix_s) : time_s);
+    }
   }
 
   /** The one state that all panels show. @returns {Moment} */
@@ -144,11 +149,11 @@ export class Team {
     return { charge: known.charge, endurance_s: known.endurance_s, duty };
   }
 
-  /** @param {Envelope} envelope */
-  #hear({ sender, body }) {
+  /** @param {Envelope} envelope @param {number} time_s from which it counts */
+  #hear({ sender, body }, time_s) {
     const peer = this.#peers.get(sender);
     if (!peer) return;
-    this.#heard_s.set(sender, this.#time_s);
+    this.#heard_s.set(sender, time_s);
     if (body.kind === "state" || body.kind === "intent") {
       const [x, y] = body.velocity;
       const driven = Math.hypot(x, y) > STANDS_M_S ? Math.atan2(y, x) : peer.heading_rad;
@@ -164,23 +169,23 @@ export class Team {
     } else if (body.kind === "chain") {
       const isNews = this.#chain?.body.holds && !body.holds;
       if (this.#speaks(body, this.#chain) && (isNews || !this.#isSecondVoice(sender, body))) {
-        this.#chain = { body, time_s: this.#time_s, sender };
+        this.#chain = { body, time_s, sender };
       }
     } else if (body.kind === "estimate") {
       const news = this.#persons.get(body.agent);
       const counts = news && this.#speaks(body, news.estimate) && !this.#isSecondVoice(sender, body);
-      if (counts) news.estimate = { body, time_s: this.#time_s };
+      if (counts) news.estimate = { body, time_s };
     } else if (body.kind === "advice") {
-      this.#persons.get(body.agent)?.advice.set(sender === body.agent, { body, time_s: this.#time_s });
+      this.#persons.get(body.agent)?.advice.set(sender === body.agent, { body, time_s });
     } else if (body.kind === "battery") {
-      this.#batteries.set(sender, { body, time_s: this.#time_s });
+      this.#batteries.set(sender, { body, time_s });
     } else if (body.kind === "relief") {
-      if (this.#speaks(body, this.#relief)) this.#relief = { body, time_s: this.#time_s };
+      if (this.#speaks(body, this.#relief)) this.#relief = { body, time_s };
     } else if (body.kind === "coverage") {
-      if (body.epoch && this.#speaks(body, this.#coverage)) this.#coverage = { body, time_s: this.#time_s };
+      if (body.epoch && this.#speaks(body, this.#coverage)) this.#coverage = { body, time_s };
     } else if (body.kind === "alarm") {
       const counts = this.#speaks(body, this.#alarms) && !this.#isSecondVoice(sender, body);
-      if (counts) this.#alarms = { body, time_s: this.#time_s };
+      if (counts) this.#alarms = { body, time_s };
     }
   }
 

@@ -17,7 +17,9 @@ export interface Mission {
   agent_radius_m: number;
   agent_speed_m_s: number;
   duration_s: number | null;
-  epoch_unix_s?: number;
+  epoch_unix_s: number;
+  /** The robots whose bodies Sightline simulates. */
+  built_in: string[];
 }
 
 export interface FloorRings {
@@ -176,6 +178,10 @@ export interface Estimate {
   outline: Point[][];
   age_s: number | null;
   rooms: string[];
+  /** The region is at most this far from the centre. */
+  within_m: number | null;
+  /** Where the person is, in the words of all views. */
+  text: string;
   /** Those on which the person may be, that of the centre first; empty on a single floor. */
   storeys: string[];
 }
@@ -296,6 +302,8 @@ export type Body =
 
 export interface Envelope {
   sender: string;
+  /** Unix time. */
+  sent_at_s: number;
   body: Body;
 }
 
@@ -313,6 +321,8 @@ export interface MessagesFrame {
   kind: "messages";
   time_s: number;
   messages: Envelope[];
+  /** Whether the messages may be old. */
+  is_recap: boolean;
 }
 
 export interface Playing {
@@ -377,7 +387,8 @@ export type Sending =
 
 export type Frame =
   | CapacityFrame
-  | { kind: "texts"; lines: TextLine[] }
+  | { kind: "texts"; lines: TextLine[]; is_whole: boolean }
+  | { kind: "owner"; mission: string }
   | MissionFrame
   | MessagesFrame
   | RevisionFrame
@@ -441,6 +452,8 @@ export interface Person {
   within_m: number | null;
   /** The part of that distance that the person can have walked since the estimate. */
   walked_m: number;
+  /** For how long the team has given no newer estimate. */
+  untold_s: number;
   truth: Point | null;
   /** The advice in force, and whether the person's own peer reports it; null: none is known. */
   advice: { body: Advice; onDevice: boolean } | null;

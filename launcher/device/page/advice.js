@@ -1,4 +1,4 @@
-/** Shows the advice. */
+/** Shows the advice, or the person's mayday in its place. */
 
 import { part, setText } from "./lists.js";
 import { describeWay, drawWay } from "./way.js";
@@ -26,4 +26,27 @@ export function showAdvice(advice, whyNone, building) {
     part("way"),
     (advice?.way ?? []).map((position) => building.inFrame(position)),
   );
+}
+
+/**
+ * Show an open mayday. A caller is not told to walk on, but still how to get back into contact.
+ * @param {string} progress how far the call has come
+ * @param {boolean} isAcknowledged
+ * @param {Advice | null} advice null: none is in force
+ * @param {Building} building
+ * @returns {string} what is left to say of the advice
+ */
+export function showMayday(progress, isAcknowledged, advice, building) {
+  document.body.dataset.advice = isAcknowledged ? "acknowledged" : "mayday";
+  document.title = "MAYDAY · Sightline";
+  setText(part("title"), "Mayday");
+  part("detail").classList.remove("time");
+  setText(part("detail"), progress);
+  const way = advice?.what === "back" ? advice.way : [];
+  drawWay(
+    part("way"),
+    way.map((position) => building.inFrame(position)),
+  );
+  if (advice?.what === "back") return `If you can move: ${advice.text} ${describeWay(way, building)}`.trim();
+  return advice?.what === "wait" ? advice.text : "";
 }

@@ -1,12 +1,14 @@
 /** The person's call for help, and what has become of it. */
 
-import { part, setText } from "./lists.js";
+import { part } from "./lists.js";
+import { OpenCall } from "./open_call.js";
 import { say } from "./speech.js";
 import { whileHeld } from "./talk/held.js";
 import { signal } from "./talk/sound.js";
 
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Talk} from "./talk/talk.js" */
+/** @import {TextState} from "./types.js" */
 
 /** So long must the button be held. A touch by accident is shorter. */
 const HOLD_MS = 2000;
@@ -21,15 +23,24 @@ const CALLED = [[1200, 0.5]];
 // biome-ignore format: one tune a line
 const ANSWERED = [[660, 0.15], [830, 0.15], [990, 0.15], [1320, 0.4]];
 
+/** @type {Partial<Record<TextState, string>>} */
+const PROGRESS = {
+  sending: "Not sent yet: your radio does not answer. Trying again.",
+  waiting: "Not delivered yet. It goes as soon as you are in contact.",
+  delivered: "Delivered to the base station. Not acknowledged yet.",
+};
+
 export class MaydayButton {
+  open;
   #talk;
   #timer = 0;
   /** The last answer to a mayday, and since when this page knows it. */
-  #answered = { id: "", text: "", at_ms: 0 };
+  #answered = { at_s: /** @type {number | null} */ (null), text: "", at_ms: 0 };
 
   /** @param {Talk} talk */
   constructor(talk) {
     this.#talk = talk;
+    this.open = new OpenCall(talk);
     whileHeld(
       part("mayday"),
       () => {
@@ -39,32 +50,30 @@ export class MaydayButton {
     );
   }
 
-  /** Say how far the last mayday has come. */
-  show() {
-    const call = this.#talk.lines.filter(({ channel, state }) => channel === "mayday" && state !== "received").pop();
+  /**
+   * How far the open mayday has come, and what has become of one that is over; each is empty if there is none.
+   * @returns {{progress: string, isAcknowledged: boolean, outcome: string}}
+   */
+  look() {
+    const [open, last] = [this.open.follow(), this.open.calls.pop()];
+    const call = open ?? last;
     const done = call?.ending ? "ended" : call?.acknowledgement ? "acknowledged" : "";
     const answer = done && `An operator has ${done} your mayday.`;
-    if (call && answer && (call.id !== this.#answered.id || answer !== this.#answered.text)) {
-      this.#answered = { id: call.id, text: answer, at_ms: performance.now() };
+    if (call && answer && (call.at_s !== this.#answered.at_s || answer !== this.#answered.text)) {
+      this.#answered = { at_s: call.at_s, text: answer, at_ms: performance.now() };
       signal(ANSWERED);
-      say(answer);
+      setTimeout(() => say(answer)); // after the advice that comes back with the end
     }
-    part("call").hidden = !call || (done === "ended" && performance.now() > this.#answered.at_ms + SHOWN_MS);
-    if (!call) return;
-    const states = {
-      sending: "Mayday not sent yet: your radio does not answer. Trying again.",
-      waiting: "Mayday not delivered yet. It goes as soon as you are in contact.",
-      delivered: "Mayday delivered. No acknowledgement has come yet.",
-      refused: `Mayday refused: ${call.reason}.`,
-      received: "",
+    const ended = done === "ended" && performance.now() < this.#answered.at_ms + SHOWN_MS ? `✓ ${answer}` : "";
+    return {
+      progress: open ? (answer ? `✓ ${answer}` : (PROGRESS[open.state] ?? "")) : "",
+      isAcknowledged: Boolean(open && answer),
+      outcome: last?.state === "refused" ? `Mayday refused: ${last.reason}.` : ended,
     };
-    part("call").classList.toggle("acknowledged", Boolean(answer));
-    setText(part("call"), answer ? `✓ ${answer}` : states[call.state]);
   }
 
   #call() {
     this.#talk.write("mayday", "I need help.");
     signal(CALLED);
-    this.show();
   }
 }

@@ -1,6 +1,6 @@
 /** The person's page: puts its parts together. It shows an advice only for as long as that is valid. */
 
-import { showAdvice } from "./advice.js";
+import { showAdvice, showMayday } from "./advice.js";
 import { Building } from "./building.js";
 import { Checks } from "./checks.js";
 import { Feed } from "./feed.js";
@@ -62,6 +62,7 @@ class Phone {
   /** @param {Frame} frame */
   take(frame) {
     this.heard_ms = performance.now();
+    if (frame.kind === "owner") this.mayday.open.begin(frame.mission);
     this.talk.take(frame);
     if (frame.kind === "building") this.building = new Building(frame.building);
     if (frame.kind === "ended") [this.ended, this.advice] = [frame.text, null];
@@ -80,12 +81,17 @@ class Phone {
     const age_ms = Math.max(performance.now() - this.advised.steady_ms, Date.now() - this.advised.wall_ms);
     const advice = this.advice && age_ms < 1000 * this.advice.valid_for_s ? this.advice : null;
     const why = this.feed.isOpen ? "Your radio is silent." : "This phone cannot reach your radio.";
-    showAdvice(advice, `${this.ended || why} Do not go on.`, this.building);
+    const { progress, isAcknowledged, outcome } = this.mayday.look();
+    let note = "";
+    if (!progress) showAdvice(advice, `${this.ended || why} Do not go on.`, this.building);
+    else note = showMayday(progress, isAcknowledged, advice, this.building) || (advice ? "" : this.ended || why);
+    setText(part("call"), outcome || note);
+    part("call").hidden = !outcome && !note;
+    part("call").classList.toggle("over", outcome.startsWith("✓"));
     const talks = this.talk.microphone.isSending || this.talk.speaker.isHearing;
-    this.signals.tell(advice?.what ?? "none", this.walking.stands, talks);
+    this.signals.tell(advice?.what ?? "none", this.walking.stands, talks, Boolean(progress));
     this.checks.show();
     this.talk.show();
-    this.mayday.show();
   }
 }
 

@@ -23,7 +23,7 @@ const TUNES = {
 const AGAIN_MS = { go: Infinity, slow: Infinity, wait: 4000, back: 4000, none: 12000 };
 
 export class Signals {
-  /** @type {Counsel} */
+  /** @type {Counsel | null} */
   #told = "none";
   #told_ms = performance.now();
 
@@ -32,8 +32,13 @@ export class Signals {
    * @param {Counsel} what is in force
    * @param {boolean} stands whether the person is known to stand, which obeys all but "Go back"
    * @param {boolean} talks whether voice goes out or comes in; the page then speaks only of a change
+   * @param {boolean} hasCalled whether the person's mayday is open; the page then does not tell them to walk on
    */
-  tell(what, stands, talks) {
+  tell(what, stands, talks, hasCalled) {
+    if (hasCalled && (what === "go" || what === "slow")) {
+      this.#told = null;
+      return;
+    }
     const isNew = what !== this.#told;
     const isObeyed = stands && what !== "back";
     if (!isNew && (isObeyed || performance.now() < this.#told_ms + AGAIN_MS[what])) return;

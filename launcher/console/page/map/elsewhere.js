@@ -1,6 +1,5 @@
 /** A link that leads to another storey: a short stub, which ends in an arrow up or down. */
 
-import { either } from "../whereabouts.js";
 import { called, distance_m, shortened } from "../words.js";
 import { drawLink, linkColour } from "./marks.js";
 
@@ -33,7 +32,7 @@ export function drawLinkAway(context, view, [here, there], { name, storeys }, ki
   const at = [from[0] + STUB_PX * x, from[1] + STUB_PX * y];
   drawStub(context, from, at, isUp, kind, colours);
   const layer = building.flightAt(there) ? "stairs" : shortened(building.nameLayer(there), 18);
-  const text = `to ${shortened(called(name), 18)} · ${storeys.length > 1 ? either(storeys, "storeys") : layer}`;
+  const text = `to ${shortened(called(name), 18)} · ${storeys.length > 1 ? (storeys.length > 3 ? `one of ${storeys.length} storeys` : storeys.join(" or ")) : layer}`;
   return { text, at, gap: BADGE_PX + 2, colour: linkColour(kind, colours), weight: 600, needed: true };
 }
 

@@ -29,6 +29,8 @@ export class Talk {
   /** @type {CapacityFrame | null} null: the server has offered no talk */
   chain = null;
   speaker = new Speaker();
+  /** Whether the lines include all that the near end keeps. */
+  isWhole = false;
   /** Whether the other end is a crew. */
   isCrew = false;
   /** @type {string | null} the person of a crew whom texts and voice are for; null: all */
@@ -108,8 +110,8 @@ export class Talk {
   take(frame) {
     if (frame.kind === "capacity") this.chain = frame;
     if (frame.kind !== "texts") return;
-    const before = this.#told && new Set(this.#told.map(({ id }) => id));
-    this.#told = frame.lines;
+    const before = this.isWhole && this.#told && new Set(this.#told.map(({ id }) => id));
+    [this.#told, this.isWhole] = [frame.lines, frame.is_whole];
     // A server that ends forgets the texts that its peer has not taken. The page then gives them to the next one.
     for (const { id, state } of frame.lines) if (state !== "sending") this.#unsent.delete(id);
     if (before && frame.lines.some(({ id, state }) => state === "received" && !before.has(id))) signal(ARRIVED);
@@ -119,6 +121,7 @@ export class Talk {
   /** Forget the texts of another mission. */
   reset() {
     this.#told = this.chain = null;
+    this.isWhole = false;
   }
 
   /** @param {"text" | "mayday"} channel @param {string} text */

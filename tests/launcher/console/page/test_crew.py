@@ -25,6 +25,7 @@ from launcher.console.frames import (
     describe_mission,
 )
 from launcher.console.source import Reply
+from launcher.console.worded_estimates import worded
 from planning.environment import Environment
 from protocol.messages import Envelope, Instruction
 from tests.launcher.console.page.conftest import PATIENCE_MS, contacts_of, serving
@@ -49,7 +50,7 @@ class Repeating:
         return [mission, MapFrame(map=describe_map(ROOM)), *contacts_of(self._mission, *self.look())]
 
     def look(self) -> list[MessagesFrame]:
-        return [MessagesFrame(time_s=20.0, messages=self._said)]
+        return [MessagesFrame(time_s=20.0, messages=tuple(map(worded, self._said)))]
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         self.asked.append(ask)
@@ -71,8 +72,8 @@ def test_each_person_and_each_battery_is_shown_and_orders_name_the_person(page: 
         expect(page.locator("#detail")).to_contain_text("has given up ben")
         expect(page.locator("#persons li")).to_have_text(
             [
-                "annain contactvia robot1 · within 0.5 m · “Go on”",
-                "benno contact, given upfor 7 s · within 3.0 m · “Wait here”",
+                "annain contactvia robot1 · “Go on” · Within 0.5 m of (6.0, 6.0). Last range 0.1 s ago.",
+                "benno contact, given upfor 7 s · “Wait here” · Within 3.0 m of (8.5, 3.5). Last range 0.1 s ago.",
                 "carloutside",
             ]
         )
@@ -107,12 +108,9 @@ def test_the_banner_locates_each_caller_and_ending_a_mayday_ends_its_precedence(
     team = Called(CREW, (structs.replace(SAID[0], body=chain), *SAID[1:]))
     with serving(team, tmp_path / "address") as door:
         page.goto(door.address)
-        expect(page.locator("#callers li")).to_contain_text(
-            [
-                "ben is within 3.0 m of (8.5, 3.5).At the call, 0:20: within 3.3 m of (8.5, 3.5).",  # 0.5 s at 0.5 m/s
-                "carl is at an unknown position.",
-            ]
-        )
+        where = "Within 3.0 m of (8.5, 3.5). Last range 0.1 s ago."
+        expect(page.locator("#callers b")).to_have_text([f"ben: {where}", "carl: Position unknown."])
+        expect(page.locator("#alarms li").first).to_have_text(f"Mayday from ben.At the call, 0:20: {where}")
         page.get_by_role("button", name="End the mayday").first.click()
         page.locator("#confirmation").get_by_role("button", name="End the mayday").click()
         expect(page.locator("#notes li")).to_contain_text("Request 1")

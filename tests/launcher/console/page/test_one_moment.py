@@ -16,7 +16,6 @@ from playwright.sync_api import Page
 from agents.mission import Mission, PersonTraits, Remark, Scripted
 from agents.peer.composition import Casting
 from agents.situation.map_report import describe_map
-from agents.situation.whereabouts import describe_disc, disc_around
 from launcher.console.contact_log import ContactLog
 from launcher.console.frames import (
     CapacityFrame,
@@ -29,6 +28,7 @@ from launcher.console.frames import (
     describe_mission,
 )
 from launcher.console.simulated_film import SimulatedFilm
+from launcher.console.worded_estimates import worded
 from launcher.live.observer import HEARD_KINDS, TeamView
 from launcher.live.status import describe
 from launcher.scenario_file.fault_timetable import Kill, Partition, Timetable
@@ -175,23 +175,27 @@ def test_no_frame_says_two_things(page: Page, tmp_path: Path, mission: Mission, 
     colours = [one["colour"] for _, one in seen]
     assert colours.count("held") > 100 and colours.count("broken") > 10
     assert mission.crew or any(one["mayday"] for _, one in seen)
-    for now, one in seen:
-        if one["position"].startswith("in ") and "near" not in one["position"]:
-            named = [room.polygon for room in FLOOR.rooms if room.name in one["position"]]
-            assert min(shapely.distance(named, shapely.Point(now.agent))) < 0.3, (now.time_s, now.agent, one)
+    told = {said.body.text for now, _ in seen for said in now.said if isinstance(said.body, EstimateReport)}
+    shown = {one["position"].rpartition("Then: ")[2] for _, one in seen} - {"", "Position unknown."}
+    assert shown <= told and (mission.crew or len(shown) > 20)
 
 
 WORDS = """async (cases) => {
     const part = (file) => import(new URL(file, document.baseURI).href);
-    const [{ PersonNews }, words] = await Promise.all(["person_news.js", "whereabouts.js"].map(part));
-    return cases.map(([body, later_s]) => {
-        const person = Object.assign(new PersonNews(1.5), { estimate: { body, time_s: 0 } }).at(later_s);
-        return [words.describeDisc(person, 0), words.isSpread(person)];
+    const [{ Team }, words] = await Promise.all(["team.js", "whereabouts.js"].map(part));
+    const roster = [{ name: "base" }, { name: "agent", role: "tracked_agent" }];
+    return cases.map(([envelope, time_s]) => {
+        const team = new Team({ roster, routers: {}, crew: {}, agent_speed_m_s: 1.5, epoch_unix_s: 1000 });
+        team.take({ time_s, messages: [envelope], is_recap: true });
+        const [person] = team.moment().persons;
+        return [words.whereIs(person), words.isSpread(person)];
     });
 }"""
 
 
-def test_a_ring_or_pieces_get_no_sign_and_the_words_are_those_of_the_terminal(page: Page, tmp_path: Path) -> None:
+def test_a_ring_or_pieces_get_no_sign_and_an_old_answer_says_that_it_is_old(page: Page, tmp_path: Path) -> None:
+    """The estimates have no words, as in recordings of earlier versions."""
+
     def square(x: float, half_m: float) -> tuple:
         return tuple(shapely.box(x - half_m, -half_m, x + half_m, half_m).exterior.coords[:-1])
 
@@ -202,18 +206,17 @@ def test_a_ring_or_pieces_get_no_sign_and_the_words_are_those_of_the_terminal(pa
         ((square(1.0, 1.1), square(1.0, 0.9)), tuple("ABCDEF"), 0.0, True),
         ((square(0.0, 4.0),), (), 0.0, True),
     )
-    cases = [
-        (EstimateReport(epoch=1, agent="agent", center=(0.04, 0.0), outline=outline, rooms=rooms, age_s=0.0), later_s)
-        for outline, rooms, later_s, _ in regions
-    ]
+    cases = []
+    for outline, rooms, later_s, _ in regions:
+        body = EstimateReport(epoch=1, agent="agent", center=(0.04, 0.0), outline=outline, rooms=rooms, age_s=0.0)
+        cases.append((worded(Envelope(sender="base", incarnation=0, sequence=0, sent_at_s=1000.0, body=body)), later_s))
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
         words, spread = zip(*page.evaluate(WORDS, json.loads(msgspec.json.encode(cases))), strict=True)
     assert spread == tuple(is_spread for *_, is_spread in regions)
-    for said, (estimate, later_s) in zip(words, cases, strict=True):
-        assert said.split("within")[0] == describe_disc(disc_around(estimate, 1.5, later_s)).split("within")[0]
-    assert words[1].startswith("in or near Lab or an unnamed area, within 15 m")
-    assert words[3].startswith("in A, B, C or 3 other rooms, within 2.4 m of (0.0, 0.0)")
+    assert words[0] == "In Lab. Within 0.8 m of (0.0, 0.0). Last range 0.0 s ago."
+    assert words[1].startswith("No news for 9 s; by now up to 15 m from this point. Then: In Lab or an unnamed area.")
+    assert words[3].startswith("In A, B, C or 3 other rooms. Within 2.4 m of (0.0, 0.0).")
 
 
 FAULTS_ROW = """async (moments) => {
@@ -222,7 +225,7 @@ FAULTS_ROW = """async (moments) => {
     for (const frame of JSON.parse(moments)) page.take(frame);
     page.write();
     const { width } = page.strip.canvas;
-    return page.strip.canvas.getContext("2d").getImageData(70, 68, width / 4, 14).data.some((value) => value);
+    return page.strip.canvas.getContext("2d").getImageData(70, 49, width / 4, 13).data.some((value) => value);
 }"""
 
 
@@ -248,7 +251,7 @@ CONTACT_ROW = """async (frames) => {
     for (const frame of JSON.parse(frames)) page.take(frame);
     page.write();
     const { canvas } = page.strip;
-    const above = canvas.getContext("2d").getImageData(70, 4, canvas.width - 90, 1).data;  // above the green
+    const above = canvas.getContext("2d").getImageData(70, 3, canvas.width - 90, 1).data;  // above the green
     return above.filter((alpha, i) => i % 4 === 3 && alpha > 128).length;
 }"""
 

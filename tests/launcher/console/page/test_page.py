@@ -257,7 +257,7 @@ REPORTS = """async () => {
         return team.moment();
     };
     const corridor = [[-2, -0.5], [13.62, -0.5], [13.62, 0.5], [-2, 0.5]];
-    const region = { center: [0, 0], area_m2: 15.62, outline: [corridor], storeys: [] };
+    const region = { center: [0, 0], within_m: 13.63, outline: [corridor], storeys: [] };
     const now = say(27, { kind: "estimate", ...region, age_s: 9 });
     return [...[now, say(29)].map(({ persons }) => within(persons[0].within_m)), within(2.01)];
 }"""
@@ -265,7 +265,7 @@ REPORTS = """async () => {
 
 @pytest.mark.long
 def test_distances_on_the_page_promise_no_more_than_is_known(page: Page, tmp_path: Path) -> None:
-    """The region is a corridor: a disc of its area has 2.2 m."""
+    """The bound is rounded up, and grows while the team is silent."""
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
         assert page.evaluate(REPORTS) == ["14 m", "17 m", "2.1 m"]

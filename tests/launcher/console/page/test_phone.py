@@ -9,13 +9,15 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
+import msgspec
 import pytest
+from msgspec import structs
 from playwright.sync_api import Browser, Page, expect
 from typer.testing import CliRunner
 
 from agents.situation.map_report import describe_building
 from launcher.cli import app
-from launcher.console.frames import BuildingFrame, ConsoleFrame, MessagesFrame
+from launcher.console.frames import BuildingFrame, ConsoleFrame, MessagesFrame, OwnerFrame, TextLine, TextsFrame
 from launcher.console.server import PAGE
 from launcher.device.phone_page import FOLDERS
 from protocol.messages import Advice, Envelope
@@ -171,6 +173,68 @@ def test_wait_and_go_back_are_repeated_until_they_are_obeyed_or_over(page: Page,
         assert pass_time(page, 10, 3.0) == ["Go on."]
 
 
+RADIO = """
+window.written = [];
+window.WebSocket = class {
+    constructor() {
+        window.tell = (frame) => this.onmessage({ data: JSON.stringify(frame) });
+        setTimeout(() => this.onopen(), 0);
+    }
+    send(text) { written.push(JSON.parse(text)); }
+    close() {}
+};
+"""
+"""A server that says what the test tells it, and notes what the page writes."""
+
+
+@pytest.mark.long
+def test_a_mayday_stays_until_its_end_whatever_restarts_and_not_into_the_next_mission(
+    page: Page, tmp_path: Path
+) -> None:
+    go = Advice(epoch=1, what="go", valid_for_s=60.0, text="Go on.")
+    call = TextLine(id="1", sender="agent", channel="mayday", text="I need help.", at_s=9.0, state="waiting")
+
+    def shown(*lines: TextLine, is_whole: bool = True, advice: Advice = go, mission: str = "first") -> str:
+        said = Envelope(sender="agent", incarnation=0, sequence=0, sent_at_s=0.0, body=advice)
+        frames = OwnerFrame(mission=mission), TextsFrame(lines=lines, is_whole=is_whole)
+        told = msgspec.json.encode((*frames, MessagesFrame(time_s=0.0, messages=(said,)))).decode()
+        page.clock.run_for(10)
+        page.evaluate("frames => JSON.parse(frames).forEach(tell)", told)
+        return " ".join(" ".join(page.locator("#title, #detail, #call").all_inner_texts()).split())
+
+    page.clock.install(time=0)
+    page.clock.pause_at(1)
+    page.add_init_script(SPY + RADIO)
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        page.goto(door.address)
+        assert shown() == "Go on"
+        page.locator("#mayday").hover()
+        page.mouse.down()
+        page.clock.run_for(2300)
+        assert shown().startswith("Mayday Not sent yet")
+
+        page.reload()  # and the radio starts again without the call
+        assert shown(is_whole=False).startswith("Mayday Not sent yet") and page.evaluate("written") == []
+        assert shown().startswith("Mayday Not sent yet")
+        (again,) = page.evaluate("written")
+        assert (again["channel"], again["text"]) == ("mayday", "I need help.")
+        call = structs.replace(call, id=again["token"])
+        back = Advice(epoch=0, what="back", valid_for_s=60.0, text="Go back.")
+        assert re.fullmatch(r"Mayday Not delivered yet.* If you can move: Go back\.", shown(call, advice=back))
+        call = structs.replace(call, state="delivered")
+        assert shown(call) == "Mayday Delivered to the base station. Not acknowledged yet."
+        call = structs.replace(call, acknowledgement="received")
+        assert shown(call) == (acknowledged := "Mayday ✓ An operator has acknowledged your mayday.")
+
+        page.reload()  # and the radio starts again with the call
+        call = structs.replace(call, id="agent/mayday/9.0")
+        assert shown(is_whole=False) == shown(call) == acknowledged
+        assert "Go on." not in page.evaluate("heard.words")
+        assert shown(structs.replace(call, ending="received")) == "Go on ✓ An operator has ended your mayday."
+        assert shown(structs.replace(call, id="2", at_s=20.0)) == acknowledged
+        assert shown(mission="second") == "Go on" and page.evaluate("written") == []
+
+
 WORKING = """
 const silence = new AudioContext().createMediaStreamDestination().stream;
 speechSynthesis.getVoices = () => [{ lang: "de" }];
@@ -301,7 +365,7 @@ def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
         tones = console.evaluate("heard.tones")
         phone.locator("#mayday").hover()
         phone.mouse.down()
-        expect(phone.locator("#call")).to_contain_text("Mayday delivered")
+        expect(phone.locator("#detail")).to_contain_text("Delivered to the base station")
         phone.mouse.up()
         wait_until(console, f"heard.tones >= {tones} + 4")
         console.reload()
@@ -309,9 +373,12 @@ def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
         expect(console.locator("#mayday-title")).to_have_text(re.compile(r"^Mayday from the person at [\d:]+$"))
         console.get_by_role("button", name="Acknowledge").click()
         expect(console).not_to_have_title(re.compile("^MAYDAY"))
-        expect(phone.locator("#call")).to_contain_text("An operator has acknowledged")
-        there = r"within \d+\.\d m of \(8\.5, 1\.0\)"
-        expect(console.locator("#callers")).to_contain_text(re.compile(rf"The person is {there}.*At the call.*{there}"))
+        phone.evaluate("() => localStorage.clear()")  # the radio keeps the call too
+        phone.reload()
+        expect(phone.locator("header")).to_contain_text(re.compile(r"Mayday\s+✓ An operator has acknowledged"))
+        there = r"Within \d+\.\d m of \(8\.5, 1\.0\)"
+        expect(console.locator("#callers")).to_contain_text(re.compile(f"The person: {there}"))
+        expect(console.locator("#alarms")).to_contain_text(re.compile(f"At the call.*{there}"))
         console.get_by_role("button", name="End the mayday").click()
         console.locator("#confirmation").get_by_role("button", name="End the mayday").click()
         expect(console.locator("#mayday")).to_be_hidden()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -37,7 +38,9 @@ def test_a_mark_on_the_plan_lies_in_its_room(page: Page, tmp_path: Path) -> None
     team = SimulatedTeam(mission, Casting(mission, floor), lambda *_: None)
     with serving(Player(SimulatedFilm(mission, floor, team, 600.0)), tmp_path / "address") as door:
         page.goto(door.address)
-        expect(page.locator("#facts")).to_contain_text("The person’s positionin ")
+        expect(page.locator("#facts")).to_contain_text(
+            re.compile(r"The person’s position.+\. Within 0\.1 m of \(1\.5, 4\.0\)")
+        )
         assert page.locator("#floor").evaluate(MIDDLE_OF_RED) is None
         page.locator("#plan").click()
         mark = page.wait_for_function(f"() => ({MIDDLE_OF_RED})(document.getElementById('floor'))").json_value()

@@ -24,6 +24,7 @@ from launcher.console.frames import (
 )
 from launcher.console.original_plan import plan_frames
 from launcher.console.source import Reply
+from launcher.console.worded_estimates import worded
 from planning.environment.building_floor import BuildingFloor
 from protocol.messages import ChainLink, ChainReport, DrivingReport, Envelope, EstimateReport, Point, State
 from tests.launcher.console.page.conftest import contacts_of, serving
@@ -85,7 +86,9 @@ class Climbing(Broken):
         return [MessagesFrame(time_s=self.time_s, messages=self._messages()), TextsFrame(lines=self.lines)]
 
     def _messages(self) -> tuple[Envelope, ...]:
-        return tuple(Envelope(sender=who, incarnation=0, sequence=0, sent_at_s=0.0, body=one) for who, one in self.said)
+        return tuple(
+            worded(Envelope(sender=who, incarnation=0, sequence=0, sent_at_s=0.0, body=one)) for who, one in self.said
+        )
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         self.asks.append(ask)
@@ -130,7 +133,7 @@ def test_the_map_goes_with_the_person_until_the_operator_chooses_a_storey(page: 
     team.put(at(7.5, 4, LOWER_FLIGHT), {"upper": at(2, 2, UPPER)}, "Lab")
     expect_storey(page, "upper")
     expect_words(page, "person", "robot1 · below", "to base · ground")
-    expect(page.locator("#facts")).to_contain_text("on storey upper, in Lab")
+    expect(page.locator("#facts")).to_contain_text("On storey upper, in Lab.")
     expect(page.locator("#peers")).to_contain_text("stairs from ground to upper")
 
     page.keyboard.press("PageDown")
@@ -148,8 +151,8 @@ def test_a_mayday_names_each_storey_that_is_possible(page: Page, team: Climbing)
     team.put(at(3, 1, GROUND), {"upper": at(2, 2, UPPER), "attic": at(2.5, 2, ATTIC)}, "Lab", "Store")
     expect_storey(page, "upper")
     team.lines = (TextLine(id="1", sender="agent", channel="mayday", text="Help", at_s=team.time_s, state="received"),)
-    where = r"on storey upper or attic, in Lab or Store, within (0\.9|1\.\d) m of \(2\.0, 2\.0\)"
-    expect(page.locator("#callers")).to_contain_text(re.compile(f"The person is {where}"))
+    where = "On storey upper or attic, in Lab or Store. Within 0.9 m of (2.0, 2.0)."
+    expect(page.locator("#callers")).to_contain_text(f"The person: {where}")
     expect(page.locator("#storeys li")).to_have_text(["atticperson?", "upperperson?", "groundbase, 1 robot"])
     expect_words(page, "person · storey uncertain · within 0.9 m", "to robot1 · ground")
     page.locator("#storeys li", has_text="attic").click()

@@ -68,7 +68,7 @@ def test_a_mayday_from_webkit_reaches_a_client_of_taky_and_is_cancelled_there(
         assert hear("b-t-f").findtext("detail/remarks") == "I am OK"
 
         phone.press("#mayday")
-        phone.wait_for("#call", "Mayday delivered")
+        phone.wait_for("#detail", "Delivered to the base station")
         phone.release()
         emergency = hear("b-a-o-tbl")
         point = emergency.find("point")

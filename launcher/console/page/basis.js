@@ -1,0 +1,24 @@
+/** Says what on the map is the team's belief, and what is the truth of a simulation. */
+
+import { listRobots } from "./gap.js";
+
+/** @import {Mission, Moment, Source} from "./types.js" */
+
+/**
+ * @param {Source} source
+ * @param {Mission | null} mission
+ * @param {Moment | null} moment
+ * @param {boolean} showsTruth whether the operator has asked for the persons' true positions
+ */
+export function describeBasis(source, mission, moment, showsTruth) {
+  const hasTruth = moment?.persons.some(({ truth }) => truth);
+  // A recording keeps the true position of a simulated robot, and not the one that the robot has reported.
+  const placed = source === "recording" ? (mission?.built_in ?? []) : [];
+  const isAll = placed.length === mission?.roster.filter(({ role }) => role === "robot").length;
+  const truths = [
+    placed.length ? `positions of ${isAll ? "robots" : listRobots(placed)}` : "",
+    hasTruth && showsTruth ? "small ring of the person" : "",
+  ].filter((words) => words);
+  const truth = truths.length ? ` Simulation’s truth: ${truths.join(", ")}.` : "";
+  return `Team’s belief.${truth}${hasTruth && !showsTruth ? " W adds the person’s true position." : ""}`;
+}
