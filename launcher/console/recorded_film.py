@@ -10,8 +10,8 @@ from launcher.console.original_plan import frames_of
 from launcher.console.recorded_messages import make_reel
 from launcher.console.source import Reply
 from launcher.review.conclusion import recorded
-from launcher.review.recorded_setting import Setting, read_setting
-from launcher.review.recordings import read_records
+from launcher.review.recorded_setting import Setting
+from launcher.review.recordings import read_records, read_setting
 from launcher.scenario_file.run_folder import RunFolder
 from planning.environment import Environment
 

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-import warnings
 from collections.abc import Iterable
-from pathlib import Path
 from typing import Final
 
 import msgspec
@@ -57,32 +55,3 @@ def pictures_of(plans: Iterable[OriginalPlan | None]) -> tuple[PlanPicture, ...]
             with contextlib.suppress(ValueError):
                 pictures.append(PlanPicture(webp=underlay_as_webp(plan), bounds=plan.bounds, storey=storey))
     return tuple(pictures)
-
-
-def read_setting(rrd: Path) -> Setting:
-    """The setting in a recording.
-
-    Raises:
-        RecordingFault: the file is damaged or of another version, or has no setting.
-    """
-    from rerun.chunk import RrdReader  # the console of a running team needs only the pictures, and starts sooner
-
-    from launcher.review.recordings import RecordingFault
-
-    try:
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
-            reader = RrdReader(rrd)
-            for store in reader.recordings():
-                for chunk in reader.stream(store=store).filter(content=f"/{SETTING}", components="TextDocument:text"):
-                    [[text]] = chunk.to_record_batch().column("TextDocument:text").to_pylist()
-                    return msgspec.json.decode(text, type=Setting)
-    except (RuntimeError, ValueError, KeyError) as problem:
-        raise RecordingFault(
-            f"{rrd}: damaged, or not a recording by this version ({problem}); record it again with `sightline "
-            "simulate --record`"
-        ) from problem
-    raise RecordingFault(
-        f"{rrd} lacks the mission and the map that the console needs: name the folder of its run, or record the "
-        "simulation again with this version"
-    )

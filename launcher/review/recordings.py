@@ -25,6 +25,7 @@ from rerun.experimental import ViewerClient
 from agents.peer.recording.recorder import JOURNAL
 from agents.peer.recording.recorder_layout import TIMELINE
 from agents.records import AnyRecord
+from launcher.review.recorded_setting import SETTING, Setting
 from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
 
 _MERGING_S = 600.0
@@ -123,6 +124,31 @@ def read_records(
         raise RecordingFault(f"{rrd}: no record of any peer in it; is it the recording of something else?")
     records.sort(key=lambda entry: entry[:2])
     return records
+
+
+def read_setting(rrd: Path) -> Setting:
+    """The setting in a recording.
+
+    Raises:
+        RecordingFault: the file is damaged or of another version, or has no setting.
+    """
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
+            reader = RrdReader(rrd)
+            for store in reader.recordings():
+                for chunk in reader.stream(store=store).filter(content=f"/{SETTING}", components="TextDocument:text"):
+                    [[text]] = chunk.to_record_batch().column("TextDocument:text").to_pylist()
+                    return msgspec.json.decode(text, type=Setting)
+    except (RuntimeError, ValueError, KeyError) as problem:
+        raise RecordingFault(
+            f"{rrd}: damaged, or not a recording by this version ({problem}); record it again with `sightline "
+            "simulate --record`"
+        ) from problem
+    raise RecordingFault(
+        f"{rrd} lacks the mission and the map that the console needs: name the folder of its run, or record the "
+        "simulation again with this version"
+    )
 
 
 def _journal(reader: RrdReader, store: StoreEntry) -> LazyChunkStream:
