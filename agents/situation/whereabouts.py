@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
@@ -91,6 +92,19 @@ def disc_around(
         flight, 0.0 if building is None else building.middle_x_m, estimate.likely,
         None if estimate.age_s is None else max(estimate.age_s + later_s, 0.0), not outline,
     )  # fmt: skip
+
+
+def disc_at(
+    told: Sequence[tuple[float, EstimateReport]], at_s: float, speed_m_s: float, building: Building | None = None
+) -> PersonDisc | None:
+    """The smaller of the discs that the last estimate before a time, and the first after it, give for that time.
+
+    ``told`` has the estimates of one person by mission time. The other arguments are those of :func:`disc_around`.
+    """
+    after = bisect_right(told, at_s, key=lambda entry: entry[0])
+    nearest = [told[row] for row in (after - 1, after) if 0 <= row < len(told)]
+    discs = (disc_around(one, speed_m_s, at_s - time_s, building) for time_s, one in nearest)
+    return min(filter(None, discs), key=lambda disc: disc.radius_m, default=None)
 
 
 def tell_where(disc: PersonDisc | None) -> str:

@@ -186,6 +186,13 @@ class TextsFrame(_Frame, frozen=True, kw_only=True, tag="texts"):
     """False until the peer at this end has told the server which texts it keeps."""
 
 
+class CallsFrame(_Frame, frozen=True, kw_only=True, tag="calls"):
+    """Where the team believed the callers of the open maydays to be when they called."""
+
+    where: dict[str, str]
+    """Id of a :class:`TextLine` → sentences."""
+
+
 class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
     """What the chain carries. A page that gets this frame may send texts and voice."""
 
@@ -216,6 +223,7 @@ ConsoleFrame: TypeAlias = (
     | AnswerFrame
     | EndedFrame
     | TextsFrame
+    | CallsFrame
     | CapacityFrame
 )
 

@@ -18,6 +18,7 @@ from agents.mission import Mission, read_mission
 from agents.peer.mission_clock import MissionClock
 from agents.peer.team_identity import identity_of
 from agents.situation.map_report import rebuild
+from launcher.console.call_places import CallPlaces
 from launcher.console.contact_log import ContactLog
 from launcher.console.feed import KINDS, PAST_S, Feed, Past, PeersUp
 from launcher.console.frames import (
@@ -98,6 +99,7 @@ class LiveTeam:
         self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
         self._feed.map = saved.map
         self._revisions, self._contacts = RevisionLog(PAST_S), ContactLog(mission, PAST_S)
+        self._calls = CallPlaces(mission, PAST_S)
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
         self._told_map, self._told_up = False, frozenset[str]()
         self._gone_s: float | None = None
@@ -123,6 +125,7 @@ class LiveTeam:
             *self._plans,
             *self._revisions.frames,
             *self._contacts.frames,
+            self._calls.frame,
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
             MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values()), is_recap=True),
@@ -150,6 +153,8 @@ class LiveTeam:
         if (up := self._up.at(now_s, self._feed.up)) != self._told_up:
             self._gone_s, self._told_up = None if up else now_s, up
             frames.append(PeersFrame(up=tuple(sorted(up))))
+        self._calls.hear(said)
+        frames += self._calls.look(() if self.talk is None else self.talk.lines, self._requests.building)
         changes = self._contacts.add(now_s, said, self._feed.up)
         if said or changes:
             frames += [*changes, MessagesFrame(time_s=now_s, messages=said)]

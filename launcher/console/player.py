@@ -7,6 +7,8 @@ from collections.abc import Callable
 from typing import Literal, Protocol
 
 from agents.mission import Mission
+from agents.situation.map_report import rebuild
+from launcher.console.call_places import CallPlaces
 from launcher.console.contact_log import ContactLog
 from launcher.console.frames import (
     AnswerFrame,
@@ -75,7 +77,9 @@ class Player:
         """Revisions of the map that pages know."""
         self._contacts, self._judged = ContactLog(film.mission), 0
         """The changes of contact that pages know, and the number of moments that they are about."""
-        self._judge_contact()
+        self._calls = CallPlaces(film.mission)
+        self._building = None if film.map.building is None else rebuild(film.map.building)
+        self._follow_reel()
         self._up: frozenset[str] = frozenset()
         self._texts: tuple[TextLine, ...] = ()
         self._looked_s = clock()
@@ -92,7 +96,7 @@ class Player:
         revisions = film.reel.revisions.frames[: self._revised]
         floor: list[ConsoleFrame] = [MapFrame(map=film.map), *film.plans]
         past = PastFrame(frames=film.reel.thinned())
-        return [mission, *floor, *revisions, *self._contacts.frames, past, *self._all()]
+        return [mission, *floor, *revisions, *self._contacts.frames, self._calls.frame, past, *self._all()]
 
     def look(self) -> list[ConsoleFrame]:
         """What is new since the last look."""
@@ -109,7 +113,7 @@ class Player:
             self._wanted_s = None
         count = reel.count(self._at_s)
         revisions, self._revised = reel.revisions.frames[self._revised :], len(reel.revisions.frames)
-        changes = [*revisions, *self._judge_contact()]
+        changes = [*revisions, *self._follow_reel(), *self._calls.look(reel.texts(self._at_s), self._building)]
         if self._jumped:
             self._jumped = False
             self._shown = count
@@ -146,10 +150,11 @@ class Player:
     def close(self) -> None:
         """Do nothing."""
 
-    def _judge_contact(self) -> list[ConsoleFrame]:
-        """The changes of contact in the moments that the reel has gained."""
+    def _follow_reel(self) -> list[ConsoleFrame]:
+        """Take in the moments that the reel has gained. Return their changes of contact."""
         moments = self._film.reel.moments
         new, self._judged = moments[self._judged :], len(moments)
+        self._calls.hear(said for one in new for said in one.said)
         return [frame for one in new for frame in self._contacts.add(one.time_s, one.said, one.up)]
 
     def _news(self, count: int) -> list[ConsoleFrame]:

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
 from collections.abc import Callable, Sequence
 from typing import Final
 
 import msgspec
 
-from agents.situation.whereabouts import PersonDisc, disc_around, tell_where
+from agents.situation.whereabouts import PersonDisc, disc_at, tell_where
 from launcher.mayday_answers import acknowledgement_of, ending_of, is_answer
 from launcher.trace.mission_trace import MissionTrace
 from launcher.trace.shown_positions import building_of, in_frame, storey_at
@@ -87,13 +86,10 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
 
 
 def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | None) -> PersonDisc | None:
-    """The smaller of the discs that the last estimate before a time, and the first after it, give for that time."""
+    """Where the team believed a person to be at a time."""
     told = [(time_s, one) for time_s, one in trace.told_estimates if one.agent == person and one.center is not None]
-    after = bisect_right(told, at_s, key=lambda entry: entry[0])
     speed_m_s = next((trail.speed_m_s for trail in trace.trails if trail.peer == person), 0.0)
-    nearest = told[max(after - 1, 0) : after + 1]
-    discs = (disc_around(one, speed_m_s, at_s - time_s, building) for time_s, one in nearest)
-    return min(filter(None, discs), key=lambda disc: disc.radius_m, default=None)
+    return disc_at(told, at_s, speed_m_s, building)
 
 
 def describe_mayday(call: MaydayCall) -> str:

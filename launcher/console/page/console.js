@@ -146,6 +146,7 @@ export class OperatorConsole {
     if (frame.kind === "map") return this.setMap(frame.map);
     if (frame.kind === "plan") return this.chart.addPlan(frame);
     if (frame.kind === "revision") return this.revisions.add(frame);
+    if (frame.kind === "calls") this.mayday.whereCalled = frame.where;
     if (frame.kind === "playing") {
       this.playing = frame;
       setPlaying(frame);
@@ -292,8 +293,8 @@ export class OperatorConsole {
     if (!latest || !shown || !this.team) return;
     const isFree = latest.chain?.instructions.every((order) => order.robot || order.agent); // unknown without a report
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree ?? false;
-    const { rooms } = this.chart;
-    showFacts(part("facts"), shown, this.ledFor(shown));
+    const [{ rooms }, calling] = [this.chart, past ? [] : this.mayday.persons];
+    showFacts(part("facts"), shown, this.ledFor(shown), calling);
     showAttention(part("alarms"), shown, past ? judge(past) : now, this.mayday.calls);
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
@@ -302,7 +303,7 @@ export class OperatorConsole {
       const box = button.getBoundingClientRect();
       this.tap(null, peer, [box.left, box.bottom - 10]);
     };
-    showPersons(part("persons"), shown, this.chart.selected, pick);
+    showPersons(part("persons"), shown, calling, this.chart.selected, pick);
     showPeers(part("peers"), shown, rooms, this.chart.selected, pick);
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }

@@ -3,7 +3,7 @@
 import { linkHolds } from "./links.js";
 import { fill, keep } from "./lists.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, lasting, shortened } from "./words.js";
+import { ADVICE, isWithheld, lasting, shortened } from "./words.js";
 
 /** @import {Moment, Peer, Person, PersonContact, PersonState, Standing} from "./types.js" */
 
@@ -58,10 +58,11 @@ export function showBadges(list, moment) {
 /**
  * @param {HTMLElement} list
  * @param {Moment} moment
+ * @param {string[]} calling the persons whose mayday is open
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPersons(list, moment, selected, choose) {
+export function showPersons(list, moment, calling, selected, choose) {
   keep(
     list,
     moment.isCrew ? moment.persons : [],
@@ -75,7 +76,7 @@ export function showPersons(list, moment, selected, choose) {
         ["b", shortened(name, 14)],
         ["em", priority],
         ["span", words],
-        ["small", person.outside ? "" : details(person)],
+        ["small", person.outside ? "" : details(person, calling.includes(name))],
       ]);
       button.className = `${standing} ${priority}`;
       button.ariaPressed = String(name === selected);
@@ -85,9 +86,10 @@ export function showPersons(list, moment, selected, choose) {
   );
 }
 
-/** The person's link, advice and position. @param {Person} person */
-function details(person) {
-  const { name, contact, advice } = person;
+/** The person's link, advice and position. @param {Person} person @param {boolean} hasCalled */
+function details(person, hasCalled) {
+  const { name, contact } = person;
+  const advice = hasCalled && isWithheld(person.advice?.body.what) ? null : person.advice;
   const last = contact?.links.at(-1);
   const via = last?.ends.includes(name) && linkHolds(last) ? `via ${last.ends.find((end) => end !== name)}` : "";
   const link = contact?.holds ? via : contact ? `for ${lasting(contact.since_s)}` : "";

@@ -13,7 +13,7 @@ import { called, clock, listed } from "./words.js";
 /** @import {OperatorConsole} from "./console.js" */
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Talk} from "./talk/talk.js" */
-/** @import {Moment, TextLine} from "./types.js" */
+/** @import {TextLine} from "./types.js" */
 
 /** @type {Tune} */
 const SIREN = [
@@ -27,6 +27,8 @@ const SIREN = [
 const AGAIN_MS = 2500;
 
 export class MaydayBanner {
+  /** @type {{[line: string]: string}} where the caller of each open mayday was at the call */
+  whereCalled = {};
   #sounded_ms = -Infinity;
   #talk;
   #sender;
@@ -44,16 +46,17 @@ export class MaydayBanner {
     return this.#lastCalls.map(([caller]) => caller);
   }
 
+  /** The same by the names of the persons. */
+  get persons() {
+    return this.#lastCalls.map(([, call]) => this.#personOf(call));
+  }
+
   /** Each caller, and where the team believed them to be at their last call. @returns {[string, string][]} */
   get calls() {
-    return this.#lastCalls.map(([caller, call]) => {
-      const [at_s, then] = [call.at_s ?? 0, this.#page.history.at(call.at_s ?? 0)];
-      const when =
-        then && clock(then.time_s) !== clock(at_s)
-          ? `Before the call, ${clock(then.time_s)}`
-          : `At the call, ${clock(at_s)}`;
-      return [caller, `${when}: ${this.#locate(call, then)}`];
-    });
+    return this.#lastCalls.map(([caller, { id, at_s }]) => [
+      caller,
+      `At the call, ${clock(at_s ?? 0)}: ${this.whereCalled[id] ?? "Position unknown."}`,
+    ]);
   }
 
   get #lastCalls() {
@@ -63,12 +66,6 @@ export class MaydayBanner {
   /** @param {TextLine} call */
   #personOf(call) {
     return call.agents[0] ?? (this.#talk.isCrew ? this.#sender(call) : "agent");
-  }
-
-  /** @param {TextLine} call @param {Moment | null} moment */
-  #locate(call, moment) {
-    const person = moment?.persons.find(({ name }) => name === this.#personOf(call));
-    return person ? whereIs(person) : "Position unknown.";
   }
 
   get #open() {
@@ -109,9 +106,10 @@ export class MaydayBanner {
       this.#lastCalls,
       ([caller]) => caller,
       (entry, [caller, call]) => {
+        const person = latest?.persons.find(({ name }) => name === this.#personOf(call));
         const when = isHeard || !latest ? "" : ` at ${clock(latest.time_s)}`;
         fill(entry, [
-          ["b", `${called(this.#personOf(call), "The")}${when}: ${this.#locate(call, latest)}`],
+          ["b", `${called(this.#personOf(call), "The")}${when}: ${person ? whereIs(person) : "Position unknown."}`],
           ["button", "End the mayday"],
         ]);
         const button = /** @type {HTMLElement} */ (entry.lastElementChild);

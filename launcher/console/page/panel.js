@@ -6,7 +6,7 @@ import { absenceOf, closingOf, indispensableOf, listRobots } from "./gap.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, lasting, MODES, shortened } from "./words.js";
+import { ADVICE, isWithheld, lasting, MODES, shortened } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
 /** @import {Moment, Peer, Person} from "./types.js" */
@@ -21,9 +21,11 @@ function breakable(name) {
 
 /**
  * @param {Person["advice"]} advice
+ * @param {boolean} hasCalled whether the person's mayday is open
  * @returns {[string, string]} the advice, and whether the person is known to have it
  */
-function describeAdvice(advice) {
+function describeAdvice(advice, hasCalled) {
+  if (hasCalled && isWithheld(advice?.body.what)) return ["none", "the phone shows the mayday"];
   if (!advice) return ["none", "nobody reports any"];
   const { what, for_s, text } = advice.body;
   const title = ADVICE[what];
@@ -61,8 +63,9 @@ function describeIndispensable({ chain }) {
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {number} led_s for how long the present leader has led
+ * @param {string[]} calling the persons whose mayday is open
  */
-export function showFacts(list, moment, led_s) {
+export function showFacts(list, moment, led_s, calling) {
   const { chain, peers, relays, persons, isCrew } = moment;
   const outlook = describeOutlook(moment);
   const robots = [...peers.values()].filter((peer) => peer.role === "robot");
@@ -81,7 +84,7 @@ export function showFacts(list, moment, led_s) {
   /** @type {[string, string, string][]} */
   const facts = [
     ["The person’s position", whereIs(persons[0]), ""],
-    ["Advice to the person", ...describeAdvice(persons[0].advice)],
+    ["Advice to the person", ...describeAdvice(persons[0].advice, calling.length > 0)],
     ["Leader", ...describeLeader(moment, led_s)],
     ["Robots", `${there.length} of ${robots.length} available`, roles.filter((words) => words).join(", ")],
   ];

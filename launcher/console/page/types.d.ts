@@ -388,6 +388,7 @@ export type Sending =
 export type Frame =
   | CapacityFrame
   | { kind: "texts"; lines: TextLine[]; is_whole: boolean }
+  | { kind: "calls"; where: { [line: string]: string } }
   | { kind: "owner"; mission: string }
   | MissionFrame
   | MessagesFrame

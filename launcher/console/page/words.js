@@ -25,6 +25,11 @@ export const DUTIES = {
   empty: "battery empty",
 };
 
+/** Whether the phone withholds an advice from a person whose mayday is open. @param {string | undefined} what */
+export function isWithheld(what) {
+  return what === "go" || what === "slow";
+}
+
 /**
  * Mission time as on a clock.
  * @param {number} time_s

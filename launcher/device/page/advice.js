@@ -2,7 +2,7 @@
 
 import { part, setText } from "./lists.js";
 import { describeWay, drawWay } from "./way.js";
-import { ADVICE } from "./words.js";
+import { ADVICE, isWithheld } from "./words.js";
 
 /** @import {Building} from "./building.js" */
 /** @import {Advice} from "./types.js" */
@@ -47,6 +47,6 @@ export function showMayday(progress, isAcknowledged, advice, building) {
     part("way"),
     way.map((position) => building.inFrame(position)),
   );
-  if (advice?.what === "back") return `If you can move: ${advice.text} ${describeWay(way, building)}`.trim();
-  return advice?.what === "wait" ? advice.text : "";
+  if (!advice || isWithheld(advice.what)) return "";
+  return advice.what === "back" ? `${advice.text} ${describeWay(way, building)} Stay if you cannot move.` : advice.text;
 }

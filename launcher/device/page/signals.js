@@ -2,7 +2,7 @@
 
 import { say } from "./speech.js";
 import { signal } from "./talk/sound.js";
-import { ADVICE } from "./words.js";
+import { ADVICE, isWithheld } from "./words.js";
 
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Advice} from "./types.js" */
@@ -35,7 +35,7 @@ export class Signals {
    * @param {boolean} hasCalled whether the person's mayday is open; the page then does not tell them to walk on
    */
   tell(what, stands, talks, hasCalled) {
-    if (hasCalled && (what === "go" || what === "slow")) {
+    if (hasCalled && isWithheld(what)) {
       this.#told = null;
       return;
     }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -10,7 +11,8 @@ from typer.testing import CliRunner
 from agents.peer.recording.recorder import RerunRecorder
 from launcher.cli import app
 from launcher.console import showing
-from launcher.console.frames import ConsoleFrame, ContactFrame, MapFrame, MissionFrame, PastFrame
+from launcher.console.frames import CallsFrame, ConsoleFrame, ContactFrame, MapFrame, MissionFrame, PastFrame, Play
+from launcher.console.source import Source
 from tests.launcher.console.conftest import ROOM
 
 SCENARIO = """
@@ -19,6 +21,8 @@ map = "room.json"
 position = [1.0, 1.0]
 [agent]
 start = [3.0, 2.0]
+announces = false
+says = [{ at_s = 2.2, text = "Help", mayday = true }]
 [robots]
 starts = [[2.0, 1.0]]
 """
@@ -28,16 +32,23 @@ def test_the_file_of_a_simulation_plays_without_its_scenario(tmp_path: Path, mon
     scenario, recording, frames = tmp_path / "room.toml", str(tmp_path / "room.rrd"), list[ConsoleFrame]()
     ROOM.save(tmp_path / "room.json")
     scenario.write_text(SCENARIO)
-    assert CliRunner().invoke(app, ["simulate", str(scenario), "--duration", "3", "--record", recording]).exit_code == 0
+    simulated = CliRunner().invoke(app, ["simulate", str(scenario), "--duration", "3", "--record", recording, "--json"])
+    (call,) = json.loads(simulated.stdout)["missions"][0]["maydays"]
     for file in (scenario, tmp_path / "room.json"):
         file.unlink()
-    monkeypatch.setattr(showing, "show", lambda source, **_: frames.extend(source.greeting()))
+
+    def show(source: Source, **_: object) -> None:
+        source.play(Play(at_s=3.0))
+        frames.extend((*source.look(), *source.greeting()))
+
+    monkeypatch.setattr(showing, "show", show)
     result = CliRunner().invoke(app, ["review", recording, "--console", "--no-open"])
     assert result.exit_code == 0, result.output
     last = {type(frame): frame for frame in frames}
     assert [entry["name"] for entry in last[MissionFrame].mission["roster"]] == ["base", "agent", "robot1"]
     assert set(last[MapFrame].map.outer) == {(0, 0), (6, 0), (6, 4), (0, 4)}
     assert last[ContactFrame].team.holds and last[PastFrame].frames[-1].time_s == pytest.approx(3.0, abs=0.15)
+    assert [*last[CallsFrame].where.values()] == [call["where"]] and "Within" in call["where"]
 
 
 @pytest.mark.parametrize("is_damaged", [False, True])

@@ -10,6 +10,7 @@ from playwright.sync_api import Page, expect
 
 from agents.mission import Mission
 from agents.situation.map_report import describe_map
+from launcher.console.call_places import CallPlaces
 from launcher.console.frames import (
     AnswerFrame,
     Ask,
@@ -102,7 +103,10 @@ def test_the_banner_locates_each_caller_and_ending_a_mayday_ends_its_precedence(
 
     class Called(Repeating):
         def greeting(self) -> list[ConsoleFrame]:
-            return [*super().greeting(), TextsFrame(lines=calls), CapacityFrame(capacity=None, voice_refusal="")]
+            places = CallPlaces(CREW)
+            places.hear(structs.replace(one, sent_at_s=CREW.epoch_unix_s + 20.0) for one in SAID)
+            talk = TextsFrame(lines=calls), CapacityFrame(capacity=None, voice_refusal="")
+            return [*super().greeting(), *places.look(calls, None), *talk]
 
     chain = structs.replace(SAID[0].body, instructions=(Instruction(what="mayday", agent="ben"),))
     team = Called(CREW, (structs.replace(SAID[0], body=chain), *SAID[1:]))
@@ -110,7 +114,8 @@ def test_the_banner_locates_each_caller_and_ending_a_mayday_ends_its_precedence(
         page.goto(door.address)
         where = "Within 3.0 m of (8.5, 3.5). Last range 0.1 s ago."
         expect(page.locator("#callers b")).to_have_text([f"ben: {where}", "carl: Position unknown."])
-        expect(page.locator("#alarms li").first).to_have_text(f"Mayday from ben.At the call, 0:20: {where}")
+        then = "At the call, 0:20: Within 3.3 m of (8.5, 3.5). Last range 0.6 s ago."  # 0.5 s later, at 0.5 m/s
+        expect(page.locator("#alarms li").first).to_have_text(f"Mayday from ben.{then}")
         page.get_by_role("button", name="End the mayday").first.click()
         page.locator("#confirmation").get_by_role("button", name="End the mayday").click()
         expect(page.locator("#notes li")).to_contain_text("Request 1")

@@ -220,7 +220,7 @@ def test_a_mayday_stays_until_its_end_whatever_restarts_and_not_into_the_next_mi
         assert (again["channel"], again["text"]) == ("mayday", "I need help.")
         call = structs.replace(call, id=again["token"])
         back = Advice(epoch=0, what="back", valid_for_s=60.0, text="Go back.")
-        assert re.fullmatch(r"Mayday Not delivered yet.* If you can move: Go back\.", shown(call, advice=back))
+        assert re.fullmatch(r"Mayday Not delivered yet.* Go back\. Stay if you cannot move\.", shown(call, advice=back))
         call = structs.replace(call, state="delivered")
         assert shown(call) == "Mayday Delivered to the base station. Not acknowledged yet."
         call = structs.replace(call, acknowledgement="received")
