@@ -209,14 +209,16 @@ def test_the_scale_bar_is_as_long_as_it_says_at_every_zoom(page: Page, tmp_path:
         page.goto(door.address)
         bar = page.locator("#scale")
         expect(bar).to_contain_text("m")
+        labels = set()
         for _ in range(2):
             picture_at_rest(page)
             label, box = bar.inner_text(), bar.bounding_box()
             assert box is not None and 50 < box["width"] <= 140
             measured_m = x_m(200 + box["width"]) - x_m(200)
             assert measured_m == pytest.approx(float(label.removesuffix(" m")), abs=0.11)  # positions have one decimal
+            labels.add(label)
             page.get_by_role("button", name="Zoom out").click(click_count=3)
-        assert label == "5 m"
+        assert len(labels) == 2
 
 
 STANDINGS = """async () => {
