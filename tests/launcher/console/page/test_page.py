@@ -210,6 +210,7 @@ def test_the_scale_bar_is_as_long_as_it_says_at_every_zoom(page: Page, tmp_path:
         bar = page.locator("#scale")
         expect(bar).to_contain_text("m")
         labels = set()
+        page.get_by_role("button", name="Zoom in").click(click_count=2)
         for _ in range(2):
             picture_at_rest(page)
             label, box = bar.inner_text(), bar.bounding_box()
@@ -217,7 +218,7 @@ def test_the_scale_bar_is_as_long_as_it_says_at_every_zoom(page: Page, tmp_path:
             measured_m = x_m(200 + box["width"]) - x_m(200)
             assert measured_m == pytest.approx(float(label.removesuffix(" m")), abs=0.11)  # positions have one decimal
             labels.add(label)
-            page.get_by_role("button", name="Zoom out").click(click_count=3)
+            page.get_by_role("button", name="Zoom out").click(click_count=5)
         assert len(labels) == 2
 
 
