@@ -22,6 +22,9 @@ MOST_NAMED: Final = 4
 WORTH_NAMING: Final = 0.05
 """A room with a lesser chance is not named. The bound still covers it."""
 
+A_GUESS: Final = 0.2
+"""If no room has this chance, the words only list the rooms."""
+
 _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth")
 _ADJECTIVES: Final = frozenset({"ground", "upper", "lower", "middle", "top", *_ORDINALS})
 """The names of storeys that stand before the word "storey"."""
@@ -114,7 +117,7 @@ def tell_where(disc: PersonDisc | None) -> str:
     """
     if disc is None:
         return "Position unknown."
-    has_chances = bool(disc.likely) and disc.walked_m <= NEAR_M
+    has_chances = bool(disc.likely) and disc.likely[0].chance >= A_GUESS and disc.walked_m <= NEAR_M
     parts = [_tell_likely(disc) if has_chances else _capital(", ".join(_list_places(disc)))]
     parts.append(_capital(_describe_bound(disc)))
     if disc.age_s is not None:

@@ -36,6 +36,8 @@ def find_response(trace: MissionTrace, from_s: float, until_s: float) -> BreakRe
     terms = trace.leader_terms
     during = [one for one in terms.gaps if from_s <= one.at_s < until_s and trace.first_person in one.gap.agents]
     known = {silent.robot for one in terms.gaps if one.at_s < from_s - RECENT_S for silent in one.gap.silent}
+    killed = {one.who[0]: not one.over for at_s, one in terms.mishaps if one.kind == "kill" and at_s < from_s}
+    known |= {name for name, is_down in killed.items() if is_down}
     known -= {name for at_s, mishap in terms.mishaps if from_s - RECENT_S <= at_s < until_s for name in mishap.who}
     silences = ((one.at_s - from_s, silent.robot) for one in during for silent in one.gap.silent)
     after_s, missed = next((one for one in silences if one[1] not in known), (None, ""))

@@ -152,13 +152,14 @@ def _trouble_of(track: Track) -> str:
 
 
 def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
-    """The longest time between two ranges of any peers, or after the last."""
-    ranged_s = sorted({at_s - one.age_s for at_s, _, one in trace.estimates if one.agent == name})
+    """The longest time between two ranges that the base station knew, or after the last."""
+    base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
+    ranged_s = sorted({at_s - one.age_s for at_s, peer, one in trace.estimates if (peer, one.agent) == (base, name)})
     until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
     gaps = ((after_s - at_s, at_s) for at_s, after_s in pairwise([*ranged_s, until_s]))
     lasted_s, at_s = max(gaps, default=(0.0, 0.0))
     if lasted_s >= UNRANGED_S:
-        text = f"nobody had a range to {in_prose(name)} for {lasted_s:.0f} s, from {at_s:.1f} s on"
+        text = f"the base station knew no range to {in_prose(name)} for {lasted_s:.0f} s, from {at_s:.1f} s on"
         yield Setback(kind="no_range", who=name, at_s=at_s, text=text)
 
 
@@ -181,5 +182,6 @@ def _touched(touches: Sequence[BystanderContact]) -> Iterator[Setback]:
 def _full_channel(trace: MissionTrace) -> Iterator[Setback]:
     full = sorted({int(at_s) for at_s, use in trace.channel_uses if use.is_full or (use.airtime_s or 0.0) >= FULL})
     if len(full) >= FULL_SECONDS:
-        text = f"the radio's channel was full for {len(full)} s, first at {full[0]} s, so messages came late"
+        text = f"messages queued for {len(full)} s, first at {full[0]} s: the radio's channel was full"
+        text += ", or a host too slow" * any(use.is_full for _, use in trace.channel_uses)
         yield Setback(kind="full_channel", at_s=float(full[0]), text=text)

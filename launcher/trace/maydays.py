@@ -17,6 +17,9 @@ from planning.environment.named_rooms import Room, room_at
 from protocol.carrying.channels import MAYDAY
 from protocol.messages import Point
 
+LATER_S: Final = 15.0
+"""Robots have had time to close in so long after a call."""
+
 SAME_S: Final = 1e-3
 """A recording keeps times to better than this."""
 
@@ -38,6 +41,9 @@ class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
     """In a building, the name of the storey or the flight that holds the centre. The same doubt applies."""
     where: str = ""
     """What the team believed of the caller's position, in sentences: the likely rooms, the bound, and its age."""
+    later_s: float | None = None
+    where_later: str = ""
+    """What it believed then: :data:`LATER_S` after the call arrived, or at the end. Empty if the likeliest room stayed."""
     arrived_s: float | None
     """When the base station had the call. None: never, as for the next two."""
     acknowledged_s: float | None
@@ -72,17 +78,25 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
         if not is_answer(text):
             disc = _locate(trace, caller, at_s, building)
             room = disc and room_at(rooms, disc.center)
+            later_s = min((reached_s or at_s) + LATER_S, trace.duration_s)
+            later = _locate(trace, caller, later_s, building)
+            is_news = later is not None and _first_place(later) != (disc and _first_place(disc))
             found.append(
                 MaydayCall(
                     caller=caller, at_s=at_s, text=text, center=in_frame(disc.center, building) if disc else None,
                     storey=storey_at(disc.center, building) if disc else "",
                     within_m=disc.radius_m if disc else None, room=room.name if room else None,
                     where=tell_where(disc), arrived_s=reached_s,
+                    later_s=later_s if is_news else None, where_later=tell_where(later) if is_news else "",
                     acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
                     ended_s=answered_s(ending_of, caller, at_s),
                 )
             )  # fmt: skip
     return tuple(found)
+
+
+def _first_place(disc: PersonDisc) -> tuple[str, ...]:
+    return *disc.storeys[:1], *disc.rooms[:1]
 
 
 def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | None) -> PersonDisc | None:
@@ -95,8 +109,9 @@ def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | 
 def describe_mayday(call: MaydayCall) -> str:
     """Who called, when and where, and what became of the call."""
     parts = [f"{in_prose(call.caller)} called at {call.at_s:.1f} s"]
+    where = call.where + (f" At {call.later_s:.1f} s: {call.where_later}" if call.where_later else "")
     if call.arrived_s is None:
-        return f"{parts[0]}; the call never reached the base station. {call.where}"
+        return f"{parts[0]}; the call never reached the base station. {where}"
     if call.arrived_s >= call.at_s + 1.0:
         parts.append(f"arrived at {call.arrived_s:.1f} s")
     if call.acknowledged_s is not None:
@@ -105,4 +120,4 @@ def describe_mayday(call: MaydayCall) -> str:
         parts.append("not acknowledged")
     if call.ended_s is not None:
         parts.append(f"ended at {call.ended_s:.1f} s")
-    return f"{'; '.join(parts)}. {call.where}"
+    return f"{'; '.join(parts)}. {where}"

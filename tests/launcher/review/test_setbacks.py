@@ -84,7 +84,7 @@ def test_the_longest_time_without_any_range_is_told():
         )
 
     assert setbacks([*team(), *((float(at_s), "base", estimate(at_s)) for at_s in range(40))]) == [
-        ("no_range", "nobody had a range to the person for 30 s, from 4.0 s on")
+        ("no_range", "the base station knew no range to the person for 30 s, from 4.0 s on")
     ]
 
 

@@ -52,6 +52,23 @@ def test_each_call_has_its_caller_its_bound_and_its_fate():
     ]
 
 
+def test_a_call_from_beyond_a_gap_also_has_the_room_that_the_team_finds_afterwards():
+    def told(room, x):
+        ring = (x + 1.0, 6.0), (x, 7.0), (x - 1.0, 6.0)
+        return Told(body=EstimateReport(epoch=1, agent="anna", center=(x, 6.0), outline=(ring,), rooms=(room,)))
+
+    records = [
+        (10.0, "base", told("Hall", 2.0)),
+        (10.0, "anna", MaydaySent(sender="anna", text="Help")),
+        (14.0, "base", arrival("anna", "Help", 4.0)),
+        (20.0, "base", told("Lab", 6.0)),
+    ]
+    (call,) = list_maydays(MissionTrace.of(records, CREW), ())
+    assert describe_mayday(call).endswith(
+        "In Hall. Within 1.0 m of (2.0, 6.0). At 20.0 s: In Lab. Within 1.0 m of (6.0, 6.0)."
+    )
+
+
 def test_rounding_keeps_the_bound():
     assert describe_disc(PersonDisc((1.04, -0.04), 0.5)) == "within 0.6 m of (1.0, 0.0)"
 
