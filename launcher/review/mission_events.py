@@ -22,7 +22,7 @@ from protocol.messages import Point
 
 def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics) -> list[MissionEvent]:
     """Breaks of contact and their ends, faults, changes of leader, maydays and setbacks, by time."""
-    events = [*_faults(trace), *_contact(trace, metrics), *_leaders(metrics)]
+    events = [*_summary(trace, environment, metrics), *_faults(trace), *_contact(trace, metrics), *_leaders(metrics)]
     events += (event for call in metrics.maydays for event in _mayday(trace, environment, call))
     events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Setback: {one.text}.") for one in metrics.setbacks)
     return sorted(events, key=lambda event: event.at_s)
@@ -32,6 +32,17 @@ def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:
     """Where the caller of a mayday was, in the plane; None for a real person, and for a program."""
     trail = next((one for one in trace.trails if one.peer == call.caller and len(one.times_s)), None)
     return None if trail is None else trail.position_at(call.at_s)
+
+
+def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) -> Iterator[MissionEvent]:
+    """The longest break and the last mayday, at both ends of the list. Brief breaks would scroll them out of view."""
+    lines = []
+    if (longest := max(metrics.chain_breaks or (), key=lambda one: one.lasted_s, default=None)) is not None:
+        lines.append(f"The longest break: {_tell_break(trace, metrics, longest)}")
+    for call in metrics.maydays[-1:]:
+        lines.append(f"Mayday at {call.at_s:.1f} s. {_tell_true_place(trace, environment, call)}")
+    if lines:
+        yield from (MissionEvent(at_s, "summary", "warning", "\n".join(lines)) for at_s in (0.0, trace.duration_s))
 
 
 def _faults(trace: MissionTrace) -> Iterator[MissionEvent]:
@@ -47,10 +58,7 @@ def _contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
         yield MissionEvent(metrics.chain_made_s, "contact", "info", text)
     half_s = 0.5 / trace.control_hz  # links are judged and drawn at the middle of each control period
     for one in metrics.chain_breaks or ():
-        back_s, contact = one.at_s + one.lasted_s, f"Contact with {one.agent}" if metrics.persons else "Contact"
-        is_back = back_s < min(trace.duration_s, trace.persons[one.agent].inside_s[1]) - half_s
-        broke = f"{contact} broke at {one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}"
-        broke += f"; {_who_mended(one)}." if is_back else "; it did not come back."
+        broke = _tell_break(trace, metrics, one)
         if one.lasted_s < BRIEF_S:
             yield MissionEvent(one.at_s + half_s, "contact", "warning", broke)
             continue
@@ -58,8 +66,23 @@ def _contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
         meanwhile += map(describe_wait, one.held_up[:1])
         text = f"{broke}\nMeanwhile, {'; '.join(meanwhile)}." if meanwhile else broke
         yield MissionEvent(one.at_s + half_s, "contact", "error", text)
-        if is_back:
-            yield MissionEvent(back_s + half_s, "contact", "info", f"{contact} came back: {_who_mended(one)}.")
+        if _has_ended(trace, one):
+            text = f"{_name_contact(metrics, one)} came back: {_who_mended(one)}."
+            yield MissionEvent(one.at_s + one.lasted_s + half_s, "contact", "info", text)
+
+
+def _tell_break(trace: MissionTrace, metrics: Metrics, one: ChainBreak) -> str:
+    broke = f"{_name_contact(metrics, one)} broke at {one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}"
+    return f"{broke}; {_who_mended(one) if _has_ended(trace, one) else 'it did not come back'}."
+
+
+def _name_contact(metrics: Metrics, one: ChainBreak) -> str:
+    return f"Contact with {one.agent}" if metrics.persons else "Contact"
+
+
+def _has_ended(trace: MissionTrace, one: ChainBreak) -> bool:
+    until_s = min(trace.duration_s, trace.persons[one.agent].inside_s[1])
+    return one.at_s + one.lasted_s < until_s - 0.5 / trace.control_hz
 
 
 def _who_mended(one: ChainBreak) -> str:
@@ -81,12 +104,16 @@ def _leaders(metrics: Metrics) -> Iterator[MissionEvent]:
 
 
 def _mayday(trace: MissionTrace, environment: Environment, call: MaydayCall) -> Iterator[MissionEvent]:
-    lines = [f"MAYDAY: {printable(call.text)}"]
-    if (position := true_position(trace, call)) is not None:
-        room = room_at(environment.rooms, position)
-        place = f"{'' if room is None else f'in {room.name}, '}at {tell_position(position, environment.building)}"
-        lines.append(f"In truth, {in_prose(call.caller)} was {place}.")
-    lines.append(f"As the team had it, {describe_mayday(call)}")
+    truth = _tell_true_place(trace, environment, call)
+    lines = filter(None, (f"MAYDAY: {printable(call.text)}", truth, f"As the team had it, {describe_mayday(call)}"))
     yield MissionEvent(call.at_s, "mayday", "error", "\n".join(lines))
     if call.ended_s is not None:
         yield MissionEvent(call.ended_s, "mayday", "info", f"The mayday of {in_prose(call.caller)} has ended.")
+
+
+def _tell_true_place(trace: MissionTrace, environment: Environment, call: MaydayCall) -> str:
+    if (position := true_position(trace, call)) is None:
+        return ""
+    room = room_at(environment.rooms, position)
+    place = f"{'' if room is None else f'in {room.name}, '}at {tell_position(position, environment.building)}"
+    return f"In truth, {in_prose(call.caller)} was {place}."

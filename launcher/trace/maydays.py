@@ -43,7 +43,7 @@ class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
     """What the team believed of the caller's position, in sentences: the likely rooms, the bound, and its age."""
     later_s: float | None = None
     where_later: str = ""
-    """What it believed then: :data:`LATER_S` after the call arrived, or at the end. Empty if the likeliest room stayed."""
+    """What it believed :data:`LATER_S` after the call arrived, or at the end. Empty if the likeliest room stayed."""
     arrived_s: float | None
     """When the base station had the call. None: never, as for the next two."""
     acknowledged_s: float | None

@@ -28,7 +28,7 @@ class MissionEvent(NamedTuple):
     """Something that a reviewer wants to jump to."""
 
     at_s: float
-    kind: Literal["contact", "fault", "leader", "mayday", "setback"]
+    kind: Literal["contact", "fault", "leader", "mayday", "setback", "summary"]
     level: Literal["info", "warning", "error"]
     text: str
     """One or more lines."""
