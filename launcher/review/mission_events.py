@@ -39,7 +39,8 @@ def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) ->
     lines = []
     if (longest := max(metrics.chain_breaks or (), key=lambda one: one.lasted_s, default=None)) is not None:
         lines.append(f"The longest break: {_tell_break(trace, metrics, longest)}")
-    for call in metrics.maydays[-1:]:
+    if metrics.maydays:
+        call = metrics.maydays[-1]
         lines.append(f"Mayday at {call.at_s:.1f} s. {_tell_true_place(trace, environment, call)}")
     if lines:
         yield from (MissionEvent(at_s, "summary", "warning", "\n".join(lines)) for at_s in (0.0, trace.duration_s))
