@@ -30,7 +30,7 @@ from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.walking_on import walk_on
-from planning.plane import between, mean_place
+from planning.plane import APART_M, between, mean_place
 from protocol.messages import Point
 
 PARTICLES: Final = 400
@@ -47,6 +47,10 @@ far wall would explain any silence best."""
 
 LOST_WEIGHT: Final = 0.05
 """Weight of a fresh particle, near or far, while a worn tag answers nobody. A lighter one would never be drawn."""
+
+FOUND_WEIGHT_PER_S: Final = 10.0
+"""The same for each second of a step, while a single radio has found a lost tag again. Its ring passes several rooms,
+and the particles would keep to the one that they happened to be in."""
 
 STALE_S: Final = 3.0
 """An estimate that is older than this is dropped."""
@@ -176,19 +180,24 @@ class ParticleFilter:
         fit = np.log(np.concatenate([weights, FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4)]))
         moved = _Tracks(tracks, before.time_s, times_s[-1], building is not None)
         biases = {peer: one.with_fresh(FRESH) for peer, one in before.biases.items()}
+        was_lost = before.was_lost
         if self._tag is None:
             fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
         elif heard.ranges:
+            level = {one.peer for one in heard.ranges if abs(one.anchor[0] - middle[0]) < APART_M}
+            was_lost = was_lost and len(level) < 2  # a range through a ceiling tells no room
+            if was_lost:
+                fit[-FRESH:] = math.log(FOUND_WEIGHT_PER_S * moved.lasts_s)
             fit += self._fit_biased(self._tag, moved, velocities, heard, biases)
         else:
-            fit[-FRESH:] = math.log(LOST_WEIGHT)
+            fit[-FRESH:], was_lost = math.log(LOST_WEIGHT), was_lost or now_s > target.newest_s + STALE_S
             fit += self._fit_silent_tag(moved, silent)
         if allows is not None:
             fit += math.log(UNLIKELY) * ~allows(tracks[:, -1])
         total = np.cumsum(np.exp(fit - fit.max()))
         kept = np.searchsorted(total, (np.arange(PARTICLES) + 0.5) * total[-1] / PARTICLES)
         biases = {peer: one.of_rows(kept) for peer, one in biases.items() if one.time_s > now_s - STALE_S}
-        return ParticleTrack(now_s, tracks[kept, -1], velocities[kept], biases=biases)
+        return ParticleTrack(now_s, tracks[kept, -1], velocities[kept], biases=biases, was_lost=was_lost)
 
     def begin(self, target: TargetSet) -> ParticleTrack:
         """The estimate at the time of a feasible set if nothing else is known."""

@@ -58,3 +58,5 @@ class ParticleTrack:
     """Where the person has stayed, and since when."""
     biases: Mapping[str, RadioBias] = field(default_factory=dict)
     """By peer; empty unless the person wears a tag."""
+    was_lost: bool = False
+    """Whether the tag has been silent for long, and no two radios on its storey have ranged it since."""

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import numpy as np
 import pytest
+import shapely
 
 from agents.policies.reachable_ways import spread
 from agents.sensing.latest_ranges import LatestRanges, ReadRange
@@ -61,6 +62,18 @@ def test_a_worn_tag_that_answers_nobody_is_not_beside_the_radios():
     for now_s in np.arange(0.5, 15.0, 0.5):
         course = follower.follow(course, replace(anywhere, time_s=now_s), LatestRanges(()), np.array(ANCHORS))
     assert np.mean(np.abs(course.places[:, 0] - 12.0) > 6.0) > 0.9
+
+
+@pytest.mark.parametrize("was_lost", [True, False])
+def test_one_radio_that_finds_a_lost_tag_again_reopens_the_choice_of_room(was_lost):
+    """The particles are 2 m from the radio behind a wall. So exact a range is likelier from the room in sight."""
+    follower = ParticleFilter(DOOR, spread(GeodesicMap(DOOR.inflated(0.2))), 1.0, 0.5, "helmet")
+    course = ParticleTrack(0.0, np.full((400, 2), (7.0, 1.6)), np.zeros((400, 2)), was_lost=was_lost)
+    near = describe(DOOR.polygon & shapely.Point(7.0, 3.6).buffer(2.3))
+    for now_s in np.arange(0.5, 12.0, 0.5):
+        heard = LatestRanges((ReadRange("robot1", now_s, (7.0, 3.6), 2.0, 0.35),))
+        course = follower.follow(course, replace(near, time_s=now_s, newest_s=now_s), heard, np.empty((0, 2)))
+    assert (np.mean(course.places[:, 1] > 2.1) > 0.5) == was_lost
 
 
 DOOR = Environment([(0, 0), (20, 0), (20, 2), (11, 2), (11, 2.15), (14, 2.15), (14, 8), (4, 8), (4, 2.15), (10, 2.15),
