@@ -1,5 +1,6 @@
 """Starts ``sightline``, and ends quietly if Ctrl-C comes while the commands are still being imported."""
 
+import os
 import sys
 
 INTERRUPTED = 130
@@ -8,6 +9,8 @@ INTERRUPTED = 130
 
 def main() -> None:
     """Run the console script."""
+    # Peers record without an index on purpose. Rerun would warn of that in each log; it reads this when it is imported.
+    os.environ.setdefault("RUST_LOG", "warn,re_log_encoding::rrd::file_sink=error")
     try:
         from launcher import cli
 

@@ -13,6 +13,7 @@ from tests.campaigns.healing import CHAIN, RING, STANDS, WHEELS
 from tests.processes.test_run import PATIENCE_S, SIGHTLINE, Run, processes_of, wait_for
 
 pytestmark = [
+    pytest.mark.alone,
     pytest.mark.long,
     pytest.mark.processes,
     pytest.mark.skipif(sys.platform != "linux", reason="looks for processes in /proc"),

@@ -22,6 +22,7 @@ from protocol.keys import parse
 from tests.processes.test_run import PATIENCE_S, SIGHTLINE, Run, processes_of, wait_for
 
 pytestmark = [
+    pytest.mark.alone,
     pytest.mark.long,
     pytest.mark.processes,
     pytest.mark.skipif(sys.platform != "linux", reason="looks for processes in /proc"),
