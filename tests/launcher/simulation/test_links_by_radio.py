@@ -116,11 +116,12 @@ def test_in_the_packaged_scenario_robots_move_before_the_steel_door_breaks_conta
         return {one.peer: [np.interp(time_s, one.times_s, axis) for axis in one.positions.T] for one in trace.trails}
 
     before, after = places_at(shuts_s), places_at(46.0)
-    edges = [decision.deployment.edges for at_s, decision in trace.decisions if at_s < shuts_s][-1]
+    planned = [decision.deployment for at_s, decision in trace.decisions if at_s < shuts_s][-1]
+    edges = planned.edges
     assert sum(walls_crossed(ready.environment, [before[one]], [before[other]])[0] for one, other in edges) >= 2
     assert any(at_s >= shuts_s and "dB more than expected" in line.text for at_s, _, line in trace.logs)
     last = trace.decisions[-1][1].deployment
-    assert len(last.edges) > len(edges), "the spare has become a relay"
+    assert (len(planned.relays), len(last.relays)) == (1, 2), "the spare has become a relay"
     assert max(np.hypot(*np.subtract(after[name], before[name])) for name in ("robot1", "robot2")) > 1.0
     assert max((one.lasted_s for one in metrics.chain_breaks), default=0.0) < 1.0
     assert not complaints(trace)
