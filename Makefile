@@ -71,6 +71,7 @@ air: $(DEVELOPED)
 # 200 each with the full planner on the packaged maps, with stuck robots, with radio that ends at walls, and with things
 # that come and go; 200 with all features together, and 200 in which a split team has to heal its chain.
 # Then teams of every size set off, each of some faults breaks a chain, a person turns round in a room, and pilots ram.
+# Last, persons fall and call mayday, and all views of the packaged scenarios are compared.
 chaos: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.chaos --missions 10000 --ranged 300 --real 200 --stuck 200 --walled 200 --changing 200 --steered 200 --storeys 100 --full 200 --split 200
 	$(BIN)/python -m tests.campaigns.starts
@@ -78,6 +79,8 @@ chaos: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.making_room scanners
 	$(BIN)/python -m tests.campaigns.hostile_pilot
 	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes 500 --seed 1000000
+	$(BIN)/python -m tests.campaigns.maydays
+	$(BIN)/python -m tests.campaigns.views
 
 chaos-short: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.chaos --missions 300 --ranged 20 --real 10 --stuck 10 --walled 10 --changing 10 --steered 10 --storeys 5 --full 5 --split 5
