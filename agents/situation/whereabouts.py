@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from bisect import bisect_right
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from agents.wording import LONGEST
@@ -106,8 +106,10 @@ def disc_at(
     """
     after = bisect_right(told, at_s, key=lambda entry: entry[0])
     nearest = [told[row] for row in (after - 1, after) if 0 <= row < len(told)]
-    discs = (disc_around(one, speed_m_s, at_s - time_s, building) for time_s, one in nearest)
-    return min(filter(None, discs), key=lambda disc: disc.radius_m, default=None)
+    discs = [disc_around(one, speed_m_s, at_s - time_s, building) for time_s, one in nearest]
+    best = min(filter(None, discs), key=lambda disc: disc.radius_m, default=None)
+    # A range after that time is not the last one before it.
+    return best and replace(best, age_s=discs[0].age_s if after and discs[0] else None)
 
 
 def tell_where(disc: PersonDisc | None) -> str:
@@ -134,7 +136,7 @@ def describe_disc(disc: PersonDisc | None) -> str:
 def _tell_likely(disc: PersonDisc) -> str:
     """The likely places. The chance of the first is rounded down, and left out if it is certain."""
     first, *others = [disc.likely[0], *(one for one in disc.likely[1:] if one.chance >= WORTH_NAMING)]
-    has_names = any(one.name and not one.is_flight for one in (first, *others))
+    has_names = any(one.name and not one.is_flight for one in disc.likely)
 
     def name(one: LikelyRoom) -> str:
         return f"the {one.name}" if one.is_flight else one.name or "an unnamed area" * has_names
@@ -145,11 +147,17 @@ def _tell_likely(disc: PersonDisc) -> str:
     for one in others:
         storey = _name_storey(one.storey, "the ") if one.storey != first.storey else ""
         text += f", or {' on '.join(filter(None, (name(one), storey)))}"
-    if not any(one.is_flight for one in (first, *others)):
-        named = {one.storey for one in (first, *others)}
-        if unnamed := [_name_storey(storey, "the ") for storey in disc.storeys if storey not in named]:
-            text += f". Perhaps on {_either(unnamed, 'storeys')}"
+    unnamed = [storey for storey in disc.storeys if not any(_is_on(one, storey) for one in (first, *others))]
+    if unnamed:
+        text += f". Perhaps on {_either([_name_storey(storey, 'the ') for storey in unnamed], 'storeys')}"
     return text
+
+
+def _is_on(place: LikelyRoom, storey: str) -> bool:
+    """The name of a flight has both its storeys."""
+    if place.is_flight:
+        return f"from {storey} to " in place.name or place.name.endswith(f" to {storey}")
+    return place.storey == storey
 
 
 def _capital(text: str) -> str:

@@ -137,6 +137,8 @@ def _write_account(file: Path, run: MeasuredRun) -> None:
         record_account(recorder, run.mission, run.environment, run.trace, run.metrics)
     finally:
         recorder.close()
+    if recorder.is_cut_short:
+        raise ValueError(f"{file} is cut short, probably because the disk is full: make room, and review the run")
 
 
 def _measure(mission: Mission, environment: Environment, trace: MissionTrace) -> Metrics:

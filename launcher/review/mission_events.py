@@ -41,7 +41,8 @@ def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) ->
         lines.append(f"The longest break: {_tell_break(trace, metrics, longest)}")
     if metrics.maydays:
         call = metrics.maydays[-1]
-        lines.append(f"Mayday at {call.at_s:.1f} s. {_tell_true_place(trace, environment, call)}")
+        believed = f"The team believed: {call.where_later or call.where}"
+        lines.append(f"Mayday at {call.at_s:.1f} s. {_tell_true_place(trace, environment, call) or believed}")
     if lines:
         yield from (MissionEvent(at_s, "summary", "warning", "\n".join(lines)) for at_s in (0.0, trace.duration_s))
 

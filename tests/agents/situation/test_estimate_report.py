@@ -6,7 +6,7 @@ import shapely
 
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.estimate_report import report_region
-from agents.situation.whereabouts import disc_around, tell_where
+from agents.situation.whereabouts import disc_around, disc_at, tell_where
 from tests.agents.situation.test_storey_names import square
 from tests.named_floor import EAST, ODD_NAMES, WEST, named_floor
 from tests.small_building import HOUSE, rooms_of
@@ -69,6 +69,7 @@ def test_names_keep_their_spelling_and_the_text_fits_its_message():
         ([(2, 3, 1), (2, 4, 1), (2, 3, 0)], ("first", "ground"), "%), or an unnamed area on the ground storey. "),
         ([(2, 3, 0), (2, 4, 0), (8, 3, 2)], ("ground",), "Ground storey (65 %), or the stairs from ground to first. "),
         ([(8, 3, 2)], ("ground",), "Stairs from ground to first. Within"),
+        ([(8, 3, 2)], ("ground", "first", "cellar"), "to first. Perhaps on storey cellar. "),
         ([(2, 3, 1)], ("first", "ground"), "First storey, Lab. Perhaps on the ground storey. "),
     ],
 )
@@ -76,3 +77,14 @@ def test_in_a_building_each_place_has_its_storey(squares, storeys, words):
     x, y, layer = squares[0]
     region = AgentRegion(HOUSE.place((x, y), layer), 0.0, 1.0, tuple(square(*one) for one in squares), storeys)
     assert words in report_region(region, rooms_of(HOUSE)).text
+
+
+def test_floor_without_a_name_is_called_so_beside_a_room_that_is_too_unlikely_to_be_named():
+    told = report(shapely.box(5.9, 3, 11, 7) & (WEST | EAST), (9.0, 5.0), rooms=named_floor("Office").rooms)
+    assert told.text.startswith("An unnamed area (95 %). Within")
+
+
+def test_a_range_after_a_call_does_not_make_the_last_one_before_it_fresh():
+    told = [(9.8, report(ACROSS_THE_WALL, (7.0, 5.0), age_s=30.0)), (10.3, report(shapely.box(7, 5, 8, 6), (7.5, 5.5)))]
+    assert tell_where(disc_at(told, 10.0, 1.0)) == "Lab. Within 1.1 m of (7.5, 5.5). Last range 30 s ago."
+    assert disc_at(told[1:], 10.0, 1.0).age_s is None
