@@ -25,6 +25,9 @@ from agents.team.latest_reports import LatestReports
 from agents.team.order_book import OrderBook
 from protocol.messages import MapArea, MapCorrections, MapPatch, MapRevision
 
+BEYOND_M: Final = 250.0
+"""No area of a revision reaches farther beyond the plan. An operator's area is at most 200 m long."""
+
 BUILDING: Final = "building the map"
 """Name of the job beside the control loop."""
 
@@ -116,7 +119,14 @@ class TeamMap:
         if term is None or sender not in self._voters or patch.revision <= self._latest.revision:
             return
         if patch.revision[0] < term.epoch or (patch.revision[0], sender) == (term.epoch, term.leader):
-            self._latest = patched(self._latest, patch) or self._latest
+            revised = patched(self._latest, patch)
+            self._latest = revised if revised is not None and self._is_near_plan(revised) else self._latest
+
+    def _is_near_plan(self, revised: MapCorrections) -> bool:
+        """An area of many kilometres would keep this peer drawing its cells for hours, once it leads."""
+        x0, y0, x1, y1 = self.atlas.plan.world.possible.polygon.bounds
+        corners = (corner for area in revised.areas for corner in area.outline)
+        return all(x0 - BEYOND_M <= x <= x1 + BEYOND_M and y0 - BEYOND_M <= y <= y1 + BEYOND_M for x, y in corners)
 
     def _build(self) -> Iterator[Effect]:
         closed = closed_areas(self._book.ledger)

@@ -8,6 +8,7 @@ import pytest
 
 from agents.mission import GeographicAnchor
 from launcher.console.feed import Feed
+from launcher.console.worded_estimates import worded
 from launcher.live.observer import Status, TeamView
 from launcher.live.order_words import addressed, choose_person, read_order
 from launcher.live.status import describe, draw
@@ -47,7 +48,7 @@ def test_no_message_about_one_person_replaces_that_about_another() -> None:
     feed = Feed([entry.name for entry in CREW.roster])
     for event in HEARD:
         feed.hear(event)
-    assert feed.take() == SAID
+    assert feed.take() == tuple(map(worded, SAID))
 
 
 def test_an_order_is_about_a_person_if_it_names_one() -> None:
