@@ -124,7 +124,9 @@ def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
             yield Setback(kind="peer_lost", who=name, text=f"{name} has recorded nothing")
             continue
         if last_s < trace.duration_s - GONE_S:
-            at_s, what = last_s, f"{name} went down"
+            # A process that is killed loses its last records.
+            kills_s = (at_s for at_s, one in mishaps if one.kind == "kill" and name in one.who and not one.over)
+            at_s, what = next((at_s for at_s in kills_s if at_s >= last_s), last_s), f"{name} went down"
         elif radio and not radio[-1][1]:
             at_s, what = radio[-1][0], f"the radio of {name} died"
         elif charges and charges[-1][1] <= 0.0:

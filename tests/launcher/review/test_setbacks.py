@@ -39,6 +39,11 @@ def test_lost_contact_comes_before_the_dead_robot_and_is_no_failure():
     assert not metrics.failures
 
 
+def test_a_killed_robot_went_down_when_it_was_killed_although_its_last_records_are_lost():
+    killed = 12.0, "launcher", Mishap(kind="kill", who=("robot2",), text="")
+    assert setbacks([*team(robot2=9.0), killed]) == [("peer_lost", "robot2 went down at 12.0 s, and did not come back")]
+
+
 def test_for_a_real_person_the_reports_of_the_team_count():
     reports = [
         (
