@@ -22,7 +22,7 @@ from shapely.affinity import translate
 from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats, Ints
-from planning.building_limits import FLIGHT_WIDTH_M
+from planning.building_limits import FLIGHT_WIDTH_M, LiftKind
 from planning.plane import PITCH_M, all_beside, step_m
 
 Position: TypeAlias = tuple[float, float]
@@ -44,23 +44,44 @@ class Storey:
 
 @dataclass(frozen=True)
 class Flight:
-    """Stairs from one storey up to another.
+    """Stairs or a ramp from one storey up to another.
 
     Attributes:
         path: their middle line from the first step over any turns to the last; metres, building's frame.
         foot, head: the numbers of the lower and the upper storey.
         width_m: between the walls or the rails.
+        landings_m: where each level stretch begins and ends, along the path and in its order. The rest rises evenly.
+        is_ramp: whether it has no steps, so that wheels take it too.
     """
 
     path: tuple[Position, ...]
     foot: int
     head: int
     width_m: float = FLIGHT_WIDTH_M
+    landings_m: tuple[tuple[float, float], ...] = ()
+    is_ramp: bool = False
 
     @cached_property
     def length_m(self) -> float:
         """As seen from above."""
         return sum(math.dist(one, other) for one, other in pairwise(self.path))
+
+    @cached_property
+    def run_m(self) -> float:
+        """The length of what rises, as seen from above."""
+        return self.length_m - sum(end_m - start_m for start_m, end_m in self.landings_m)
+
+    def along_m(self, points: Floats) -> Floats:
+        """How far along the path some points (n, 2) of the building's frame lie: (n,), metres."""
+        if len(self.path) > 2:
+            return np.asarray(shapely.line_locate_point(shapely.LineString(self.path), shapely.points(points)))
+        heading = np.subtract(self.path[1], self.path[0]) / self.length_m
+        return np.asarray(np.minimum(np.maximum((points - self.path[0]) @ heading, 0.0), self.length_m))
+
+    def risen(self, along_m: Floats) -> Floats:
+        """The share of its height, from 0 to 1, that it has reached at some distances (n,) along the path."""
+        level_m = sum(np.clip(along_m - start_m, 0.0, end_m - start_m) for start_m, end_m in self.landings_m)
+        return (along_m - level_m) / self.run_m
 
     def outline(self, wider_m: float = 0.0) -> shapely.Geometry:
         """What it covers, with so much more on either side; building's frame."""
@@ -70,10 +91,17 @@ class Flight:
 
 @dataclass(frozen=True)
 class Lift:
-    """A cabin with its doorway, as an outline in metres in the building's frame, and the numbers of its storeys."""
+    """A way between storeys that only persons take: a lift, or stairs that are no :class:`Flight`.
+
+    Attributes:
+        outline: of its *cabin*, which includes the doorway; metres, building's frame.
+        storeys: the numbers of those that it joins.
+        kind: what it is called.
+    """
 
     outline: tuple[Position, ...]
     storeys: tuple[int, ...]
+    kind: LiftKind = "lift"
 
     @property
     def middle(self) -> Position:
@@ -183,14 +211,14 @@ class Building:
         layers = self.layers_of(points)
         found: Floats = self._lowest_m[layers]
         for layer in {*layers[layers >= len(self.storeys)].tolist()}:
-            rows, (low_m, high_m), gate = layers == layer, self.heights_m(layer), self.gates_of[layer][0]
-            if len((flight := self.flights[layer - len(self.storeys)]).path) == 2:
-                along_m = np.minimum(np.maximum((points[rows] - gate.at(layer)) @ gate.inward, 0.0), flight.length_m)
-            else:
-                in_frame = shapely.points(points[rows] - (layer * PITCH_M, 0.0))
-                along_m = shapely.line_locate_point(shapely.LineString(flight.path), in_frame)
-            found[rows] += along_m * ((high_m - low_m) / flight.length_m)
+            rows, (low_m, high_m) = layers == layer, self.heights_m(layer)
+            risen = self.flights[layer - len(self.storeys)].risen(self.along_m(layer, points[rows]))
+            found[rows] += risen * (high_m - low_m)
         return found
+
+    def along_m(self, layer: int, positions: Floats) -> Floats:
+        """How far positions (n, 2) on the flight that a layer is lie from its foot, along its path: (n,), metres."""
+        return self.flights[layer - len(self.storeys)].along_m(positions - (layer * PITCH_M, 0.0))
 
     @cached_property
     def _lowest_m(self) -> Floats:
@@ -213,7 +241,8 @@ class Building:
         """``first`` for the storey of that name, and ``stairs from ground to first`` for a flight."""
         if (flight := self.flight_of(layer)) is None:
             return self.storeys[layer].name
-        return f"stairs from {self.storeys[flight.foot].name} to {self.storeys[flight.head].name}"
+        kind = "ramp" if flight.is_ramp else "stairs"
+        return f"{kind} from {self.storeys[flight.foot].name} to {self.storeys[flight.head].name}"
 
     @cached_property
     def layer_names(self) -> tuple[str, ...]:

@@ -1,10 +1,15 @@
 """The limits and the usual measures of a building. Scenario files need them before any geometry is loaded."""
 
-from typing import Final
+from typing import Final, Literal, TypeAlias
 
 MOST_STOREYS: Final = 10
 MOST_FLIGHTS: Final = 40
-MOST_TURNS: Final = 2
+MOST_TURNS: Final = 4
+MOST_LANDINGS: Final = 8
+"""Both of one flight."""
+
+LiftKind: TypeAlias = Literal["lift", "escalator", "spiral stairs", "closed stairs"]
+"""What takes persons from storey to storey, and no robot."""
 
 WIDEST_M: Final = 400.0
 """Greatest extent of a building along x. It keeps every position nearer to its own layer than to any other."""

@@ -109,10 +109,9 @@ def _from_gate_m(building: Building, gate: Gate, layer: int, points: Floats) -> 
     straight_m: Floats = np.hypot(arms @ (u, v), np.maximum(np.abs(arms @ (-v, u)) - 0.5 * gate.width_m, 0.0))
     if (flight := building.flight_of(layer)) is None or len(flight.path) == 2:
         return straight_m
-    # The two runs of a flight that turns lie side by side. Its inner edge is shorter by a width at each right angle.
-    low_m, high_m = building.heights_m(layer)
-    shares = np.abs(building.elevations_m(points) - building.storeys[gate.storey].elevation_m) / (high_m - low_m)
-    return np.maximum(straight_m, shares * flight.length_m - 2.0 * flight.width_m)
+    # The runs of a flight that turns lie side by side. Its inner edge is shorter by a width at each right angle.
+    along_m = np.abs(building.along_m(layer, points) - (0.0 if gate.storey == flight.foot else flight.length_m))
+    return np.maximum(straight_m, along_m - max(len(flight.path) - 2, 2) * flight.width_m)
 
 
 @lru_cache(maxsize=8)

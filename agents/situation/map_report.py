@@ -64,11 +64,19 @@ def describe_building(building: Building) -> MapBuilding:
     return MapBuilding(
         storeys=tuple(MapStorey(name=one.name[:500], elevation_m=one.elevation_m) for one in building.storeys),
         flights=tuple(
-            MapFlight(path=placed(one.path, layer), foot=one.foot, head=one.head, width_m=one.width_m)
+            MapFlight(
+                path=placed(one.path, layer),
+                foot=one.foot,
+                head=one.head,
+                width_m=one.width_m,
+                landings_m=one.landings_m,
+                is_ramp=one.is_ramp,
+            )
             for layer, one in enumerate(building.flights, len(building.storeys))
         ),
         lifts=tuple(
-            MapLift(outline=placed(one.outline, one.storeys[0]), storeys=one.storeys) for one in building.lifts
+            MapLift(outline=placed(one.outline, one.storeys[0]), storeys=one.storeys, kind=one.kind)
+            for one in building.lifts
         ),
         middle_x_m=building.middle_x_m,
     )
@@ -81,8 +89,10 @@ def rebuild(said: MapBuilding) -> Building:
     def in_frame(corners: Iterable[Point]) -> tuple[Position, ...]:
         return tuple((round(x, 3), y) for x, y in (beside(corner, (said.middle_x_m, 0.0)) for corner in corners))
 
-    flights = tuple(Flight(in_frame(one.path), one.foot, one.head, one.width_m) for one in said.flights)
-    lifts = tuple(Lift(in_frame(one.outline), one.storeys) for one in said.lifts)
+    flights = tuple(
+        Flight(in_frame(one.path), one.foot, one.head, one.width_m, one.landings_m, one.is_ramp) for one in said.flights
+    )
+    lifts = tuple(Lift(in_frame(one.outline), one.storeys, one.kind) for one in said.lifts)
     return Building(storeys, flights, lifts, said.middle_x_m)
 
 

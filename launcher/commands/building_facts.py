@@ -89,9 +89,13 @@ def tell_building(whole: MapFacts, facts: BuildingFacts, floor: BuildingFloor, p
     for stairs in facts.stairs:
         foot, head = (f'[{text_of_metres(x)}, {text_of_metres(y)}, "{name}"]' for x, y, name in stairs.ends)
         turns = f", with {counted(len(stairs.turns), 'turn')}" if stairs.turns else ""
-        tell(f"  stairs     from {foot} up to {head}, {stairs.width_m:g} m wide{turns}")
+        tell(f"  {'ramp' if stairs.ramp else 'stairs':<10} from {foot} up to {head}, {stairs.width_m:g} m wide{turns}")
     if not facts.stairs:
         tell("  stairs     none")
     for lift, stated in zip(floor.building.lifts, facts.lifts, strict=True):
-        tell(f"  lift       at {text_of(lift.middle)}, stops at {', '.join(stated.storeys)}")
+        place, stops = text_of(lift.middle), ", ".join(stated.storeys)
+        if lift.kind == "lift":
+            tell(f"  lift       at {place}, stops at {stops}")
+        else:
+            tell(f"  no robots  {lift.kind} at {place}, between {stops}")
     tell_files(facts.source, picture)

@@ -124,9 +124,12 @@ def _building_lines(building: Building, maps: Mapping[str, str]) -> list[str]:
         ends = (*flight.path[0], names[flight.foot]), (*flight.path[-1], names[flight.head])
         lines += ["", "[[stairs]]", _line("ends", ends, "the middle of the first and of the last step")]
         lines += [_line("turns", flight.path[1:-1])] * (len(flight.path) > 2) + [_line("width_m", flight.width_m)]
+        lines += [_line("landings", flight.landings_m, "level from and to, along the middle")] * bool(flight.landings_m)
+        lines += [_line("ramp", True)] * flight.is_ramp
     for lift in building.lifts:
         stops = [names[stop] for stop in lift.storeys]
         lines += ["", "[[lifts]]", _line("outline", lift.outline), _line("storeys", stops)]
+        lines += [_line("kind", lift.kind, "closed to robots")] * (lift.kind != "lift")
     return lines
 
 

@@ -16,7 +16,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
 from planning.building import OVERLAP_M, Building
-from planning.building_limits import MOST_TURNS
+from planning.building_limits import MOST_LANDINGS, MOST_TURNS
 from planning.environment.line_of_sight import points_see
 from planning.environment.triangulation import Triangulation
 from planning.environment.wall_grid import count_walls
@@ -29,16 +29,18 @@ LANDING_M: Final = 2.5
 Line: TypeAlias = tuple[float, float, bool, tuple[float, float, float, float], tuple[float, float, float, float]]
 """Its length in space, metres; the floors that it passes; whether it runs along a flight; its two pieces."""
 
-_POINTS, _FOOT, _HEAD, _LOW, _HIGH, _LOW_LEVEL, _HIGH_LEVEL, _WIDTH, _LENGTH, _MARGIN, _PATH = range(11)
-_ROW: Final = _PATH + 2 * (MOST_TURNS + 2)
+_POINTS, _FOOT, _HEAD, _LOW, _HIGH, _LOW_LEVEL, _HIGH_LEVEL, _WIDTH, _RUN, _MARGIN, _PATH = range(11)
+_LANDINGS: Final = _PATH + 2 * (MOST_TURNS + 2)
+_ROW: Final = _LANDINGS + 2 * MOST_LANDINGS
 
 
 def tabulate(building: Building, margin_m: float = 0.0) -> Floats:
     """A building as one flat array: the middle of its frame along x, and then a row for each layer.
 
     A row has the number of points of a flight's path, or 0; its lower and its upper storey, their elevations, and their
-    levels, which count the storeys from below; its width, its length, the margin, and its path. The margin,
-    metres, is that by which the walls of the map have grown; the limits of sight along a flight shrink by as much.
+    levels, which count the storeys from below; its width, its run, the margin, its path and its landings. The
+    margin, metres, is that by which the walls of the map have grown; the limits of sight along a flight shrink by
+    as much.
     """
     elevations_m = [storey.elevation_m for storey in building.storeys]
     levels = [sorted({*elevations_m}).index(elevation_m) for elevation_m in elevations_m]
@@ -49,8 +51,9 @@ def tabulate(building: Building, margin_m: float = 0.0) -> Floats:
         foot, head = (layer, layer) if flight is None else (flight.foot, flight.head)
         row[_FOOT:_WIDTH] = foot, head, elevations_m[foot], elevations_m[head], levels[foot], levels[head]
         if flight is not None:
-            row[_POINTS], row[_WIDTH], row[_LENGTH] = len(flight.path), flight.width_m, flight.length_m
+            row[_POINTS], row[_WIDTH], row[_RUN] = len(flight.path), flight.width_m, flight.run_m
             row[_PATH : _PATH + 2 * len(flight.path)] = np.ravel(flight.path)
+            row[_LANDINGS : _LANDINGS + 2 * len(flight.landings_m)] = np.ravel(flight.landings_m)
     return np.concatenate([[building.middle_x_m], rows.ravel()])
 
 
@@ -62,16 +65,21 @@ def _find_layer(x: float, table: Floats) -> int:
 @callee
 def _find_share(x: float, y: float, row: int, table: Floats) -> float:
     """How far up a flight a point of the building's frame is, from 0 to 1; 0 on a storey."""
-    least, share, passed = math.inf, 0.0, 0.0
+    if table[row + _POINTS] == 0.0:
+        return 0.0
+    least, reached, passed = math.inf, 0.0, 0.0
     for k in range(row + _PATH, row + _PATH + 2 * int(table[row + _POINTS]) - 2, 2):
         u, v, dx, dy = table[k + 2] - table[k], table[k + 3] - table[k + 1], x - table[k], y - table[k + 1]
         length = math.sqrt(u * u + v * v)
         along = min(max((dx * u + dy * v) / length, 0.0), length)
         off = (dx - along * u / length) ** 2 + (dy - along * v / length) ** 2
         if off < least:
-            least, share = off, (passed + along) / table[row + _LENGTH]
+            least, reached = off, passed + along
         passed += length
-    return share
+    level = 0.0
+    for k in range(row + _LANDINGS, row + _ROW, 2):
+        level += min(max(reached - table[k], 0.0), table[k + 1] - table[k])
+    return float((reached - level) / table[row + _RUN])
 
 
 @callee

@@ -230,25 +230,29 @@ class MapStorey(msgspec.Struct, frozen=True, kw_only=True):
     """The height of its floor above a level that all storeys share."""
 
 
-class MapFlight(msgspec.Struct, frozen=True, kw_only=True):
-    """Stairs from one storey up to another."""
+class MapFlight(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """Stairs or a ramp from one storey up to another."""
 
-    path: Annotated[tuple[Point, ...], msgspec.Meta(min_length=2, max_length=4)]
+    path: Annotated[tuple[Point, ...], msgspec.Meta(min_length=2, max_length=6)]
     """Their middle line, from the lowest step over any turns to the highest, in the flight's own layer."""
     foot: Count
     """The layer of the lower storey."""
     head: Count
     """The layer of the upper storey."""
     width_m: Extent
+    landings_m: Annotated[tuple[tuple[Extent, Extent], ...], msgspec.Meta(max_length=8)] = ()
+    """Where each level stretch begins and ends, along the path. The rest rises evenly."""
+    is_ramp: bool = False
 
 
-class MapLift(msgspec.Struct, frozen=True, kw_only=True):
-    """A lift. Persons ride it, and robots do not."""
+class MapLift(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """A lift, or another way between storeys that persons take and robots do not."""
 
     outline: Outline
     """The cabin with its doorway, on the first of its storeys. It has the same x and y on the others."""
     storeys: Annotated[tuple[Count, ...], msgspec.Meta(min_length=1, max_length=10)]
     """The layers of the storeys at which it stops."""
+    kind: Literal["lift", "escalator", "spiral stairs", "closed stairs"] = "lift"
 
 
 class MapBuilding(msgspec.Struct, frozen=True, kw_only=True):

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, NamedTuple, TypeAlias
 import msgspec
 from msgspec import Meta
 
-from planning.building_limits import FLIGHT_WIDTH_M, MOST_TURNS
+from planning.building_limits import FLIGHT_WIDTH_M, MOST_LANDINGS, MOST_TURNS, LiftKind
 
 if TYPE_CHECKING:
     from planning.environment.environment import Environment
@@ -23,25 +23,32 @@ class BadBuilding(ValueError):
 
 
 class DrawnStairs(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
-    """One flight of stairs. Its positions are in metres, in the building's frame."""
+    """One flight of stairs, or a ramp. Its positions are in metres, in the building's frame."""
 
     ends: tuple[StairsEnd, StairsEnd]
     """The middles of the first and the last step, each with the name of its storey. Each end needs 0.8 m of floor in
-    front of it. A flight is at least 2.2 m long, so move the ends of a shorter one out onto its landings."""
+    front of it. A flight that is shorter than 2.2 m, or that turns within 0.7 m of an end, takes what it lacks from
+    that floor."""
     turns: Annotated[tuple[Corner, ...], Meta(max_length=MOST_TURNS)] = ()
-    """The positions at which the middle line bends, from the first end to the second. The flight runs straight for
-    0.7 m at each end."""
+    """The positions at which the middle line bends, from the first end to the second."""
     width_m: Annotated[float, Meta(ge=0.5, le=10.0)] = FLIGHT_WIDTH_M
     """The width between the walls or rails."""
+    landings: bool | Annotated[tuple[tuple[float, float], ...], Meta(max_length=MOST_LANDINGS)] = False
+    """With ``true``, each turn is a level landing, as in a dog-leg. With ``false``, the steps wind round the turns. A
+    list gives each level stretch by two distances along the middle line, from the first end."""
+    ramp: bool = False
+    """Whether it is a ramp, which robots on wheels take too."""
 
 
 class DrawnLift(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
-    """One lift. Its positions are in metres, in the building's frame."""
+    """One lift, or another way that only persons take. Its positions are in metres, in the building's frame."""
 
     outline: Annotated[tuple[Corner, ...], Meta(min_length=3, max_length=100)]
     """The corners of the cabin and its doorway. The outline has to reach the floor of each of its storeys."""
     storeys: tuple[str, ...] = ()
     """The names of the storeys at which the lift stops. Default: all."""
+    kind: LiftKind = "lift"
+    """What it is. For an escalator or stairs, the outline is all that they cover."""
 
 
 class DrawnStorey(NamedTuple):

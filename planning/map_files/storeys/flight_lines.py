@@ -49,8 +49,9 @@ def follow_line(line: Floats, levels: tuple[str, str], width_m: float | None) ->
     guess = ""
     if width_m is None:
         width_m, guess = FLIGHT_WIDTH_M, f"stairs that state no width are {FLIGHT_WIDTH_M:g} m wide"
-    if len(path) == MOST_TURNS + 2:
-        width_m = min(width_m, shapely.LineString(path[:2]).distance(shapely.LineString(path[2:])) - BETWEEN_LEGS_M)
+    for turn in range(1, len(path) - 2):
+        before, after = shapely.LineString(path[: turn + 1]), shapely.LineString(path[turn + 1 :])
+        width_m = min(width_m, before.distance(after) - BETWEEN_LEGS_M)
     if width_m < LEAST_WIDTH_M:
         return Stairway(shape, levels, fault=f"a flight is at least {LEAST_WIDTH_M:g} m wide")
     width_m = min(width_m, MOST_WIDTH_M)

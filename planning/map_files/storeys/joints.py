@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
-from itertools import combinations, pairwise
-from typing import Final
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from itertools import accumulate, combinations, pairwise
+from typing import Final, TypeAlias
 
+import numpy as np
 import shapely
 from shapely.ops import substring
 
-from planning.building import OVERLAP_M, Building, Flight, Lift, Storey
-from planning.building_limits import MOST_FLIGHTS, MOST_STOREYS, WIDEST_M
+from planning.building import OVERLAP_M, Building, Flight, Lift, Position, Storey
+from planning.building_limits import MOST_FLIGHTS, MOST_LANDINGS, MOST_STOREYS, WIDEST_M
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs
+
+Stretches: TypeAlias = tuple[tuple[float, float], ...]
 
 RAIL_M: Final = 0.05
 """The thickness of what parts a flight from the floor beside it."""
@@ -23,6 +27,15 @@ SHORTEST_M: Final = 2.0 * OVERLAP_M + 0.2
 STRAIGHT_M: Final = 0.7
 """A flight that turns runs straight for so long behind each gate. A robot heads so far beyond a gate, and the feasible
 set grows in shorter strides, so neither meets the turn while it is still in the layer of the storey."""
+
+LEAST_RUN_M: Final = 0.2
+"""One tread."""
+
+WELL_M: Final = 0.5
+"""Two turns share one landing if less lies between their own landings."""
+
+ROUNDING_M: Final = 0.005
+"""A flight that is made longer gets so much more, as its ends are rounded to millimetres."""
 
 LEAST_RISE_M: Final = 0.1
 """Storeys with less between them are at the same height."""
@@ -96,30 +109,91 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[Storey]) -
     if abs(rise_m) < LEAST_RISE_M:
         raise BadBuilding(f"both ends of {place} are at the same height; name two storeys with different elevation_m")
     path = (stairs.ends[0][:2], *stairs.turns, stairs.ends[1][:2])
-    flight = (
-        Flight(path, first, last, stairs.width_m) if rise_m > 0.0 else Flight(path[::-1], last, first, stairs.width_m)
-    )
-    lengths_m = [math.dist(one, other) for one, other in pairwise(path)]
-    if flight.length_m < SHORTEST_M:
+    if any(one == other for one, other in pairwise(path)):
+        raise BadBuilding(f"{place} has the same position twice in a row; give its first step, its bends and its last")
+    flight = Flight(path, first, last, stairs.width_m, _find_landings(place, stairs, path), stairs.ramp)
+    if flight.run_m < LEAST_RUN_M:
+        raise BadBuilding(f"{place} has {flight.run_m:.2f} m of steps; move its ends apart, or shorten its landings")
+    flight = _lengthen(flight if rise_m > 0.0 else _turn_round(flight))
+    if len(flight.landings_m) > MOST_LANDINGS:
+        raise BadBuilding(f"{place} has too many landings for the floor that it needs at its ends; leave one out")
+    if _is_tight(flight):
         raise BadBuilding(
-            f"{place} is {flight.length_m:.1f} m long; give its first and its last step as ends, and its bends as "
-            f"turns, and move the ends out onto the landings until it has {SHORTEST_M:g} m"
-        )
-    legs = [shapely.LineString(leg) for leg in pairwise(path)]
-    is_tight = len(legs) > 2 and legs[0].distance(legs[2]) < stairs.width_m + 2.0 * RAIL_M - 1e-9
-    if stairs.turns and all(lengths_m):
-        first_steps = substring(legs[0], 0.0, OVERLAP_M / 2)
-        last_steps = substring(legs[-1], -OVERLAP_M / 2, lengths_m[-1])
-        for steps, other_leg in ((first_steps, legs[-1]), (last_steps, legs[0])):  # after a sharp turn, they meet
-            is_tight |= steps.buffer(0.5 * stairs.width_m, cap_style="flat").distance(other_leg) < 0.5 * stairs.width_m
-    if stairs.turns and (
-        is_tight or min(lengths_m[0], lengths_m[-1]) < STRAIGHT_M + 0.5 * stairs.width_m or not min(lengths_m)
-    ):
-        raise BadBuilding(
-            f"{place} turns too tightly for its width of {stairs.width_m:g} m; move its turns apart and away from its "
-            "ends, or make width_m smaller"
+            f"{place} turns too tightly for its width of {stairs.width_m:g} m; move its turns apart, or make width_m "
+            "smaller"
         )
     return flight
+
+
+def draw_flight(flight: Flight, foot: str, head: str) -> DrawnStairs:
+    """A flight as files state it, given the names of its lower and its upper storey."""
+    return DrawnStairs(
+        ends=((*flight.path[0], foot), (*flight.path[-1], head)),
+        turns=flight.path[1:-1],
+        width_m=flight.width_m,
+        landings=flight.landings_m or False,
+        ramp=flight.is_ramp,
+    )
+
+
+def _find_landings(place: str, stairs: DrawnStairs, path: Sequence[Position]) -> Stretches:
+    """The level stretches along a path."""
+    *turns_m, length_m = accumulate(math.dist(one, other) for one, other in pairwise(path))
+    if not isinstance(stairs.landings, bool):
+        if not all(0.0 <= start_m < end_m <= length_m + 0.01 for start_m, end_m in stairs.landings):
+            raise BadBuilding(f"{place}.landings are not on it; give each as [from, to], between 0 and {length_m:.2f}")
+        return _merge(stairs.landings, length_m)
+    if not stairs.landings:
+        return ()
+    if not turns_m:
+        raise BadBuilding(f"{place} has no turns for its landings; give each as [from, to], in metres along it")
+    half_m = 0.5 * stairs.width_m
+    return _merge([(turn_m - half_m, turn_m + half_m) for turn_m in turns_m], length_m, WELL_M)
+
+
+def _merge(stretches: Iterable[tuple[float, float]], length_m: float, gap_m: float = 0.0) -> Stretches:
+    """Stretches in their order, within a length, in whole millimetres, and joined over gaps up to some length."""
+    merged: list[tuple[float, float]] = []
+    for start_m, end_m in sorted((round(max(a, 0.0), 3), round(min(b, length_m), 3)) for a, b in stretches):
+        if merged and start_m <= merged[-1][1] + gap_m:
+            merged[-1] = merged[-1][0], max(merged[-1][1], end_m)
+        elif end_m > start_m:
+            merged.append((start_m, end_m))
+    return tuple(merged)
+
+
+def _turn_round(flight: Flight) -> Flight:
+    length_m = flight.length_m
+    landings_m = _merge([(length_m - end_m, length_m - start_m) for start_m, end_m in flight.landings_m], length_m)
+    return replace(flight, path=flight.path[::-1], foot=flight.head, head=flight.foot, landings_m=landings_m)
+
+
+def _lengthen(flight: Flight) -> Flight:
+    """A flight with as much level floor at its ends as its gates need."""
+    ends, onward = np.array(flight.path)[[0, -1]], np.array(flight.path)[[1, -2]]
+    legs_m = np.hypot(*(ends - onward).T)
+    lack_m = np.maximum(STRAIGHT_M + 0.5 * flight.width_m - legs_m, 0.0) * (len(flight.path) > 2)
+    lack_m += 0.5 * max(SHORTEST_M - flight.length_m - lack_m.sum(), 0.0)
+    if not lack_m.any():
+        return flight
+    lack_m += ROUNDING_M * (lack_m > 0.0)
+    first, last = map(tuple, np.round(ends + (ends - onward) * (lack_m / legs_m)[:, None], 3).tolist())
+    longer, before_m = replace(flight, path=(first, *flight.path[1:-1], last)), float(lack_m[0])
+    level_m = (-before_m, 0.0), *flight.landings_m, (flight.length_m, flight.length_m + float(lack_m[1]))
+    return replace(longer, landings_m=_merge([(a + before_m, b + before_m) for a, b in level_m], longer.length_m))
+
+
+def _is_tight(flight: Flight) -> bool:
+    """Whether the runs of a flight would meet."""
+    legs, half_m = [shapely.LineString(leg) for leg in pairwise(flight.path)], 0.5 * flight.width_m
+    pairs = ((leg, other) for number, leg in enumerate(legs) for other in legs[number + 2 :])
+    if any(leg.distance(other) < flight.width_m + 2.0 * RAIL_M - 1e-9 for leg, other in pairs):
+        return True
+    first_steps, last_steps = substring(legs[0], 0.0, OVERLAP_M / 2), substring(legs[-1], -OVERLAP_M / 2, math.inf)
+    return len(legs) > 1 and any(  # after a sharp turn
+        steps.buffer(half_m, cap_style="flat").distance(other) < half_m
+        for steps, other in ((first_steps, legs[-1]), (last_steps, legs[0]))
+    )
 
 
 def _number_lift(place: str, lift: DrawnLift, storeys: Sequence[Storey]) -> Lift:
@@ -129,4 +203,4 @@ def _number_lift(place: str, lift: DrawnLift, storeys: Sequence[Storey]) -> Lift
         raise BadBuilding(f"{place} stops at one storey only; name two or more in storeys")
     if not cabin.is_valid or cabin.buffer(-0.3).is_empty:
         raise BadBuilding(f"{place}.outline is no cabin; give corners whose sides do not cross, at least 0.6 m apart")
-    return Lift(lift.outline, stops)
+    return Lift(lift.outline, stops, lift.kind)

@@ -83,7 +83,7 @@ def _keep(file: _BuildingFile, names: list[str]) -> _BuildingFile:
         file,
         storeys=tuple(entry for name in names for entry in file.storeys if entry.name == name),
         stairs=tuple(stairs for stairs in file.stairs if others.isdisjoint(end[2] for end in stairs.ends)),
-        lifts=tuple(DrawnLift(outline=lift.outline, storeys=kept) for lift, kept in stops if len(kept) > 1),
+        lifts=tuple(msgspec.structs.replace(lift, storeys=kept) for lift, kept in stops if len(kept) > 1),
     )
 
 

@@ -15,8 +15,8 @@ from planning.environment.environment import Environment
 from planning.environment.named_rooms import Room
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.building_doubts import is_settled
-from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey
-from planning.map_files.storeys.joints import RAIL_M, number_building
+from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStorey
+from planning.map_files.storeys.joints import RAIL_M, draw_flight, number_building
 from planning.map_files.wall_lines import close_gaps
 from planning.plane import PITCH_M
 
@@ -65,16 +65,10 @@ def unstack(floor: BuildingFloor) -> DrawnBuilding:
     storeys = (
         DrawnStorey(one.name, one.elevation_m, own) for one, own in zip(building.storeys, floor.drawn, strict=True)
     )
-    stairs = (
-        DrawnStairs(
-            ends=((*one.path[0], names[one.foot]), (*one.path[-1], names[one.head])),
-            turns=one.path[1:-1],
-            width_m=one.width_m,
-        )
-        for one in building.flights
-    )
+    stairs = (draw_flight(one, names[one.foot], names[one.head]) for one in building.flights)
     lifts = (
-        DrawnLift(outline=one.outline, storeys=tuple(names[stop] for stop in one.storeys)) for one in building.lifts
+        DrawnLift(outline=one.outline, storeys=tuple(names[stop] for stop in one.storeys), kind=one.kind)
+        for one in building.lifts
     )
     return DrawnBuilding(floor.name, tuple(storeys), tuple(stairs), tuple(lifts))
 

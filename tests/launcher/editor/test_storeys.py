@@ -78,7 +78,7 @@ def test_what_does_not_fit_is_refused_in_a_sentence(apart: BuildingDraft, laid: 
         (apart, LayStorey(how="turn", own=(26.0, 22.0), to=(38.0, 10.0)), "Shift the storey first"),
         (laid, LayStorey(how="turn", own=(26.0, 22.0), to=(26.0, 19.0)), "12.0 m from the first one here, and 9.0 m"),
         (apart, STAIRS, "stairs 1 end at .8, 1. on 'first' in a wall or off the map"),
-        (laid, AddStairs(storeys=(0, 1), path=((4.0, 1.0), (5.0, 1.0)), width_m=1.2), "stairs 1 is 1.0 m long"),
+        (laid, AddStairs(storeys=(0, 1), path=((4.0, 1.0), (4.1, 1.0)), width_m=1.2), "stairs 1 has 0.10 m of"),
         (laid, NameStorey(name="ground", elevation_m=3.0), "Another storey is named"),
         (laid, ShowStorey(number=2), "no such storey"),
         (edited(laid, ShowStorey(number=0)), RemoveStorey(), "laid on this one"),

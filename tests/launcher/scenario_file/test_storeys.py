@@ -59,7 +59,7 @@ def test_a_position_is_on_the_storey_that_it_names_and_else_on_the_first(tmp_pat
         (('[storeys.first]\nmap = "floor.json"', "[storeys.first]"), "map is missing; add map = "),
         (('[8.0, 6.0, "first"]', '[8.0, 7.9, "first"]'), "stairs[0] end at [8, 7.9] on 'first' in a wall"),
         (('[8.0, 6.0, "first"]', "[8.0, 6.0]"), "is not two positions with their storeys"),
-        (('[8.0, 6.0, "first"]', '[8.0, 3.0, "first"]'), "stairs[0] is 1.0 m long"),
+        (('[8.0, 6.0, "first"]', '[8.0, 2.1, "first"]'), "stairs[0] has 0.10 m of steps"),
         (("ends =", "width = 2\nends ="), "unknown key 'width' in [stairs[0]]; did you mean 'width_m'"),
         (('[2.0, 7.0, "first"]', '[8.0, 4.0, "first"]'), 'agent.goals[0] [8, 4, "first"] is on the stairs; move it'),
         (

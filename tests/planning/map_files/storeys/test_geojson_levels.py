@@ -173,7 +173,7 @@ def test_a_repeated_way_is_a_flight_between_each_two_levels(tmp_path: Path) -> N
         (steps((5, 5), (10, 5)), "the stairs at [7.5, 5.0] (0, 1), as the way has no incline=up"),
         (steps((5, 5), (5, 5), incline="up"), "they end where they begin"),
         (steps((15, 5), (19.9, 5), incline="up"), "floor in front of both ends"),
-        (steps((2, 2), (6, 2), (6, 6), (10, 6), (10, 2), incline="up"), "at most 2 turns"),
+        (steps((2, 2), (6, 2), (6, 6), (10, 6), (10, 2), (14, 2), (14, 6), incline="up"), "at most 4 turns"),
         (steps((5, 5), (10, 5), incline="up", level="0"), "does not name two levels"),
         (steps((5, 5), (10, 5), incline="up", conveying="yes"), "escalators"),
         ((translate(WELL, 1), {"indoor": "room", "stairs": "yes", "level": "0;1"}), "no door leads into the stairwell"),
