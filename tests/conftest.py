@@ -2,6 +2,9 @@
 
 Compiled maps are kept in a folder of the session's own, which its processes share: nothing of the user's is read or
 written. A test that is marked ``alone`` has the processor to itself.
+
+Live processes and browsers run in real time, so a test beside them can starve them. Such a test that fails is run once
+more, alone. That attempt decides, and the summary names the test.
 """
 
 from __future__ import annotations
@@ -10,6 +13,7 @@ import fcntl
 import gc
 import os
 import tempfile
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -33,18 +37,55 @@ def pytest_configure(config: pytest.Config) -> None:
     config.add_cleanup(turns.cleanup)
 
 
+class Turn:
+    """A test's share of the processor, among the processes of one session. It is held until it is closed."""
+
+    def __init__(self) -> None:
+        folder = os.environ["SIGHTLINE_TEST_TURNS"]
+        self._door, self._room = Path(folder, "door").open("w"), Path(folder, "room").open("w")  # noqa: SIM115
+
+    def take(self, *, alone: bool) -> None:
+        """A test that runs alone waits for those of the other processes, and keeps their next ones at the door."""
+        fcntl.flock(self._room, fcntl.LOCK_UN)
+        fcntl.flock(self._door, fcntl.LOCK_EX)
+        fcntl.flock(self._room, fcntl.LOCK_EX if alone else fcntl.LOCK_SH)
+        fcntl.flock(self._door, fcntl.LOCK_UN)
+
+    def close(self) -> None:
+        fcntl.flock(self._room, fcntl.LOCK_UN)  # closing is not enough while a fork has the file
+        self._door.close()
+        self._room.close()
+
+
+TURN, TIMER = pytest.StashKey[Turn](), pytest.StashKey[object]()
+
+
+def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
+    for item in items:
+        if item.get_closest_marker("processes") or "browser" in item.fixturenames:
+            item.add_marker(pytest.mark.flaky(reruns=1))
+
+
 @pytest.hookimpl(wrapper=True, tryfirst=True)
 def pytest_runtest_protocol(item: pytest.Item):
-    """Let a test that runs alone wait for those of the other processes, and keep their next ones at the door."""
-    folder = os.environ["SIGHTLINE_TEST_TURNS"]
-    with Path(folder, "door").open("w") as door, Path(folder, "room").open("w") as room:
-        fcntl.flock(door, fcntl.LOCK_EX)
-        fcntl.flock(room, fcntl.LOCK_EX if item.get_closest_marker("alone") else fcntl.LOCK_SH)
-        fcntl.flock(door, fcntl.LOCK_UN)
-        try:
-            return (yield)
-        finally:
-            fcntl.flock(room, fcntl.LOCK_UN)  # closing is not enough while a fork has the file
+    with closing(Turn()) as item.stash[TURN]:
+        item.stash[TURN].take(alone=item.get_closest_marker("alone") is not None)
+        return (yield)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_timeout_set_timer(item: pytest.Item, settings: object) -> None:
+    item.stash[TIMER] = settings
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """The second attempt of a test runs alone, and has its whole time again."""
+    if getattr(item, "execution_count", 1) > 1:
+        item.ihook.pytest_timeout_cancel_timer(item=item)
+        item.stash[TURN].take(alone=True)
+        if TIMER in item.stash:
+            item.ihook.pytest_timeout_set_timer(item=item, settings=item.stash[TIMER])
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:

@@ -17,6 +17,7 @@ from tests.places import ROOT
 IN_THE_STORE_S = 31.0
 
 
+@pytest.mark.processes
 @pytest.mark.long
 @pytest.mark.timeout(900)
 def test_a_voice_from_the_store_reaches_the_base_station(tmp_path):

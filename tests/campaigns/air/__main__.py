@@ -86,8 +86,7 @@ def _run_inside(trial: Trial, folder: Path) -> None:
             team.run()
             time.sleep(4.0)  # the person sets off
             passed = {name: go_through(phase, medium, team) for name, phase in trial.phases.items()}
-            team.talks = team.sends_bulk = False
-            time.sleep(2.0)  # for the last texts
+            team.fall_silent()
         records = read_all(team)
         found |= {name: figures_of(one, medium, team, records) for name, one in passed.items()}
     (folder / "figures.json").write_text(json.dumps(found), encoding="utf-8")

@@ -29,6 +29,9 @@ from tests.figures.live_runs import SIGHTLINE
 VOICE_S, VOICE_BYTES, TEXT_EVERY = 0.02, 50, 50
 BULK_BYTES = 200_000
 
+VOICE_LASTS_S, TEXTS_WITHIN_S = 2.0, 60.0
+"""How long the end of a trial waits for the last voice and records, and at most for the last text."""
+
 SCENARIO = """\
 map = "corner.json"
 duration_s = 3600
@@ -118,6 +121,14 @@ class Team:
         for name, pid in self._peers():  # the hosts share this machine's cores, and none of them knows that
             if name != "base":
                 asyncio.run(give_way(pid))
+
+    def fall_silent(self) -> None:
+        """Stop talking, and wait for the texts that are under way. A text may be late, but must not be lost."""
+        self.talks = self.sends_bulk = False
+        until_s = time.time() + TEXTS_WITHIN_S
+        time.sleep(VOICE_LASTS_S)
+        while len(self.heard["text"]) < len(self.said["text"]) and time.time() < until_s:
+            time.sleep(0.1)
 
     def peers_cpu_s(self) -> float:
         """The processor time of the peers so far."""
