@@ -12,6 +12,7 @@ from tests.figures.trees import environment_of
 from tests.places import ROOT
 
 
+@pytest.mark.processes
 @pytest.mark.long
 @pytest.mark.timeout(900)
 def test_a_team_locates_the_person_by_its_kits_and_reports_only_a_pulled_cable(tmp_path):
