@@ -21,7 +21,7 @@ import sys
 import threading
 import time
 import traceback
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from importlib import import_module
 from pathlib import Path
 from queue import SimpleQueue
@@ -79,10 +79,10 @@ class Ending:
 
 
 class Worker:
-    """A thread that runs computations one after the other, beside the control loop."""
+    """A thread that runs computations one after the other, beside the control loop. ``now`` times them."""
 
-    def __init__(self, inbox: Inbox[JobDone | Written | Called]) -> None:
-        self._inbox = inbox
+    def __init__(self, inbox: Inbox[JobDone | Written | Called], now: Callable[[], float] = time.perf_counter) -> None:
+        self._inbox, self._now = inbox, now
         self._jobs: SimpleQueue[Compute] = SimpleQueue()
         threading.Thread(target=self._run, name="worker", daemon=True).start()
 
@@ -95,14 +95,14 @@ class Worker:
 
         while True:
             compute = self._jobs.get()
-            begun_s = time.perf_counter()
+            begun_s = self._now()
             result, failure = None, ""
             try:
                 result = compute.function(*compute.arguments)
             except Exception as problem:
                 traceback.print_exc()
                 failure = f"{type(problem).__name__}: {problem}"
-            self._inbox.put(JobDone(compute.job, result, time.perf_counter() - begun_s, failure))
+            self._inbox.put(JobDone(compute.job, result, self._now() - begun_s, failure))
 
 
 def tie_to(launcher: int) -> None:
@@ -168,7 +168,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     # Imported modules stay for ever. To search them for garbage would stop everything for a fifth of a second, and copy
     # the memory that forks share.
     gc.freeze()
-    clock = MissionClock(folder, mission.epoch_unix_s)
+    clock = MissionClock(folder, mission.epoch_unix_s, mission.real_time_factor)
     now = clock.now_s
     identity = identity_of(mission, name, clock.unix_s)
     casting = Casting.load(mission, folder) if casting is None else casting.recast(mission)
@@ -192,7 +192,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
 
     records = LaterRecords(recorder, name)
     inbox: Inbox[JobDone | Written | Called] = Inbox()
-    worker = Worker(inbox)
+    worker = Worker(inbox, now)
     voter_file.serve(inbox.put)
     ending.wakes(inbox)
     relaying: LiveRelay | None = None
@@ -264,7 +264,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             sensors=equipment.sensors,
         )
         shell.start()
-        loop = PeerLoop(shell, relaying, inbox, records, now, wake)
+        loop = PeerLoop(shell, relaying, inbox, records, now, wake, mission.real_time_factor)
         while not ending.wished.is_set():
             loop.turn(poll, bus.poll_every_s, ending.wished.is_set)
         time.sleep(LINGER_S)

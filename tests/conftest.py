@@ -32,6 +32,7 @@ def pytest_configure(config: pytest.Config) -> None:
     folder = tempfile.TemporaryDirectory(prefix="sightline-maps-")
     os.environ["SIGHTLINE_CACHE"] = folder.name
     config.add_cleanup(folder.cleanup)
+    os.environ["SIGHTLINE_REAL_TIME_FACTOR"] = "1"  # the same missions on any host
     turns = tempfile.TemporaryDirectory(prefix="sightline-turns-")
     os.environ["SIGHTLINE_TEST_TURNS"] = turns.name
     config.add_cleanup(turns.cleanup)

@@ -42,6 +42,7 @@ from agents.team.probes import Probes
 from planning.environment import Environment
 from planning.world.start_floor import has_plan
 from planning.world.world import World
+from protocol.credentials.holders import FRESH_S
 from protocol.election.promises import StoredOrders
 from protocol.messages import Point, Term
 from protocol.orders.notary import Notary, Witness
@@ -164,7 +165,8 @@ class Casting:
                 now_s=now_s,
             )
             layers = () if (building := self.environment.building) is None else building.layer_names
-            notary = Notary(mission.team, mission.recording_id, mission.epoch_unix_s, witness, layers)
+            ahead_s = FRESH_S if mission.real_time_factor == 1.0 else 0.0  # the wall clock leaves a slow team behind
+            notary = Notary(mission.team, mission.recording_id, mission.epoch_unix_s, witness, layers, ahead_s)
             voter = self.voters.compose(briefing, allegiance, incarnation, now_s, notary)
             parts = self._with_radios(briefing, name, voter, has_kit=has_kits)
         parts += () if equipment is None else equipment.played

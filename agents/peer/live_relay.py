@@ -77,7 +77,7 @@ class LiveRelay:
     ) -> None:
         name, self._endpoints = programs.name, {entry.name: entry.endpoint for entry in mission.processes}
         self._programs, self._now, self._record, self._passes = programs, now, record, passes
-        self._lock, self._is_open = threading.Lock(), True
+        self._lock, self._is_open, self._factor = threading.Lock(), True, mission.real_time_factor
         self._deliver, self._news = deliver, deque[BusEvent]()
         sys.setswitchinterval(SWITCH_S)
         self._arrivals: SimpleQueue[bytes] = SimpleQueue()
@@ -170,7 +170,8 @@ class LiveRelay:
         while self._is_open:
             arrived = []
             with suppress(Empty):
-                arrived.append(self._arrivals.get(timeout=min(max(self._sleeps_s - self._now(), 0.0), LOOK_S)))
+                sleeps_s = min(max(self._sleeps_s - self._now(), 0.0), LOOK_S)
+                arrived.append(self._arrivals.get(timeout=sleeps_s / self._factor))
                 while len(arrived) < MOST_WAITING and not self._arrivals.empty():
                     arrived.append(self._arrivals.get())
             try:

@@ -7,7 +7,8 @@ after the wall clock was set, by NTP or by hand, have the same mission time as t
 A machine that takes part in another one's run follows that one's clock instead (:mod:`agents.peer.led_clock`). So all
 times that peers send are comparable as they are, and nobody converts any.
 
-The clock goes on while the machine is suspended, as leases require (docs/election.md).
+The clock goes on while the machine is suspended, as leases require (docs/election.md). That of a simulated team may
+run more slowly than real time.
 """
 
 from __future__ import annotations
@@ -36,10 +37,11 @@ class MissionClock:
     Args:
         run: folder of the run.
         epoch_unix_s: wall clock at mission time zero (:attr:`agents.mission.Mission.epoch_unix_s`).
+        factor: seconds of mission time in a second. A machine that follows another one's clock has the factor 1.
     """
 
-    def __init__(self, run: Path, epoch_unix_s: float) -> None:
-        self._epoch_unix_s = epoch_unix_s
+    def __init__(self, run: Path, epoch_unix_s: float, factor: float = 1.0) -> None:
+        self._epoch_unix_s, self._factor = epoch_unix_s, factor
         self._led = LedClock(run / LED_CLOCK) if (run / LED_CLOCK).exists() else None
         began_s = since_start_s() - (time.time() - epoch_unix_s)
         if self._led is None:
@@ -51,7 +53,7 @@ class MissionClock:
     def now_s(self) -> float:
         """Mission time, seconds."""
         own_s = since_start_s()
-        return own_s - self._began_s if self._led is None else self._led.mission_s(own_s)
+        return self._factor * (own_s - self._began_s) if self._led is None else self._led.mission_s(own_s)
 
     @property
     def began_s(self) -> float:
@@ -59,8 +61,12 @@ class MissionClock:
         return self._began_s
 
     def unix_s(self) -> float:
-        """Seconds since 1970 by this clock: what the wall clock would show had nobody set it since the run began."""
+        """Seconds since 1970 by this clock, as in the team's messages. In real time it equals :meth:`wall_s`."""
         return self._epoch_unix_s + self.now_s()
+
+    def wall_s(self) -> float:
+        """What the wall clock would show had nobody set it since the run began, seconds since 1970."""
+        return self._epoch_unix_s + self.now_s() / self._factor
 
     def find_step_s(self) -> float:
         """How far the wall clock was set forward since the last call, seconds; negative for back, 0 if it was not."""
@@ -72,7 +78,7 @@ class MissionClock:
 
     def _wall_ahead_s(self) -> float | None:
         """By how much the wall clock is ahead of this one; None if the process was interrupted meanwhile."""
-        before_s, wall_s, after_s = self.unix_s(), time.time(), self.unix_s()
+        before_s, wall_s, after_s = self.wall_s(), time.time(), self.wall_s()
         return wall_s - before_s if after_s - before_s < _HASTE_S else None
 
 

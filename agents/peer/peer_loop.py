@@ -67,6 +67,7 @@ class PeerLoop:
         records: of the shell.
         now: mission time, seconds.
         wake: wakes the shell.
+        factor: seconds of mission time in a second.
     """
 
     def __init__(
@@ -77,7 +78,9 @@ class PeerLoop:
         records: LaterRecords,
         now: Callable[[], float],
         wake: Callable[[], None],
+        factor: float = 1.0,
     ) -> None:
+        self._factor = factor
         self._shell, self._relaying, self._inbox, self._records = shell, relaying, inbox, records
         self._now, self._wake, self._gauge = now, wake, LatenessGauge(records.record)
 
@@ -85,7 +88,7 @@ class PeerLoop:
         """Sleep until something is due, but ``longest_s`` at most; then ``poll`` the bus, and do what is due."""
         shell, relaying, now = self._shell, self._relaying, self._now
         asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
-        events = self._inbox.wait(min(self._due_s() - now(), longest_s))
+        events = self._inbox.wait(min((self._due_s() - now()) / self._factor, longest_s))
         poll()
         for event in events + self._inbox.wait(0.0):
             if ends():

@@ -297,7 +297,9 @@ class TeamTree:
         blind = [edge for edge, stage in zip(wish.edges, stages, strict=True) if stage is None]
         why = done.failure or "their ends do not see each other at their final positions"
         fault = f"{in_words(blind)}: {why}" if blind else ""
-        self._complain("warning", "cannot propose the links ", fault)
+        # Robots that steer themselves do not wait for the tree, and their next plan brings another one.
+        is_harmless = wish.motion is None and not done.failure
+        self._complain("info" if is_harmless else "warning", "cannot propose the links ", fault)
         if fault:
             return
         motion, epoch = wish.motion, self._term.epoch
@@ -348,7 +350,7 @@ class TeamTree:
         if self._allegiance.leads(now_s):
             self._negotiate(core.PeerSaid(self._name, self._allegiance.incarnation, answer), now_s)
 
-    def _complain(self, level: Literal["warning", "error"], what: str, why: str) -> None:
+    def _complain(self, level: Literal["info", "warning", "error"], what: str, why: str) -> None:
         """Log a complaint, unless the last one about the same subject was equal."""
         if why and why != self._complaints.get(what):
             self._log(level, f"{what}{why}")

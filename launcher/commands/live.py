@@ -30,6 +30,14 @@ PARTLY_CONFIRMED = 3
 
 WithViewer = Annotated[bool, typer.Option("--live", help="Stream the recording to rerun's viewer during the run.")]
 RunName = Annotated[str | None, typer.Option(help="Name of the run's folder in runs/; scenario and time if not given.")]
+RealTimeFactor = Annotated[
+    float | None,
+    typer.Option(
+        envvar="SIGHTLINE_REAL_TIME_FACTOR",
+        help="Seconds of mission time in a second, 0.25 to 1. If not given, a simulated team that has less than half "
+        "a core for each peer runs more slowly than real time.",
+    ),
+]
 
 
 def demo(
@@ -41,10 +49,11 @@ def demo(
     ] = True,
     live: WithViewer = False,
     verbose: Verbose = False,
+    real_time_factor: RealTimeFactor = None,
 ) -> None:
     """Run the demo: six simulated robots find a person in an office, follow, and close the gap when a relay dies."""
     with plainly():
-        _run(DEMO, name, duration_s, console=console, live=live, verbose=verbose)
+        _run(DEMO, name, duration_s, console=console, live=live, verbose=verbose, factor=real_time_factor)
 
 
 def run(
@@ -55,10 +64,11 @@ def run(
     console: WithConsole = False,
     live: WithViewer = False,
     verbose: Verbose = False,
+    real_time_factor: RealTimeFactor = None,
 ) -> None:
-    """Run a scenario in real time, with a process for each peer. Leaves a recording and a report in runs/."""
+    """Run a scenario live, with a process for each peer. Leaves a recording and a report in runs/."""
     with plainly():
-        _run(scenario, name, duration_s, chaos, console=console, live=live, verbose=verbose)
+        _run(scenario, name, duration_s, chaos, console=console, live=live, verbose=verbose, factor=real_time_factor)
 
 
 def order(
@@ -97,7 +107,7 @@ def order(
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         instruction = addressed(instruction, mission)
-        clock = MissionClock(folder.path, mission.epoch_unix_s)
+        clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         reply = send_order(
             mission, instruction, area, clock.unix_s, keeps_walls=bool(room), building=building,
             progress=lambda so_far: tell(f"{describe_confirmations(so_far)} Waiting …"),
@@ -139,7 +149,8 @@ def goal(
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         name = choose_person(mission, person, [name for name, one in mission.person_traits.items() if one.simulated])
-        reply = send_goal(mission, point, MissionClock(folder.path, mission.epoch_unix_s).unix_s, name, building)
+        clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
+        reply = send_goal(mission, point, clock.unix_s, name, building)
         if not reply.accepted:
             raise ScenarioFault(f"{in_prose(name)} cannot go to {there}: {reply.reason}")
         tell(f"{in_prose(name, 'The')} goes to {there}.")
@@ -197,11 +208,14 @@ def _run(
     console: bool,
     live: bool,
     verbose: bool,
+    factor: float | None,
 ) -> None:
     """Run a team, then merge and measure its recordings."""
     check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
+    from launcher.live.real_time_factor import LEAST
     from launcher.starter.first_scenario import is_bare_map
 
+    check_option("--real-time-factor", factor, LEAST, 1)
     tell(f"Checking {named if is_bare_map(named) else find_scenario(named)} ...")
     opened = open_and_tell(named)
     from launcher.live.run import run as run_team
@@ -219,7 +233,7 @@ def _run(
                 stack.enter_context(serve_device(folder))
             yield
 
-    outcome = run_team(opened.file, opened.read, name, duration_s, out, chaos, beside, opened.text)
+    outcome = run_team(opened.file, opened.read, name, duration_s, out, chaos, beside, opened.text, factor)
     failures = _conclude(outcome, verbose=verbose).failures
     print_failures(failures, verbose=verbose)
     if failures:

@@ -210,7 +210,7 @@ def join_run(folder: RunFolder, operator: Operator, *, leads: bool) -> LiveTeam:
         KeyFault: the operator's keys are missing or void.
     """
     mission = folder.read_mission()
-    clock = MissionClock(folder.path, mission.epoch_unix_s)
+    clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     cause = partial(give_order, folder, mission) if leads else None
     saved = read_saved_map(folder.path / mission.map_path)
     return LiveTeam(mission, clock.now_s, operator.identity(mission, clock.unix_s), cause, saved)
@@ -232,7 +232,8 @@ def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
     except (OSError, msgspec.DecodeError) as problem:
         raise ScenarioFault(f"{file} is not a mission file of this version: {problem}") from problem
     identity, saved = operator.identity(mission, time.time), read_saved_map(file.parent / mission.map_path)
-    return LiveTeam(mission, lambda: time.time() - mission.epoch_unix_s, identity, None, saved)
+    factor = mission.real_time_factor
+    return LiveTeam(mission, lambda: factor * (time.time() - mission.epoch_unix_s), identity, None, saved)
 
 
 def as_fault_order(fault: WantedFault) -> FaultOrder:

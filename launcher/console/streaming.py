@@ -36,7 +36,7 @@ UNTOLD: Final = ("lambda2", "planning_ms", "in_sight_s", "move_costs", "motion_c
 def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
     """Stream a run to all viewers that connect to a port of this machine, until it is enough."""
     mission = folder.read_mission()
-    clock = MissionClock(folder.path, mission.epoch_unix_s)
+    clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     recorder = RerunRecorder(Served(port), team=mission.team, recording_id=f"{mission.recording_id}-live", peer="live")
     recorder.log_map(Environment.load(folder.path / mission.map_path))
     recorder.log_blueprint(mission, UNTOLD)

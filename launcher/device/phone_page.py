@@ -81,7 +81,7 @@ def serve_phone(
         KeyFault: the key of the person's peer is missing or void.
     """
     mission = folder.read_mission()
-    clock = MissionClock(folder.path, mission.epoch_unix_s)
+    clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     protection = PhoneDoor(folder, mission.team, person, door.host).protection(door)
     floor = read_saved_building(folder.path / mission.map_path)
     building = None if floor is None or floor.building is None else describe_building(floor.building)

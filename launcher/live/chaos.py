@@ -95,7 +95,7 @@ class Chaos:
         self._names = [entry.name for entry in mission.roster]
         self._peers = [entry.name for entry in mission.processes]
         self._nodes = mission.bodies[len(mission.roster) :]
-        self._processes = processes
+        self._processes, self._factor = processes, mission.real_time_factor
         self._links = links
         self._bodies = bodies
         self._leader = leader
@@ -160,10 +160,10 @@ class Chaos:
         """
         match fault:
             case Kill(who=who, for_s=for_s):
-                if not self._processes.kill(who, for_s, lose_disk=fault.disk == "lost"):
+                if not self._processes.kill(who, for_s and for_s / self._factor, lose_disk=fault.disk == "lost"):
                     return f"{who} has no process to kill at the moment"
             case Pause(who=who, for_s=for_s):
-                if for_s is None or not self._processes.pause(who, for_s):
+                if for_s is None or not self._processes.pause(who, for_s / self._factor):
                     return f"{who} is not running, or is already paused"
                 self._paused.add(who)
             case DeadRadio() | Partition() | Cut() | Loss():
@@ -174,7 +174,7 @@ class Chaos:
                 self._write_pace(fault.who)
         self._tell(fault, describe(fault, role), role=role)
         if not isinstance(fault, Kill) and fault.for_s is not None:
-            asyncio.get_running_loop().call_later(fault.for_s, self._end, fault)
+            asyncio.get_running_loop().call_later(fault.for_s / self._factor, self._end, fault)
         return ""
 
     def heal(self, name: str | None = None) -> int:
@@ -191,7 +191,7 @@ class Chaos:
         return found
 
     async def _play(self, fault: LiveFault) -> None:
-        await asyncio.sleep(max(fault.at_s - self._now(), 0.0))
+        await asyncio.sleep(max(fault.at_s - self._now(), 0.0) / self._factor)
         role = ""
         if isinstance(fault, PeerFault):
             role, (name,) = true_role(fault.who, self._peers), await self._found((fault.who,), fault.person)

@@ -73,7 +73,7 @@ def _follow(mission: Mission, truth: GroundTruth, folder: Path, table: LinkTable
     bodies = BodyPlaces(folder / BODIES, mission.bodies)
     nodes = mission.bodies[len(mission.roster) :]
     coverage = truth.coverage(mission)
-    clock = MissionClock(folder, mission.epoch_unix_s)
+    clock = MissionClock(folder, mission.epoch_unix_s, mission.real_time_factor)
     pairs = np.triu_indices(len(mission.roster), 1)
     lost = np.zeros((len(mission.roster),) * 2, dtype=np.int64)
     while True:

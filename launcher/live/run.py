@@ -39,6 +39,7 @@ from launcher.live.journal import OBSERVER, Journal
 from launcher.live.observer import HEARD_KINDS, Status, TeamView
 from launcher.live.processes import age_s
 from launcher.live.radio_process import RADIO_LOG, RadioProcess
+from launcher.live.real_time_factor import choose_factor, usable_cores
 from launcher.live.replacement import Replacements
 from launcher.live.status import shown
 from launcher.live.supervisor import PeerProcesses, Supervisor
@@ -84,6 +85,7 @@ def run(
     timetable: Path | None,
     beside: Callable[[RunFolder], contextlib.AbstractContextManager[None]] = lambda _: contextlib.nullcontext(),
     scenario_text: str | None = None,
+    real_time_factor: float | None = None,
 ) -> RunOutcome:
     """Run a scenario with real processes until its time is over, or Ctrl-C, or all persons are lost for good.
 
@@ -96,6 +98,7 @@ def run(
         timetable: file of further faults, or None.
         beside: what accompanies the team from when its processes have been started until they have ended.
         scenario_text: what the run's folder keeps as its scenario, if ``file`` is a bare map.
+        real_time_factor: seconds of mission time in a second; None: as many as this host keeps up with.
 
     Raises:
         ScenarioFault: the scenario or the timetable cannot be run. Nothing has been started then.
@@ -111,7 +114,11 @@ def run(
         tell(f"Warning: {warning}", console, "yellow")
     mission, network = on_network(file, preparation), preparation.scenario.network
     here = [entry.name for entry in mission.processes if entry.name not in elsewhere(mission)]
-    mission = structs.replace(mission, duration_s=duration_s or mission.duration_s)
+    factor = choose_factor(mission, cores := usable_cores(), real_time_factor)
+    mission = structs.replace(mission, duration_s=duration_s or mission.duration_s, real_time_factor=factor)
+    if factor < 1.0 and real_time_factor is None:
+        text = f"{counted(len(here), 'peer')} share {cores:g} core{'s' * (cores != 1)}, so mission time passes"
+        tell(f"{text} at {100.0 * factor:.0f} % of real time. For real time, add --real-time-factor 1.", console)
     faults = _faults(file, preparation, timetable)
     for fault in faults:
         if mission.duration_s is not None and fault.at_s >= mission.duration_s:
@@ -135,7 +142,7 @@ def run(
     bodies = BodyPlaces(folder.path / BODIES, mission.bodies, create=True)
     links = LinkTable(folder.path / LINKS, names, create=True)
     view = TeamView(mission, building=preparation.environment.building)
-    clock = MissionClock(folder.path, mission.epoch_unix_s)
+    clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     journal = Journal(mission, folder.path, console, clock.now_s)
     supervisor = Supervisor(
         mission, folder.path, preparation.casting, journal.tell, journal.crashed, bodies.get, journal.revived,

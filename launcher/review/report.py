@@ -135,6 +135,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     planning: PlanningTimes | None
     lateness: LatenessFigures | None = None
     """None in virtual time."""
+    real_time_factor: float = 1.0
+    """Seconds of mission time in each second of a live run. All other figures are in mission time."""
     decisions: int
     relay_exchanges: int
     """Relays that left the chain while other robots joined it, over all decisions."""
@@ -315,6 +317,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         driven_per_agent_metre=driven_m / walked_m if walked_m else None,
         planning=_planning_times([planned.planning_s for planned in trace.planned]),
         lateness=measure_lateness(trace),
+        real_time_factor=trace.real_time_factor,
         decisions=len(deployments),
         relay_exchanges=sum(
             min(len(before - after), len(after - before)) for before, after in pairwise(map(frozenset, relays))

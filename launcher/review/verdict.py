@@ -259,6 +259,8 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         notes.append(f"robots hit a thing {counted(hits, 'time')}")
     if troubles := sum(len(metrics.driver_troubles) for metrics in every):
         notes.append(f"drivers reported {counted(troubles, 'fault')}")
+    if (factor := min(metrics.real_time_factor for metrics in every)) < 1.0:
+        notes.append(f"mission time passed at {100.0 * factor:.0f} % of real time")
     if any(metrics.lateness is not None and metrics.lateness.p99_s > OVERLOADED_S for metrics in every):
         notes.append("the host was too slow for this team")
     if noted := [text for metrics in every for text in metrics.noted_failures]:

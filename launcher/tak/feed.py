@@ -73,7 +73,7 @@ class _HeardTeam:
 
     def __init__(self, folder: RunFolder, mission: Mission, anchor: GeographicAnchor) -> None:
         self._mission, self._anchor, self._building = mission, anchor, floor_of(folder).building
-        self._clock = MissionClock(folder.path, mission.epoch_unix_s)
+        self._clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         self._view, self._inbox = TeamView(mission, building=self._building), Inbox[None]()
         identity = identity_of(mission, LAUNCHER, self._clock.unix_s)
         self._bus = watch_team(mission, f"tak_{secrets.token_hex(4)}", self._inbox.put, HEARD_KINDS, identity)
@@ -94,7 +94,7 @@ class _HeardTeam:
 
     def events(self) -> list[bytes]:
         """What TAK must be told now."""
-        now_s, unix_s, lines, told = self._clock.now_s(), self._clock.unix_s(), self._talk.lines, self._talk_events
+        now_s, unix_s, lines, told = self._clock.now_s(), self._clock.wall_s(), self._talk.lines, self._talk_events
         status = describe_status(
             self._view.status(now_s), self._mission, self._anchor, unix_s, told.calling(lines), self._building
         )

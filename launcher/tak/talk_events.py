@@ -85,6 +85,9 @@ class TalkEvents:
             return line.agents[0]
         return AGENT if AGENT in self._mission.person_traits else line.sender
 
+    def _wall_s(self, time_s: float) -> float:
+        return self._mission.epoch_unix_s + time_s / self._mission.real_time_factor
+
     def _event(self, uid: str, kind: str, disc: PersonDisc | None, unix_s: float) -> tuple[Element, Element]:
         """An event and its detail. Without a position it stands at the base station, with an unknown error."""
         center, error_m = (self._mission.base_station.start, None) if disc is None else (disc.center, disc.radius_m)
@@ -98,7 +101,7 @@ class TalkEvents:
         SubElement(detail, "contact", callsign=f"{name}: MAYDAY{', position unknown' * (disc is None)}")
         SubElement(detail, "emergency", type="911 Alert").text = name
         where = tell_where(disc) + " This mark is at the base station." * (disc is None)
-        called, now = (time_text(at_s)[11:19] for at_s in (self._mission.epoch_unix_s + call.at_s, unix_s))
+        called, now = (time_text(at_s)[11:19] for at_s in (self._wall_s(call.at_s), unix_s))
         answer = "acknowledged" if call.acknowledgement else "not acknowledged"
         remarks = f"Mayday at {called} UTC, {answer}. At {now} UTC: {where} {call.text}"
         SubElement(detail, "remarks").text = _NO_XML.sub("\ufffd", remarks)
@@ -117,7 +120,7 @@ class TalkEvents:
                 continue
             self._chatted.add(line.id)
             author, is_own = self._author(line), line.state != "received"
-            uid, sent_unix_s = uid_of(self._mission, author), self._mission.epoch_unix_s + line.at_s
+            uid, sent_unix_s = uid_of(self._mission, author), self._wall_s(line.at_s)
             message = str(uuid.uuid5(uuid.NAMESPACE_OID, f"{uid}/{sent_unix_s!r}/{line.id}"))
             event, detail = self._event(f"GeoChat.{uid}.{ROOM}.{message}", "b-t-f", locate(author), unix_s)
             chat = SubElement(

@@ -145,6 +145,8 @@ class MissionTrace:
     """Of the mission; it decides where the radio's shadows fall."""
     is_live: bool = False
     """Whether real processes ran whose modelled links were either up or down, as in some stored runs."""
+    real_time_factor: float = 1.0
+    """Seconds of mission time in each second of a live run."""
     carried: tuple[tuple[float, str, Carried], ...] = ()
     """Users' messages, each when it arrived, and where."""
     chains: tuple[tuple[float, ChainReport], ...] = ()
@@ -261,6 +263,7 @@ class MissionTrace:
             leader_terms=find_leader_terms(
                 ordered, mission.epoch_unix_s, mission.ranging.clock_bound_s if mission.meeting else 0.0
             ),
+            real_time_factor=mission.real_time_factor,
             hearings=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Hearing)),
             carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
             chains=tuple(

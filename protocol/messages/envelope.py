@@ -186,7 +186,8 @@ class Envelope(msgspec.Struct, frozen=True, kw_only=True):
     sequence: Count
     """Increases by one with every message of an incarnation, whatever its kind."""
     sent_at_s: float
-    """Seconds since 1970-01-01 UTC by the sender's clock. Peers do not follow steps of the wall clock during a run."""
+    """Seconds since 1970-01-01 UTC by the sender's clock. Peers do not follow steps of the wall clock during a run.
+    The clock of a simulated team falls behind if its mission has a ``real_time_factor`` below 1."""
     body: AnyBody
     """The content. Its field ``kind`` says which body it is."""
 

@@ -31,12 +31,14 @@ class Notary:
         began_s: when the run began, seconds since 1970.
         witness: checks signatures; None: the team has no keys.
         layers: the names by which an order may give the layers of a building.
+        ahead_s: how far an operator's clock may be ahead in a team without keys. A later order is dated back.
     """
 
     def __init__(
-        self, team: str, run: str, began_s: float, witness: Witness | None = None, layers: Sequence[str] | None = None
-    ) -> None:
-        self._layers = layers
+        self, team: str, run: str, began_s: float, witness: Witness | None = None, layers: Sequence[str] | None = None,
+        ahead_s: float = FRESH_S,
+    ) -> None:  # fmt: skip
+        self._layers, self._ahead_s = layers, ahead_s
         self._team, self._run, self._began_s, self._witness = team, run, began_s, witness
 
     @property
@@ -57,7 +59,7 @@ class Notary:
             return ANOTHER_RUN
         if self._witness is None:
             said_s = sent_at_s if order.given_s is None else order.given_s
-            return _milliseconds(min(said_s, self._began_s + now_s + FRESH_S))
+            return _milliseconds(min(said_s, self._began_s + now_s + self._ahead_s))
         if proof is None or _order_in(proof, self._layers) != order:
             return UNSIGNED
         key = Address(self._team, proof.operator, "order", operator=True).key

@@ -17,7 +17,15 @@ RUNS = 2
 MOST_POINTS = 3.0
 """Of contact that one core may cost."""
 
-TITLES = ("cores", "person found after, s", "in contact since, %", "longest break, s", "leaders lost", "aim")
+TITLES = (
+    "cores",
+    "real-time factor",
+    "person found after, s",
+    "in contact since, %",
+    "longest break, s",
+    "leaders lost",
+    "aim",
+)
 
 
 def measure(size: Size, folder: Path) -> Table:
@@ -25,10 +33,11 @@ def measure(size: Size, folder: Path) -> Table:
     if len(cores) < 2:
         raise MissingInput("this process may use only one core; give it two")
     shortened = ["--duration", str(size.seconds(75.0))] if size.scale < 1.0 else []
-    runs = []
+    runs, environment = [], environment_of(ROOT)
+    del environment["SIGHTLINE_REAL_TIME_FACTOR"]
     for count in (*[2] * size.count(RUNS), 1):
         os.sched_setaffinity(0, cores[:count])  # all processes of the run inherit it
-        with started([*SIGHTLINE, "demo", *shortened], folder, environment_of(ROOT)) as run:
+        with started([*SIGHTLINE, "demo", *shortened], folder, environment) as run:
             runs.append(run.metrics())
     *on_two, one = runs
     shares = [contact_of(run) for run in on_two]
@@ -36,7 +45,9 @@ def measure(size: Size, folder: Path) -> Table:
     aim = judged(f"no leader lost, contact within {MOST_POINTS:g} points of two cores", met=met)
     rows = [*(("2", *_cells(run), "") for run in on_two), ("1", *_cells(one), aim)]
     failures = [f"in run {number}: {text}" for number, run in enumerate(runs, 1) for text in run["failures"]]
-    return Table(TITLES, rows, [f"Each row is one run of {one['duration_s']:.0f} s."], failures=failures)
+    return Table(
+        TITLES, rows, [f"Each row is one run of {one['duration_s']:.0f} s of mission time."], failures=failures
+    )
 
 
 def leaders_lost(metrics: dict) -> int:
@@ -53,4 +64,5 @@ def _cells(metrics: dict) -> tuple[str, ...]:
     found_s = metrics["found_s"]
     longest_s = max((one["lasted_s"] for one in metrics["chain_breaks"]), default=0.0)
     found = "never" if found_s is None else f"{found_s:.1f}"
-    return found, percent(contact_of(metrics)), f"{longest_s:.1f}", str(leaders_lost(metrics))
+    factor = f"{metrics['real_time_factor']:g}"
+    return factor, found, percent(contact_of(metrics)), f"{longest_s:.1f}", str(leaders_lost(metrics))

@@ -37,6 +37,7 @@ def snapshot() -> str:
 
 
 def environment_of(tree: Path) -> dict[str, str]:
-    """Variables under which this Python imports that tree, keeps its bytecode, and opens no window."""
+    """Variables under which this Python imports that tree, keeps its bytecode, opens no window, and keeps real time."""
     unwanted = ("PYTHONDONTWRITEBYTECODE", "DISPLAY", "WAYLAND_DISPLAY", "BROWSER")
-    return {name: value for name, value in os.environ.items() if name not in unwanted} | {"PYTHONPATH": str(tree)}
+    own = {"PYTHONPATH": str(tree), "SIGHTLINE_REAL_TIME_FACTOR": "1"}
+    return {name: value for name, value in os.environ.items() if name not in unwanted} | own
