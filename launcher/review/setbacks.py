@@ -154,10 +154,12 @@ def _trouble_of(track: Track) -> str:
 
 
 def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
-    """The longest time between two ranges that the base station knew, or after the last."""
+    """The longest time between two ranges that the base station knew, or after the last; or that it knew none."""
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     ranged_s = sorted({at_s - one.age_s for at_s, peer, one in trace.estimates if (peer, one.agent) == (base, name)})
     until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
+    if not ranged_s and trace.persons[name].is_ranged and until_s - trace.persons[name].inside_s[0] >= UNRANGED_S:
+        yield Setback(kind="no_range", who=name, text=f"the base station never knew a range to {in_prose(name)}")
     gaps = ((after_s - at_s, at_s) for at_s, after_s in pairwise([*ranged_s, until_s]))
     lasted_s, at_s = max(gaps, default=(0.0, 0.0))
     if lasted_s >= UNRANGED_S:

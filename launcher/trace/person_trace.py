@@ -27,6 +27,8 @@ class PersonTrace:
     hindered: tuple[tuple[float, Hindered], ...]
     """When a simulated person began and ceased to wait for robots."""
     postures: tuple[Posture, ...] = ()
+    is_ranged: bool = False
+    """Whether the team locates the person by ranges alone."""
 
     def is_inside(self, times_s: Floats) -> Bools:
         """Whether the person was in the building at mission times (t,): (t,) bool."""
@@ -47,4 +49,5 @@ class PersonTrace:
             heeded=tuple((time_s, record) for time_s, record in own if isinstance(record, Heeded)),
             hindered=tuple((time_s, record) for time_s, record in own if isinstance(record, Hindered)),
             postures=traits.manners.postures,
+            is_ranged=not traits.announces,
         )

@@ -53,7 +53,7 @@ def test_for_a_real_person_the_reports_of_the_team_count():
         )
         for at_s in range(40)
     ]
-    ((_, text),) = setbacks([*team(agent=-1.0), *reports], announces=False, agent_simulated=False)
+    text = dict(setbacks([*team(agent=-1.0), *reports], announces=False, agent_simulated=False))["contact_lost"]
     assert text.endswith("broke at 12.0 s, and did not come back in the last 28.0 s, by the team's reports")
 
 
@@ -91,6 +91,10 @@ def test_the_longest_time_without_any_range_is_told():
     assert setbacks([*team(), *((float(at_s), "base", estimate(at_s)) for at_s in range(40))]) == [
         ("no_range", "the base station knew no range to the person for 30 s, from 4.0 s on")
     ]
+
+
+def test_a_person_who_was_never_ranged_is_told():
+    assert setbacks(team(), announces=False) == [("no_range", "the base station never knew a range to the person")]
 
 
 def test_a_low_tag_and_a_full_channel_are_told():
