@@ -6,14 +6,11 @@ the plane, until :func:`launcher.sizing.in_frame.in_frame` gives them their stor
 
 from __future__ import annotations
 
-from typing import Final, Literal
+from typing import Literal
 
 from msgspec import UNSET, Struct, UnsetType
 
 from protocol.messages import Point
-
-SWING_M: Final = 1.0
-"""A door sweeps the floor within this distance of its posts. Any corner that juts out may be such a post."""
 
 
 class StoreyFacts(Struct, frozen=True, kw_only=True):
@@ -138,7 +135,7 @@ class BasePlace(Struct, frozen=True, kw_only=True):
     chain: int
     """As in the rough answer."""
     in_swing: bool = False
-    """Whether a door may sweep over it (:data:`SWING_M`)."""
+    """Whether a door may sweep over it (:data:`launcher.starter.in_the_way.SWING_M`)."""
     team: TeamContact | None = None
     """The tours by which it was compared, which have the same team at all positions; None if there was no time."""
     gain: TeamGain | None = None

@@ -17,17 +17,16 @@ import shapely
 from msgspec import structs
 
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.sizing.answer import SWING_M
 from launcher.sizing.contact import compare_teams, sum_up
 from launcher.sizing.reach import ChainReach
 from launcher.sizing.routes import TourRoutes
 from launcher.starter.first_scenario import OpenedScenario, place_team
-from planning.arrays import Bools, Floats, Ints
+from launcher.starter.in_the_way import are_in_swing
+from planning.arrays import Ints
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
     from launcher.sizing.answer import TourResult
-    from planning.environment import Environment
     from protocol.messages import Point
 
 OTHERS: Final = 2
@@ -58,7 +57,7 @@ class BaseSite:
         self.rough = self.reach.answer_roughly()
         self.routes = TourRoutes(self.reach, opened.scenario)
         self.position: Point = opened.scenario.base.position
-        self.in_swing = bool(_are_in_swing(self.reach.floor, np.array([self.position]))[0])
+        self.in_swing = bool(are_in_swing(self.reach.floor, np.array([self.position]))[0])
 
 
 def move_base(opened: OpenedScenario, position: Point, *, suggested: bool = False) -> OpenedScenario:
@@ -119,15 +118,10 @@ def _rank_positions(reach: ChainReach) -> Iterator[Point]:
     """Positions that are clear of walls and doors, those with the shortest chains to all the floor first."""
     floor, spots = reach.floor, reach.spots[reach.robots != NO_CHAIN].round(2)
     at_wall = shapely.dwithin(floor.polygon.boundary, shapely.points(spots), OFF_WALL_M)
-    is_clear = ~(at_wall | _are_in_swing(floor, spots))
+    is_clear = ~(at_wall | are_in_swing(floor, spots))
     positions, goals = spots[is_clear][:MOST_RANKED], reach.spots[: 2 * MOST_RANKED]
     costs = [_chain_cost(reach.graph.relays_to(position, goals)) for position in positions]
     yield from ((x, y) for x, y in positions[np.argsort(costs, kind="stable")].tolist())
-
-
-def _are_in_swing(floor: Environment, positions: Floats) -> Bools:
-    """Which of some positions (n, 2), metres, a door may sweep over: (n,) bool."""
-    return np.asarray(shapely.dwithin(shapely.MultiPoint(floor.reflex_vertices), shapely.points(positions), SWING_M))
 
 
 def _chain_cost(robots: Ints) -> float:

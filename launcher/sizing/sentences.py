@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Final
 
 from agents.wording import describe_place
 from launcher.sizing.allocation import NO_GAIN, STRIDE, find_best, is_worse, suffices
-from launcher.sizing.answer import SWING_M
 from launcher.sizing.contact import compare_sizes
 from launcher.sizing.remedies import WORTH_SAYING
+from launcher.starter.in_the_way import SWING_M
 from launcher.starter.kinds import WALKING_M_S
 from launcher.starter.storey_starts import describe_shares
 from launcher.wording import counted
