@@ -137,7 +137,7 @@ MAY_USE = {
     "launcher/faults": "launcher/review launcher/scenario_file launcher/trace agents agents/peer agents/simulated"
     " planning/paths protocol/messages",
     "launcher/simulation": "launcher launcher/faults launcher/scenario_file launcher/trace agents agents/*"
-    " planning/environment planning/radio protocol protocol/*",
+    " launcher/hosts planning/environment planning/radio protocol protocol/*",
     "launcher/rules": "launcher launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol"
     " protocol/*",
     "launcher/review": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment protocol/*"

@@ -84,6 +84,11 @@ class Casting:
         self.voters = VoterFactory(self.roadmap)
         self.truth = GroundTruth(world if true_floor is None else World(true_floor, world.anchor), scenery)
 
+    @property
+    def mission(self) -> Mission:
+        """The mission as its peers run it."""
+        return self._mission
+
     @classmethod
     def load(cls, mission: Mission, folder: Path) -> Casting:
         """The casting of a mission whose floors are in the folder of a run or a host. Raises ValueError if not."""

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from launcher.commands.options import Quick, check_recording
+from launcher.commands.options import ClusterOption, Quick, check_recording, machines_of
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, check_option, err, out, plainly, tell
 from launcher.wording import counted
@@ -18,6 +18,7 @@ from launcher.wording import counted
 if TYPE_CHECKING:
     from launcher.evaluation.floors import Floor
     from launcher.evaluation.outcomes import Outcome
+    from launcher.simulation.machines import Machines
 
 MOST_SEEDS = 10000
 
@@ -55,6 +56,7 @@ def evaluate(
     ] = Path("runs/evaluation"),
     record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
     quick: Quick = False,  # noqa: ARG001 - scripts pass it
+    cluster: ClusterOption = None,
 ) -> None:
     """Simulate many missions on all cores, and write a report on how long each policy keeps contact."""
     with plainly():
@@ -71,13 +73,14 @@ def evaluate(
         if str(Path.cwd()) not in sys.path:
             sys.path.append(str(Path.cwd()))  # policies may lie in the present folder
         numbers = range(first_seed, first_seed + seeds)
-        outcomes, groups = _run(maps, policies, robots, behaviours, numbers, duration_s, output, record)
+        with machines_of(cluster) as machines:
+            outcomes, groups = _run(maps, policies, robots, behaviours, numbers, duration_s, output, record, machines)
         _report(outcomes, groups, output, record)
 
 
 def _run(
     maps: list[str], policies: str | None, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path,
-    record: Path | None,
+    record: Path | None, machines: Machines,
 ) -> tuple[list[Outcome], dict[str, list[Floor]]]:  # fmt: skip
     """All missions, those that had been run before included, and their maps by groups."""
     from launcher.evaluation.axes import read_size, read_walk
@@ -117,7 +120,7 @@ def _run(
         if batch.outdated:
             tell(_explain_outdated(batch.outdated, output), err)
         done = list(batch.known)
-        missions = batch.run(file)  # forks, so no progress bar may run by now
+        missions = batch.run(file, machines)  # forks, so no progress bar may run by now
         columns = (*Progress.get_default_columns()[:-1], MofNCompleteColumn(), TimeRemainingColumn())
         with Progress(*columns, console=err, transient=True) as progress:
             task = progress.add_task(floor.name, total=total, completed=len(outcomes) + len(done))

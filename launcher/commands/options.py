@@ -15,6 +15,9 @@ from launcher.terminal import busy, check_option, err, tell
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
+    from contextlib import AbstractContextManager
+
+    from launcher.simulation.machines import Machines
     from launcher.starter.first_scenario import OpenedScenario
 
 SCENARIOS = f"A TOML file, or one of {', '.join(packaged())}."
@@ -46,6 +49,12 @@ WithConsole = Annotated[
     bool,
     typer.Option("--console", help="Show the mission in a browser, where you can give orders; see docs/console.md."),
 ]
+ClusterOption = Annotated[
+    str | None,
+    typer.Option(
+        "--cluster", metavar="ADDRESS", help="Simulate on the workers of this Dask scheduler; see docs/planning.md."
+    ),
+]
 Quick = Annotated[bool, typer.Option("--quick", hidden=True, help="Has no effect.")]
 Verbose = Annotated[bool, typer.Option("--verbose", help="Print all figures and tables before the verdict.")]
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text.")]
@@ -68,6 +77,13 @@ Picture = Annotated[Path | None, typer.Option(help="Write a picture (.png, .svg 
 
 LARGEST_M = 100.0
 """Largest radius of a robot, as in scenario files."""
+
+
+def machines_of(cluster: str | None) -> AbstractContextManager[Machines]:
+    """Where the missions of a command run, by its ``--cluster``."""
+    from launcher.simulation.machines import open_machines
+
+    return open_machines(cluster, lambda text: tell(text, err))
 
 
 def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenario:

@@ -12,6 +12,7 @@ import typer
 from launcher.commands.ending import print_failures, print_verdict
 from launcher.commands.options import (
     AsJson,
+    ClusterOption,
     DurationOption,
     FaultFile,
     Quick,
@@ -21,6 +22,7 @@ from launcher.commands.options import (
     check_page,
     check_recording,
     choose_teller,
+    machines_of,
     open_and_tell,
 )
 from launcher.scenario_file.scenario import ScenarioFault
@@ -28,6 +30,7 @@ from launcher.terminal import LONGEST_S, busy, check_option, err, out, plainly, 
 
 if TYPE_CHECKING:
     from launcher.review.report import Metrics
+    from launcher.simulation.machines import Machines
     from launcher.starter.first_scenario import OpenedScenario
 
 MOST_SEEDS = 10000
@@ -50,6 +53,7 @@ def simulate(
     ] = None,
     verbose: Verbose = False,
     quick: Quick = False,  # noqa: ARG001 - scripts pass it
+    cluster: ClusterOption = None,
 ) -> None:
     """Simulate a scenario in virtual time, with the same code as a live run, and print a verdict."""
     with plainly():
@@ -58,12 +62,14 @@ def simulate(
         check_option("--loss", loss, 0, 1)
         check_recording(record)
         check_page(report)
-        if console and (seeds != 1 or as_json):
-            raise ScenarioFault("--console shows a single mission; leave out --seeds and --json")
+        if console and (seeds != 1 or as_json or cluster):
+            raise ScenarioFault("--console shows a single mission; leave out --seeds, --json and --cluster")
         opened = open_and_tell(scenario, choose_teller(as_json))
-        _simulate(
-            opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, console=console, verbose=verbose
-        )
+        with machines_of(cluster) as machines:
+            _simulate(
+                opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, machines, console=console,
+                verbose=verbose,
+            )  # fmt: skip
 
 
 def _simulate(
@@ -75,6 +81,7 @@ def _simulate(
     timetable: Path | None,
     loss: float,
     as_json: bool,
+    machines: Machines,
     *,
     console: bool,
     verbose: bool,
@@ -86,7 +93,7 @@ def _simulate(
     from launcher.scenario_file.drivers import check_virtual
     from launcher.scenario_file.fault_timetable import read_timetable
     from launcher.scenario_file.preparation import prepare
-    from launcher.simulation.mission_pool import run_seeds
+    from launcher.simulation.machines import Job
     from launcher.simulation.simulation import UNTIL_TOLD_S
 
     file = opened.file
@@ -105,21 +112,11 @@ def _simulate(
 
         conduct = partial(show_simulation, mission, environment)
 
-    def run(seed: int) -> Metrics:
-        return simulate_prepared(
-            preparation,
-            seed,
-            duration_s=length_s,
-            record=record if seed == mission.seed else None,
-            report=report if seed == mission.seed else None,
-            more_faults=faults,
-            loss=loss,
-            conduct=conduct,
-        )
-
+    run = partial(simulate_prepared, duration_s=length_s, more_faults=faults, loss=loss, conduct=conduct)
+    first = Job(partial(run, record=record, report=report), preparation, (mission.seed,), stays=bool(record or report))
     begun_s = time.perf_counter()
     numbers = range(mission.seed, mission.seed + seeds)
-    missions = run_seeds(run, numbers)
+    missions = machines.run_all([first, *(Job(run, preparation, (seed,)) for seed in numbers[1:])])
     with Progress(*Progress.get_default_columns(), MofNCompleteColumn(), console=err, transient=True) as progress:
         metrics = progress.track(missions, total=seeds, description="Simulating ...")
         results = dict(zip(numbers, metrics, strict=True))

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import product
+from itertools import chain, product, repeat
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from launcher.evaluation.floors import Floor
 from launcher.evaluation.missions import Cell, prepare_cell
 from launcher.evaluation.outcomes import Outcome, OutcomeFile
-from launcher.simulation.mission_pool import run_seeds
+from launcher.simulation.machines import THIS_MACHINE, Job, Machines
 
 if TYPE_CHECKING:
     from launcher.evaluation.axes import TeamSize, Walk
@@ -68,21 +68,21 @@ class Batch:
         self.known = [cell.adopt(known[state]) for cell, _, state in missions if state in known]
         self.missing: list[tuple[Cell, int]] = [(cell, seed) for cell, seed, state in missions if state not in known]
 
-    def run(self, file: OutcomeFile) -> Iterator[Outcome]:
+    def run(self, file: OutcomeFile, machines: Machines = THIS_MACHINE) -> Iterator[Outcome]:
         """Run what is missing, and write each outcome to the file before it is returned.
 
-        The processes are forked before this returns (:func:`launcher.simulation.mission_pool.run_seeds`).
+        On this machine, the processes are forked before this returns.
         """
-        outcomes = run_seeds(self._run, range(len(self.missing)))
-        return self._keep(outcomes, file)
+        records = chain([self._record], repeat(None))
+        jobs = [
+            Job(Cell.run, cell, (seed, record), stays=record is not None)
+            for (cell, seed), record in zip(self.missing, records, strict=False)
+        ]
+        return self._keep(machines.run_all(jobs), file)
 
     def in_order(self, outcomes: Iterable[Outcome]) -> list[Outcome]:
         """Outcomes as they were asked for, whichever were known: reports compare all policies with the first."""
         return sorted(outcomes, key=lambda one: (self._places[one.cell], one.seed))
-
-    def _run(self, index: int) -> Outcome:
-        cell, seed = self.missing[index]
-        return cell.run(seed, self._record if index == 0 else None)
 
     def _keep(self, outcomes: Iterator[Outcome], file: OutcomeFile) -> Iterator[Outcome]:
         for outcome in outcomes:

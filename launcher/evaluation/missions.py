@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Sequence
-from dataclasses import dataclass
-from functools import cache
+from dataclasses import dataclass, replace
+from functools import cache, cached_property
 from itertools import pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -30,6 +30,7 @@ from launcher.scenario_file.fault_timetable import PeerFault, Timetable, true_ro
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation import simulate
+from launcher.source_digest import digest_source
 from launcher.starter.storey_starts import with_starts
 from launcher.starter.storey_ways import on_wheels
 from launcher.wording import named_persons
@@ -46,8 +47,7 @@ if TYPE_CHECKING:
 MOST_SHIFTS: Final = 4
 """Changes of links that are kept of a mission."""
 
-PACKAGES: Final = ("agents", "estimation", "launcher", "maps", "planning", "protocol")
-"""Their source decides on how a mission goes, and how it is judged."""
+_digest_source: Final = cache(digest_source)
 
 
 @dataclass(frozen=True, eq=False)
@@ -60,8 +60,24 @@ class Cell:
     size: TeamSize
     duration_s: float
     preparation: Preparation
-    hindsight: Hindsight | None
-    """None in a building: the search and the bound are for one floor."""
+
+    def __reduce__(self) -> tuple[type[Cell], tuple[object, ...]]:
+        """Another machine builds its own tables."""
+        floor = replace(self.floor, chains=None)
+        return Cell, (floor, self.walk, self.policy, self.size, self.duration_s, self.preparation)
+
+    @cached_property
+    def hindsight(self) -> Hindsight | None:
+        """None in a building: the search and the bound are for one floor."""
+        ready, roadmap = self.preparation, self.preparation.casting.roadmap
+        if ready.environment.building is not None:
+            return None
+        if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
+            roadmap = Roadmap(roadmap.briefing, World(ready.true_floor, roadmap.world.anchor))
+        slowest_m_s = min(one.robots.speed_m_s for one in ready.scenario.by_robot.values())
+        true_radio = ready.casting.truth.scenery.true_radio(ready.mission.radio)
+        by_radio = RadioLinks(true_radio, true_radio.known, KEPT) if true_radio.links == "radio" else None
+        return Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m, by_radio)
 
     def state(self, seed: int) -> str:
         """Stands for everything that decides on a mission."""
@@ -175,16 +191,9 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
     ready.casting.team_planner()  # built here, to be shared
-    if floor.chains is not None:
-        return Cell(floor, walk, policy, size, duration_s, ready, None)
-    roadmap = ready.casting.roadmap
-    if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
-        roadmap = Roadmap(roadmap.briefing, World(ready.true_floor, roadmap.world.anchor))
-    slowest_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())
-    true_radio = ready.casting.truth.scenery.true_radio(ready.mission.radio)
-    by_radio = RadioLinks(true_radio, true_radio.known, KEPT) if true_radio.links == "radio" else None
-    hindsight = Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m, by_radio)
-    return Cell(floor, walk, policy, size, duration_s, ready, hindsight)
+    cell = Cell(floor, walk, policy, size, duration_s, ready)
+    _ = cell.hindsight
+    return cell
 
 
 def check_policies(floor: Floor, policies: Sequence[str]) -> None:
@@ -244,11 +253,3 @@ def _read_module(name: str) -> str:
     """The source of somebody's policy."""
     file = getattr(sys.modules.get(name), "__file__", None)
     return "" if file is None else Path(file).read_text(encoding="utf-8", errors="replace")
-
-
-@cache
-def _digest_source() -> str:
-    """Stands for the source code that decides on missions."""
-    root = Path(__file__).parents[2]
-    files = sorted(file for package in PACKAGES for file in (root / package).rglob("*.py"))
-    return digest(*(file.read_bytes() for file in files))

@@ -36,13 +36,13 @@ def installed_package(folder: Path, module: str) -> str:
 
 def driver_state(folder: Path) -> str:
     """Stands for the content of these files; empty if there are none. Raises OSError."""
-    parts = [part for file in driver_files(folder) for part in _contents(folder, file)]
+    parts = [part for name, content in read_driver_files(folder) for part in (name.encode(), content)]
     return digest(*parts) if parts else ""
 
 
-def _contents(folder: Path, file: Path) -> Iterator[bytes]:
-    """Name and content of a file, or of all in a package."""
-    for one in sorted(file.rglob("*")) if file.is_dir() else [file]:
-        if one.is_file() and "__pycache__" not in one.parts:
-            yield one.relative_to(folder).as_posix().encode()
-            yield one.read_bytes()
+def read_driver_files(folder: Path) -> Iterator[tuple[str, bytes]]:
+    """The path below the folder, and the content, of each of these modules and each file of these packages."""
+    for file in driver_files(folder):
+        for one in sorted(file.rglob("*")) if file.is_dir() else [file]:
+            if one.is_file() and "__pycache__" not in one.parts:
+                yield one.relative_to(folder).as_posix(), one.read_bytes()
