@@ -17,12 +17,14 @@ import typer
 
 from launcher.commands.options import (
     AsJson,
+    ClusterOption,
     ProfileOption,
     RadioOption,
     Resolution,
     ScenarioOrMap,
     at_resolution,
     check_page,
+    machines_of,
 )
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
@@ -68,7 +70,7 @@ def size(
         typer.Option(
             metavar="X,Y",
             help="Position of the base station, in metres. If neither this option nor the scenario gives one, a few "
-            "are tried. In a building it stays on its storey, and no others are tried.",
+            "are tried. In a building it stays on its storey.",
         ),
     ] = None,
     full: Annotated[bool, typer.Option("--full", hidden=True, help="Has no effect.")] = False,  # noqa: ARG001
@@ -78,6 +80,7 @@ def size(
     climbs: Annotated[
         bool, typer.Option("--climbs", help="For the bare map of a building: the robots take stairs.")
     ] = False,
+    cluster: ClusterOption = None,
 ) -> None:
     """Say how many robots a floor needs and where contact breaks, from simulated tours, and write a report."""
     with plainly():
@@ -115,9 +118,9 @@ def size(
             seconds = USUAL_S if fixed is None else math.inf
         if seconds:
             compile_for_tours(search.opened, lambda text: tell(text, err))
-        with _interruptible() as is_cancelled:
+        with machines_of(cluster if seconds else None) as machines, _interruptible() as is_cancelled:
             with contextlib.nullcontext(print_line) if as_lines else _progress_bar() as show:
-                answer = in_frame(search.run(seconds, show, is_cancelled), building)
+                answer = in_frame(search.run(seconds, show, is_cancelled, machines), building)
             chosen = {"--profile": profile, "--radio": radio}
             command = _repeat_command(named, chosen, seed, answer, is_moved=base is not None or bool(answer.places))
             command += " --climbs" * climbs

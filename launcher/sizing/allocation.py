@@ -1,14 +1,15 @@
 """Which team is the answer, and which team makes the next tour. No clock and no process is known here.
 
-The *best* team is the smallest one whose tours reach the aim or, if there is none, the one with the most contact. The
-answer is the smallest team that the tours cannot tell from the best one. Most tours go to the answer, to narrow its
-interval. The others go to the teams that could still replace it. While no team reaches the aim, larger teams are tried,
-until one brings no gain.
+The answer is the smallest team whose tours reach the aim. It is *bracketed* once the next smaller team has clearly
+fallen short, or geometry has ruled that team out. So tours first halve the gap between a team that has fallen short and
+one that has reached the aim, and then go to these two neighbours until they are told apart.
+
+While no team reaches the aim, larger teams are tried, until one brings no gain. The answer is then the smallest team
+that the tours cannot tell from the one with the most contact.
 """
 
 from __future__ import annotations
 
-import math
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Final
@@ -17,16 +18,22 @@ from launcher.sizing.answer import TeamContact, TourResult
 from launcher.sizing.contact import compare_sizes, sum_up
 
 LEAST_TOURS: Final = 2
-"""A single tour counts only if it is clearly below the aim, or if no team has more."""
+"""A single tour counts only if it is clearly below the aim, or if no team with more has reached the aim."""
 
 ENOUGH_TOURS: Final = 100
-"""A team gets no further tour only to narrow its interval."""
+"""A team gets no further tour."""
 
 NARROW: Final = 0.03
-"""The width of an interval that needs no further tours."""
+"""The width of an interval that needs no further tours, if no team reaches the aim."""
 
 STRIDE: Final = 2
-"""Robots that are added while no team reaches the aim. The gain of a single one is lost in the scatter of few tours."""
+"""Robots that are added while no team comes near to the aim."""
+
+NEAR: Final = 0.1
+"""A team that misses the aim by less may reach it with one more robot."""
+
+FIRST_TEAMS: Final = 3
+"""So many teams are tried on single tours. A further one waits until the largest has been judged."""
 
 NO_GAIN: Final = 0.01
 """A difference in contact for which nobody would buy robots."""
@@ -34,8 +41,8 @@ NO_GAIN: Final = 0.01
 FIRST: Final = 4.0
 RIVAL: Final = 2.0
 BESIDE: Final = 1.0
-"""Teams get tours in the ratio of these weights: the answer or a new team, a team that the answer cannot be told from,
-and a neighbour that is probably not the answer."""
+"""Teams get tours in the ratio of these weights: a team that decides on the answer, the team with the most contact if
+none reaches the aim, and a neighbour that is probably not the answer."""
 
 
 class TourAllocation:
@@ -43,41 +50,42 @@ class TourAllocation:
 
     Args:
         guess: the number of robots to begin with.
-        sizes: the numbers that may be tried.
+        sizes: the numbers that may be tried. Geometry has ruled out all smaller teams.
         aim: the share of the time in contact that is asked for.
         fixed: robots → tours, if exactly these are to be simulated.
     """
 
     def __init__(self, guess: int, sizes: range, aim: float, fixed: Mapping[int, int] | None = None) -> None:
         self._guess, self.sizes, self._aim, self._fixed = guess, sizes, aim, fixed
+        self._least = sizes.start
         self._begun: Counter[int] = Counter()
         self._done: dict[tuple[int, int], TourResult] = {}
 
     @property
     def results(self) -> list[TourResult]:
-        """The tours that count, in order. A tour waits for the earlier ones, as short tours may be the easy ones."""
-        results = [
-            result
-            for (robots, tour), result in sorted(self._done.items())
-            if all((robots, earlier) in self._done for earlier in range(tour))
-        ]
-        teams = sum_up(results)
-        if self._fixed is not None or all(team.tours < LEAST_TOURS for team in teams):
+        """The tours that count for the answer, in order."""
+        results = self._in_order()
+        judged = [team for team in sum_up(results) if self._is_judged(team)]
+        if self._fixed is not None or not any(suffices(team, self._aim) for team in judged):
             return results
-        judged = {team.robots for team in teams if self._is_judged(team)}
-        return [one for one in results if one.robots in judged]
+        return [one for one in results if any(team.robots == one.robots for team in judged)]
 
-    def propose(self, tours_left: float = math.inf) -> tuple[int, int] | None:
-        """The robots and the number of the tour that is needed most; None if no further tour is.
+    @property
+    def is_bracketed(self) -> bool:
+        """Whether the search has seen the answer reach the aim, and knows that one robot fewer does not."""
+        if self._fixed is not None or not (results := self.results):
+            return False
+        named, teams = recommend(results, self._aim), {team.robots: team for team in sum_up(results)}
+        if not suffices(named, self._aim) or named.tours < LEAST_TOURS:
+            return False
+        smaller = teams.get(named.robots - 1)
+        return named.robots == self._least if smaller is None else is_worse(smaller, named, results, self._aim)
 
-        Args:
-            tours_left: about so many further tours fit into the time. No new team is begun towards the end, because it
-                could become the answer with a wide interval.
-        """
+    def propose(self) -> tuple[int, int] | None:
+        """The robots and the number of the tour that is needed most; None if no further tour is."""
         if self._fixed is None:
-            weights = self._weigh()
-            if self._begun and tours_left < max(2 * LEAST_TOURS, self._begun.total() / 2):
-                weights = {robots: weight for robots, weight in weights.items() if self._begun[robots]}
+            wanted = self._weigh().items()
+            weights = {n: weight for n, weight in wanted if n in self.sizes and self._begun[n] < ENOUGH_TOURS}
         else:
             weights = {robots: FIRST for robots, tours in self._fixed.items() if self._begun[robots] < tours}
         robots = min(weights, key=lambda robots: (self._begun[robots] + 0.5) / weights[robots], default=None)
@@ -101,36 +109,59 @@ class TourAllocation:
     def _is_judged(self, team: TeamContact) -> bool:
         return team.tours >= LEAST_TOURS or _falls_short(team, self._aim)
 
+    def _in_order(self) -> list[TourResult]:
+        """A tour waits for the earlier ones, as short tours may be the easy ones."""
+        return [
+            result
+            for (robots, tour), result in sorted(self._done.items())
+            if all((robots, earlier) in self._done for earlier in range(tour))
+        ]
+
     def _weigh(self) -> dict[int, float]:
-        """The sizes whose tours can still change or narrow the answer, with their weights."""
+        """The sizes whose tours can still change the answer, with their weights."""
         if not self.sizes:
             return {}
-        aim, results = self._aim, self.results
-        teams = {team.robots: team for team in sum_up(results) if self._is_judged(team)}
-        if not teams:
-            first = min(max(self._guess, self.sizes[0]), self.sizes[-1])
-            return {first: FIRST} | ({first - 1: BESIDE} if first - 1 in self.sizes else {})
-        results = [one for one in results if one.robots in teams]
-        named, best = recommend(results, aim), find_best([*teams.values()], aim)
-        is_open = {robots: not _falls_short(team, aim) and team.low < aim for robots, team in teams.items()}
-        is_wide = named.high - named.low > NARROW and named.tours < ENOUGH_TOURS and not named.stalled
+        if not (results := self._in_order()):
+            first = min(max(self._guess, self.sizes[0] + 1), self.sizes[-1])
+            return {first: FIRST, first - 1: FIRST}
+        best = find_best(sum_up(results), self._aim)
+        return self._narrow_down(best, results) if suffices(best, self._aim) else self._go_up(best, results)
+
+    def _narrow_down(self, best: TeamContact, results: Sequence[TourResult]) -> dict[int, float]:
+        """The weights once a team has reached the aim."""
+        aim, teams, robots = self._aim, {team.robots: team for team in sum_up(results)}, best.robots
+        short = max((smaller for smaller in teams if smaller < robots), default=self.sizes.start - 1)
+        if short < robots - 1:
+            between = next((n for n in range(robots - 1, short, -1) if self._begun[n]), (short + robots) // 2)
+            return {between: FIRST} | ({robots: RIVAL} if best.tours < LEAST_TOURS else {})
+        weights = {robots: FIRST} if best.tours < LEAST_TOURS or best.low < aim else {}
+        if short in teams and not (self._is_judged(teams[short]) and is_worse(teams[short], best, results, aim)):
+            weights |= {short: FIRST} | ({robots: FIRST} if best.tours < teams[short].tours else {})
+        if self._begun[robots + 1] < LEAST_TOURS:  # a buyer wants to see the teams on both sides
+            weights[robots + 1] = BESIDE
+        return weights
+
+    def _go_up(self, best: TeamContact, results: Sequence[TourResult]) -> dict[int, float]:
+        """The weights while no team has reached the aim."""
+        aim, teams = self._aim, {team.robots: team for team in sum_up(results)}
+        named, largest = recommend(results, aim), teams[max(teams)]
+        is_open = {robots: not _falls_short(team, aim) for robots, team in teams.items()}
+        is_wide = named.high - named.low > NARROW and not named.stalled
         weights = {named.robots: FIRST} if is_open[named.robots] or is_wide else {}
         if named != best and (is_open[named.robots] or is_wide or best.tours < named.tours):
             weights[best.robots] = RIVAL
-        if is_open.get(named.robots - 1, suffices(best, aim)):
-            weights[named.robots - 1] = BESIDE if named.robots - 1 in teams else FIRST
-        if suffices(best, aim):
-            if is_open[named.robots] and is_open.get(named.robots + 1, True):
-                weights.setdefault(named.robots + 1, BESIDE)
-        else:
-            largest = max(teams)
-            if is_open[largest] or teams[largest].tours < min(named.tours, 2 * LEAST_TOURS):
-                weights.setdefault(largest, BESIDE)
-            if largest < self.sizes[-1] and not _has_levelled([*teams.values()], results):
-                weights[min(largest + STRIDE, self.sizes[-1])] = FIRST
-            elif named.robots - 1 not in teams and not named.stalled:  # fewer robots may do as well
-                weights[named.robots - 1] = BESIDE
-        return {robots: weight for robots, weight in weights.items() if robots in self.sizes}
+        if is_open.get(named.robots - 1):
+            weights[named.robots - 1] = BESIDE
+        if is_open[largest.robots] or largest.tours < min(named.tours, 2 * LEAST_TOURS):
+            weights.setdefault(largest.robots, BESIDE)
+        if not self._is_judged(largest) and len(teams) >= FIRST_TEAMS:
+            weights[largest.robots] = FIRST
+        elif largest.robots < self.sizes[-1] and not _has_levelled([*teams.values()], results):
+            stride = 1 if largest.contact > aim - NEAR and not largest.stalled else STRIDE
+            weights[min(largest.robots + stride, self.sizes[-1])] = FIRST
+        elif named.robots - 1 not in teams and not named.stalled:  # fewer robots may do as well
+            weights[named.robots - 1] = BESIDE
+        return weights
 
 
 def suffices(team: TeamContact, aim: float) -> bool:
@@ -157,9 +188,10 @@ def is_worse(team: TeamContact, larger: TeamContact, results: Sequence[TourResul
 
 
 def recommend(results: Sequence[TourResult], aim: float) -> TeamContact:
-    """The smallest team that at least one tour cannot tell from the best team (:func:`find_best`)."""
+    """The smallest team that reaches the aim, or else the smallest that some tours cannot tell from the best one."""
     teams = sum_up(results)
-    best = find_best(teams, aim)
+    if suffices(best := find_best(teams, aim), aim):
+        return best
     return next(team for team in teams if team is best or not is_worse(team, best, results, aim))
 
 

@@ -54,6 +54,16 @@ class LostContact(Struct, frozen=True, kw_only=True):
     storey: str | UnsetType = UNSET
 
 
+class Death(Struct, frozen=True, kw_only=True):
+    """A robot of the chain that was killed for good during a tour."""
+
+    at_s: float
+    gap_s: float
+    """For how long contact was lost because of it."""
+    is_healed: bool
+    """Whether contact came back before the tour ended."""
+
+
 class TourResult(Struct, frozen=True, kw_only=True):
     """One simulated mission. Tours with the same number have the same goals and the same seed for all teams."""
 
@@ -75,6 +85,9 @@ class TourResult(Struct, frozen=True, kw_only=True):
     stalled: bool = False
     """Whether such a person was held back for so long that the tour was ended."""
     failures: tuple[str, ...] = ()
+    load: float | None = None
+    """The share of the time in which the team kept its radio's channel busy; None if no channel is modelled."""
+    death: Death | None = None
 
 
 class TeamGain(Struct, frozen=True, kw_only=True):
@@ -106,6 +119,29 @@ class TeamContact(Struct, frozen=True, kw_only=True):
     """The number of tours that stalled."""
     gain: TeamGain | None
     """Over the next smaller team that was simulated."""
+
+
+class SpareTeam(Struct, frozen=True, kw_only=True):
+    """A larger team, and what became of it in tours in which a robot of its chain died."""
+
+    robots: int
+    tours: int
+    """0: it was not simulated, and has one robot more than the answer."""
+    survives: bool | None = None
+    """Whether contact always came back, and reached the aim apart from these gaps; None after too few tours."""
+    contact: float | None = None
+    """Apart from these gaps."""
+    longest_gap_s: float | None = None
+
+
+class RadioLoad(Struct, frozen=True, kw_only=True):
+    """Shares of the time in which the radio's one channel is busy."""
+
+    team: float
+    """With the team's own messages, as simulated."""
+    voice: float
+    """With one voice along the whole team, as calculated for the lowest rate."""
+    carries: bool
 
 
 class WeakPlace(Struct, frozen=True, kw_only=True):
@@ -140,6 +176,8 @@ class BasePlace(Struct, frozen=True, kw_only=True):
     """The tours by which it was compared, which have the same team at all positions; None if there was no time."""
     gain: TeamGain | None = None
     """Of the chosen position over this one."""
+    storey: str | UnsetType = UNSET
+    """With a storey, both positions are in the building's frame."""
 
 
 class Remedy(Struct, frozen=True, kw_only=True):
@@ -157,6 +195,12 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
 
     kind: Literal["rough", "simulated"]
     robots: int
+    confirmed: bool = False
+    """Whether that team has reached the aim, and tours or geometry have shown that one robot fewer does not."""
+    spare: SpareTeam | None = None
+    """The team that is to survive the death of a robot; None unless the answer has reached the aim."""
+    radio: RadioLoad | None = None
+    """With ``robots`` robots; None if no channel is modelled."""
     headline: str = ""
     remarks: tuple[str, ...] = ()
     """What the headline does not say, and how far it can be trusted."""

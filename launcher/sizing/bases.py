@@ -22,6 +22,7 @@ from launcher.sizing.reach import ChainReach
 from launcher.sizing.routes import TourRoutes
 from launcher.starter.first_scenario import OpenedScenario, place_team
 from launcher.starter.in_the_way import are_in_swing
+from launcher.starter.storey_ways import storey_around
 from planning.arrays import Ints
 from planning.trees.deployment import NO_CHAIN
 
@@ -77,14 +78,14 @@ def move_base(opened: OpenedScenario, position: Point, *, suggested: bool = Fals
 
 
 def may_try_others(opened: OpenedScenario) -> bool:
-    """Whether the position of the base station is Sightline's to choose. In a building it stays where it is."""
-    return opened.scenario.base.is_suggested and _can_move(opened) and opened.ground.environment.building is None
+    """Whether the position of the base station is Sightline's to choose."""
+    return opened.scenario.base.is_suggested and _can_move(opened)
 
 
 def find_sites(suggested: BaseSite) -> list[BaseSite]:
     """The suggested site and up to :data:`OTHERS` that are clear of doors, the most promising first."""
     sites, refused = [suggested], 0
-    for position in _rank_positions(suggested.reach):
+    for position in _rank_positions(suggested.reach, suggested.position):
         if len(sites) > OTHERS or refused >= MOST_REFUSED:
             break
         if all(math.dist(position, site.position) >= APART_M for site in sites[1:]):
@@ -114,9 +115,13 @@ def _can_move(opened: OpenedScenario) -> bool:
     return opened.scenario.map is not None and not opened.scenario.agents
 
 
-def _rank_positions(reach: ChainReach) -> Iterator[Point]:
-    """Positions that are clear of walls and doors, those with the shortest chains to all the floor first."""
+def _rank_positions(reach: ChainReach, base: Point) -> Iterator[Point]:
+    """Positions that are clear of walls and doors, those with the shortest chains to all the floor first.
+
+    In a building they lie on the storey of the base station, since that is where the team comes in.
+    """
     floor, spots = reach.floor, reach.spots[reach.robots != NO_CHAIN].round(2)
+    spots = spots[storey_around(floor, base).contains(spots)]
     at_wall = shapely.dwithin(floor.polygon.boundary, shapely.points(spots), OFF_WALL_M)
     is_clear = ~(at_wall | are_in_swing(floor, spots))
     positions, goals = spots[is_clear][:MOST_RANKED], reach.spots[: 2 * MOST_RANKED]

@@ -22,7 +22,7 @@ def locate(position: Point, building: Building | None) -> tuple[Point, str | Uns
 
 
 def in_frame(answer: SizeAnswer, building: Building | None) -> SizeAnswer:
-    """The answer as it is printed. Its weak places are in the building's frame already."""
+    """The answer as it is printed. Its ``weak_places`` and ``places`` are in the building's frame already."""
     if building is None or answer.base is None:
         return answer
     base, storey = locate(answer.base, building)

@@ -112,7 +112,8 @@ def _marks(search: SizeSearch, part: FloorPart) -> Iterator[str]:
         if tour.robots >= answer.robots:
             for x, y in map(sheet.point, part.own([one.position for one in tour.breaks])):
                 yield f'<path class="lost" d="M{x - 4:.1f} {y - 4:.1f}l8 8m0-8l-8 8"/>'
-    for x, y in (sheet.point(one.position) for one in answer.places if not one.chosen):
+    others = (one for one in answer.places if not one.chosen and (one.storey or "") == part.name)
+    for x, y in (sheet.point(one.position) for one in others):
         yield f'<g class="other"><circle cx="{x:.1f}" cy="{y:.1f}" r="10"/>'
         yield f'<text x="{x:.1f}" y="{y + 4:.1f}">B</text></g>'
     for place in (one for one in answer.weak_places if (one.storey or "") == part.name):

@@ -1,16 +1,15 @@
 """Finds the team for a floor: a rough answer at once, and then simulated tours until the time is spent.
 
 The tours search for the team at the most promising position of the base station. On the way, the team of that moment
-makes a few of the same tours at the other positions.
+makes a few of the same tours at the other positions. Once the team is found, a larger one makes tours in which a robot
+dies.
 """
 
 from __future__ import annotations
 
 import gc
-import os
 import time
 from collections.abc import Callable, Mapping
-from functools import partial
 from statistics import fmean
 from typing import TYPE_CHECKING, Final, Literal, NamedTuple
 
@@ -19,15 +18,19 @@ from msgspec import structs
 
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
-from launcher.simulation.mission_pool import ForkedMissions
-from launcher.sizing.allocation import TourAllocation, recommend
+from launcher.simulation.machines import THIS_MACHINE, Job, Machines, MissionPool
+from launcher.sizing.allocation import TourAllocation, recommend, suffices
 from launcher.sizing.answer import BasePlace, SizeAnswer, TourResult
 from launcher.sizing.bases import BaseSite, choose_site, find_sites, may_try_others
 from launcher.sizing.budget import SITES_AFTER, TimeBudget
 from launcher.sizing.contact import compare_teams, sum_up
+from launcher.sizing.in_frame import locate
+from launcher.sizing.purchase import explain_order, state_order
+from launcher.sizing.radio_load import judge_load
 from launcher.sizing.reach import shortest_chain
 from launcher.sizing.remedies import find_remedies
 from launcher.sizing.sentences import explain_answer, state_answer
+from launcher.sizing.spare_team import VICTIMS, SpareTrials
 from launcher.sizing.tours import prepare_team, rehearse_tour, run_tour
 from launcher.sizing.weak_places import find_weak_places
 
@@ -43,18 +46,21 @@ TELL_S: Final = 0.5
 MOST_SPARE: Final = 6
 """No team is tried that has more robots than twice the first guess, and so many."""
 
+SETTLED_TOURS: Final = 4
+"""A bracketed answer with so many tours lets the deaths go first."""
+
 MOST_PREPARED: Final = 3
 """Teams whose preparations are kept. On a large floor each takes more than 100 MB."""
 
 
 class _Tour(NamedTuple):
-    purpose: Literal["team", "site"]
+    purpose: Literal["team", "site", "death"]
     site: BaseSite
     robots: int
     number: int
 
 
-_Pool = ForkedMissions[_Tour, TourResult]
+_Pool = MissionPool[_Tour, TourResult]
 
 
 class SizeSearch:
@@ -102,6 +108,7 @@ class SizeSearch:
         seconds: float,
         tell: Callable[[SizeAnswer], None] = lambda _: None,
         is_cancelled: Callable[[], bool] = lambda: False,
+        machines: Machines = THIS_MACHINE,
     ) -> SizeAnswer:
         """Simulate tours on all cores, and return the last answer. Tours are forked, so the caller must run no thread.
 
@@ -109,15 +116,16 @@ class SizeSearch:
             seconds: the time to spend. Tours that are not finished by then do not count.
             tell: gets the answer so far, with its progress, about twice a second.
             is_cancelled: is asked as often. If it says so, the search ends with the answer so far.
+            machines: on which the tours run.
 
         Raises:
             ScenarioFault: no team can start, or one that was asked for cannot.
         """
-        self._budget, self._begun_s = TimeBudget(seconds, len(os.sched_getaffinity(0))), time.monotonic()
+        self._budget, self._begun_s = TimeBudget(seconds, machines.cores), time.monotonic()
         if seconds and self._teams is None and may_try_others(self.opened):
             self._sites = find_sites(self._given)
             self._search_at(self._sites[0])
-        with _Pool() as pool:
+        with machines.pool() as pool:
             while self._spent_s < seconds and not is_cancelled():
                 self._fill(pool)
                 if not self._running:
@@ -129,7 +137,7 @@ class SizeSearch:
                     tour_cost_s=self._tour_cost_s(pool),
                 )  # fmt: skip
                 tell(self.answer)
-        is_open = bool(self._running) or self._allocation.propose() is not None or self._is_short_of_teams()
+        is_open = bool(self._running) or self._propose_team() is not None or self._is_short_of_teams()
         ended_by = "answer" if not is_open else "user" if is_cancelled() else "time"
         breaks = [lost for one in self.answer.tours if one.robots >= self.answer.robots for lost in one.breaks]
         rooms = self.reach.floor.rooms or self.opened.ground.environment.rooms
@@ -149,15 +157,16 @@ class SizeSearch:
 
     def _search_at(self, site: BaseSite) -> None:
         """Begin the search for the team anew."""
-        rough, aim = site.rough, self.answer.aim
+        rough, aim, scenario = site.rough, self.answer.aim, site.opened.scenario
         # A smaller team cannot even stand so that it reaches the share of the floor that is asked for, or all the
         # goals of a person who waits for it.
-        waits = any(person.heeds for person in site.opened.scenario.persons.values())
+        waits = any(person.heeds for person in scenario.persons.values())
         least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
-        if (chains := site.reach.chains) is not None and not chains.climbs:  # no storey can lend a robot to another
-            least = min(max(least, chains.most_needed if waits else len(chains.storeys)), MOST_ROBOTS)
+        # Sight breaks at once, so a team needs its whole chains, and a robot that goes ahead. A radio link fades.
+        chains = least if scenario.radio.links == "radio" else max(rough.chain, rough.standing or 0)
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
-        self._site, self._allocation = site, TourAllocation(rough.robots, sizes, aim, self._teams)
+        self._site, self._allocation = site, TourAllocation(rough.persons * chains + 1, sizes, aim, self._teams)
+        self._spares = SpareTrials(aim, MOST_ROBOTS)
 
     # --- Which tour is next
 
@@ -166,14 +175,19 @@ class SizeSearch:
         while pool.has_room and (tour := self._propose()) is not None:
             if (ready := self._prepare(tour)) is None:
                 continue
-            pool.begin(tour, partial(run_tour, ready, tour.number, self._routes(tour)))
+            victim = VICTIMS[tour.number] if tour.purpose == "death" else ""
+            pool.begin(tour, Job(run_tour, ready, (tour.number, self._routes(tour), victim)))
             self._running.add(tour)
             if tour.purpose == "team":
                 self._allocation.begin(tour.robots)
+            elif tour.purpose == "death":
+                self._spares.begin(tour.robots)
 
     def _propose(self) -> _Tour | None:
         """The tour that is needed most, if it can be expected to end in time."""
-        tour = self._propose_team()
+        tour, budget = self._propose_team(), self._budget
+        if tour is not None and self._spent_s + budget.expect_s(self._work(tour)) >= budget.seconds:
+            tour = None
         is_due = self._spent_s >= SITES_AFTER * self._budget.seconds or (tour is None and not self._running)
         if self._site_tours is None and self.answer.teams and is_due:
             self._site_tours = self._plan_sites()
@@ -182,11 +196,14 @@ class SizeSearch:
         return tour
 
     def _propose_team(self) -> _Tour | None:
-        budget, ends_s = self._budget, self._budget.seconds
-        if (proposed := self._allocation.propose(budget.tours_between(self._spent_s, ends_s))) is None:
-            return None
-        tour = _Tour("team", self._site, *proposed)
-        return tour if self._spent_s + budget.expect_s(self._work(tour)) < ends_s else None
+        """The next tour at the chosen site: of the search, or with a death."""
+        allocation, searches = self._allocation, self._allocation.propose()
+        if allocation.is_bracketed:
+            named = recommend(allocation.results, self.answer.aim)
+            dies = self._spares.propose(named.robots)
+            if dies is not None and (searches is None or named.tours >= SETTLED_TOURS):
+                return _Tour("death", self._site, *dies)
+        return None if searches is None else _Tour("team", self._site, *searches)
 
     def _plan_sites(self) -> list[_Tour]:
         """The tours at the other sites. The suggested site comes first, as it shows what the choice is worth."""
@@ -209,6 +226,8 @@ class SizeSearch:
             try:
                 ready = self._prepared[key] = prepare_team(tour.site.opened, tour.robots)
             except ScenarioFault:
+                if tour.purpose == "death":
+                    self._spares.most = tour.robots - 1
                 if tour.purpose == "team" and not self._rule_out(tour.robots):
                     raise
                 return None
@@ -244,7 +263,7 @@ class SizeSearch:
             if is_last and (chosen := choose_site([*self._at_sites.values()])):
                 self._search_at(self._sites[chosen])
         elif tour.site is self._site:
-            self._allocation.add(result)
+            (self._spares if tour.purpose == "death" else self._allocation).add(result)
         self.answer = self._sum_up()
 
     def _sum_up(self) -> SizeAnswer:
@@ -253,7 +272,8 @@ class SizeSearch:
         if not results:
             return self.answer
         self.opened, self.reach = site.opened, site.reach
-        robots = recommend(results, self.answer.aim).robots
+        named = recommend(results, self.answer.aim)
+        robots, spare = named.robots, self._spares.sum_up(named.robots) if suffices(named, self.answer.aim) else None
         own = [one for one in results if one.robots == robots]
         for one in own:
             if (site, robots, one.tour) not in self._passed:
@@ -262,6 +282,7 @@ class SizeSearch:
         answer = structs.replace(
             self.answer, kind="simulated", robots=robots, rough=site.rough, teams=sum_up(results),
             covered=float(passed.mean()), tours=tuple(results), base=site.position,
+            confirmed=self._allocation.is_bracketed, spare=spare, radio=judge_load(own),
             places=tuple(map(self._describe_site, self._sites)) if len(self._sites) > 1 else (),
         )  # fmt: skip
         return self._worded(answer)
@@ -269,8 +290,10 @@ class SizeSearch:
     def _describe_site(self, site: BaseSite) -> BasePlace:
         scenario, own = site.opened.scenario, self._at_sites.get(site, [])
         is_chosen, is_compared = site is self._site, sum(map(bool, self._at_sites.values())) > 1
+        building = site.reach.floor.building
+        (position, storey), (start, _) = locate(site.position, building), locate(scenario.agent.start, building)
         return BasePlace(
-            position=site.position, start=scenario.agent.start, suggested=site is self._given, chosen=is_chosen,
+            position=position, start=start, storey=storey, suggested=site is self._given, chosen=is_chosen,
             chain=site.rough.chain, in_swing=site.in_swing, team=sum_up(own)[0] if own and is_compared else None,
             gain=None if is_chosen else compare_teams(self._at_sites.get(self._site, []), own),
         )  # fmt: skip
@@ -279,7 +302,10 @@ class SizeSearch:
         answer = structs.replace(answer, storeys=self.reach.describe_storeys(answer.robots))
         answer = structs.replace(answer, remedies=tuple(find_remedies(answer, self.opened.scenario)))
         remarks = tuple(explain_answer(answer, self.opened.scenario))
-        return structs.replace(answer, headline=state_answer(answer), remarks=remarks)
+        if not answer.teams:
+            return structs.replace(answer, headline=state_answer(answer), remarks=remarks)
+        headline = f"{state_order(answer)} {state_answer(answer)}"
+        return structs.replace(answer, headline=headline, remarks=(*explain_order(answer), *remarks))
 
     def _progress(self, pool: _Pool) -> float:
         done = 0.0

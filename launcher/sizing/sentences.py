@@ -203,33 +203,33 @@ def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
     place, best = teams.index(team), find_best(teams, answer.aim)
     if not suffices(best, answer.aim):
         yield from _judge_shortfall(answer, aim)
-    elif best != team:
-        yield (
-            f"This team stayed below the aim of {aim} on its tours, and {best.robots} robots reached it. The "
-            "difference may be chance, so the smaller team is named."
-        )
     elif team.low >= answer.aim:
         yield f"This team reaches the aim of {aim}, with its whole interval."
     else:
         yield f"This team reached the aim of {aim} on its tours, but its interval reaches below that."
-    if place and not (smaller := teams[place - 1]).stalled:
-        why = f"the aim of {aim}" if smaller.high < answer.aim <= best.contact else f"with {best.robots}"
-        yield (
-            f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)}), which is "
-            f"clearly less than {why}."
-        )
-    is_untried = team.robots > 1 and team.robots - 1 not in (one.robots for one in teams) and not team.stalled
-    if is_untried and answer.rough.standing:
-        yield f"A team of {team.robots - 1} was not judged."
-    elif is_untried:
-        reached = answer.rough.reached[min(team.robots - 1, len(answer.rough.reached) - 1)]
-        yield (
-            f"A team of {team.robots - 1} was not judged{', and may do as well' * (reached >= answer.aim)}: a standing "
-            f"chain of {team.robots - 1} reaches {percent(reached)} of the {name_whole(answer.rough)}."
-        )
+    if not team.stalled:
+        yield from _judge_fewer(answer, team, teams[place - 1] if place else None)
     for larger in teams[place + 1 : place + 2] if best == team else ():
         if not (larger.stalled or is_worse(team, larger, answer.tours, answer.aim)):
             yield f"These tours do not show that {larger.robots} robots do better than {team.robots}."
+
+
+def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | None) -> Iterator[str]:
+    """What fewer robots cost: by the tours of the next smaller team, or else by geometry."""
+    aim, fewer, best = f"{100.0 * answer.aim:g} %", team.robots - 1, find_best(answer.teams, answer.aim)
+    if smaller is not None and not smaller.stalled:
+        why = f"the aim of {aim}" if smaller.high < answer.aim <= best.contact else f"with {best.robots}"
+        verdict = f"which is clearly less than {why}"
+        if not is_worse(smaller, best, answer.tours, answer.aim):
+            verdict = f"which misses the aim of {aim}. That may be chance, so they may do as well"
+        yield f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)}), {verdict}."
+    if fewer and (smaller is None or smaller.robots < fewer):
+        reached = answer.rough.reached[min(fewer, len(answer.rough.reached) - 1)]
+        chain = f"a standing chain of {fewer} reaches {percent(reached)} of the {name_whole(answer.rough)}"
+        if answer.confirmed:
+            yield f"A team of {fewer} is too small for the tours: {chain}."
+        else:
+            yield f"A team of {fewer} was not judged{', and may do as well' * (reached >= answer.aim)}: {chain}."
 
 
 def _judge_shortfall(answer: SizeAnswer, aim: str) -> Iterator[str]:

@@ -14,9 +14,11 @@ from agents.mission import Mission, Scripted
 from launcher.kernels import warm_up
 from launcher.review.report import Metrics, measure
 from launcher.scenario_file.drivers import check_virtual, checked_policy
+from launcher.scenario_file.fault_timetable import Kill, Timetable
 from launcher.scenario_file.preparation import Preparation, kernel_parts, make_mission, prepare
 from launcher.simulation.simulation import SimulatedTeam, simulate
-from launcher.sizing.answer import LostContact, TourResult
+from launcher.sizing.answer import Death, LostContact, TourResult
+from launcher.sizing.contact import APART_S
 from launcher.sizing.reach import find_chains
 from launcher.sizing.routes import PAUSE_S, TourRoute
 from launcher.starter.storey_starts import with_starts
@@ -39,6 +41,9 @@ PATIENCE: Final = 1.5
 
 HEEDING_PATIENCE: Final = 4.0
 """The same for a person who heeds the advice. On unexplored floor, that halves the pace."""
+
+DIES_AFTER: Final = 0.3
+"""The share of a tour after which a robot dies, if one does. The team has spread out by then, and has time to heal."""
 
 REHEARSED_S: Final = 1.0
 """Mission time within which a team has planned and begun to drive."""
@@ -91,6 +96,7 @@ def run_tour(
     ready: Preparation,
     tour: int,
     routes: Mapping[str, TourRoute],
+    victim: str,
     tell: Callable[[float], None],
 ) -> TourResult:
     """Simulate until each person has reached their last goal.
@@ -99,6 +105,7 @@ def run_tour(
         ready: from :func:`prepare_team`.
         tour: its number, which is added to the scenario's seed.
         routes: by the names of the persons who choose their own way.
+        victim: the role of a robot that is killed for good on the way; empty: none is.
         tell: is told again and again which share of the tour is done.
     """
     mission = _with_routes(ready.mission, routes)
@@ -112,9 +119,11 @@ def run_tour(
             tell(max(team.time.now_s / ends_s, min(walk.share for walk in walks.values())))
         return team.time.now_s
 
+    dies_s, person = DIES_AFTER * max(route.seconds for route in routes.values()), next(iter(routes))
+    kills = [Kill(at_s=dies_s, who=victim, person=person if mission.crew else None)] if victim else []
     trace = simulate(
         mission, ready.environment, duration_s=_longest_s(mission, routes), seed=mission.seed + tour,
-        casting=ready.casting, conduct=conduct,
+        casting=ready.casting, conduct=conduct, faults=Timetable(faults=tuple(kills)),
     )  # fmt: skip
     metrics = measure(trace, ready.environment)
     shares = metrics.since_first_deployment or metrics.whole_run
@@ -126,8 +135,22 @@ def run_tour(
         goals_reached=min(walk.reached for walk in walks.values()),
         pace=min((one.pace for one in waiting if one is not None), default=None),
         stalled=any(mission.person_traits[name].heeds and not walk.has_ended for name, walk in walks.items()),
-        failures=metrics.failures,
+        failures=metrics.failures, load=None if metrics.channel is None else metrics.channel.load,
+        death=_find_death(metrics),
     )  # fmt: skip
+
+
+def _find_death(metrics: Metrics) -> Death | None:
+    """The gap of a death is the first outage that lasts beyond it, if that begins soon."""
+    if not metrics.role_faults:
+        return None
+    at_s = ends_s = metrics.role_faults[0].at_s
+    gap_s = 0.0
+    for one in sorted(metrics.chain_breaks or (), key=lambda one: one.at_s):
+        if one.at_s < ends_s + APART_S and (until_s := one.at_s + one.lasted_s) > ends_s:
+            gap_s, ends_s = gap_s + until_s - max(one.at_s, ends_s), until_s
+    is_healed = not gap_s or ends_s < metrics.duration_s - STEP_S
+    return Death(at_s=round(at_s, 2), gap_s=round(gap_s, 2), is_healed=is_healed)
 
 
 class _Walk:

@@ -21,9 +21,11 @@ import maps
 from launcher.cli import app
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation.mission_pool import ForkedMissions
-from launcher.sizing.answer import LostContact, TourResult
+from launcher.sizing.answer import Death, LostContact, TourResult
 from launcher.sizing.bases import BaseSite, find_sites, move_base
+from launcher.sizing.routes import TourRoute
 from launcher.sizing.search import SizeSearch
+from launcher.sizing.tours import prepare_team, run_tour
 from launcher.starter.first_scenario import OpenedScenario, open_scenario
 from launcher.starter.radios import RADIOS
 from protocol.messages import Point
@@ -59,6 +61,7 @@ def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeat
     assert [line["finished"] for line in lines] == [False] * (len(lines) - 1) + [True]
     assert (last["kind"], last["ended_by"]) == ("simulated", "answer")
     assert last["robots"] == 3 or "cannot tell the two teams apart" in last["headline"]
+    assert not last["confirmed"]
     alone, three = last["tours"]
     assert alone["contact"] < 0.9 < three["contact"]
     for tour in (alone, three):
@@ -89,11 +92,12 @@ def make_up_tours(monkeypatch: pytest.MonkeyPatch, share: Callable[[int, Point],
             raise ScenarioFault("no room")
         return robots, opened.scenario.base.position
 
-    def run(ready: tuple[int, Point], tour: int, *_: object) -> TourResult:
+    def run(ready: tuple[int, Point], tour: int, _routes: object, victim: str, _tell: object) -> TourResult:
         contact = share(*ready)
         lost = range(round(200 * (1.0 - contact)))
         breaks = tuple(LostContact(at_s=20.0 * n, lasted_s=5.0, position=(7.0, 5.0)) for n in lost)
-        return TourResult(robots=ready[0], tour=tour, counted_s=1000.0, contact=contact, breaks=breaks)
+        death = Death(at_s=300.0, gap_s=0.0, is_healed=True) if victim else None
+        return TourResult(robots=ready[0], tour=tour, counted_s=1000.0, contact=contact, breaks=breaks, death=death)
 
     made_up = {"prepare_team": prepare, "run_tour": run, "rehearse_tour": id}
     for name, function in made_up.items():
@@ -105,7 +109,26 @@ def test_the_search_goes_up_to_the_largest_team_that_has_room(monkeypatch: pytes
     make_up_tours(monkeypatch, lambda robots, *_: 1.0 - 0.1 * (6 - robots), most=6)
     answer = SizeSearch(open_scenario("<i>.toml"), 0.95).run(math.inf)
     assert (answer.robots, answer.ended_by, answer.weak_places, answer.places) == (6, "answer", (), ())
-    assert [team.robots for team in answer.teams][-3:] == [4, 5, 6]
+    assert [team.robots for team in answer.teams][-2:] == [5, 6] and answer.confirmed
+
+
+def test_the_first_sentence_says_what_to_order(monkeypatch: pytest.MonkeyPatch) -> None:
+    make_up_tours(monkeypatch, lambda robots, *_: 1.0 if robots > 2 else 0.8)
+    answer = SizeSearch(open_scenario("<i>.toml"), 0.95).run(math.inf)
+    assert answer.headline.startswith("Order 3 robots, or 4 if contact has to outlast the death of one. 3 robots keep")
+    assert ([team.robots for team in answer.teams], answer.confirmed, answer.ended_by) == ([2, 3, 4], True, "answer")
+    asked = SizeSearch(open_scenario("<i>.toml"), 0.95, {5: 2}).run(math.inf)
+    assert asked.headline.startswith("Order 5 robots (unconfirmed), or probably 6")
+
+
+@pytest.mark.long
+def test_a_relay_dies_in_a_tour_and_a_spare_closes_the_gap() -> None:
+    site = BaseSite(opened := open_scenario("<i>.toml"))
+    there = site.routes[0]["agent"].goals
+    routes = site.routes.follow({"agent": TourRoute((*there, (8.0, 8.5), *there), 0.0, 0.0)})
+    result = run_tour(prepare_team(opened, 4), 0, routes, "relay", lambda _: None)
+    assert result.death.is_healed and result.death.at_s >= 0.3 * routes["agent"].seconds - 0.01
+    assert result.death.gap_s <= (1.0 - result.contact) * result.counted_s + 0.2
 
 
 def test_the_options_and_keys_of_quick_tours_stay_and_mean_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -136,7 +159,7 @@ def test_a_suggested_position_is_compared_with_others_and_the_command_repeats_th
     answer = json.loads(sightline("size", "<i>.toml", "--json").stdout)
     (chosen,) = (place for place in answer["places"] if place["chosen"])
     assert chosen["suggested"] == is_best and answer["base"] == chosen["position"] and not chosen["in_swing"]
-    assert answer["headline"].startswith("With the base station at (") and "contact 100 %" in answer["headline"]
+    assert "With the base station at (" in answer["headline"] and "contact 100 %" in answer["headline"]
     assert "chosen position kept 10.0 points more contact" in " ".join(answer["remarks"])
     assert "Where the base station stands" in Path("runs/size.html").read_text()
     again = json.loads(sightline(*shlex.split(answer["command"])[1:], "--json").stdout)

@@ -12,13 +12,15 @@ from msgspec import structs
 
 from launcher.scenario_file.robot_tables import Robots
 from launcher.scenario_file.scenario import Agent, Base, Scenario
-from launcher.sizing.allocation import NARROW, TourAllocation, recommend
-from launcher.sizing.answer import LostContact, RoughAnswer, SizeAnswer, TourResult
+from launcher.sizing.allocation import TourAllocation, recommend
+from launcher.sizing.answer import Death, LostContact, RoughAnswer, SizeAnswer, SpareTeam, TourResult
 from launcher.sizing.bases import choose_site
 from launcher.sizing.budget import TimeBudget
 from launcher.sizing.contact import bound_loss, sum_up
+from launcher.sizing.radio_load import judge_load
 from launcher.sizing.remedies import find_remedies
 from launcher.sizing.sentences import explain_answer, state_answer
+from launcher.sizing.spare_team import SpareTrials
 
 TOUR_S = 60.0
 AIM = 0.95
@@ -44,8 +46,8 @@ def random_tour(robots: int, tour: int, share: float, chance: np.random.Generato
 def allocate(run: Callable[[int, int], TourResult], tours: int, sizes: range = range(3, 17)) -> TourAllocation:
     """Run two tours at a time from a guess of 5 robots, until so many are done or none is wanted."""
     allocation, running = TourAllocation(5, sizes, AIM), []
-    for done in range(tours):
-        while len(running) < 2 and (proposed := allocation.propose(tours - done)):
+    for _ in range(tours):
+        while len(running) < 2 and (proposed := allocation.propose()):
             allocation.begin(proposed[0])
             running.append(proposed)
         if running:
@@ -149,9 +151,12 @@ def test_of_teams_that_cannot_be_told_apart_the_smallest_is_named() -> None:
     below = tours_of(4, 0.85, 0.95) + tours_of(7, 0.96, 0.90) + tours_of(9, 0.80, 0.96)
     assert said(below).startswith("4 robots keep contact 90 %")
     assert "; 7 keep 93 %" in said(below) and "cannot tell the two teams apart" in said(below)
+
+
+def test_the_team_that_reached_the_aim_is_named_although_a_smaller_one_may_do() -> None:
     across = tours_of(4, 0.90, 1.0, 0.92) + tours_of(5, 1.0, 0.93, 0.98)
-    assert said(across).startswith("4 robots keep contact 94 %")
-    assert "stayed below the aim of 95 % on its tours, and 5 robots reached it" in said(across)
+    assert said(across).startswith("5 robots keep contact 97 %")
+    assert "misses the aim of 95 %. That may be chance" in said(across)
 
 
 def test_a_steady_gain_on_the_same_tours_tells_teams_apart_whose_intervals_overlap() -> None:
@@ -178,13 +183,53 @@ def test_the_tours_of_two_minutes_name_the_true_team_or_a_neighbour(shares: dict
         assert all(one.contact < AIM for one in sum_up(results) if one.robots < team.robots)
         assert f"{team.robots} robots keep" in said(results)
     assert np.mean([abs(team.robots - truth) <= 1 for team in named]) >= 0.95
-    assert np.median([team.tours for team in named]) >= 12
+    assert np.mean([team.robots - truth in (0, 1) for team in named]) >= 0.7
 
 
-def test_a_team_that_surely_reaches_the_aim_gets_tours_until_its_interval_is_narrow() -> None:
+def test_the_tours_stop_when_they_have_decided_and_show_both_neighbours() -> None:
     allocation = allocate(lambda robots, tour: tour_with(robots, tour, *[(5.0, 30.0)] * (robots < 5)), 200)
     team = recommend(allocation.results, AIM)
-    assert team.robots == 5 and team.high - team.low <= NARROW and team.tours < 15
+    assert team.robots == 5 and team.low >= AIM and team.tours < 10 and allocation.is_bracketed
+    assert {one.robots for one in allocation.results} == {4, 5, 6}
+
+
+@pytest.mark.parametrize("enough", [1, 2, 3, 4])
+def test_a_guess_that_is_far_too_large_is_halved_and_confirmed_only_by_a_smaller_team(enough: int) -> None:
+    def run(robots: int, tour: int) -> TourResult:
+        return tour_with(robots, tour, *[(5.0, 30.0)] * (robots < enough))
+
+    for tours in range(1, 14):
+        allocation = allocate(run, tours, range(1, 17))
+        assert not allocation.is_bracketed or recommend(allocation.results, AIM).robots == enough
+    assert allocation.is_bracketed
+
+
+def test_teams_that_were_asked_for_confirm_nothing() -> None:
+    allocation = TourAllocation(5, range(3, 9), AIM, {3: 2})
+    for one in tours_of(3, 1.0, 1.0):
+        allocation.add(one)
+    assert not allocation.is_bracketed
+
+
+@pytest.mark.parametrize(("healing", "robots", "survives"), [(5, 5, True), (6, 6, True), (9, 7, False)])
+def test_the_spare_team_is_the_smallest_whose_contact_always_comes_back(healing, robots, survives) -> None:
+    trials = SpareTrials(AIM, 40)
+    assert trials.sum_up(4) == SpareTeam(robots=5, tours=0)
+    while proposed := trials.propose(4):
+        trials.begin(proposed[0])
+        is_healed = proposed[0] >= healing or not proposed[1]
+        death = Death(at_s=20.0, gap_s=9.0 if is_healed else 40.0, is_healed=is_healed)
+        trials.add(tour_with(*proposed, (20.0, death.gap_s), death=death))
+    spare = trials.sum_up(4)
+    assert (spare.robots, spare.survives, spare.contact) == (robots, survives, pytest.approx(1.0))
+
+
+@pytest.mark.parametrize(("load", "carries"), [(0.1, True), (0.45, False)])
+def test_a_voice_takes_a_fiftieth_of_the_channel_for_each_hop(load: float, carries: bool) -> None:
+    radio = judge_load([tour_with(4, 0, load=0.05), tour_with(4, 1, load=load)])
+    assert (radio.team, radio.carries) == (load, carries)
+    assert radio.voice == pytest.approx(5 * 50 * 431.5e-6, rel=0.01)  # 802.11a at 6 Mbit/s, worked out by hand
+    assert judge_load([tour_with(4, 0)]) is None
 
 
 def test_tours_overrule_the_ranking_of_positions_only_if_they_are_clear() -> None:

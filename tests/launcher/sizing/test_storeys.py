@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from launcher.sizing.answer import LostContact
-from launcher.sizing.bases import BaseSite
+from launcher.sizing.bases import BaseSite, find_sites, move_base
 from launcher.sizing.routes import TourRoute
 from launcher.sizing.sentences import describe_weak_place
 from launcher.sizing.weak_places import find_weak_places
@@ -101,6 +101,14 @@ def test_new_writes_a_sound_scenario_for_the_map_of_a_building(tmp_path: Path) -
         assert len(own) >= 2 and all(1.0 < math.dist(start, arrival) < 3.5 for start in own)
     assert "is sound" in run("check", tmp_path / "made/house.toml")
     assert "has storeys" in run("plan", tmp_path / "house.json", "--base", "1,4", "--agent", "2,1", status=2)
+
+
+@pytest.mark.long
+def test_other_places_for_the_base_station_lie_on_its_storey(tmp_path: Path) -> None:
+    opened = open_scenario(write_halls(tmp_path, STRAIGHT))
+    building = opened.ground.environment.building
+    sites = find_sites(BaseSite(move_base(opened, building.place((1.0, 4.0), 1), suggested=True)))
+    assert len(sites) > 1 and {building.storey_of(site.position) for site in sites} == {1}
 
 
 def test_plan_refuses_a_scenario_with_storeys(tmp_path: Path) -> None:

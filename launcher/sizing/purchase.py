@@ -1,0 +1,42 @@
+"""Says what to order: the team for contact, the team that survives a death, and whether the radio carries them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from launcher.sizing.allocation import suffices
+from launcher.sizing.answer import SizeAnswer
+from launcher.sizing.sentences import percent
+from launcher.wording import counted
+
+
+def state_order(answer: SizeAnswer) -> str:
+    """The first sentence of a simulated answer."""
+    team, aim = next(one for one in answer.teams if one.robots == answer.robots), f"{100.0 * answer.aim:g} %"
+    if not suffices(team, answer.aim):
+        return (
+            f"Order nothing yet: no team of up to {counted(answer.teams[-1].robots, 'robot')} kept contact for {aim}."
+        )
+    text = f"Order {counted(team.robots, 'robot')}{' (unconfirmed)' * (not answer.confirmed)}"
+    if (spare := answer.spare) is not None and spare.survives is not False:
+        text += f", or {'' if spare.survives else 'probably '}{spare.robots} if contact has to outlast the death of one"
+    return f"{text}."
+
+
+def explain_order(answer: SizeAnswer) -> Iterator[str]:
+    """What the larger team rests on, and what the radio has to carry."""
+    if (spare := answer.spare) is not None and (spare.contact is None or spare.longest_gap_s is None):
+        yield f"The death of a robot was not simulated with {spare.robots} robots."
+    elif spare is not None and spare.contact is not None:
+        tours = f"{counted(spare.tours, 'tour')} with {spare.robots} robots in which one of the chain died"
+        told = f"for up to {spare.longest_gap_s:.0f} s after that, and held for {percent(spare.contact)} of the rest"
+        failed = " No team that was tried has survived such deaths." * (spare.survives is False)
+        yield f"In {tours}, contact was lost {told}.{failed}"
+    if (radio := answer.radio) is not None:
+        verdict = "carries both" if radio.carries else "may not carry both: take a faster one, or fewer robots"
+        yield (
+            f"The team keeps its channel busy for {100.0 * radio.team:.0f} % of the time, and a voice adds at most "
+            f"{100.0 * radio.voice:.0f} %. So the radio {verdict}."
+        )
+    elif answer.teams:
+        yield "These tours model no radio channel, so they do not show whether a radio carries the team and a voice."
