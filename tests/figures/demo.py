@@ -11,8 +11,8 @@ from tests.figures.table import MissingInput, Size, Table, contact_of, judged, p
 from tests.figures.trees import environment_of
 from tests.places import ROOT
 
-RUNS = 2
-"""On two cores. Live runs do not repeat."""
+RUNS = 1
+"""On two cores. Live runs do not repeat, so a greater SCALE shows their scatter."""
 
 MOST_POINTS = 3.0
 """Of contact that one core may cost."""
