@@ -30,7 +30,9 @@ from launcher.commands import (
     tak,
     uwb,
 )
+from launcher.terminal import progress_bar
 from launcher.usage import PlainGroup
+from planning.map_files.progress import DISPLAY
 
 app = typer.Typer(
     name="sightline",
@@ -88,6 +90,7 @@ def _main(
 
 def main() -> None:
     """Run the console script."""
+    DISPLAY.set(progress_bar)
     app()
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import math
 import reprlib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import typer
@@ -70,6 +70,22 @@ def busy(text: str) -> Iterator[None]:
         return
     with err.status(text):
         yield
+
+
+@contextlib.contextmanager
+def progress_bar(text: str) -> Iterator[Callable[[float], None]]:
+    """Show a bar on a terminal while the block runs. The block reports its share from 0 to 1. There is no thread."""
+    from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
+
+    columns = TextColumn("{task.description}", markup=False), BarColumn(bar_width=24), TaskProgressColumn()
+    with Progress(*columns, console=err, transient=True, auto_refresh=False, disable=not err.is_terminal) as progress:
+        task = progress.add_task(printable(text), total=100)
+
+        def advance(share: float) -> None:
+            if (percent := int(100 * share)) != progress.tasks[0].completed:
+                progress.update(task, completed=percent, refresh=True)
+
+        yield advance
 
 
 def complain(text: str) -> None:

@@ -17,7 +17,7 @@ from launcher.editor.storeys.building_draft import StoreyPose
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.sizing.answer import BasePlace, Remedy
 from launcher.starter.radios import RadioName
-from planning.building_limits import MOST_TURNS
+from planning.building_limits import MOST_TURNS, LiftKind
 from planning.environment.plan_doubts import DoubtKind
 from planning.map_files.storeys.drawn_building import Corner
 from protocol.messages import Point
@@ -130,6 +130,8 @@ class AddStairs(PageRequest, frozen=True, tag="stairs"):
     path: Annotated[tuple[Corner, ...], Meta(min_length=2, max_length=2 + MOST_TURNS)]
     """From the step on the first of them over any bends to the step on the second; building's frame."""
     width_m: Annotated[float, Meta(ge=0.5, le=10.0)]
+    form: Literal["stairs", "winders", "ramp"] = "stairs"
+    """Stairs and ramps have a level landing at each bend, and winders do not."""
 
 
 class RemoveStairs(PageRequest, frozen=True, tag="unjoin"):
@@ -139,10 +141,11 @@ class RemoveStairs(PageRequest, frozen=True, tag="unjoin"):
 
 
 class AddLift(PageRequest, frozen=True, tag="lift"):
-    """Add a lift, which stops on each storey whose floor it reaches."""
+    """Add a lift or another way that only persons take. It stops on each storey whose floor it reaches."""
 
     corners: tuple[Corner, Corner]
     """Of the box around its cabin and its doorway."""
+    form: LiftKind = "lift"
 
 
 class RemoveLift(PageRequest, frozen=True, tag="unlift"):
@@ -275,6 +278,7 @@ class StairsView(Struct, frozen=True, kw_only=True):
     rings: Rings
     storeys: tuple[int, int]
     """At the first and at the last point of its path."""
+    is_ramp: bool
 
 
 class BuildingView(Struct, frozen=True, kw_only=True):
@@ -294,6 +298,8 @@ class BuildingView(Struct, frozen=True, kw_only=True):
     """The cabins on the shown storey; building's frame."""
     stops: list[tuple[str, ...]]
     """The storeys of each lift of the building."""
+    kinds: list[LiftKind]
+    """What each of these is."""
     apart: list[str]
     """The storeys that nothing joins to the first one."""
     fault: str

@@ -65,7 +65,7 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
             _fill(axes, doubt.shape, (AGENT, 0.5))
             axes.annotate(f"?{index}", doubt.position, (3, 3), textcoords="offset points", fontsize=_TEXT_PT)
     figure.suptitle(printable(f"{title}; x and y in metres"), fontsize=11, parse_math=False)
-    kinds = ((SIGHT, "stairs up"), (BASE, "stairs down"), (RELAY, "lift"), (AGENT, "in doubt"))
+    kinds = ((SIGHT, "stairs or ramp up"), (BASE, "down"), (RELAY, "persons only"), (AGENT, "in doubt"))
     patches = [Patch(facecolor=(colour, 0.5), label=label) for colour, label in kinds]
     figure.legend(handles=patches, loc="outside lower center", ncols=4, frameon=False, fontsize=8)
     write_picture(figure, file)
@@ -76,12 +76,15 @@ def _draw_joints(axes: Axes, building: Building, storey: int) -> None:
     for lift in building.lifts:
         if storey in lift.storeys:
             _fill(axes, shapely.Polygon(lift.outline), (RELAY, 0.5))
+            axes.text(*lift.middle, lift.kind, fontsize=_TEXT_PT, ha="center", va="center")
     for gate in building.gates_of[storey]:
         flight = building.flights[gate.flight - len(building.storeys)]
         colour = SIGHT if flight.foot == storey else BASE
         _fill(axes, flight.outline(), (colour, 0.35))
         arrow = {"arrowstyle": "->", "color": colour, "linewidth": 1.5, "shrinkA": 0, "shrinkB": 0}
         axes.annotate("", gate.at(0, 1.5), gate.at(0, -0.5), arrowprops=arrow)
+        if flight.is_ramp:
+            axes.text(*gate.at(0, 2.0), "ramp", fontsize=_TEXT_PT, ha="center")
 
 
 def _fill(axes: Axes, shape: shapely.Geometry, colour: str | tuple[str, float]) -> None:

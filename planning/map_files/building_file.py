@@ -92,7 +92,8 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
     if len(names) == 1:
         floor = _read_level(path, keys, names[0], choices, containing)
         return floor.with_assumptions((*floor.assumptions, *tell_of_others(choices, len(levels))))
-    from planning.map_files.storeys.levels import Cabin, Level, join_levels
+    from planning.map_files.storeys.levels import Level, join_levels
+    from planning.map_files.storeys.shown_joints import Cabin
 
     with _complete(path):
         system = keys.get("coordinate_system", _PIXELS)

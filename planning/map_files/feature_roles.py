@@ -38,6 +38,8 @@ class Climb(Enum):
     STAIRS = auto()
     LIFT = auto()
     ESCALATOR = auto()
+    SPIRAL = auto()
+    RAMP = auto()
 
 
 _NO_FLOOR: Final = frozenset(
@@ -81,6 +83,9 @@ _OUTDOORS_WITHOUT_LEVEL: Final = frozenset(
 )
 """Keys for what is indoors only if it has a level."""
 
+_WAYS: Final = frozenset({"footway", "path", "corridor", "pedestrian", "cycleway", "service"})
+"""Values of ``highway`` that are a ramp if they rise from one level to another."""
+
 _MOST_LEVELS: Final = 200
 """A wider range, such as 2019-4711, is a name."""
 
@@ -123,12 +128,20 @@ def find_climb(feature_type: str, properties: dict[str, Any]) -> Climb | None:
     """How a feature leads to another level; None if it does not. The arguments are those of :func:`find_role`."""
     words = {key: value.strip().lower() for key, value in properties.items() if isinstance(value, str) and value}
     kinds = {words[key] for key in _KINDS if key in words}
+    is_moving = words.get("conveying", "no") != "no"
     if feature_type not in ("", "unit") or (feature_type and "steps" in kinds):  # IMDF's steps stay on their level
         return None
     if kinds & {"elevator", "lift"}:
         return Climb.LIFT
     if kinds & {"stairs", "staircase", "stairway", "steps", "escalator"} or words.get("stairs", "no") != "no":
-        return Climb.ESCALATOR if "escalator" in kinds or words.get("conveying", "no") != "no" else Climb.STAIRS
+        if "escalator" in kinds or is_moving:
+            return Climb.ESCALATOR
+        is_spiral = any(value == "spiral" or (key.endswith("spiral") and value != "no") for key, value in words.items())
+        return Climb.SPIRAL if is_spiral else Climb.STAIRS
+    joins_levels = "repeat_on" not in properties and len(find_levels(properties.get("level", ""), properties)) > 1
+    is_sloped = words.get("highway") in _WAYS and (find_incline(properties) or words.get("ramp") == "yes")
+    if "ramp" in kinds or (joins_levels and is_sloped):
+        return Climb.ESCALATOR if is_moving else Climb.RAMP
     return None
 
 

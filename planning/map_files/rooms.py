@@ -106,14 +106,20 @@ def _for_floors(features: Sequence[FloorFeature]) -> Sequence[FloorFeature]:
     if any(it.kind == "unit" and it.polygons for it in features):
         return [it for it in features if it.kind == "unit" or it.role in (FeatureRole.OPENING, FeatureRole.SOLID)]
     if any(it.role in (FeatureRole.ROOM, FeatureRole.AREA) and it.polygons for it in features):
-        return [it for it in features if it.role not in _AROUND_ROOMS]
+        has_levels = any(it.levels and it.polygons for it in features)
+        return [it for it in features if it.role not in _AROUND_ROOMS and not (has_levels and _is_site(it))]
     return features
+
+
+def _is_site(feature: FloorFeature) -> bool:
+    """Whether an area has neither a level nor an indoor tag, as the outline of a whole mall or school has."""
+    return feature.role is FeatureRole.FLOOR and bool(feature.polygons) and not feature.levels
 
 
 def count_outdoors(features: Sequence[FloorFeature]) -> int:
     """The number of outdoor areas that are no floor, as the file has rooms."""
     before, after = (
-        sum(it.role is FeatureRole.OUTDOORS and bool(it.polygons) for it in these)
+        sum((it.role is FeatureRole.OUTDOORS and bool(it.polygons)) or _is_site(it) for it in these)
         for these in (features, _for_floors(features))
     )
     return before - after

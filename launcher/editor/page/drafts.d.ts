@@ -72,9 +72,10 @@ export interface Building {
   pin: Point | null;
   beneath: string;
   floor_beneath: Rings;
-  stairs: { path: Point[]; rings: Rings; storeys: [number, number] }[];
+  stairs: { path: Point[]; rings: Rings; storeys: [number, number]; is_ramp: boolean }[];
   lifts: Rings;
   stops: string[][];
+  kinds: string[];
   apart: string[];
   fault: string;
 }

@@ -216,7 +216,7 @@ export class Editor {
     } else if (tool === "stairs") {
       this.storeys.click(start);
     } else if (tool === "lift") {
-      this.send({ kind: "lift", corners: [start, end] });
+      this.send({ kind: "lift", corners: [start, end], form: field("lift-kind").value });
     } else if (tool !== "move") {
       this.send({ kind: "stroke", stroke: { tool, start, end } });
     }

@@ -61,7 +61,8 @@ export class Storeys {
     if (path.length === bends() + 1) await editor.send({ kind: "show", number: to });
     if (path.length < bends() + 2) return;
     this.flight = null;
-    const request = { kind: "stairs", storeys: [from, to], path, width_m: field("stairs-width").valueAsNumber };
+    const [width_m, form] = [field("stairs-width").valueAsNumber, field("stairs-kind").value];
+    const request = { kind: "stairs", storeys: [from, to], path, width_m, form };
     if (!(await editor.send(request))) await editor.send({ kind: "show", number: from }, true);
   }
 
@@ -119,21 +120,22 @@ export class Storeys {
   }
 
   /** @param {Building} building */
-  #showStairs({ storeys, stairs, stops, apart, fault }) {
+  #showStairs({ storeys, stairs, stops, kinds, apart, fault }) {
     setText(part("stairs-fault"), fault && sentence(fault));
     setText(part("apart"), apart.length ? `No stairs lead to ${listed(apart, Infinity)} yet.` : "");
     part("drop-stairs").hidden = !this.flight;
     keep(part("flights"), [...stairs.keys()], String, (entry, number) => {
       const [from, to] = stairs[number].storeys.map((storey) => storeys[storey].name);
       fill(entry, [
-        ["span", `Stairs ${number + 1}: ${from} to ${to}`],
+        ["span", `${stairs[number].is_ramp ? "Ramp" : "Stairs"} ${number + 1}: ${from} to ${to}`],
         ["button", "Remove"],
       ]);
       buttonOf(entry, () => this.editor.send({ kind: "unjoin", number }));
     });
     keep(part("lifts"), [...stops.keys()], String, (entry, number) => {
+      const kind = kinds[number];
       fill(entry, [
-        ["span", `Lift ${number + 1}: ${listed(stops[number], Infinity)}`],
+        ["span", `${kind[0].toUpperCase()}${kind.slice(1)} ${number + 1}: ${listed(stops[number], Infinity)}`],
         ["button", "Remove"],
       ]);
       buttonOf(entry, () => this.editor.send({ kind: "unlift", number }));

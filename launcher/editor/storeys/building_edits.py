@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from itertools import filterfalse
 from typing import Final
 
 import shapely
@@ -165,8 +166,20 @@ def _lay_storey(draft: BuildingDraft, edit: LayStorey) -> BuildingDraft:
 def _add_stairs(draft: BuildingDraft, edit: AddStairs) -> BuildingDraft:
     start, end = (draft.storeys[_known(number, len(draft.storeys), "storey")].name for number in edit.storeys)
     first, *turns, last = ((round(x, 2), round(y, 2)) for x, y in edit.path)
-    stairs = DrawnStairs(ends=((*first, start), (*last, end)), turns=tuple(turns), width_m=round(edit.width_m, 2))
-    joined = replace(draft, stairs=(*draft.stairs, stairs))
+    stairs = DrawnStairs(
+        ends=((*first, start), (*last, end)),
+        turns=tuple(turns),
+        width_m=round(edit.width_m, 2),
+        landings=bool(turns) and edit.form != "winders",
+        ramp=edit.form == "ramp",
+    )
+    steps = shapely.LineString([first, *turns, last])
+
+    def is_replaced(lift: DrawnLift) -> bool:  # the reader found no flight in these stairs
+        is_here = {*lift.storeys} == {start, end} and steps.intersects(shapely.Polygon(lift.outline))
+        return is_here and lift.kind != "lift"
+
+    joined = replace(draft, stairs=(*draft.stairs, stairs), lifts=tuple(filterfalse(is_replaced, draft.lifts)))
     stack_draft(joined)
     return joined
 
@@ -184,7 +197,7 @@ def _add_lift(draft: BuildingDraft, edit: AddLift) -> BuildingDraft:
         raise EditRefused("This box does not reach the floor of two storeys. Let it include the doorway of the lift.")
     if any(cabin.intersection(shapely.Polygon(it.outline)).area and {*stops} & {*it.storeys} for it in draft.lifts):
         raise EditRefused("Another lift is here. Remove that one first.")
-    joined = replace(draft, lifts=(*draft.lifts, DrawnLift(outline=outline, storeys=stops)))
+    joined = replace(draft, lifts=(*draft.lifts, DrawnLift(outline=outline, storeys=stops, kind=edit.form)))
     stack_draft(joined)
     return joined
 

@@ -45,11 +45,13 @@ def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
                 path=(path := [one.ends[0][:2], *one.turns, one.ends[1][:2]]),
                 rings=rings_of(shapely.LineString(path).buffer(one.width_m / 2, cap_style="flat", join_style="mitre")),
                 storeys=(names.index(one.ends[0][2]), names.index(one.ends[1][2])),
+                is_ramp=one.ramp,
             )
             for one in draft.stairs
         ],
         lifts=[list(one.outline) for one in draft.lifts if storey.name in one.storeys],
         stops=[one.storeys for one in draft.lifts],
+        kinds=[one.kind for one in draft.lifts],
         apart=apart,
         fault=fault,
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -14,6 +15,13 @@ class Element(NamedTuple):
     mesh: Floats
     name: str = ""
     storey: str = ""
+
+
+class Solid(NamedTuple):
+    """A wall, a column or a window: its mesh as a whole, and those of its openings."""
+
+    mesh: Floats
+    openings: Sequence[Floats] = ()
 
 
 class StatedStorey(NamedTuple):
@@ -44,11 +52,12 @@ class Structure:
 class Fittings:
     """What stands on the floors."""
 
-    solids: list[Floats] = field(default_factory=list)
+    solids: list[Solid] = field(default_factory=list)
     passages: list[Floats] = field(default_factory=list)
     """Doors, and openings in walls that nothing else fills."""
     cars: list[Floats] = field(default_factory=list)
     """Of lifts, each at some storey."""
+    escalators: list[Floats] = field(default_factory=list)
     unknown: list[Element] = field(default_factory=list)
     """Elements of which the model does not say what they are."""
     lost: list[tuple[str, Floats]] = field(default_factory=list)

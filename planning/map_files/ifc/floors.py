@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
+from itertools import product
 from typing import Final
 
 import shapely
@@ -11,12 +12,13 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment.plan_doubts import PlanDoubt
-from planning.map_files.ifc.elements import Fittings, Structure
-from planning.map_files.ifc.levels import STEP_M, Levels, ModelLevel
-from planning.map_files.ifc.meshes import section, shadow
+from planning.map_files.ifc.elements import Fittings, Solid, Structure
+from planning.map_files.ifc.levels import HALL_M2, STEP_M, Levels, ModelLevel
+from planning.map_files.ifc.meshes import GRID_M, section, shadow
 from planning.map_files.ifc.stair_runs import NEAR_STOREY_M, StairRuns
 from planning.map_files.storeys.building_doubts import LEAST_ROOM_M2, doubt_at
 from planning.map_files.storeys.shafts import Shaft, find_shaft
+from planning.map_files.storeys.stacking import SILL_M
 from planning.map_files.wall_lines import close_gaps, widen
 
 _CUTS_M: Final = (0.351, 1.201)
@@ -51,7 +53,7 @@ class StoreyFloor:
         """All its floor, with open doors. Stairs and lifts are no floor."""
         no_floor = _merge([self._stairs, *self._lifts])
         landings = (it.shape for it in self._runs.landings if abs(it.height_m - self._elevation_m) <= STEP_M)
-        floor = _merge([self._carried, self._unsupported, *self._find_unnamed(), *landings])
+        floor = _merge([self._carried, self._unsupported, *self._find_unnamed(), *self._find_landings(), *landings])
         low = (
             shadow(it.mesh, self._elevation_m + _CUTS_M[0], self._elevation_m + HEADROOM_M)
             for it in (*self._structure.slabs, *self._structure.roofs)
@@ -76,7 +78,9 @@ class StoreyFloor:
         for mesh, name, _ in self._fittings.unknown:
             if (
                 self._spans(mesh)
-                and 0.05 < (cut := self._cut([mesh]).intersection(self.space)).area < 0.5 * self.space.area
+                and 0.05
+                < (cut := self._cut([Solid(mesh)], _CUTS_M).intersection(self.space)).area
+                < 0.5 * self.space.area
             ):
                 yield doubt_at("element", cut, name)
         for name, (x, y, z) in self._fittings.lost:
@@ -88,16 +92,30 @@ class StoreyFloor:
         doors = [_across(door) for door in self._doors]
         return [find_shaft(self._name, shape, doors, self.space, is_walled=True) for shape in self._lifts]
 
+    def walls_within(self, shape: BaseGeometry) -> BaseGeometry:
+        """What its walls and columns fill of an area."""
+        return self._solid.intersection(shape)
+
+    def find_doorway(self, tread: BaseGeometry, stairs: BaseGeometry) -> BaseGeometry:
+        """What leads from its floor onto the first tread of some stairs."""
+        near = widen(tread, SILL_M)
+        reach = widen(self.space.intersection(near), SILL_M).intersection(near).difference(self._solid)
+        return reach.intersection(close_gaps(shapely.union(stairs, self.space.intersection(near)), SILL_M / 2))
+
     @cached_property
     def _rooms(self) -> BaseGeometry:
         return _merge([room.shape for room in self.level.rooms])
 
     @cached_property
     def _slabs(self) -> BaseGeometry:
-        """Those at its height, and those deeper down that carry its rooms."""
+        """Those at its height, those deeper down that carry its rooms, and the tops of walls between them."""
         heights_m = {room.slab_m for room in self.level.rooms}
         decks = self._levels.decks
-        return _merge([shape for z, shape in decks if abs(z - self._elevation_m) <= STEP_M or z in heights_m])
+        slabs = _merge([shape for z, shape in decks if abs(z - self._elevation_m) <= STEP_M or z in heights_m])
+        if (gaps := close_gaps(slabs, _THICKEST_WALL_M / 2).difference(slabs)).area < _CRACK_M:
+            return slabs
+        box = (it for it in self._fittings.solids if gaps.intersects(shapely.box(*_bounds(it.mesh))))
+        return _merge([slabs, gaps.intersection(self._cut(box, [-STEP_M / 2]))])
 
     @cached_property
     def _carried(self) -> BaseGeometry:
@@ -130,12 +148,33 @@ class StoreyFloor:
         ways_in = shapely.union_all([doors, self._stairs, _without_slivers(self._rooms.difference(self._solid))])
         return [it for it in parts if not _without_nooks(it).is_empty and it.dwithin(ways_in, 2 * _CRACK_M)]
 
+    def _find_landings(self) -> list[BaseGeometry]:
+        """The small slabs without a space from which one steps onto stairs to another level."""
+        ends = [
+            end
+            for run in self._runs.runs
+            for name, end in zip(run.stairway.levels, run.ends, strict=False)
+            if name == self._name
+        ]
+        if not ends or not self.level.rooms:
+            return []
+        others = [room.shape for level in self._levels.at(self._elevation_m) for room in level.rooms]
+        free = self._slabs.difference(shapely.union_all([self._solid, self._stairs, *self._doors, *others]))
+        parts = (it for it in shapely.get_parts(_without_slivers(free)) if it.area < HALL_M2)
+        return [it for it in parts if shapely.dwithin(it, ends, SILL_M).any() and not _without_nooks(it).is_empty]
+
     @cached_property
     def _solid(self) -> BaseGeometry:
-        return self._cut(self._fittings.solids)
+        return self._cut(self._fittings.solids, _CUTS_M)
 
-    def _cut(self, meshes: Iterable[Floats]) -> BaseGeometry:
-        return _merge([section(mesh, self._elevation_m + up_m) for mesh in meshes for up_m in _CUTS_M])
+    def _cut(self, solids: Iterable[Solid], ups_m: Sequence[float]) -> BaseGeometry:
+        """What some solids fill at any of some heights above the floor."""
+        shapes = []
+        for (mesh, openings), up_m in product(solids, ups_m):
+            if not (shape := section(mesh, self._elevation_m + up_m)).is_empty:
+                voids = [it for opening in openings if (it := section(opening, self._elevation_m + up_m)).area]
+                shapes.append(shape.difference(widen(shapely.union_all(voids), GRID_M)) if voids else shape)
+        return _merge(shapes)
 
     def _spans(self, mesh: Floats) -> bool:
         """Whether a mesh stands on the floor, and is as high as a door."""
@@ -189,6 +228,10 @@ class StoreyFloor:
 def _holes_of(shape: BaseGeometry) -> list[shapely.Polygon]:
     parts = (part for part in shapely.get_parts(shape) if isinstance(part, shapely.Polygon))
     return [shapely.Polygon(ring) for part in parts for ring in part.interiors]
+
+
+def _bounds(mesh: Floats) -> list[float]:
+    return [*mesh[..., :2].min(axis=(0, 1)).tolist(), *mesh[..., :2].max(axis=(0, 1)).tolist()]
 
 
 def _hull(mesh: Floats) -> BaseGeometry:

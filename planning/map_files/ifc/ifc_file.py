@@ -2,29 +2,33 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from dataclasses import replace
 from functools import partial
 from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import numpy as np
 import shapely
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.map_files.choices import Choices
+from planning.map_files.ifc.effort import check_effort
 from planning.map_files.ifc.elements import Element
 from planning.map_files.ifc.floors import HEADROOM_M, StoreyFloor
 from planning.map_files.ifc.levels import STEP_M, Levels
-from planning.map_files.ifc.stair_runs import StairRuns, Stairs
-from planning.map_files.ifc.treads import find_treads
+from planning.map_files.ifc.stair_runs import Run, StairRuns, find_stairs
 from planning.map_files.names.naming import with_named_polygons
+from planning.map_files.progress import DISPLAY, Advance, between
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.building_doubts import with_parts_in_doubt
 from planning.map_files.storeys.level_choice import choose_levels, ground_first, is_all, tell_of_others
 from planning.map_files.storeys.levels import Level, join_levels
-from planning.map_files.storeys.shafts import find_cabins
+from planning.map_files.storeys.shafts import WALL_M, find_cabins
+from planning.map_files.storeys.shown_joints import Cabin
 from planning.map_files.text_file import MOST_IFC_BYTES, UnreadableMap, check_corners, check_size
+from planning.map_files.wall_lines import close_gaps, widen
 
 if TYPE_CHECKING:
     from planning.map_files.ifc.model import Model
@@ -35,11 +39,13 @@ def read_ifc(path: Path, level: str | None, containing: Floats | None) -> Enviro
 
     Args:
         path: the file.
-        level: the name of a storey, several names, or ``all``; and ``part=largest``. None: the only storey.
+        level: the name of a storey, several names, or ``all``; and ``part=largest`` or ``slow=yes``. None: the
+            only storey.
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
     Raises:
-        UnreadableMap: IfcOpenShell is missing, the file is damaged, or a storey has to be named or has no floor.
+        UnreadableMap: IfcOpenShell is missing, the file is damaged or too large, or a storey has to be named or has
+            no floor.
     """
     if not path.is_file():
         raise UnreadableMap(f"{path}: no such map file: check the path")
@@ -49,23 +55,33 @@ def read_ifc(path: Path, level: str | None, containing: Floats | None) -> Enviro
             f"{path}: a building model in IFC needs the extra sightline[ifc]: pip install 'ifcopenshell>=0.9', or "
             "export a storey as DXF, PDF or SVG"
         )
+    choices = Choices(path, level, "slow")
+    check_effort(choices)
+    with DISPLAY.get()(f"Reading {path.name}") as advance:
+        return _read_model(choices, containing, advance)
+
+
+def _read_model(choices: Choices, containing: Floats | None, advance: Advance) -> Environment:
     from planning.map_files.ifc.model import Model
 
-    choices, model = Choices(path, level), Model(path)
-    structure = model.read_structure()
-    stairs = [Stairs(mesh, find_treads(mesh)) for mesh in structure.stairs]
-    ramps = [mesh for mesh in structure.ramps if np.ptp(mesh[..., 2]) > 2 * STEP_M]
-    structure.slabs += [Element(mesh) for mesh in structure.ramps if np.ptp(mesh[..., 2]) <= 2 * STEP_M]
+    path, model = choices.path, Model(choices.path)
+    structure = model.read_structure(between(advance, 0.15, 0.35))
+    stairs = find_stairs(structure.stairs, structure.ramps)
+    structure.slabs += [Element(it.mesh) for it in stairs if it.is_floor]
+    stairs = [it for it in stairs if not it.is_floor]
     if not structure.storeys or not (levels := Levels(structure, [it.treads for it in stairs])).found:
         raise UnreadableMap(f"{path}: no storey of it has spaces or slabs: export the architectural model with rooms")
     names = _choose(choices, levels)
     elevations_m = {name: it.elevation_m for name, it in levels.found.items()}
-    runs, fittings = StairRuns(stairs, ramps, levels), model.read_fittings([elevations_m[name] for name in names])
+    fittings = model.read_fittings(between(advance, 0.4, 0.55))
+    runs = StairRuns(stairs, fittings.escalators, levels)
     floors = {name: StoreyFloor(levels.found[name], levels, structure, runs, fittings) for name in names}
+    bare = []
+    for done, name in enumerate(names, 1):
+        bare += [name] if floors[name].space.buffer(-0.3).is_empty else []
+        advance(0.55 + 0.35 * done / len(names))
     empty = [name for name in structure.storeys if name not in levels.found]
-    if is_all(choices) and 0 < len(bare := [name for name in names if floors[name].space.buffer(-0.3).is_empty]) < len(
-        names
-    ):
+    if is_all(choices) and 0 < len(bare) < len(names):
         empty, names = empty + bare, [name for name in names if name not in bare]
     said = _tell_of_gaps(model, [] if choices.name in elevations_m else empty)
     if len(names) == 1:
@@ -75,7 +91,20 @@ def read_ifc(path: Path, level: str | None, containing: Floats | None) -> Enviro
         return floor.with_assumptions((*floor.assumptions, *said, *tell_of_others(choices, len(elevations_m))))
     storeys = [Level(name, elevations_m[name], partial(_bound, path, name, floors[name])) for name in names]
     cabins = find_cabins([shaft for name in names for shaft in floors[name].find_shafts()], elevations_m)
-    return join_levels(choices, path.stem, storeys, [it.stairway for it in runs.runs], [*cabins], said, containing)
+    stairways = [replace(it.stairway, closed=_find_closed(it, floors)) for it in runs.runs]
+    return join_levels(choices, path.stem, storeys, stairways, [*cabins], said, containing)
+
+
+def _find_closed(run: Run, floors: Mapping[str, StoreyFloor]) -> Cabin | None:
+    """Stairs as a way that only persons take, without the walls that stand on them; None unless they join floors."""
+    levels = run.stairway.levels
+    if not run.ends or not floors.keys() >= set(levels):
+        return None
+    doorways = {name: floors[name].find_doorway(end, run.shape) for name, end in zip(levels, run.ends, strict=True)}
+    walls = [floors[name].walls_within(run.shape) for name in levels]
+    return Cabin(
+        widen(close_gaps(run.shape, STEP_M).difference(shapely.union_all(walls)), -WALL_M), doorways, kind=run.kind
+    )
 
 
 def _choose(choices: Choices, levels: Levels) -> list[str]:

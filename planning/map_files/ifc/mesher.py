@@ -9,9 +9,11 @@ import ifcopenshell.geom
 import numpy as np
 
 from planning.arrays import Floats
+from planning.map_files.progress import Advance, ignore
 
 _QUICK: Final = "hybrid-cgal-simple-opencascade"
-"""This kernel takes a tenth of the time for windows and doors. What it fails on goes to the default kernel."""
+"""This kernel takes a tenth of the time for windows and doors. What it fails on goes to the default kernel. The kernel
+``manifold`` is quicker still, but it loses parts of walls that a roof cuts."""
 
 
 class Mesher:
@@ -19,7 +21,7 @@ class Mesher:
 
     Args:
         file: as IfcOpenShell has opened it.
-        cuts_openings: whether walls get their openings, which takes most of the time.
+        cuts_openings: whether elements get their openings.
     """
 
     def __init__(self, file: Any, *, cuts_openings: bool = True) -> None:
@@ -27,13 +29,13 @@ class Mesher:
         self._settings.set("use-world-coords", True)
         self._settings.set("disable-opening-subtractions", not cuts_openings)
 
-    def make(self, elements: Iterable[Any]) -> dict[Any, Floats]:
+    def make(self, elements: Iterable[Any], advance: Advance = ignore) -> dict[Any, Floats]:
         """The mesh of each element; an empty one if its shape is faulty or missing."""
         elements = [*dict.fromkeys(elements)]
-        made = self._make_together([it for it in elements if it.Representation])
+        made = self._make_together([it for it in elements if it.Representation], advance)
         return {it: made[it.id()] if len(made.get(it.id(), ())) else self._make_alone(it) for it in elements}
 
-    def _make_together(self, elements: Sequence[Any]) -> dict[int, Floats]:
+    def _make_together(self, elements: Sequence[Any], advance: Advance) -> dict[int, Floats]:
         for element in elements:
             element.Name = element.Name or ""  # some programs write * for no name, on which the kernels fail
         made: dict[int, Floats] = {}
@@ -44,6 +46,7 @@ class Mesher:
                 while goes_on:
                     shape = shapes.get()
                     made[shape.id] = _triangles_of(shape)
+                    advance(len(made) / len(elements))
                     goes_on = shapes.next()
             except RuntimeError:
                 pass  # the others are made one by one

@@ -21,6 +21,7 @@ _LEVEL: Final = 0.98
 """Least upward share of the normal of a face on which one stands."""
 _SHEET_M: Final = 0.01
 """Half the thickness of an element that is a mere surface."""
+_NOTHING: Final = shapely.Polygon()
 
 
 class Deck(NamedTuple):
@@ -73,13 +74,17 @@ def shadow(mesh: Floats, low_m: float, high_m: float) -> BaseGeometry:
 def section(mesh: Floats, height_m: float) -> BaseGeometry:
     """What a mesh fills at some height."""
     is_above = mesh[:, :, 2] > height_m
+    if is_above.all() or not is_above.any():
+        return _NOTHING
     is_cut = is_above != np.roll(is_above, -1, axis=1)  # two sides of a triangle, or none
     if not is_cut.any():
-        return shapely.Polygon()
+        return _NOTHING
     starts, ends = mesh[is_cut], np.roll(mesh, -1, axis=1)[is_cut]
     shares = (height_m - starts[:, 2]) / (ends[:, 2] - starts[:, 2])
     points = starts[:, :2] + shares[:, None] * (ends[:, :2] - starts[:, :2])
     lines = shapely.union_all(shapely.linestrings(points.reshape(-1, 2, 2)), grid_size=GRID_M)
     filled = shapely.build_area(lines).simplify(2 * GRID_M)
+    if filled.length > lines.length - _SHEET_M:
+        return filled
     loose = shapely.difference(lines, filled.buffer(_SHEET_M))
     return shapely.union(filled, shapely.line_merge(loose).buffer(_SHEET_M, cap_style="flat", join_style="mitre"))

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
+from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
@@ -16,8 +17,9 @@ from ifcopenshell.util.unit import calculate_unit_scale
 
 from planning.arrays import Floats
 from planning.environment.named_rooms import plain_name
-from planning.map_files.ifc.elements import Element, Fittings, StatedStorey, Structure
+from planning.map_files.ifc.elements import Element, Fittings, Solid, StatedStorey, Structure
 from planning.map_files.ifc.mesher import Mesher
+from planning.map_files.progress import Advance, between, ignore
 from planning.map_files.text_file import UnreadableMap
 
 _SOLID: Final = ("IfcWall", "IfcColumn", "IfcCurtainWall", "IfcPlate", "IfcWindow", "IfcChimney")
@@ -28,9 +30,6 @@ _LIFT: Final = re.compile(
     re.I,
 )
 """The name of a space that is a lift, unlike "Lift lobby"."""
-
-_REACH_M: Final = 2.0
-"""What lies farther above or below a floor does not matter for it."""
 
 _DAMAGE: Final = (ifcopenshell.Error, OSError, RuntimeError, AttributeError, LookupError, TypeError, ValueError)
 
@@ -74,10 +73,10 @@ class Model:
         self.shapeless: list[str] = []
         self.failed = 0
 
-    def read_structure(self) -> Structure:
+    def read_structure(self, advance: Advance) -> Structure:
         """The spaces, slabs and stairs of the whole model."""
         found = Structure(self._storeys)
-        for space, mesh in self._mesher.make(self._all("IfcSpace")).items():
+        for space, mesh in self._mesher.make(self._all("IfcSpace"), between(advance, 0.0, 0.4)).items():
             words = [plain_name(str(text or "")) for text in (space.LongName, space.Name)]
             name = words[1] if words[0] in words[1] else " ".join(words).strip()
             if not len(mesh):
@@ -91,17 +90,19 @@ class Model:
             (found.stairs, "IfcStair", "IfcStairFlight"),
             (found.ramps, "IfcRamp", "IfcRampFlight"),
         ):
+            groups = []
             for stairs in self._all(whole, flight):
                 if stairs not in of_stairs:
                     parts = [it for it in _parts_of(stairs) if not (it.is_a("IfcRailing") or it.is_a("IfcMember"))]
                     of_stairs.update(parts)
                     parts = [it for it in parts if it.Representation]
                     is_whole = stairs.Representation and not any(it.is_a(flight) or it.is_a("IfcSlab") for it in parts)
-                    made = self._mesh([stairs] if is_whole or not parts else parts, is_solid=True)
-                    meshes += [np.concatenate([*made.values()])] if made else []
+                    groups.append([stairs] if is_whole or not parts else parts)
+            made = self._mesh(self._mesher, chain(*groups), is_solid=True)
+            meshes += [np.concatenate(own) for group in groups if (own := [made[it] for it in group if it in made])]
         floorings = [it for it in self._all("IfcCovering") if get_predefined_type(it) == "FLOORING"]
-        slabs = [it for it in self._all("IfcSlab", "IfcRoof") if it not in of_stairs]
-        for slab, mesh in self._mesh(_bodies_of([*slabs, *floorings])).items():
+        slabs = _bodies_of([*(it for it in self._all("IfcSlab", "IfcRoof") if it not in of_stairs), *floorings])
+        for slab, mesh in self._mesh(self._mesher, slabs, between(advance, 0.5, 1.0)).items():
             is_roof = any(
                 it is not None and (it.is_a("IfcRoof") or get_predefined_type(it) == "ROOF")
                 for it in (slab, get_aggregate(slab))
@@ -109,34 +110,39 @@ class Model:
             (found.roofs if is_roof else found.slabs).append(Element(mesh, storey=self._name_storey(slab)))
         return found
 
-    def read_fittings(self, elevations_m: Sequence[float]) -> Fittings:
-        """The walls, doors and lifts that matter for floors at some elevations."""
-        hosts = self._all(*_SOLID)
-        solids, unknown = [*_bodies_of(hosts)], self._all("IfcBuildingElementProxy")
+    def read_fittings(self, advance: Advance) -> Fittings:
+        """The walls, doors, lifts and escalators of the whole model.
+
+        Openings are not cut out of walls, as that is far quicker in a section than in space.
+        """
+        uncut, hosts = Mesher(self._file, cuts_openings=False), self._all(*_SOLID)
+        solids = _bodies_of(it for it in hosts if not _is_within_wall(it))
+        made = self._mesh(uncut, solids, between(advance, 0.0, 0.6), is_solid=True)
+        openings = {it: [*_openings_of(it), *_openings_of(get_aggregate(it))] for it in made}
         passages = [door for door in self._all("IfcDoor") if not door.FillsVoids]
-        for host in (it for it in dict.fromkeys([*hosts, *solids]) if not it.is_a("IfcColumn")):
-            for opening in (void.RelatedOpeningElement for void in host.HasOpenings):
-                fillings = [it.RelatedBuildingElement for it in getattr(opening, "HasFillings", ())]
-                if get_predefined_type(opening) != "RECESS" and all(it.is_a("IfcDoor") for it in fillings):
-                    passages += [opening] if fillings or not host.is_a("IfcPlate") else []
-        with_openings = Mesher(self._file, cuts_openings=False).make(it for it in solids if it.HasOpenings)
-        far = {
-            wall
-            for wall, mesh in with_openings.items()
-            if len(mesh) and not any(mesh[..., 2].min() - _REACH_M < z < mesh[..., 2].max() for z in elevations_m)
-        }
-        proxies = self._mesher.make(unknown).items()
+        for host in (it for it in dict.fromkeys([*hosts, *made]) if not it.is_a("IfcColumn")):
+            through = (it for it in _openings_of(host) if get_predefined_type(it) != "RECESS")
+            passages += [it for it in through if _fillings_of(it) or not host.is_a("IfcPlate")]
+        voids = self._mesh(uncut, chain(passages, *openings.values()), between(advance, 0.6, 0.8))
+        lifts, escalators = (
+            [*self._mesh(uncut, (it for it in self._all("IfcTransportElement") if _is_of(it, kind))).values()]
+            for kind in ("ELEVATOR", "ESCALATOR")
+        )
+        proxies = uncut.make(self._all("IfcBuildingElementProxy"), between(advance, 0.8, 1.0)).items()
         return Fittings(
-            solids=[*self._mesh((it for it in solids if it not in far), is_solid=True).values()],
-            passages=[*self._mesh(passages).values()],
-            cars=[*self._mesh(it for it in self._all("IfcTransportElement") if _is_lift(it)).values()],
+            solids=[Solid(mesh, [voids[void] for void in openings[it] if void in voids]) for it, mesh in made.items()],
+            passages=[voids[it] for it in passages if it in voids],
+            cars=lifts,
+            escalators=escalators,
             unknown=[Element(mesh, _describe(it)) for it, mesh in proxies if len(mesh)],
             lost=self._lost,
         )
 
-    def _mesh(self, elements: Iterable[Any], *, is_solid: bool = False) -> dict[Any, Floats]:
+    def _mesh(
+        self, mesher: Mesher, elements: Iterable[Any], advance: Advance = ignore, *, is_solid: bool = False
+    ) -> dict[Any, Floats]:
         """The meshes that can be made. The other elements are counted, and the places of solid ones are kept."""
-        made = self._mesher.make(elements)
+        made = mesher.make(elements, advance)
         for element in (it for it, mesh in made.items() if not len(mesh)):
             self.failed += 1
             if is_solid and element.ObjectPlacement:
@@ -187,5 +193,23 @@ def _describe(element: Any) -> str:
     return f"the {element.is_a()} '{name}'" if name else f"an {element.is_a()} without a name"
 
 
-def _is_lift(element: Any) -> bool:
-    return "ELEVATOR" in (get_predefined_type(element), getattr(element, "OperationType", None))
+def _is_of(transport: Any, kind: str) -> bool:
+    return kind in (get_predefined_type(transport), getattr(transport, "OperationType", None))
+
+
+def _fillings_of(opening: Any) -> list[Any]:
+    return [it.RelatedBuildingElement for it in getattr(opening, "HasFillings", ())]
+
+
+def _openings_of(element: Any) -> list[Any]:
+    """Those that are empty or hold a door. A window leaves its wall shut."""
+    openings = (void.RelatedOpeningElement for void in getattr(element, "HasOpenings", ()))
+    return [opening for opening in openings if all(it.is_a("IfcDoor") for it in _fillings_of(opening))]
+
+
+def _is_within_wall(element: Any) -> bool:
+    """Whether it is a window in a wall whose own shape is whole. Other walls may come with their openings cut."""
+    fills = element.FillsVoids if element.is_a("IfcWindow") else ()
+    walls = [void.RelatingBuildingElement for it in fills for void in it.RelatingOpeningElement.VoidsElements]
+    forms = (form for wall in walls if wall.Representation for form in wall.Representation.Representations)
+    return any(it.RepresentationType in ("SweptSolid", "Clipping") and len(it.Items) == 1 for it in forms)

@@ -15,17 +15,17 @@ import shapely
 from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
+from planning.building_limits import LiftKind
 from planning.map_files.ifc.levels import HALL_M2, STEP_M, Levels, ModelLevel
 from planning.map_files.ifc.meshes import Deck, footprint
-from planning.map_files.ifc.treads import trace_stairs
-from planning.map_files.storeys.levels import Stairway
+from planning.map_files.ifc.treads import LANDING_DEPTH_M, find_treads, is_landing, is_spiral, slice_ramp, trace_stairs
+from planning.map_files.storeys.flight_lines import as_ramp
+from planning.map_files.storeys.shown_joints import Stairway
 
 NEAR_STOREY_M: Final = 0.6
 """The first and the last tread of stairs between two storeys are no farther from their floors."""
 
 _FLUSH_M: Final = 0.1
-_LANDING_M: Final = 0.7
-"""A tread that is so deep is a landing, and treads whose middles lie so far apart belong to two flights."""
 _RISERS_M: Final = 0.45
 """Two risers: a flight's last tread may be that much below the next flight's first."""
 
@@ -35,6 +35,19 @@ class Stairs(NamedTuple):
 
     mesh: Floats
     treads: list[Deck]
+    is_ramp: bool = False
+
+    @property
+    def is_floor(self) -> bool:
+        """Whether it is a ramp that stays within one level."""
+        return self.is_ramp and bool(self.treads) and self.treads[-1].height_m - self.treads[0].height_m <= STEP_M
+
+
+def find_stairs(stairs: Sequence[Floats], ramps: Sequence[Floats]) -> list[Stairs]:
+    """The treads of some meshes. A rough model shows stairs as a slope."""
+    stepped = ((mesh, find_treads(mesh)) for mesh in stairs)
+    found = [Stairs(mesh, treads if len(treads) > 1 else slice_ramp(mesh)) for mesh, treads in stepped]
+    return found + [Stairs(mesh, slice_ramp(mesh), is_ramp=True) for mesh in ramps]
 
 
 @dataclass(frozen=True)
@@ -46,6 +59,10 @@ class Run:
     low_m: float
     high_m: float
     stairway: Stairway
+    ends: tuple[BaseGeometry, ...] = ()
+    """Where one steps onto it from its lower and from its upper level; none unless it joins two."""
+    kind: LiftKind = "closed stairs"
+    """What it is if no flight fits."""
 
 
 class StairRuns:
@@ -56,12 +73,12 @@ class StairRuns:
         landings: the parts of stairs that are the floor of a level.
     """
 
-    def __init__(self, stairs: Sequence[Stairs], ramps: Sequence[Floats], levels: Levels) -> None:
+    def __init__(self, stairs: Sequence[Stairs], escalators: Sequence[Floats], levels: Levels) -> None:
         self._levels = levels
         self._grounds = {name: levels.ground_of(level) for name, level in levels.found.items()}
         self.landings: list[Deck] = []
         self.runs = [run for whole in self._join(stairs) for run in self._cut(whole)]
-        self.runs += [self._leave_out(mesh, "ramps are not read") for mesh in ramps]
+        self.runs += map(self._make_escalator, escalators)
 
     def _level_at(self, tread: Deck, down_m: float = 0.0) -> ModelLevel | None:
         """The level that one steps on from a tread, which one expects so far below it."""
@@ -81,7 +98,7 @@ class StairRuns:
         waiting = sorted((it for it in stairs if it.treads), key=lambda it: it.treads[0].height_m)
         yield from (it for it in stairs if not it.treads)
         while waiting:
-            mesh, treads = waiting.pop(0)
+            mesh, treads, is_ramp = waiting.pop(0)
             while not self._levels.at(treads[-1].height_m, _RISERS_M):
                 landing = [it for it in slabs if _follows(it, treads[-1])][:1]
                 last = (landing or treads)[-1]
@@ -90,11 +107,12 @@ class StairRuns:
                     break
                 onward = waiting.pop(index)
                 mesh, treads = np.concatenate([mesh, onward.mesh]), [*treads, *landing, *onward.treads]
-            yield Stairs(mesh, treads)
+                is_ramp &= onward.is_ramp
+            yield Stairs(mesh, treads, is_ramp)
 
     def _cut(self, stairs: Stairs) -> Iterator[Run]:
         """Stairs end where they have a landing at a level, or where they begin anew at one."""
-        mesh, treads = stairs
+        mesh, treads, is_ramp = stairs
         if len(treads) < 2:
             yield self._leave_out(mesh, "the model shows no treads")
             return
@@ -103,7 +121,7 @@ class StairRuns:
             level = self._level_at(tread)
             is_beside = level is not None and self._grounds[level.name].dwithin(tread.shape, NEAR_STOREY_M)
             up_m = tread.height_m - level.elevation_m if level and is_beside else math.inf
-            if abs(up_m) <= _FLUSH_M and not tread.shape.buffer(-_LANDING_M / 2).is_empty:
+            if abs(up_m) <= _FLUSH_M and is_landing(tread.shape):
                 self.landings.append(tread)
                 pieces.append([])
                 continue
@@ -118,7 +136,19 @@ class StairRuns:
             shape = shapely.union_all([footprint(own), *(it.shape for it in piece)])
             landings = [it.shape for it in self.landings if low_m - STEP_M <= it.height_m <= high_m + STEP_M]
             shape = shapely.difference(shape, shapely.union_all(landings))
-            yield Run(shape, low_m, high_m, self._trace(piece, shape))
+            stairway, shapes = self._trace(piece, shape), [it.shape for it in piece]
+            ends = (shapes[0], shapes[-1]) if len(stairway.levels) == 2 else ()
+            kind: LiftKind = "spiral stairs" if is_spiral(shapes) else "closed stairs"
+            yield Run(shape, low_m, high_m, as_ramp(stairway) if is_ramp else stairway, ends, kind)
+
+    def _make_escalator(self, mesh: Floats) -> Run:
+        """Its truss reaches below its lower level, and its balustrade above its upper level."""
+        shape, low_m, high_m = footprint(mesh).convex_hull, float(mesh[..., 2].min()), float(mesh[..., 2].max())
+        foot, head = self._nearest(low_m + NEAR_STOREY_M), self._nearest(high_m - NEAR_STOREY_M)
+        if foot is head:
+            return self._leave_out(mesh, "they do not lead from one storey to another")
+        stairway = Stairway(shape, (foot.name, head.name))
+        return Run(shape, foot.elevation_m, head.elevation_m, stairway, (shape, shape), "escalator")
 
     def _trace(self, treads: Sequence[Deck], shape: BaseGeometry) -> Stairway:
         foot, head = self._level_at(treads[0], _FLUSH_M), self._level_at(treads[-1], -_FLUSH_M)
@@ -140,5 +170,5 @@ def _follows(deck: Deck, last: Deck) -> bool:
 
 
 def _begins_anew(tread: Deck, following: Deck) -> bool:
-    is_landing = any(not it.shape.buffer(-_LANDING_M / 2).is_empty for it in (tread, following))
-    return not is_landing and tread.shape.centroid.distance(following.shape.centroid) > _LANDING_M
+    has_landing = is_landing(tread.shape) or is_landing(following.shape)
+    return not has_landing and tread.shape.centroid.distance(following.shape.centroid) > LANDING_DEPTH_M

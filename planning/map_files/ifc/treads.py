@@ -1,9 +1,10 @@
-"""Finds the middle line and the width of stairs from their treads."""
+"""Finds the middle line and the width of stairs and ramps from their treads."""
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Sequence
-from itertools import product
+from itertools import pairwise, product
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -11,11 +12,18 @@ import shapely
 from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
-from planning.map_files.ifc.meshes import Deck, find_decks
-from planning.map_files.storeys.flight_lines import follow_line, make_flight
-from planning.map_files.storeys.levels import Stairway
+from planning.building_limits import MOST_TURNS
+from planning.map_files.ifc.meshes import Deck, find_decks, shadow
+from planning.map_files.storeys.flight_lines import STRAY_M, follow_line, make_flight
+from planning.map_files.storeys.shown_joints import Stairway
 from planning.map_files.wall_lines import widen
 
+LANDING_DEPTH_M: Final = 0.7
+"""A tread that is so deep is a landing, and treads whose middles lie so far apart belong to two flights."""
+
+_FLAT, _STEEPEST = 0.01, 1.2
+"""The least and the greatest rise per metre of a slope."""
+_STRIP_M: Final = 0.3
 _LEAST_TREAD_M2: Final = 0.08
 _RAIL_M: Final = 0.05
 """Half the width of the widest top that is a rail or a string, and no tread."""
@@ -40,24 +48,73 @@ class _End(NamedTuple):
 
 def find_treads(mesh: Floats) -> list[Deck]:
     """The treads and landings of stairs, from the lowest up."""
-    decks = (Deck(z, widen(widen(shape, -_RAIL_M), _RAIL_M)) for z, shape in find_decks(mesh, _SAME_HEIGHT_M))
+    decks = (Deck(z, _without_rails(shape)) for z, shape in find_decks(mesh, _SAME_HEIGHT_M))
     return [deck for deck in decks if deck.shape.area >= _LEAST_TREAD_M2]
 
 
+def slice_ramp(mesh: Floats) -> list[Deck]:
+    """The landings of a ramp, and its slopes in strips that are as deep as treads; from the lowest up."""
+    normals = np.cross(mesh[:, 1] - mesh[:, 0], mesh[:, 2] - mesh[:, 0])
+    slopes = np.hypot(normals[:, 0], normals[:, 1]) / np.maximum(normals[:, 2], 1e-12)
+    is_top = (normals[:, 2] > 0.0) & (slopes <= _STEEPEST)
+    decks, is_sloped = find_treads(mesh[is_top & (slopes < _FLAT)]), is_top & (slopes >= _FLAT)
+    if is_sloped.any():
+        faces, slope = mesh[is_sloped], np.average(slopes[is_sloped], weights=normals[is_sloped, 2])
+        low_m, high_m = faces[..., 2].min(), faces[..., 2].max()
+        heights_m = np.linspace(low_m, high_m, math.ceil((high_m - low_m) / (slope * _STRIP_M)) + 1).tolist()
+        decks += [Deck(0.5 * (a + b), _without_rails(shadow(faces, a, b))) for a, b in pairwise(heights_m)]
+    return sorted((it for it in decks if it.shape.area >= _LEAST_TREAD_M2), key=lambda it: it.height_m)
+
+
+def is_landing(tread: BaseGeometry) -> bool:
+    """Whether a tread is deep enough to stand on, and no winder."""
+    return not tread.buffer(-LANDING_DEPTH_M / 2).is_empty
+
+
+def is_spiral(treads: Sequence[BaseGeometry]) -> bool:
+    """Whether all treads of stairs are winders."""
+    return not (shapely.area(treads) >= _SQUARE * shapely.area(shapely.oriented_envelope(treads))).any()
+
+
 def trace_stairs(treads: Sequence[BaseGeometry], levels: tuple[str, str]) -> Stairway:
-    """The stairs with two or more treads, which lead from the first level up to the second."""
+    """The stairs with two or more treads, which lead from the first level up to the second.
+
+    Their middle line stays on the treads. It is that of an I, an L or a U if that covers them. Otherwise it passes the
+    middles of all treads, and may leave out the corners of a wide landing.
+    """
     covered = shapely.union_all(treads)
-    if not (shapely.area(treads) >= _SQUARE * shapely.area(shapely.oriented_envelope(treads))).any():
+    if is_spiral(treads):
         return Stairway(covered, levels, fault="they are a spiral")
-    for first, last in product(_find_ends(treads, covered), _find_ends(treads[::-1], covered)):
-        path, width_m = _join(first, last, covered), min(first.width_m, last.width_m)
+    pairs = [*product(_find_ends(treads, covered), _find_ends(treads[::-1], covered))]
+    middles = shapely.get_coordinates(shapely.centroid(treads))
+    plain = [(_join(first, last, covered), min(first.width_m, last.width_m)) for first, last in pairs]
+    winding = [
+        (shapely.get_coordinates(line.simplify(STRAY_M)), min(first.width_m, last.width_m))
+        for first, last in pairs
+        if (line := shapely.LineString([first.middle, *middles, last.middle]))
+    ]
+    around = covered.buffer(_STRAY_M)
+    for must_cover, (path, width_m) in (*product([True], plain), *product([False], plain + winding)):
         flight = make_flight(path, width_m).outline()
-        if all(
-            shapely.intersection(one, shapely.buffer(other, _STRAY_M)).area > _COVERED * shapely.area(one)
-            for one, other in ((flight, covered), (covered, flight))
-        ):
-            return follow_line(path, levels, width_m)
-    return Stairway(covered, levels, fault="their shape is not that of an I, an L or a U")
+        if must_cover:
+            is_whole = covered.intersection(shapely.buffer(flight, _STRAY_M)).area > _COVERED * covered.area
+        else:
+            is_whole = len(path) <= MOST_TURNS + 2 and _passes_all(shapely.LineString(path), treads)
+        if is_whole and around.intersection(flight).area > _COVERED * shapely.area(flight):
+            return follow_line(path, levels, width_m, [it for it in treads if is_landing(it)])
+    return Stairway(covered, levels, fault=f"no line with up to {MOST_TURNS} turns follows their treads")
+
+
+def _passes_all(line: shapely.LineString, treads: Sequence[BaseGeometry]) -> bool:
+    """Whether a line crosses all treads, one after the other."""
+    crossed = shapely.intersection(line, shapely.buffer(treads, _RAIL_M))
+    if shapely.is_empty(crossed).any():
+        return False
+    return bool((np.diff(shapely.line_locate_point(line, shapely.centroid(crossed))) > 0.0).all())
+
+
+def _without_rails(shape: BaseGeometry) -> BaseGeometry:
+    return widen(widen(shape, -_RAIL_M), _RAIL_M)
 
 
 def _join(first: _End, last: _End, covered: BaseGeometry) -> Floats:

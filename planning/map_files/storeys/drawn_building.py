@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Annotated, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Annotated, Final, NamedTuple, TypeAlias
 
 import msgspec
 from msgspec import Meta
@@ -16,6 +16,8 @@ if TYPE_CHECKING:
 Coordinate: TypeAlias = Annotated[float, Meta(ge=-1e7, le=1e7)]
 Corner: TypeAlias = tuple[Coordinate, Coordinate]
 StairsEnd: TypeAlias = tuple[Coordinate, Coordinate, str]
+
+MOST_CABIN_CORNERS: Final = 100
 
 
 class BadBuilding(ValueError):
@@ -43,7 +45,7 @@ class DrawnStairs(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 class DrawnLift(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
     """One lift, or another way that only persons take. Its positions are in metres, in the building's frame."""
 
-    outline: Annotated[tuple[Corner, ...], Meta(min_length=3, max_length=100)]
+    outline: Annotated[tuple[Corner, ...], Meta(min_length=3, max_length=MOST_CABIN_CORNERS)]
     """The corners of the cabin and its doorway. The outline has to reach the floor of each of its storeys."""
     storeys: tuple[str, ...] = ()
     """The names of the storeys at which the lift stops. Default: all."""

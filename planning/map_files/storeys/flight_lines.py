@@ -1,8 +1,10 @@
-"""Makes flights of the middle lines that files have for stairs, or that readers derive."""
+"""Makes flights of the middle lines that files have for stairs and ramps, or that readers derive."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise
 from typing import Final
 
 import numpy as np
@@ -10,9 +12,9 @@ import shapely
 
 from planning.arrays import Floats
 from planning.building import Flight, Position
-from planning.building_limits import FLIGHT_WIDTH_M, MOST_TURNS
-from planning.map_files.storeys.joints import RAIL_M, SHORTEST_M, STRAIGHT_M
-from planning.map_files.storeys.levels import Fit, Stairway
+from planning.building_limits import FLIGHT_WIDTH_M, MOST_LANDINGS, MOST_TURNS
+from planning.map_files.storeys.joints import RAIL_M, ROUNDING_M, SHORTEST_M, STRAIGHT_M
+from planning.map_files.storeys.shown_joints import Fit, Stairway
 
 LEAST_WIDTH_M: Final = 0.6
 MOST_WIDTH_M: Final = 10.0
@@ -20,10 +22,12 @@ MOST_WIDTH_M: Final = 10.0
 BETWEEN_LEGS_M: Final = 2.0 * RAIL_M + 0.02
 """Between the two legs of a flight that turns back: their rails, and room for rounding."""
 
-_STRAY_M: Final = 0.25
+STRAY_M: Final = 0.25
 """A line that strays less from a straight one has no turn."""
 
-_ROUNDING_M: Final = 0.005
+_SHARES: Final = (0.5, 1.0, 0.0, 0.75, 0.25)
+"""How much of the length that a short flight lacks is added at its foot, in the order in which that is tried."""
+
 _LONGER: Final = (
     "stairs that are short, or that turn near an end, were made longer by some of the floor in front of them"
 )
@@ -34,14 +38,17 @@ def make_flight(path: Sequence[Position] | Floats, width_m: float) -> Flight:
     return Flight(tuple(map(tuple, np.round(path, 3).tolist())), 0, 0, round(width_m, 3))
 
 
-def follow_line(line: Floats, levels: tuple[str, str], width_m: float | None) -> Stairway:
+def follow_line(
+    line: Floats, levels: tuple[str, str], width_m: float | None, landings: Sequence[shapely.Geometry] = ()
+) -> Stairway:
     """The stairs along a line (n, 2), metres, that runs from the lower level to the upper one.
 
-    A flight that turns back is made so narrow that its legs stay apart. One that is too short for its gates begins
-    on the floor in front of its steps.
+    They are level where the line crosses one of ``landings``. A flight that turns back is made so narrow that its legs
+    stay apart. One that is too short for its gates begins on the floor in front of its steps. Its last fits are
+    narrower, for a landing that it shares with other stairs.
     """
     shape = shapely.LineString(line)
-    path = shapely.get_coordinates(shape.simplify(_STRAY_M))
+    path = shapely.get_coordinates(shape.simplify(STRAY_M))
     if len(path) > MOST_TURNS + 2:
         return Stairway(shape, levels, fault=f"a flight has at most {MOST_TURNS} turns")
     if not np.diff(path, axis=0).any(axis=1).all():
@@ -49,26 +56,40 @@ def follow_line(line: Floats, levels: tuple[str, str], width_m: float | None) ->
     guess = ""
     if width_m is None:
         width_m, guess = FLIGHT_WIDTH_M, f"stairs that state no width are {FLIGHT_WIDTH_M:g} m wide"
-    for turn in range(1, len(path) - 2):
-        before, after = shapely.LineString(path[: turn + 1]), shapely.LineString(path[turn + 1 :])
-        width_m = min(width_m, before.distance(after) - BETWEEN_LEGS_M)
+    legs = [shapely.LineString(leg) for leg in pairwise(path)]
+    apart_m = (leg.distance(other) for number, leg in enumerate(legs) for other in legs[number + 2 :])
+    width_m = min(width_m, MOST_WIDTH_M, *(it - BETWEEN_LEGS_M for it in apart_m))
     if width_m < LEAST_WIDTH_M:
         return Stairway(shape, levels, fault=f"a flight is at least {LEAST_WIDTH_M:g} m wide")
-    width_m = min(width_m, MOST_WIDTH_M)
-    paths = [*_lengthen(path, width_m)]
-    fits = [Fit(make_flight(it, width_m)) for it in paths]
-    return Stairway(shape, levels, fits, guesses=(guess, "" if np.array_equal(paths[0], path) else _LONGER))
+    level_m = _find_level_stretches(shapely.LineString(path), landings)
+    widths_m = dict.fromkeys(max(it, LEAST_WIDTH_M) for it in (width_m, width_m - BETWEEN_LEGS_M, 0.7 * width_m))
+    fits = [fit for it in widths_m for fit in _lengthen(path, it, level_m)]
+    return Stairway(shape, levels, fits, guesses=(guess, _LONGER if any(fits[0].longer_m) else ""))
 
 
-def _lengthen(path: Floats, width_m: float) -> Iterator[Floats]:
-    """A path (n, 2) with its ends moved out as far as a flight needs. A straight one can grow at either end."""
+def as_ramp(stairway: Stairway) -> Stairway:
+    """The same way without steps."""
+    fits = [fit._replace(flight=replace(fit.flight, is_ramp=True)) for fit in stairway.fits]
+    return replace(stairway, fits=fits, is_ramp=True)
+
+
+def _find_level_stretches(path: shapely.LineString, landings: Sequence[shapely.Geometry]) -> list[tuple[float, float]]:
+    """From and to how many metres along a path it lies on each of some landings."""
+    crossed = (shapely.get_coordinates(path.intersection(landing)) for landing in landings)
+    along_m = (shapely.line_locate_point(path, shapely.points(points)) for points in crossed if len(points))
+    return [(float(it.min()), float(it.max())) for it in along_m][: MOST_LANDINGS - 2]
+
+
+def _lengthen(path: Floats, width_m: float, level_m: Sequence[tuple[float, float]]) -> Iterator[Fit]:
+    """The flights along a path (n, 2) with as much level floor at the ends as they need."""
     outward = path[[0, -1]] - path[[1, -2]]
-    legs_m = np.hypot(*outward.T)
-    needed_m = np.zeros(2)
-    if len(path) > 2:
-        needed_m = np.maximum(STRAIGHT_M + 0.5 * width_m + _ROUNDING_M - legs_m, 0.0)
-    lack_m = SHORTEST_M + _ROUNDING_M - shapely.LineString(path).length - needed_m.sum()
-    for share in (0.5, 1.0, 0.0) if lack_m > 0.0 else (0.0,):
-        longer = path.copy()
-        longer[[0, -1]] += outward * ((needed_m + max(lack_m, 0.0) * np.array([share, 1.0 - share])) / legs_m)[:, None]
-        yield longer
+    legs_m, length_m = np.hypot(*outward.T), shapely.LineString(path).length
+    needed_m = np.maximum(STRAIGHT_M + 0.5 * width_m + ROUNDING_M - legs_m, 0.0) * (len(path) > 2)
+    lack_m = max(SHORTEST_M + ROUNDING_M - length_m - needed_m.sum(), 0.0)
+    for share in _SHARES if lack_m else (0.0,):
+        longer, added_m = path.copy(), needed_m + lack_m * np.array([share, 1.0 - share])
+        longer[[0, -1]] += outward * (added_m / legs_m)[:, None]
+        before_m, after_m = added_m.tolist()
+        stretches = (-before_m, 0.0), *level_m, (length_m, length_m + after_m)
+        landings_m = tuple((a + before_m, b + before_m) for a, b in stretches if b - a > 2.0 * ROUNDING_M)
+        yield Fit(replace(make_flight(longer, width_m), landings_m=landings_m), longer_m=(before_m, after_m))

@@ -11,14 +11,11 @@ import reprlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from itertools import pairwise
 from typing import Final
 
-import numpy as np
 import shapely
 
 from planning.arrays import Floats
-from planning.building import Flight
 from planning.building_limits import STOREY_HEIGHT_M
 from planning.environment.environment import Environment
 from planning.environment.polygon_validation import InvalidEnvironment
@@ -30,11 +27,11 @@ from planning.map_files.level_spellings import read_level_number
 from planning.map_files.polygon_file import FeatureFile
 from planning.map_files.reference_systems import Conversion
 from planning.map_files.rooms import WALL_THICKNESS_M, LevelDrawing, choose_level, find_openings, list_levels, shape_of
-from planning.map_files.storeys.flight_lines import follow_line
 from planning.map_files.storeys.level_choice import choose_levels, ground_first, is_all
-from planning.map_files.storeys.levels import Cabin, Level, Stairway, join_levels
-from planning.map_files.storeys.shafts import Shaft, find_cabins, find_shaft, open_towards
-from planning.map_files.storeys.stacking import LANDING_M
+from planning.map_files.storeys.levels import Level, join_levels
+from planning.map_files.storeys.mapped_ways import MappedWay, MappedWays
+from planning.map_files.storeys.shafts import CLOSED_KINDS, Shaft, find_cabins, find_shaft, open_towards
+from planning.map_files.storeys.shown_joints import Cabin
 from planning.map_files.storeys.stairwells import find_stairways
 from planning.map_files.text_file import UnreadableMap
 
@@ -96,20 +93,21 @@ def read_levels(
         return read(names[0], containing)
     levels = [Level(name, elevations_m[name], partial(read, name)) for name in names]
     spaces = {level.name: shapely.union_all(level.parts) for level in levels}
-    wells, shafts = [], []
+    wells: dict[Climb, list[Shaft]] = {climb: [] for climb in CLOSED_KINDS}
+    shafts = []
     for name in elevations_m:  # also those that are not chosen, so that no stairs pass through one
         on_it = [it for it in file.features if not it.levels or ids[name] in it.levels]
         find = partial(_find_shafts, file, conversion, name, drawings.get(name), spaces.get(name))
-        found = find([it for it in on_it if it.climb is Climb.STAIRS])
-        if name in spaces and any(shapely.is_empty(it.entrances) for it in found):
-            corridors = shapely.intersection(
-                _find_corridors(file, conversion, on_it), spaces[name].buffer(WALL_THICKNESS_M)
-            )
-            found = [open_towards(it, corridors) for it in found]
-        wells += found
+        for climb, of_kind in wells.items():
+            found = find([it for it in on_it if it.climb is climb])
+            if name in spaces and any(shapely.is_empty(it.entrances) for it in found):
+                corridors = _find_corridors(file, conversion, on_it)
+                corridors = shapely.intersection(corridors, spaces[name].buffer(WALL_THICKNESS_M))
+                found = [open_towards(it, corridors) for it in found]
+            of_kind += found
         shafts += find(_find_lifts(file, conversion, on_it))
     called = {id_: name for id_, name in called.items() if name in elevations_m}
-    ways = _follow_ways(file, conversion, called, elevations_m, spaces)
+    ways = MappedWays(_list_ways(file, conversion), called, elevations_m, spaces, wells[Climb.STAIRS])
     cabins = [*find_cabins(shafts, elevations_m), *_lifts_without_cabins(file, conversion, shafts)]
     said = [*file.assumptions, *_tell_of_unknown_levels(file, ids)]
     if count := sum(len(it.polygons) for it in features[names[0]] if not it.levels):
@@ -121,9 +119,9 @@ def read_levels(
             f"the levels are {STOREY_HEIGHT_M:g} m apart, as the file has no heights; otherwise write "
             f"{choices.spell(height=4)}"
         )
-    if count := sum(it.climb is Climb.ESCALATOR for it in file.features):
-        said.append(f"left out: {count} feature{'s' * (count > 1)} of escalators; add [[stairs]] for one that stands")
-    stairways = [*ways, *find_stairways(wells, elevations_m)]
+    stairways = [*ways.find_stairways()]
+    for climb, of_kind in wells.items():
+        stairways += find_stairways(of_kind, climb, elevations_m, spaces)
     return join_levels(choices, file.name, levels, stairways, cabins, said, containing)
 
 
@@ -208,46 +206,9 @@ def _lifts_without_cabins(file: FeatureFile, conversion: Conversion | None, shaf
                 yield Cabin(point.buffer(0.5), fault="the file has a point for it, and no cabin")
 
 
-def _follow_ways(
-    file: FeatureFile,
-    conversion: Conversion | None,
-    called: Mapping[str, str],
-    elevations_m: Mapping[str, float],
-    spaces: Mapping[str, shapely.Geometry],
-) -> Iterator[Stairway]:
-    """The stairs that are lines. ``called`` has the name of each level by its id, and ``spaces`` its floor."""
-    for it in file.features:
-        for points in it.lines if it.climb is Climb.STAIRS else ():
-            if len(points) < 2:
-                continue
-            line = file.in_metres(it, points, conversion)
-            levels = sorted((called[id_] for id_ in it.levels if id_ in called), key=elevations_m.__getitem__)
-            if len(levels) < 2:
-                yield Stairway(
-                    shapely.LineString(line), tuple(levels), fault="the way does not name two levels with floor"
-                )
-                continue
-            for pair in pairwise(levels) if it.is_repeated else [(levels[0], levels[-1])]:
-                if it.incline:
-                    yield follow_line(line[:: it.incline], pair, it.width_m)
-                elif spaces.keys() >= set(pair):
-                    yield _find_direction(line, pair, it.width_m, spaces)
-
-
-def _find_direction(
-    line: Floats, levels: tuple[str, str], width_m: float | None, spaces: Mapping[str, shapely.Geometry]
-) -> Stairway:
-    """The stairs along a line (n, 2) that does not say which way is up: the way with floor in front of both ends."""
-    both = [follow_line(way, levels, width_m) for way in (line, line[::-1])]
-    possible = [it for it in both if it.fits and _has_floor(it.fits[0].flight, [spaces[name] for name in levels])]
-    if len(possible) == 2:
-        return Stairway(both[0].shape, levels, fault="the way has no incline=up or incline=down")
-    return possible[0] if possible else both[0]
-
-
-def _has_floor(flight: Flight, floors: Sequence[shapely.Geometry]) -> bool:
-    """Whether the lower of two floors lies in front of a flight's foot, and the upper one in front of its head."""
-    ends = np.array([flight.path[:2], flight.path[:-3:-1]])
-    outward = ends[:, 0] - ends[:, 1]
-    before = ends[:, 0] + 0.7 * LANDING_M * outward / np.maximum(np.hypot(*outward.T), 1e-9)[:, None]
-    return bool(shapely.intersects(floors, shapely.points(before)).all())
+def _list_ways(file: FeatureFile, conversion: Conversion | None) -> list[MappedWay]:
+    """All lines and points of a file, if any line leads to another level."""
+    if not any(it.climb and it.lines for it in file.features):
+        return []
+    drawn = ((it, line) for it in file.features for line in (*it.lines, *([p] for p in (*it.doors, it.spot) if p)))
+    return [MappedWay(it, file.in_metres(it, line, conversion)) for it, line in drawn]

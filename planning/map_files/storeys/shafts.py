@@ -9,11 +9,21 @@ from typing import Final
 import shapely
 from shapely.geometry.base import BaseGeometry
 
+from planning.building_limits import LiftKind
+from planning.map_files.feature_roles import Climb
 from planning.map_files.storeys.joints import LEAST_RISE_M
-from planning.map_files.storeys.levels import Cabin
+from planning.map_files.storeys.shown_joints import Cabin
 
 WALL_M: Final = 0.05
 """Of the outline of a shaft, so much is its wall."""
+
+CLOSED_KINDS: Final[Mapping[Climb, LiftKind]] = {
+    Climb.STAIRS: "closed stairs",
+    Climb.RAMP: "closed stairs",
+    Climb.SPIRAL: "spiral stairs",
+    Climb.ESCALATOR: "escalator",
+}
+"""What a way between levels is called if robots do not take it."""
 
 _THROUGH_WALL_M: Final = 0.45
 """A doorway reaches so far to either side of its door."""
@@ -34,6 +44,11 @@ class Shaft:
     """How far from these lines the floor and the inside of the shaft may be."""
     is_open_by_guess: bool = False
     """Whether the file shows walls and no door at these lines."""
+
+    @property
+    def has_doors(self) -> bool:
+        """Whether its entrances are doors that the file shows, and not merely the sides at which floor lies."""
+        return self.reach_m == _THROUGH_WALL_M
 
     def doorways(self, within: shapely.Geometry | None = None) -> list[shapely.Polygon]:
         """The floor across its entrances, or across what lies of them within an area."""

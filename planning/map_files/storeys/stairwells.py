@@ -1,14 +1,15 @@
 """Lays a flight into a stairwell of which a file shows the outline and the entrances, but no steps.
 
 If both levels are entered at the same end of the well, the flight turns back half way. If they are entered at opposite
-ends, it is straight, and in a well like an L it turns once. Behind a door, there is a landing.
+ends, it is straight, and in a well like an L it turns once. Behind a door, there is a landing. Wells of other shapes
+are searched (:mod:`planning.map_files.storeys.well_paths`).
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import Final
 
@@ -18,9 +19,11 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.building import Flight, Position
-from planning.map_files.storeys.flight_lines import BETWEEN_LEGS_M, LEAST_WIDTH_M, MOST_WIDTH_M, make_flight
-from planning.map_files.storeys.levels import Fit, Stairway
-from planning.map_files.storeys.shafts import WALL_M, Shaft, stack_shafts
+from planning.map_files.feature_roles import Climb
+from planning.map_files.storeys.flight_lines import BETWEEN_LEGS_M, LEAST_WIDTH_M, MOST_WIDTH_M, as_ramp, make_flight
+from planning.map_files.storeys.shafts import CLOSED_KINDS, WALL_M, Shaft, stack_shafts
+from planning.map_files.storeys.shown_joints import Cabin, Fit, Stairway
+from planning.map_files.storeys.well_paths import SIDE_M, search_well
 
 _LANDINGS_M: Final = (1.3, 1.0, 2.0, 2.8)
 """The depths of a landing that are tried."""
@@ -28,12 +31,13 @@ _DOOR_M: Final = 0.6
 """So much of an entrance has to open onto a landing."""
 _OPEN: Final = 0.7
 """An end of a well needs no landing if this share of it is an entrance."""
-_SIDE_M: Final = 0.1
-"""Between a flight and the outline of its well."""
 _AROUND_M: Final = 0.5
 """The entrances of a well lie no farther outside it."""
 _RECTANGLE: Final = 0.8
 """A well that fills less of the box around it may be an L."""
+
+_STEEP_M: Final = 4.0
+"""A shorter flight between two doors is tried last, as it is too steep for a storey."""
 
 _GUESS: Final = (
     "the file shows stairwells without steps: each flight was laid from the entrance below to the one above, and "
@@ -62,13 +66,13 @@ class _End:
 
     def is_open(self, shaft: Shaft) -> bool:
         """Whether one walks straight onto the steps at this end."""
-        entrance = shapely.intersection(shaft.entrances, self.box(-_AROUND_M, 0.2, -_SIDE_M / 2))
+        entrance = shapely.intersection(shaft.entrances, self.box(-_AROUND_M, 0.2, -SIDE_M / 2))
         return entrance.length >= _OPEN * self.width_m
 
     def landings(self, shaft: Shaft) -> dict[float, list[shapely.Geometry]]:
         """The floor that leads from a level to a flight at this end, by how far in the flight begins."""
         if self.is_open(shaft):
-            return {0.0: [*shaft.doorways(self.box(-_AROUND_M, 0.2, -_SIDE_M / 2))]}
+            return {0.0: [*shaft.doorways(self.box(-_AROUND_M, 0.2, -SIDE_M / 2))]}
         found: dict[float, list[shapely.Geometry]] = {}
         for depth_m in _LANDINGS_M:
             near = self.box(-_AROUND_M, depth_m, _AROUND_M)
@@ -78,22 +82,44 @@ class _End:
         return found
 
 
-def find_stairways(wells: Sequence[Shaft], elevations_m: Mapping[str, float]) -> Iterator[Stairway]:
-    """The stairs between each well and the next one above it."""
+def find_stairways(
+    wells: Sequence[Shaft], climb: Climb, elevations_m: Mapping[str, float], spaces: Mapping[str, shapely.Geometry]
+) -> Iterator[Stairway]:
+    """The ways of one kind between each well and the next one above it. ``spaces`` has the floor of the levels."""
     for stack in stack_shafts(wells, elevations_m):
-        if len(stack) == 1:
+        if len(stack) == 1 and climb is not Climb.RAMP:  # that is floor
             yield Stairway(stack[0].shape, (stack[0].level,), fault="no other level has stairs there")
         for lower, upper in pairwise(stack):
-            common = _fill(shapely.intersection(lower.shape, upper.shape), lower, upper)
-            # A level may show only the steps that it does not cover, so that its entrance lies beyond the other's area.
-            whole = common if common.fits else _fill(shapely.union(lower.shape, upper.shape), lower, upper)
-            yield whole if whole.fits else common
+            levels, whole = (lower.level, upper.level), shapely.union(lower.shape, upper.shape)
+            stairway = _find_flights(lower, upper, climb)
+            floors = shapely.union_all([shapely.intersection(spaces.get(it), whole.envelope) for it in levels])
+            cabin = whole.difference(floors).buffer(-WALL_M, join_style="mitre")
+            doorways = {it.level: shapely.union_all(it.doorways()) for it in (lower, upper)}
+            closed = Cabin(cabin, doorways, kind=CLOSED_KINDS[climb])
+            yield as_ramp(stairway) if climb is Climb.RAMP else replace(stairway, closed=closed)
 
 
-def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> Stairway:
+def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
+    common, whole = shapely.intersection(lower.shape, upper.shape), shapely.union(lower.shape, upper.shape)
     levels = lower.level, upper.level
+    if climb in (Climb.ESCALATOR, Climb.SPIRAL):
+        return Stairway(common, levels)
     if shapely.is_empty([lower.entrances, upper.entrances]).any():
-        return Stairway(well, levels, fault="no door leads into the stairwell on both levels")
+        return Stairway(common, levels, fault="no door leads into the stairwell on both levels")
+    may_search = climb is Climb.STAIRS and lower.has_doors and upper.has_doors
+    # A level may show only the steps that it does not cover, so that its entrance lies beyond the other's area.
+    fits = _fill(common, lower, upper) or _fill(whole, lower, upper)
+    if fits is None and not may_search:
+        return Stairway(common, levels, fault="the file does not show which end is the lower one")
+    fits = [*(fits or ()), *(search_well(whole, lower, upper) if climb is Climb.STAIRS else ())]
+    fits.sort(key=lambda it: it.flight.length_m < _STEEP_M and may_search)
+    is_guess = lower.is_open_by_guess or upper.is_open_by_guess
+    fault = "no flight fits between the entrances of the stairwell"
+    return Stairway(common, levels, fits, fault, (_GUESS, _NO_DOOR if is_guess else ""), is_guess)
+
+
+def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> list[Fit] | None:
+    """The flights that fill a well like a box or an L; None if both levels enter it at both ends."""
     ends, room = _find_ends(well), well.buffer(WALL_M)
     fits = (
         [*_bent(ends, well.area, lower, upper)] if well.area < _RECTANGLE * ends[0].length_m * ends[0].width_m else []
@@ -101,16 +127,16 @@ def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> Stairway:
     for one, other in (ends[::2], ends[1::2]):
         feet, heads = (_entered(shaft, one, other) for shaft in (lower, upper))
         if len(feet) == len(heads) == 2 and not fits:
-            return Stairway(well, levels, fault="the file does not show which end is the lower one")
+            if any(end.is_open(lower) or end.is_open(upper) for end in (one, other)) or one is ends[1]:
+                return None
+            continue
         fits += [
             fit for foot in feet for head in heads if foot is not head for fit in _straight(foot, head, lower, upper)
         ]
         fits += [fit for foot in feet for head in heads if foot is head for fit in _turning(foot, lower, upper)]
         if fits := [fit for fit in fits if room.covers(fit.flight.outline())]:
             break
-    is_guess = lower.is_open_by_guess or upper.is_open_by_guess
-    fault = "no flight fits between the entrances of the stairwell"
-    return Stairway(well, levels, fits, fault, (_GUESS, _NO_DOOR if is_guess else ""), is_guess)
+    return fits
 
 
 def _find_ends(well: shapely.Geometry) -> list[_End]:
@@ -130,7 +156,7 @@ def _entered(shaft: Shaft, *ends: _End) -> list[_End]:
 
 
 def _straight(foot: _End, head: _End, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
-    width_m = min(foot.width_m - 2 * _SIDE_M, MOST_WIDTH_M)
+    width_m = min(foot.width_m - 2 * SIDE_M, MOST_WIDTH_M)
     for first_m, below in foot.landings(lower).items() if width_m >= LEAST_WIDTH_M else ():
         for last_m, above in head.landings(upper).items():
             path = foot.at(first_m, 0.5 * foot.width_m), head.at(last_m, 0.5 * head.width_m)
@@ -139,9 +165,9 @@ def _straight(foot: _End, head: _End, lower: Shaft, upper: Shaft) -> Iterator[Fi
 
 def _turning(end: _End, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
     """Flights that go up one side of a well and come back on the other; first those that turn left."""
-    width_m = min(0.5 * (end.width_m - BETWEEN_LEGS_M) - _SIDE_M, 0.25 * end.length_m)
-    sides = _SIDE_M + 0.5 * width_m, end.width_m - _SIDE_M - 0.5 * width_m
-    turn_m = end.length_m - _SIDE_M - 0.5 * width_m
+    width_m = min(0.5 * (end.width_m - BETWEEN_LEGS_M) - SIDE_M, 0.25 * end.length_m)
+    sides = SIDE_M + 0.5 * width_m, end.width_m - SIDE_M - 0.5 * width_m
+    turn_m = end.length_m - SIDE_M - 0.5 * width_m
     for up, back in (sides, sides[::-1]) if LEAST_WIDTH_M <= width_m <= MOST_WIDTH_M else ():
         for first_m, below in end.landings(lower).items():
             for last_m, above in end.landings(upper).items():
@@ -150,7 +176,9 @@ def _turning(end: _End, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
                     landing = end.box(0.0, depth_m, -WALL_M) if depth_m else shapely.Polygon()
                     path = end.at(depth_m, up), end.at(turn_m, up), end.at(turn_m, back), end.at(depth_m, back)
                     added = (below if first_m else [*below, landing], above if last_m else [*above, landing])
-                    yield Fit(make_flight(path, width_m), added)
+                    leg_m = turn_m - depth_m
+                    level_m = leg_m - 0.5 * width_m, leg_m + abs(up - back) + 0.5 * width_m
+                    yield Fit(replace(make_flight(path, width_m), landings_m=(level_m,)), added)
 
 
 def _bent(ends: Sequence[_End], area_m2: float, lower: Shaft, upper: Shaft) -> list[Fit]:
@@ -160,8 +188,8 @@ def _bent(ends: Sequence[_End], area_m2: float, lower: Shaft, upper: Shaft) -> l
         length_m, width_m = end.length_m, end.width_m
         leg_m = 0.5 * (length_m + width_m - math.sqrt(max((length_m + width_m) ** 2 - 4 * area_m2, 0.0)))
         path = end.at(length_m, 0.5 * leg_m), end.at(0.5 * leg_m, 0.5 * leg_m), end.at(0.5 * leg_m, width_m)
-        if LEAST_WIDTH_M <= leg_m - 2 * _SIDE_M <= MOST_WIDTH_M:
-            for flight in (make_flight(way, leg_m - 2 * _SIDE_M) for way in (path, path[::-1])):
+        if LEAST_WIDTH_M <= leg_m - 2 * SIDE_M <= MOST_WIDTH_M:
+            for flight in (make_flight(way, leg_m - 2 * SIDE_M) for way in (path, path[::-1])):
                 below, above = _in_front(flight, 0, lower), _in_front(flight, -1, upper)
                 if below and above and lower.shape.buffer(WALL_M).covers(flight.outline()):
                     fits.append(Fit(flight, (below, above)))

@@ -117,6 +117,19 @@ def opened_whole(file: Path) -> BuildingDraft:
     return edited(open_file(PlanDraft(file=str(file))), ChooseReading(level="all", options=()))
 
 
+def test_a_drawn_ramp_replaces_the_stairs_that_the_reader_has_closed(tmp_path: Path) -> None:
+    draft = opened_whole(write(tmp_path, corridor("0;1"), steps((5, 5), (10, 5))))
+    assert view_building(draft, with_team=False).building.kinds == ["closed stairs"]
+    ramp = AddStairs(storeys=(0, 1), path=((5.0, 5.0), (10.0, 5.0)), width_m=1.2, form="ramp")
+    draft = edited(draft, ramp, AddLift(corners=((14.0, 2.0), (18.0, 3.0)), form="escalator"))
+    view = view_building(draft, with_team=False)
+    assert (view.building.kinds, [it.is_ramp for it in view.building.stairs], view.doubts) == (
+        ["escalator"],
+        [True],
+        [],
+    )
+
+
 def doubts_of(draft: BuildingDraft) -> list[list[str]]:
     views = [view_building(edited(draft, ShowStorey(number=k)), with_team=False) for k in range(len(draft.storeys))]
     assert [it.doubts for it in views[0].building.storeys] == [len(view.doubts) for view in views]
@@ -124,7 +137,7 @@ def doubts_of(draft: BuildingDraft) -> list[list[str]]:
 
 
 def test_stairs_that_are_drawn_settle_their_doubts_and_a_correction_of_the_floor_does_not(tmp_path: Path) -> None:
-    draft = opened_whole(write(tmp_path, corridor("0;1"), steps((4, 1), (8, 1))))
+    draft = opened_whole(write(tmp_path, corridor("0;1"), steps((4, 1), (8, 1), level="0")))
     erased = edited(draft, AddStroke(stroke=Stroke("erase", (0.0, -1.0), (12.0, 3.0))))
     assert doubts_of(draft) == doubts_of(erased) == [["flight"], ["storey"]]
     assert doubts_of(edited(draft, SettleDoubts(numbers=(1,), answer="wall"))) == [[], ["storey"]]

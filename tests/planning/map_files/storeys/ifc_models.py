@@ -66,6 +66,18 @@ class ModelFile:
             geometry.edit_object_placement(model, element)
         return element
 
+    def slope(self, kind: str, x0: float, x1: float, y0: float, y1: float, rise_m: float) -> None:
+        """A wedge on the ground that rises along x."""
+        model, element = self._model, self.add(kind, (0, 0, 0, 1, 1, 1))
+        corners = [model.createIfcCartesianPoint((1e3 * x, 1e3 * z)) for x, z in ((x0, 0), (x1, 0), (x1, rise_m))]
+        solid = element.Representation.Representations[0].Items[0]
+        solid.SweptArea = model.createIfcArbitraryClosedProfileDef(
+            "AREA", None, model.createIfcPolyline([*corners, corners[0]])
+        )
+        origin, axis = model.createIfcCartesianPoint((0.0, 1e3 * y1, 0.0)), model.createIfcDirection((0.0, -1.0, 0.0))
+        solid.Position = model.createIfcAxis2Placement3D(origin, axis, model.createIfcDirection((1.0, 0.0, 0.0)))
+        solid.Depth = 1e3 * (y1 - y0)
+
     def place(self, element: Any, x: float, y: float) -> None:
         from ifcopenshell.api import geometry
 

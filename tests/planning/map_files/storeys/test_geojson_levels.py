@@ -170,15 +170,11 @@ def test_a_repeated_way_is_a_flight_between_each_two_levels(tmp_path: Path) -> N
 @pytest.mark.parametrize(
     ("feature", "words"),
     [
-        (steps((5, 5), (10, 5)), "the stairs at [7.5, 5.0] (0, 1), as the way has no incline=up"),
         (steps((5, 5), (5, 5), incline="up"), "they end where they begin"),
-        (steps((15, 5), (19.9, 5), incline="up"), "floor in front of both ends"),
-        (steps((2, 2), (6, 2), (6, 6), (10, 6), (10, 2), (14, 2), (14, 6), incline="up"), "at most 4 turns"),
+        (steps((15, 5), (25, 5), incline="up", level="0;2"), "does not name two levels"),
         (steps((5, 5), (10, 5), incline="up", level="0"), "does not name two levels"),
-        (steps((5, 5), (10, 5), incline="up", conveying="yes"), "escalators"),
         ((translate(WELL, 1), {"indoor": "room", "stairs": "yes", "level": "0;1"}), "no door leads into the stairwell"),
         ((WELL, {"indoor": "room", "stairs": "yes", "level": "1"}), "no other level has stairs there"),
-        ((shapely.box(5, 4, 10, 6), {"indoor": "area", "stairs": "yes", "level": "0;1"}), "which end is the lower"),
         ((shapely.Point(5, 5), {"highway": "elevator", "level": "0;1"}), "a point for it, and no cabin"),
         ((shapely.box(20, 7, 22, 9), {"indoor": "room", "room": "elevator", "level": "0;1"}), "no door joins"),
     ],
@@ -190,9 +186,99 @@ def test_what_cannot_be_derived_is_left_out_with_a_remedy(tmp_path: Path, featur
     assert words in line
     assert "add [[" in line
     marks = [it for storey in floor.drawn for it in storey.doubts if it.kind in ("flight", "lift")]
-    assert [it.shape.intersects(feature[0]) for it in marks] == ([] if "escalators" in words else [True])
+    assert [it.shape.intersects(feature[0]) for it in marks] == [True]
     assert floor.drawn[1].doubts[0].kind == "storey"
     assert all(storey.area <= HALL.area + 1e-6 for storey in floor.drawn)
+
+
+AREA = shapely.box(5, 4, 10, 6)
+
+
+@pytest.mark.parametrize(
+    ("feature", "kind", "words"),
+    [
+        (steps((5, 5), (10, 5)), "closed stairs", "the stairs at [7.5, 5.0] (0, 1), as the way has no incline=up"),
+        (steps((15, 5), (19.9, 5), incline="up"), "closed stairs", "floor in front of both ends"),
+        (steps((2, 2), (6, 2), (6, 6), (10, 6), (10, 2), (14, 2), (14, 6), incline="up"), "closed stairs", "4 turns"),
+        ((AREA, {"indoor": "area", "stairs": "yes", "level": "0;1"}), "closed stairs", "which end is the lower"),
+        (steps((5, 5), (10, 5), incline="up", conveying="yes"), "escalator", ""),
+        ((AREA, {"indoor": "area", "type": "escalator", "level": "0;1"}), "escalator", ""),
+        ((AREA, {"indoor": "area", "stairs": "spiral", "level": "0;1"}), "spiral stairs", ""),
+    ],
+)
+def test_stairs_that_are_no_flight_are_for_persons_only(
+    tmp_path: Path, feature: Feature, kind: str, words: str
+) -> None:
+    floor = read_building(write(tmp_path, corridor("0;1"), feature))
+    (lift,) = floor.building.lifts
+    assert (lift.kind, lift.storeys, floor.building.flights) == (kind, (0, 1), ())
+    assert shapely.Polygon(lift.outline).covers(feature[0].buffer(-0.1) or feature[0].interpolate(0.5, normalized=True))
+    assert all(can_walk(floor, storey, (1, 9), lift.middle) for storey in range(2))
+    assert words in said(floor)
+    assert [it.kind for storey in floor.drawn for it in storey.doubts] == ["flight"] * bool(words)
+    floor.save(tmp_path / "saved.json")
+    assert read_map(tmp_path / "saved.json").building == floor.building
+
+
+def footway(*points: tuple[float, float], **tags: str) -> Feature:
+    return shapely.LineString(points), {"highway": "footway"} | tags
+
+
+@pytest.mark.parametrize("levels", [("0;1", "0;1", "0;1"), ("0;0.5", "0.5", "0.5;1")])
+def test_runs_that_a_footway_joins_are_one_flight_with_a_landing(tmp_path: Path, levels: tuple[str, str, str]) -> None:
+    upper, lower = (
+        steps((5, 6), (9, 6), incline="down", level=levels[2]),
+        steps((5, 4), (9, 4), incline="up", level=levels[0]),
+    )
+    floor = read_building(write(tmp_path, corridor("0;1"), upper, lower, footway((9, 6), (9, 4), level=levels[1])))
+    (flight,) = floor.building.flights
+    assert (flight.path, flight.landings_m) == (((5, 4), (9, 4), (9, 6), (5, 6)), (pytest.approx((4, 6), abs=0.06),))
+    assert "left out: the stairs" not in said(floor)
+
+
+def test_the_level_of_a_footway_tells_which_end_of_stairs_is_the_lower(tmp_path: Path) -> None:
+    floor = read_building(write(tmp_path, corridor("0;1"), steps((5, 5), (10, 5)), footway((5, 5), (1, 5), level="1")))
+    assert floor.building.flights[0].path == ((10, 5), (5, 5))
+
+
+def test_a_way_within_a_stairwell_gets_the_landing_in_front_of_it(tmp_path: Path) -> None:
+    well = WELL, {"indoor": "room", "stairs": "yes", "level": "0;1"}
+    way = steps((22, 4.2), (25.2, 4.2), (25.2, 2.8), (22, 2.8), incline="up")
+    floor = read_building(write(tmp_path, corridor("0;1"), well, way, door(20, 3.5, "0;1")))
+    assert [it.path[0] for it in floor.building.flights] == [(22, 4.2)]
+    assert can_climb(floor, (2, 2), (2, 2))
+    assert not is_floor(floor, 20.025, 4.5, 0)
+
+
+@pytest.mark.parametrize("turn_deg", [0, 37])
+def test_a_flight_is_found_between_the_doors_of_a_well_of_any_shape(tmp_path: Path, turn_deg: float) -> None:
+    shape = shapely.box(20, 2, 25, 3.8) | shapely.box(23.2, 2, 25, 8) | shapely.box(23.2, 6.2, 30, 8)
+    features = corridor("0"), corridor("1", shapely.box(26, 8, 36, 14)), door(20, 3, "0"), door(29, 8, "1")
+    features += ((shape, {"indoor": "room", "stairs": "yes", "level": "0;1"}),)
+    floor = read_building(write(tmp_path, *((rotate(it, turn_deg, (0, 0)), tags) for it, tags in features)))
+    below, above = (rotate(shapely.Point(it), turn_deg, (0, 0)).coords[0] for it in ((2, 2), (34, 12)))
+    assert rotate(shape, turn_deg, (0, 0)).covers(floor.building.flights[0].outline())
+    assert can_climb(floor, below, above)
+
+
+@pytest.mark.parametrize(
+    "ramp",
+    [
+        footway((20, 3), (32, 3), level="0;1", incline="8%"),
+        (shapely.box(20, 2, 32, 4), {"indoor": "area", "type": "ramp", "level": "0;1"}),
+    ],
+)
+def test_a_ramp_between_two_levels_is_a_flight_for_wheels(tmp_path: Path, ramp: Feature) -> None:
+    floor = read_building(write(tmp_path, corridor("0"), corridor("1", shapely.box(32, 0, 44, 10)), ramp))
+    assert [(it.path, it.is_ramp) for it in floor.building.flights] == [(((20, 3), (32, 3)), True)]
+    assert can_climb(floor, (2, 2), (40, 8))
+
+
+def test_short_stairs_are_not_made_longer_through_a_wall(tmp_path: Path) -> None:
+    wall = shapely.LineString([(7, 2), (7, 8)]), {"indoor": "wall", "level": "1"}
+    floor = read_building(write(tmp_path, corridor("0;1"), wall, steps((5, 5), (6, 5), incline="up")))
+    assert floor.building.flights[0].path[-1] == (6, 5)
+    assert not is_floor(floor, 7, 5, 1)
 
 
 def test_the_small_room_around_the_point_of_a_lift_is_its_cabin(tmp_path: Path) -> None:
@@ -236,7 +322,14 @@ WAY = steps((5, 5), (10, 5), incline="up")
 
 
 @pytest.mark.parametrize(
-    "tags", [{"landuse": "retail"}, {"amenity": "parking"}, {"natural": "scrub", "level": "0"}, {"indoor": "no"}]
+    "tags",
+    [
+        {"landuse": "retail"},
+        {"amenity": "parking"},
+        {"shop": "mall"},
+        {"natural": "scrub", "level": "0"},
+        {"indoor": "no"},
+    ],
 )
 def test_the_outdoors_are_no_floor_beside_rooms(tmp_path: Path, tags: dict[str, str]) -> None:
     around = shapely.box(-30, -30, 60, 60), tags

@@ -9,7 +9,7 @@ import pytest
 
 from planning.environment import Environment
 from tests.places import SHARED
-from tests.planning.map_files.storeys.buildings import read_building, storeys_of
+from tests.planning.map_files.storeys.buildings import can_walk, is_floor, read_building, storeys_of
 
 pytestmark = pytest.mark.long
 
@@ -75,3 +75,15 @@ def test_an_office_from_archicad_has_all_its_stairs_and_no_doubt() -> None:
     assert [elevation_m for _, elevation_m in storeys_of(floor)] == [0, 3.2, 6.4, 9.6]
     assert [(it.foot, it.head, len(it.path)) for it in floor.building.flights] == [(0, 1, 4), (1, 2, 4), (2, 3, 4)]
     assert not any(it.doubts for it in floor.drawn)
+
+
+def test_a_split_level_house_has_its_half_flights_and_the_walls_under_its_roof() -> None:
+    floor = read_building(shared("House.ifc", "maps/storeys/developed"))
+    assert sorted((it.foot, it.head) for it in floor.building.flights) == [(0, 2), (1, 0), (2, 3)]
+    assert not any(is_floor(floor, *point) for point in ((4.7, -3.5, 0), (5.5, 0, 2), (10.7, -4, 2)))
+
+
+def test_a_spiral_is_for_persons_only() -> None:
+    floor = read_building(shared("AC20-FZK-Haus.ifc", "maps/storeys/developed"))
+    assert ([it.kind for it in floor.building.lifts], floor.building.flights) == (["spiral stairs"], ())
+    assert all(can_walk(floor, storey, (3, 3), floor.building.lifts[0].middle) for storey in range(2))

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import sys
+from contextlib import nullcontext
+from contextvars import copy_context
 from pathlib import Path
 
 import numpy as np
@@ -12,6 +14,7 @@ from shapely.affinity import rotate
 
 from planning.environment import Environment
 from planning.map_files.ifc.treads import trace_stairs
+from planning.map_files.progress import DISPLAY
 from planning.map_files.text_file import LevelNeeded, UnreadableMap
 from tests.planning.map_files.storeys.buildings import can_climb, can_walk, is_floor, read_building, said, storeys_of
 from tests.planning.map_files.storeys.ifc_models import BACK, LANDING, UP, ModelFile
@@ -98,6 +101,26 @@ def test_a_huge_model_is_refused_unread(tmp_path: Path) -> None:
         Environment.load(tmp_path / "town.ifc")
 
 
+@pytest.mark.parametrize(("entity", "count"), [("IFCWALLSTANDARDCASE", 6001), ("IFCPOLYGONALBOUNDEDHALFSPACE", 1001)])
+def test_a_slow_model_is_refused_before_it_is_parsed(tmp_path: Path, entity: str, count: int) -> None:
+    pytest.importorskip("ifcopenshell")
+    (file := tmp_path / "town.ifc").write_text(f"#1= {entity}($);\n" * count)
+    with pytest.raises(UnreadableMap, match=rf"it has {count:,} .* town.ifc#all,slow=yes"):
+        Environment.load(f"{file}#all")
+    with pytest.raises(UnreadableMap, match="no complete model"):
+        Environment.load(f"{file}#all,slow=yes")
+
+
+@pytest.mark.long
+def test_the_progress_of_reading_only_grows(tmp_path: Path) -> None:
+    shares: list[float] = []
+    context = copy_context()
+    context.run(DISPLAY.set, lambda _: nullcontext(shares.append))
+    context.run(read_building, write_house(tmp_path / "house.ifc"))
+    assert shares == sorted(shares)
+    assert shares[0] < 0.3 < 0.8 < shares[-1] <= 1
+
+
 def test_a_version_that_is_not_read_is_named(tmp_path: Path) -> None:
     file = write_house(tmp_path / "house.ifc")
     file.write_text(file.read_text().replace("'IFC4'", "'IFC2X2_FINAL'"))
@@ -111,8 +134,18 @@ STOREYS = "low", "high"
 def test_treads_round_a_corner_give_one_turn() -> None:
     east = [shapely.box(0.3 * k, 0, 0.3 * k + 0.3, 1) for k in range(7)]
     north = [shapely.box(2.1, 1 + 0.3 * k, 3.1, 1.3 + 0.3 * k) for k in range(7)]
-    (fit,) = trace_stairs([*east, shapely.box(2.1, 0, 3.1, 1), *north], STOREYS).fits
+    fit, *_ = trace_stairs([*east, shapely.box(2.1, 0, 3.1, 1), *north], STOREYS).fits
     assert (fit.flight.path, fit.flight.width_m) == (((0, 0.5), (2.6, 0.5), (2.6, 3.1)), 1)
+
+
+def test_treads_like_a_z_give_two_turns_and_their_landings() -> None:
+    east = [shapely.box(0.3 * k, 0, 0.3 * k + 0.3, 1) for k in range(7)]
+    north = [shapely.box(2.1, 1 + 0.3 * k, 3.1, 1.3 + 0.3 * k) for k in range(5)]
+    onward = [shapely.box(3.1 + 0.3 * k, 2.5, 3.4 + 0.3 * k, 3.5) for k in range(5)]
+    treads = [*east, shapely.box(2.1, 0, 3.1, 1), *north, shapely.box(2.1, 2.5, 3.1, 3.5), *onward]
+    flight = trace_stairs(treads, STOREYS).fits[0].flight
+    assert np.array(flight.path) == pytest.approx(np.array([[0, 0.5], [2.6, 0.5], [2.6, 3], [4.6, 3]]))
+    assert np.array(flight.landings_m) == pytest.approx(np.array([[2.1, 3.1], [4.6, 5.6]]))
 
 
 @pytest.mark.parametrize("turn_deg", [0, 20])
@@ -120,7 +153,7 @@ def test_stairs_that_end_in_winders_go_on_over_the_floor_until_they_are_straight
     east = [shapely.box(0.25 * k, 0, 0.25 * k + 0.25, 1) for k in range(8)]
     winders = [[(2, 0), (2.6, 0)], [(2.6, 0), (3, 0), (3, 0.4)], [(3, 0.4), (3, 1)]]
     treads = [*east, *(shapely.Polygon([(2, 1), *it]) for it in winders), shapely.box(2, 1, 3, 1.25)]
-    (fit,) = trace_stairs([rotate(it, turn_deg, (0, 0)) for it in treads], STOREYS).fits
+    fit, *_ = trace_stairs([rotate(it, turn_deg, (0, 0)) for it in treads], STOREYS).fits
     path = shapely.get_coordinates(rotate(shapely.LineString(fit.flight.path), -turn_deg, (0, 0)))
     assert path == pytest.approx(np.array([[0, 0.5], [2.5, 0.5], [2.5, 1.7]]), abs=0.01)
 

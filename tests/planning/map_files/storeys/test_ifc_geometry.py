@@ -102,6 +102,7 @@ def test_two_flights_and_a_slab_between_them_are_one_flight(tmp_path: Path) -> N
         model.add(kind, *boxes)
     (flight,) = read(model, tmp_path).building.flights
     assert np.array(flight.path) == pytest.approx(np.array([[2, 1.5], [4.6, 1.5], [4.6, 2.7], [2, 2.7]]), abs=0.01)
+    assert flight.landings_m == (pytest.approx((2.1, 4.3), abs=0.01),)
 
 
 @pytest.mark.parametrize("has_space", [True, False])
@@ -158,11 +159,47 @@ def test_no_wall_is_lost_without_a_word(tmp_path: Path) -> None:
     ]
 
 
-def test_a_ramp_is_no_floor_and_is_a_doubt(tmp_path: Path) -> None:
+def test_a_ramp_that_leads_nowhere_is_no_floor_and_is_a_doubt(tmp_path: Path) -> None:
     model = ModelFile()
     model.hall("U", 3)
     model.hall("G", 0)
-    model.add("IfcRamp", (2, 5, 0, 10, 7, 1))
+    model.slope("IfcRamp", 2, 10, 5, 7, 1)
     floor = read(model, tmp_path)
     assert not is_floor(floor, 6, 6, 0)
     assert doubts_of(floor.drawn[0], shapely.box(2, 5, 10, 7)) == [("flight", True)]
+
+
+@pytest.mark.parametrize(("kind", "rise_m"), [("IfcRamp", 0.5), ("IfcStair", 3)])
+def test_a_slope_between_two_levels_is_a_flight(tmp_path: Path, kind: str, rise_m: float) -> None:
+    model = ModelFile()
+    model.hall("G", 0)
+    model.slope(kind, 6, 12, 5, 7, rise_m)
+    model.add("IfcSlab", (12, 0, rise_m - 0.2, 18, 8, rise_m))
+    model.add("IfcSpace", (12, 0, rise_m, 18, 8, 6))
+    floor = read(model, tmp_path)
+    (flight,) = floor.building.flights
+    assert np.array(flight.path) == pytest.approx(np.array([[6, 6], [12, 6]]), abs=0.01)
+    assert (flight.width_m, flight.is_ramp) == (pytest.approx(2, abs=0.01), kind == "IfcRamp")
+    assert can_climb(floor, (2, 2), (16, 2))
+
+
+def test_an_escalator_is_for_persons_only(tmp_path: Path) -> None:
+    model = ModelFile()
+    model.hall("U", 3)
+    model.hall("G", 0)
+    model.add("IfcTransportElement", (2, 5, -1, 10, 6.5, 4)).PredefinedType = "ESCALATOR"
+    floor = read(model, tmp_path)
+    assert [(it.kind, it.storeys) for it in floor.building.lifts] == [("escalator", (0, 1))]
+    assert can_walk(floor, 1, (1, 1), (6, 5.75))
+    assert not any(is_floor(floor.without_lifts(), 6, 5.75, storey) for storey in range(2))
+
+
+def test_a_window_leaves_its_wall_shut_and_a_door_opens_all_layers(tmp_path: Path) -> None:
+    model = ModelFile()
+    model.hall("G", 0)
+    wall = model.add("IfcWall")
+    for x in (6, 6.1):
+        model.add("IfcBuildingElementPart", (x, 0, 0, x + 0.1, 8, 2.8), part_of=wall)
+    model.cut(wall, (5.9, 1, 0, 6.3, 2, 2.1), "IfcDoor")
+    model.cut(model.add("IfcWall", (3, 4, 0, 3.2, 8, 2.8)), (3, 5, 0, 3.2, 7, 2.5), "IfcWindow")
+    assert read_floor(model, tmp_path).area == pytest.approx(96 - 1.4 - 0.8, abs=0.01)
