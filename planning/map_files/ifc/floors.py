@@ -114,8 +114,8 @@ class StoreyFloor:
         slabs = _merge([shape for z, shape in decks if abs(z - self._elevation_m) <= STEP_M or z in heights_m])
         if (gaps := close_gaps(slabs, _THICKEST_WALL_M / 2).difference(slabs)).area < _CRACK_M:
             return slabs
-        box = (it for it in self._fittings.solids if gaps.intersects(shapely.box(*_bounds(it.mesh))))
-        return _merge([slabs, gaps.intersection(self._cut(box, [-STEP_M / 2]))])
+        near = (it for it in self._fittings.solids if gaps.intersects(_box(it.mesh)))
+        return _merge([slabs, gaps.intersection(self._cut(near, [-STEP_M / 2]))])
 
     @cached_property
     def _carried(self) -> BaseGeometry:
@@ -230,8 +230,9 @@ def _holes_of(shape: BaseGeometry) -> list[shapely.Polygon]:
     return [shapely.Polygon(ring) for part in parts for ring in part.interiors]
 
 
-def _bounds(mesh: Floats) -> list[float]:
-    return [*mesh[..., :2].min(axis=(0, 1)).tolist(), *mesh[..., :2].max(axis=(0, 1)).tolist()]
+def _box(mesh: Floats) -> shapely.Polygon:
+    (west, south), (east, north) = mesh[..., :2].min(axis=(0, 1)).tolist(), mesh[..., :2].max(axis=(0, 1)).tolist()
+    return shapely.box(float(west), float(south), float(east), float(north))
 
 
 def _hull(mesh: Floats) -> BaseGeometry:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import chain
 from typing import Final
 
 import numpy as np
@@ -119,7 +120,10 @@ def _find_far_levels(levels: Sequence[Level], stairways: Sequence[Stairway], cab
 def _choose_parts(
     levels: Sequence[Level], stairways: Sequence[Stairway], cabins: Sequence[Cabin], containing: Floats | None
 ) -> list[Environment]:
-    """Of each level a roomy part to which stairs or lifts lead from the parts chosen so far, or else the largest."""
+    """Of each level a part to which stairs or lifts lead from the parts chosen so far, or else the largest.
+
+    A small one counts only if other stairs go on from it.
+    """
     joints: list[Mapping[str, shapely.Geometry]] = [cabin.doorways for cabin in cabins]
     for stairway in stairways:
         joints += [stairway.closed.doorways] if stairway.closed and not stairway.fits else []
@@ -134,15 +138,24 @@ def _choose_parts(
             chosen[level.name] = holding[0]
     while waiting := [level for level in levels if level.name not in chosen]:
         open_joints = [it for it in joints if any(chosen[name].intersects(it[name]) for name in chosen.keys() & it)]
-        reached = (
-            (level.name, part)
+        reached = [
+            (level, part)
             for level in waiting
             for part in level.parts
-            if part.area >= min(LEAST_SHARE * level.parts[0].area, _ROOMY_M2)
-            and any(level.name in it and part.intersects(it[level.name]) for it in open_joints)
+            if any(level.name in it and part.intersects(it[level.name]) for it in open_joints)
+        ]
+        onward = [it for it in joints if it.keys().isdisjoint(chosen)]
+        roomy = (it for it in reached if it[1].area >= min(LEAST_SHARE * it[0].parts[0].area, _ROOMY_M2))
+        passed = (
+            (level, part)
+            for level, part in reached
+            if any(level.name in it and part.intersects(it[level.name]) for it in onward)
         )
-        name, part = next(reached, None) or (waiting[0].name, _choose_unreached(waiting[0], [*chosen.values()]))
-        chosen[name] = part
+        level, part = next(chain(roomy, passed), None) or (
+            waiting[0],
+            _choose_unreached(waiting[0], [*chosen.values()]),
+        )
+        chosen[level.name] = part
     return [
         level.largest if chosen[level.name] is level.parts[0] else level.read(point_in(chosen[level.name]))
         for level in levels

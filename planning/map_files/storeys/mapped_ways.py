@@ -142,7 +142,9 @@ class MappedWays:
         assert feature.climb is not None
         steps = shape.buffer(0.5 * (feature.width_m or FLIGHT_WIDTH_M), cap_style="flat", join_style="mitre")
         doorways = {
-            level: shapely.MultiPoint(way.line[[0, -1]]).buffer(SILL_M).intersection(self._spaces[level].buffer(SILL_M))
+            level: shapely.MultiPoint(way.line[[0, -1]])
+            .buffer(SILL_M)
+            .intersection(shapely.buffer(self._spaces[level], SILL_M))
             for level in levels
         }
         stairway = replace(stairway, closed=Cabin(steps, doorways, kind=CLOSED_KINDS[feature.climb]))

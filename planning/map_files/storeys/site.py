@@ -110,7 +110,9 @@ def _extend(floor: Environment, shapes: Sequence[shapely.Geometry]) -> Environme
 def add_joints(site: Site, stairways: Sequence[Stairway], cabins: Sequence[Cabin]) -> list[str]:
     """Add the flights, then the lifts, and then the stairs that only persons take. Returns what to say about them."""
     guesses, failed = _add_flights(site, stairways)
-    of_lifts, left_out, closed = _add_lifts(site, cabins), [], []
+    of_lifts = _add_lifts(site, cabins)
+    left_out: list[_Place] = []
+    closed: list[_Place] = []
     for stairway in failed:
         cabin, fault = stairway.closed, stairway.fault
         if cabin is not None and _is_closed_already(site, cabin):
@@ -192,8 +194,8 @@ def _add_closed(site: Site, cabin: Cabin) -> bool:
     taken = [it.outline(2.0 * RAIL_M) for it in building.flights if numbers & {it.foot, it.head}]
     taken += [it.strip(0, -LANDING_M, 2.0 * RAIL_M, RAIL_M) for it in building.gates if it.storey in numbers]
     parts = shapely.get_parts(cabin.shape.difference(shapely.union_all(taken)))
-    largest = max(parts, key=lambda it: it.area, default=None)
-    return bool(largest and largest.area) and len(_add_cabin(site, replace(cabin, shape=largest))) > 1
+    largest = max(parts, key=lambda it: it.area, default=shapely.Polygon())
+    return bool(largest.area) and len(_add_cabin(site, replace(cabin, shape=largest))) > 1
 
 
 def _add_cabin(site: Site, cabin: Cabin) -> list[str]:
@@ -205,7 +207,7 @@ def _add_cabin(site: Site, cabin: Cabin) -> list[str]:
             stops[level] = reaching
     if len(stops) < 2:
         return []
-    corners = shapely.get_coordinates(shapely.get_exterior_ring(cabin.shape).simplify(0.02))[:-1].round(3).tolist()
+    corners = shapely.get_coordinates(shapely.get_rings(cabin.shape)[0].simplify(0.02))[:-1].round(3).tolist()
     names = tuple(site.storey(it).name for it in stops)
     lift = DrawnLift(outline=tuple(map(tuple, corners)), storeys=names, kind=cabin.kind)
     is_taken = 3 <= len(corners) <= MOST_CABIN_CORNERS and site.take(

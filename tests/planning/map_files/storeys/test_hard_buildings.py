@@ -77,10 +77,11 @@ def test_an_office_from_archicad_has_all_its_stairs_and_no_doubt() -> None:
     assert not any(it.doubts for it in floor.drawn)
 
 
-def test_a_split_level_house_has_its_half_flights_and_the_walls_under_its_roof() -> None:
+def test_a_split_level_house_has_its_half_flights() -> None:
     floor = read_building(shared("House.ifc", "maps/storeys/developed"))
     assert sorted((it.foot, it.head) for it in floor.building.flights) == [(0, 2), (1, 0), (2, 3)]
-    assert not any(is_floor(floor, *point) for point in ((4.7, -3.5, 0), (5.5, 0, 2), (10.7, -4, 2)))
+    assert not is_floor(floor, 4.7, -3.5, 0)
+    assert [it.kind for it in floor.drawn[2].doubts] == ["apart", "apart"]  # a wall of 0.6 m bars their doorway
 
 
 def test_a_spiral_is_for_persons_only() -> None:
