@@ -13,10 +13,9 @@ from typing import Final
 from planning.arrays import Floats
 from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
-from planning.plane import PITCH_M
+from planning.space import Space
 from protocol.keys import AGENT
 from protocol.messages import ChainReason, DeploymentOrder, DrivingReport, Plan, Point
-from protocol.messages.wire_types import MOST_LAYERS
 from protocol.tree.negotiation import ROUNDS, GivenUp
 from protocol.tree.negotiation_states import NegotiationOccurrence
 from protocol.tree.topologies import in_words as links_in_words
@@ -184,22 +183,26 @@ def building_of(rooms: Sequence[Room]) -> Building | None:
     return getattr(rooms, "building", None)  # to import BuildingRooms would load the kernels of maps
 
 
-def describe_layer(building: Building, position: Point) -> str:
-    """``on storey first``, or ``on the stairs from ground to first``, for a position of the plane."""
-    layer = building.layer_of(position)
-    return f"on {'storey' if building.flight_of(layer) is None else 'the'} {building.name_layer(layer)}"
+def space_of(rooms: Sequence[Room]) -> Space:
+    """The space in which the rooms of a map lie."""
+    return Space.of(building_of(rooms))
+
+
+def describe_level(position: Point, space: Space) -> str:
+    """What follows a position: `` on storey first``, `` on the stairs from ground to first``, or nothing."""
+    name = space.name_level(position)
+    return name and f" on {'the' if space.is_on_stairs(position) else 'storey'} {name}"
 
 
 def describe_point(point: Point | Floats, rooms: Sequence[Room]) -> str:
     """A position without its room: ``(12.1, 4.0) m``, and in a building ``(12.1, 4.0) m on storey first``."""
-    position, layer = (float(point[0]), float(point[1])), ""
-    if (building := building_of(rooms)) is not None and math.isfinite(position[0]):
-        position, layer = building.in_frame(position), f" {describe_layer(building, position)}"
-        if 0 < (beyond := round((position[0] - building.middle_x_m) / PITCH_M)) < MOST_LAYERS:
-            position = position[0] - beyond * PITCH_M, position[1]
-            layer = f" in layer {building.layers - 1 + beyond} (there is none)"
+    position, space, level = (float(point[0]), float(point[1])), space_of(rooms), ""
+    if math.isfinite(position[0]):
+        missing = space.missing_layer(position)
+        level = describe_level(position, space) if missing is None else f" in layer {missing} (there is none)"
+        position = space.in_frame(position)
     x, y = (round(value, 1) + 0.0 for value in position)  # adding zero turns -0.0 into 0.0
-    return (f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m") + layer
+    return (f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m") + level
 
 
 def describe_place(point: Point | Floats, rooms: Sequence[Room] = ()) -> str:

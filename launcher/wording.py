@@ -54,10 +54,10 @@ def table_of(person: str) -> str:
 
 def text_of(point: Point, building: Building | None = None) -> str:
     """A place as scenario files write it; in a building, with its storey."""
-    if building is not None:
-        x, y = building.in_frame(point)
-        return f'[{text_of_metres(x)}, {text_of_metres(y)}, "{building.storeys[building.storey_of(point)].name}"]'
-    return f"[{text_of_metres(point[0])}, {text_of_metres(point[1])}]"
+    if building is None:
+        return f"[{text_of_metres(point[0])}, {text_of_metres(point[1])}]"
+    x, y = building.space.in_frame(point)
+    return f'[{text_of_metres(x)}, {text_of_metres(y)}, "{building.space.name_storey(point)}"]'
 
 
 def text_of_bounds(x0: float, y0: float, x1: float, y1: float) -> str:

@@ -4,6 +4,7 @@ from typing import Final, Literal, TypeAlias
 
 MOST_STOREYS: Final = 10
 MOST_FLIGHTS: Final = 40
+MOST_LAYERS: Final = MOST_STOREYS + MOST_FLIGHTS
 MOST_TURNS: Final = 4
 MOST_LANDINGS: Final = 8
 """Both of one flight."""

@@ -133,19 +133,18 @@ def goal(
 ) -> None:
     """Send the simulated person of a running mission to a goal."""
     from agents.peer.mission_clock import MissionClock
-    from agents.wording import describe_layer
     from launcher.live.operator import send_goal
     from launcher.live.order_words import choose_person
     from launcher.live.room_words import floor_of, read_goal
     from launcher.scenario_file.run_folder import RunFolder
+    from launcher.trace.shown_positions import tell_position
+    from planning.space import Space
 
     with plainly():
         floor = cache(lambda: floor_of(RunFolder.find(run)))
         point, room = read_goal(place, floor)
         building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
-        x, y = point if building is None else building.in_frame(point)
-        there = f"{room}{' at ' * bool(room)}({x:.1f}, {y:.1f})"
-        there += "" if building is None else f" {describe_layer(building, point)}"
+        there = f"{room}{' at ' * bool(room)}{tell_position(point, Space.of(building), unit='')}"
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         name = choose_person(mission, person, [name for name, one in mission.person_traits.items() if one.simulated])

@@ -104,10 +104,10 @@ def size(
         from launcher.sizing.report import write_report
         from launcher.sizing.tours import compile_for_tours
 
-        building = search.reach.floor.building
+        space = search.reach.floor.space
 
         def print_line(answer: SizeAnswer) -> None:
-            _print_line(in_frame(answer, building))
+            _print_line(in_frame(answer, space))
 
         if as_lines:
             print_line(search.answer)
@@ -120,7 +120,7 @@ def size(
             compile_for_tours(search.opened, lambda text: tell(text, err))
         with machines_of(cluster if seconds else None) as machines, _interruptible() as is_cancelled:
             with contextlib.nullcontext(print_line) if as_lines else _progress_bar() as show:
-                answer = in_frame(search.run(seconds, show, is_cancelled, machines), building)
+                answer = in_frame(search.run(seconds, show, is_cancelled, machines), space)
             chosen = {"--profile": profile, "--radio": radio}
             command = _repeat_command(named, chosen, seed, answer, is_moved=base is not None or bool(answer.places))
             command += " --climbs" * climbs

@@ -14,6 +14,7 @@ from launcher.console.source import Reply
 from launcher.live.order_tally import UNANSWERED, OrderTally, describe_confirmations, describe_doubt, outcome_of
 from launcher.live.order_words import describe_order, describe_place
 from planning.building import Building
+from planning.space import Space
 from protocol.keys import Address
 from protocol.messages import (
     Envelope,
@@ -138,9 +139,8 @@ class Requests:
 
     def _locate(self, position: Point) -> tuple[Point, str]:
         """A position as operators know it, and the words for its storey that follow it."""
-        if (building := self.building) is None:
-            return position, ""
-        return building.in_frame(position), f" on storey {building.storeys[building.storey_of(position)].name}"
+        space = Space.of(self.building)
+        return space.in_frame(position), (storey := space.name_storey(position)) and f" on storey {storey}"
 
     def _add(self, request: _Request) -> None:
         self._open[request.body.correlation] = request

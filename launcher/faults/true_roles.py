@@ -98,7 +98,8 @@ class TrueRoles:
     def _links(self) -> TrueLinks:
         casting = self._casting
         return TrueLinks(
-            MissionTrace.of((), self._mission, 0.0, casting.true_floor, casting.scenery), casting.environment
+            MissionTrace.of((), self._mission, 0.0, casting.true_floor, casting.scenery, casting.environment.space),
+            casting.environment,
         )
 
     @cached_property

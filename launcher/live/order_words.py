@@ -8,11 +8,12 @@ from typing import Final
 import msgspec
 
 from agents.mission import Mission
-from agents.wording import describe_layer
+from agents.wording import describe_level
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import read_point
 from launcher.wording import is_named, named_persons, printable
 from planning.building import Building
+from planning.space import Space
 from protocol.messages import Instruction, Point
 
 _AREA: Final = ((0,), range(2, 65), "two opposite corners, or the 3 to 64 corners of a polygon", "3,1 5,2.5")
@@ -134,7 +135,6 @@ def describe_order(order: Instruction, room: str = "", building: Building | None
 
 def describe_place(point: Point, room: str = "", building: Building | None = None) -> str:
     """A position, in metres, after the name of its room if that is given; in a building, with its storey."""
-    (x, y), layer = (
-        (point, "") if building is None else (building.in_frame(point), f" {describe_layer(building, point)}")
-    )
-    return f"{room}{' at ' * bool(room)}{x:.1f}, {y:.1f}{layer}"
+    space = Space.of(building)
+    x, y = space.in_frame(point)
+    return f"{room}{' at ' * bool(room)}{x:.1f}, {y:.1f}{describe_level(point, space)}"

@@ -6,7 +6,6 @@ voter that restarts, and keeps the promises made before.
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable
 from typing import Final
 
@@ -15,6 +14,7 @@ from launcher.live.supervisor import PeerProcesses
 from launcher.scenario_file.ground import Ground
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.wording import named_persons, text_of
+from planning.space import Space
 from protocol.messages import Point
 
 CLEAR_M: Final = 1.0
@@ -57,7 +57,7 @@ class Replacements:
 
     def _check_place(self, name: str, at: Point) -> None:
         mission, building = self._mission, self._ground.environment.building
-        given, distance_m = f"{AT} {text_of(at, building)}", math.dist if building is None else building.distance_m
+        given, distance_m = f"{AT} {text_of(at, building)}", Space.of(building).distance_m
         if name not in {robot.name for robot in mission.robots}:
             raise ScenarioFault(f"{given} is for robots, and {name} is not a robot; leave it out")
         radii_m = {person: traits.radius_m for person, traits in mission.person_traits.items()}

@@ -16,6 +16,7 @@ from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import read_point
 from launcher.wording import printable
 from planning.environment.named_rooms import Room, plain_name
+from planning.space import Space
 from protocol.messages import Instruction, Point
 
 if TYPE_CHECKING:
@@ -140,9 +141,8 @@ def _storey_of(building: Building, room: Room) -> int:
 
 
 def _as_typed(position: Point, building: Building | None) -> str:
-    if building is None:
-        return f"{position[0]:.1f},{position[1]:.1f}"
-    return f"{_as_typed(building.in_frame(position), None)},{building.name_layer(building.storey_of(position))}"
+    where = Space.of(building).locate(position)
+    return f"{where.x_m:.1f},{where.y_m:.1f}{where.storey and f',{where.storey}'}"
 
 
 def middle_of(floor: Environment, room: Room) -> Point:

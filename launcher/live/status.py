@@ -15,14 +15,14 @@ from agents.gap_words import describe_closing
 from agents.mission import Mission
 from agents.situation.whereabouts import tell_where
 from agents.wording import (
-    building_of,
     describe_escort,
     describe_hold_up,
-    describe_layer,
+    describe_level,
     describe_place,
     hold_up_of,
     is_standing,
     list_robots,
+    space_of,
 )
 from launcher.live.observer import PeerStatus, Status
 from launcher.live.person_view import STATES, PersonStatus
@@ -274,12 +274,12 @@ def _room(point: Point | None, rooms: Sequence[Room]) -> str:
     """What follows a position: its room, if that has a name, and in a building its storey or flight."""
     if point is None:
         return ""
-    room, building = room_at(rooms, point), building_of(rooms)
-    return ("" if room is None else f" in {room.name}") + (f" {describe_layer(building, point)}" if building else "")
+    room = room_at(rooms, point)
+    return ("" if room is None else f" in {room.name}") + describe_level(point, space_of(rooms))
 
 
 def _place(point: Point | None, rooms: Sequence[Room]) -> str:
     if point is None:
         return "–"
-    x, y = point if (building := building_of(rooms)) is None else building.in_frame(point)
+    x, y = space_of(rooms).in_frame(point)
     return f"{x:.1f}, {y:.1f}"

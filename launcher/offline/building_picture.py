@@ -8,13 +8,11 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 import shapely
-from shapely.affinity import translate
 
 from launcher.offline.picture import AGENT, BASE, RELAY, ROUTER, SIGHT, WALL, check_format, write_picture
 from launcher.wording import printable
 from planning.environment.room_labels import find_spaces, fit_labels
 from planning.map_files.storeys.stacking import find_bounds
-from planning.plane import PITCH_M
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -53,7 +51,7 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
             printable(f"{storey.name}, at {storey.elevation_m:g} m"), fontsize=10, loc="left", parse_math=False
         )
         axes.tick_params(labelsize=8, length=3)
-        space = translate(floor.layers[number].polygon, -number * PITCH_M)
+        space = shapely.transform(floor.layers[number].polygon, floor.space.all_in_frame)
         _fill(axes, space, "white")
         for label in fit_labels(find_spaces(floor.drawn[number].rooms, space), _TEXT_PT / 72 / scale):
             axes.text(

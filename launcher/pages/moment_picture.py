@@ -16,7 +16,6 @@ from launcher.review.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.chain_breaks import ways_from
 from launcher.wording import in_prose, is_named
 from planning.environment import Environment
-from planning.plane import beside
 from protocol.messages import Point
 
 RADIUS: Final = 7.5
@@ -144,7 +143,7 @@ def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environmen
         if any(math.dist((x, y), other) < 2.0 * RADIUS for other in taken):
             continue
         is_shown = 0.0 <= x <= sheet.width and 0.0 <= y <= sheet.height
-        there = sheet.place((x, y)) if environment.building is None else beside(sheet.place((x, y)), place)
+        there = environment.space.project(sheet.place((x, y)), place)
         if not step or (is_shown and environment.line_of_sight(place, there)):
             return x, y
     return wish

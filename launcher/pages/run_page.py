@@ -148,7 +148,7 @@ class RunPage:
 
     def _strip(self) -> Iterator[str]:
         yield "<section><h2>Timeline</h2>"
-        yield from Timeline(self._trace, self._metrics, self._colours, self._run.environment.building).draw()
+        yield from Timeline(self._trace, self._metrics, self._colours).draw()
         yield f'<p class="note">{" ".join(self._remarks())}</p></section>'
 
     def _remarks(self) -> Iterator[str]:

@@ -12,7 +12,6 @@ from agents.peer.recording.storey_marks import frame_bounds, from_below, mark_st
 from launcher.pages.map_sheet import AROUND_M, LONG_SIDE, MapSheet
 from planning.arrays import Floats
 from planning.environment import Environment
-from planning.plane import all_beside
 
 
 class StoreySheet(MapSheet):
@@ -26,16 +25,16 @@ class StoreySheet(MapSheet):
 
     def __init__(self, floor: Environment, storey: int, places: Floats, long_side: float, around_m: float) -> None:
         assert floor.building is not None
-        self._building, self._storey = floor.building, storey
+        self._building, self._space, self._storey = floor.building, floor.space, storey
         self._middle = self._building.place((self._building.middle_x_m, 0.0), storey)
         west, south, east, north = frame_bounds(floor, self._building)
         bounds = *self._building.place((west, south), storey), *self._building.place((east, north), storey)
-        super().__init__(floor, all_beside(places, self._middle), long_side, around_m, bounds)
+        super().__init__(floor, self._space.project_all(places, self._middle), long_side, around_m, bounds)
         self.title = self._building.storeys[storey].name
 
     def point(self, place: Sequence[float] | Floats) -> tuple[float, float]:
         """Where a position of any layer is in the picture."""
-        return super().point(all_beside(place, self._middle))
+        return super().point(self._space.project_all(place, self._middle))
 
     def has(self, place: Sequence[float] | Floats) -> bool:
         """Whether a position is on this storey, or on the nearer half of one of its flights."""
@@ -48,7 +47,7 @@ class StoreySheet(MapSheet):
         own = [self._storey, *(gate.flight for gate in self._building.gates_of[self._storey])]
         is_shown = np.isin(self._building.layers_of(places), own)
         edges = np.flatnonzero(np.diff(is_shown, prepend=False, append=False)).reshape(-1, 2)
-        moved, way = all_beside(places, self._middle), super().way
+        moved, way = self._space.project_all(places, self._middle), super().way
         return "".join(way(moved[first:after]) for first, after in edges)
 
     def stairs(self, letter: float = 12.0) -> str:

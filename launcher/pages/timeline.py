@@ -24,7 +24,6 @@ if TYPE_CHECKING:
     from launcher.trace.acting_leaders import ActingInterval
     from launcher.trace.mission_trace import MissionTrace
     from planning.arrays import Floats
-    from planning.building import Building
 
 MOST_TICKS: Final = 8
 
@@ -49,13 +48,9 @@ class Timeline:
         trace: of the mission.
         metrics: its figures.
         colours: of the peers.
-        building: if the floor has storeys.
     """
 
-    def __init__(
-        self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str], building: Building | None = None
-    ) -> None:
-        self._building = building
+    def __init__(self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str]) -> None:
         self._trace, self._metrics, self._colours = trace, metrics, colours
         self._duration_s = max(metrics.duration_s, 1e-3)
 
@@ -68,9 +63,9 @@ class Timeline:
         for name, one in metrics.persons.items():
             yield _row(escape(name), "".join(self._person(one)), colour=self._colours[name])
         regions = {name: estimates_of_one(self._trace.for_person(name)) for name in self._trace.persons}
-        if self._building is not None:
+        if self._trace.space.building is not None:
             for name, estimates in regions.items():
-                yield from self._storeys(name, estimates, self._building)
+                yield from self._storeys(name, estimates)
         if regions := {name: estimates for name, estimates in regions.items() if estimates}:
             yield _row("region", self._region(regions), "tall")
         if metrics.batteries:
@@ -124,12 +119,12 @@ class Timeline:
                 until_s = one.at_s + one.lasted_s
                 yield self._box("lost", one.at_s, until_s, f"{number}. {describe_break(one)}", text, f"break{number}")
 
-    def _storeys(self, name: str, estimates: Sequence[tuple[float, Estimate]], building: Building) -> Iterator[str]:
+    def _storeys(self, name: str, estimates: Sequence[tuple[float, Estimate]]) -> Iterator[str]:
         """A row for the storeys and flights on which a person was, and one for the storeys that the team named."""
         trail, person = next(one for one in self._trace.trails if one.peer == name), self._trace.persons[name]
         inside = person.is_inside(trail.times_s)
-        layers = zip(trail.times_s[inside].tolist(), building.layers_of(trail.positions[inside]).tolist(), strict=True)
-        truly = [(at_s, building.name_layer(layer), building.flight_of(layer) is None) for at_s, layer in layers]
+        track, space = zip(trail.times_s[inside].tolist(), trail.positions[inside].tolist(), strict=True), trail.space
+        truly = [(at_s, space.name_level(position), not space.is_on_stairs(position)) for at_s, position in track]
         shown = [(at_s, " or ".join(one.storeys), len(one.storeys) == 1) for at_s, one in estimates]
         whose = f"{name}: " if is_named(name) else ""
         for title, states in (("storey", truly), ("shown", shown)):

@@ -9,12 +9,10 @@ import msgspec
 
 from agents.team.self_report import silence_s
 from launcher.review.report_estimate import held_agent
-from launcher.trace.true_space import in_space_m
 
 if TYPE_CHECKING:
     from agents.records import Track
     from launcher.trace.mission_trace import MissionTrace
-    from planning.building import Building
 
 THERE_M: Final = 0.3
 """A relay that is no farther from its place has arrived."""
@@ -41,7 +39,7 @@ class TeamBelief(msgspec.Struct, frozen=True, kw_only=True):
     """Its true distance from the person, as the crow flies."""
 
 
-def belief_at(trace: MissionTrace, at_s: float, building: Building | None = None) -> TeamBelief | None:
+def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
     """Look up what the team went by; None if it had neither ranged the agent nor planned.
 
     Complexity: O(log n) for n records, and O(n) for each relay's track.
@@ -62,15 +60,15 @@ def belief_at(trace: MissionTrace, at_s: float, building: Building | None = None
             if relay.robot in trails and escorts.get(relay.robot) is None:
                 # A robot that steers itself may have a newer task than the last decision.
                 goal = steered[relay.robot].target if relay.robot in steered else None
-                short_m = in_space_m(trails[relay.robot].position_at(at_s), goal or relay.position, building)
+                short_m = trace.space.distance_m(trails[relay.robot].position_at(at_s), goal or relay.position)
                 missing |= {relay.robot: short_m} if short_m > THERE_M else {}
     agent = trails.get(trace.first_person)
     inside = off_m = None
     if believed is not None and agent is not None:
         inside = held_agent(believed, trace.estimates[estimates - 1][0], agent, trace.control_hz)
-        off_m = in_space_m(believed.center, agent.position_at(at_s), building)
+        off_m = trace.space.distance_m(believed.center, agent.position_at(at_s))
     away_m = {
-        robot: in_space_m(steered[robot].position, agent.position_at(at_s), building)
+        robot: trace.space.distance_m(steered[robot].position, agent.position_at(at_s))
         for robot, person in escorts.items()
         if person == trace.first_person and agent is not None
     }

@@ -14,11 +14,9 @@ from launcher.review.contacts import STANDING_M_S, TOUCHING_M
 from launcher.review.right_of_way import TouchKind, judge_touch
 from launcher.review.scanner_view import Disc, ScannerView
 from launcher.trace.mission_trace import MissionTrace, Trail
-from launcher.trace.shown_positions import in_frame, on_storey, storey_at
+from launcher.trace.shown_positions import on_storey
 from launcher.trace.true_space import arms_between
 from planning.arrays import Floats
-from planning.building import Building
-from planning.plane import all_beside
 from protocol.messages import Point
 
 STOOD_S: Final = 1.0
@@ -68,14 +66,13 @@ def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...]
 
     floor = ChangingFloor(trace.true_floor, trace.scenery.things)
     places = [one.place for one in bystanders_of(floor, trace.scenery, trace.seed)]
-    return find_contacts_with(trace, places, floor.walls, trace.true_floor.building)
+    return find_contacts_with(trace, places, floor.walls)
 
 
 def find_contacts_with(
     trace: MissionTrace,
     bystanders: Sequence[Callable[[float], Point]],
     walls: Callable[[float], Floats],
-    building: Building | None = None,
 ) -> tuple[BystanderContact, ...]:
     """The contacts of a trace's robots with some bystanders, by time.
 
@@ -83,7 +80,6 @@ def find_contacts_with(
         trace: has the true tracks of the robots and the persons.
         bystanders: each returns a true position at a mission time; metres in the plane.
         walls: returns all sides (w, 2, 2), metres in the plane, that stop a scanner's rays at a mission time.
-        building: if the floor has storeys.
     """
     bodies = [trail for trail in trace.trails if trail.role != "base_station" and len(trail.times_s)]
     found = []
@@ -92,19 +88,19 @@ def find_contacts_with(
         times_s, touch_m = trail.times_s.tolist(), trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
         for number, place in enumerate(bystanders, 1):
             others = (Disc(BYSTANDER_RADIUS_M, one) for index, one in enumerate(bystanders, 1) if index != number)
-            view = ScannerView(walls, [*team, *others], building)
+            view = ScannerView(walls, [*team, *others], trace.space.building)
             track = np.array([place(time_s) for time_s in times_s])
-            touches = np.hypot(*arms_between(trail.positions, track, building, touch_m).T) < touch_m
+            touches = np.hypot(*arms_between(trail.positions, track, trace.space.building, touch_m).T) < touch_m
             for row in (np.flatnonzero(touches[1:] & ~touches[:-1]) + 1).tolist():
                 at_s, before = times_s[row], trail.positions[row - 1]
-                step, towards = all_beside([trail.positions[row], track[row - 1]], before) - before
+                step, towards = trace.space.offsets(before, [trail.positions[row], track[row - 1]])
                 touch = judge_touch(trail, row, place, BYSTANDER_RADIUS_M, view, trace.control_hz)
                 contact = BystanderContact(
                     robot=trail.peer,
                     bystander=number,
                     at_s=at_s,
-                    position=in_frame(trail.position(row), building),
-                    storey=storey_at(trail.position(row), building),
+                    position=trace.space.in_frame(trail.position(row)),
+                    storey=trace.space.name_level(trail.position(row)),
                     robot_drove=_along_m(step, towards) > STANDING_M_S * (at_s - times_s[row - 1]),
                     bystander_stood=place(at_s - STOOD_S) == place(at_s),
                     kind=touch.kind,

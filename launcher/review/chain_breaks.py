@@ -21,18 +21,17 @@ import shapely
 from launcher.review.beliefs import TeamBelief, describe_belief
 from launcher.review.break_response import BreakResponse, describe_response
 from launcher.review.contacts import STANDING_M_S
-from launcher.trace.mission_trace import MissionTrace, Trail, step_lengths_m
+from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.trace.robot_waits import RobotWait, describe_wait, main_hold_up
-from launcher.trace.shown_positions import on_storey, storey_at
+from launcher.trace.shown_positions import on_storey
 from launcher.wording import in_prose, is_named
 from planning.arrays import Bools, Floats
 from planning.environment.named_rooms import Room, room_at
-from planning.plane import beside
+from planning.space import Space
 from protocol.keys import AGENT
 
 if TYPE_CHECKING:
     from launcher.review.true_links import TrueLinks
-    from planning.building import Building
 
 BEFORE_S: Final = 3.0
 """It is told how long the robot that came too late had stood in so many seconds before."""
@@ -134,7 +133,7 @@ def find_breaks(
         late = max(filter(None, found), key=lambda one: one[1], default=None)
         stood_s = None
         if late is not None:
-            stood_s = _stood_s(places[:now, late[0]], times_s[:now], lengths_s[:now])
+            stood_s = _stood_s(places[:now, late[0]], times_s[:now], lengths_s[:now], links.floor.space)
         room = room_at(rooms, places[last, agent].tolist())
         closers: tuple[int, ...] = ()
         if after < len(joined):
@@ -156,7 +155,7 @@ def find_breaks(
             shut=bool(moved) and bool(before.direct(*ends)[0] and not then.direct(*ends)[0]),
             agent=trails[agent].peer,
             room="" if room is None else room.name,
-            storey=storey_at(places[last, agent].tolist(), links.floor.building),
+            storey=links.floor.space.name_level(places[last, agent].tolist()),
             closed_by=tuple(trails[index].peer for index in closers),
         )
 
@@ -222,21 +221,21 @@ def _find_late(
         for robot, trail in enumerate(trails):
             if trail.role != "robot" or not there[robot] or robot in way or both.is_empty:
                 continue
-            short_m = _short_m(trail, places[robot], both, links.floor.building)
+            short_m = _short_m(trail, places[robot], both, links.floor.space)
             if short_m is not None and (best is None or short_m < best[1]):
                 best = robot, short_m
     return best
 
 
-def _short_m(robot: Trail, place: Floats, region: shapely.Geometry, building: Building | None) -> float | None:
-    """The distance in space from a robot's place to a region in one layer; None if it cannot get into that layer."""
-    if building is None:
+def _short_m(robot: Trail, place: Floats, region: shapely.Geometry, space: Space) -> float | None:
+    """The distance in space from a robot's place to a region on one level; None if it cannot get to that level."""
+    if space.building is None:
         return float(shapely.distance(shapely.points(place), region))
     position, corner = place.tolist(), shapely.get_coordinates(region)[0].tolist()
-    if not robot.climbs and building.layer_of(position) != building.layer_of(corner):
+    if not robot.climbs and not space.share_level(position, corner):
         return None
-    nearest = shapely.get_coordinates(shapely.shortest_line(region, shapely.Point(beside(position, corner))))[0]
-    return building.distance_m(position, nearest.tolist())
+    nearest = shapely.get_coordinates(shapely.shortest_line(region, shapely.Point(space.project(position, corner))))[0]
+    return space.distance_m(position, nearest.tolist())
 
 
 def _linked_region(links: TrueLinks, place: Floats) -> shapely.Geometry:
@@ -247,9 +246,9 @@ def _linked_region(links: TrueLinks, place: Floats) -> shapely.Geometry:
     return seen if links.reach_m == np.inf else shapely.intersection(seen, shapely.Point(place).buffer(links.reach_m))
 
 
-def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats) -> float:
+def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats, space: Space) -> float:
     """How long a robot stood in its last :data:`BEFORE_S`."""
-    speeds_m_s = step_lengths_m(places) / np.diff(times_s)
+    speeds_m_s = space.step_lengths_m(places) / np.diff(times_s)
     recent = times_s[1:] > times_s[-1] - BEFORE_S
     return float(lengths_s[1:][recent & (speeds_m_s < STANDING_M_S)].sum())
 

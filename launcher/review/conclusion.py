@@ -119,7 +119,9 @@ def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, Mis
     mission = folder.read_mission()
     environment, true_floor = load_floors(folder.path, mission)
     records = read_records(recording, without_drawings)
-    trace = MissionTrace.of(records, mission, true_floor=true_floor, scenery=load_scenery(folder.path))
+    trace = MissionTrace.of(
+        records, mission, true_floor=true_floor, scenery=load_scenery(folder.path), space=environment.space
+    )
     return mission, environment, _until_stopped(trace)
 
 

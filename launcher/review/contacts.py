@@ -10,11 +10,11 @@ from typing import Final
 import msgspec
 import numpy as np
 
-from launcher.trace.mission_trace import Trail, step_lengths_m
+from launcher.trace.mission_trace import Trail
 from launcher.trace.true_space import arms_between
 from planning.arrays import Bools, Floats
 from planning.building import Building
-from planning.plane import all_beside
+from planning.space import Space
 
 TOUCHING_M: Final = 1e-5
 """Smaller overlaps do not count: certificates are no more exact than this."""
@@ -108,7 +108,9 @@ def find_agent_contacts(
             apart = np.flatnonzero(~contact.apparent[: episode[0]])
             first = int(apart[-1]) if len(apart) else episode[0]
             step = slice(first, first + 2)
-            speed_m_s = _approach(places[step, contact.pair[1]], places[first, contact.pair[0]], times_s[step])
+            person = places[first, contact.pair[0]]
+            steps = Space.of(building).project_all(places[step, contact.pair[1]], person)
+            speed_m_s = _approach(steps, person, times_s[step])
             begun[speed_m_s > STANDING_M_S].append(episode)
         for found, episodes in ((drove, begun[True]), (walked, begun[False])):
             if episodes:
@@ -120,7 +122,6 @@ def _approach(steps: Floats, target: Floats, times_s: Floats) -> float:
     """Speed, m/s, at which a body that goes from one place to another, (2, 2), nears a target (2,); 0 for one place."""
     if len(steps) < 2:
         return 0.0
-    steps = all_beside(steps, target)
     towards = target - steps[0]
     return float((steps[1] - steps[0]) @ towards / max(float(np.hypot(*towards)), TOUCHING_M) / np.diff(times_s)[0])
 
@@ -155,7 +156,7 @@ def _doubt(trail: Trail, times_s: Floats) -> Floats:
     """How far a peer may have been from the straight line between two records: (t,) float, metres."""
     if len(trail.times_s) < 2:
         return np.zeros(len(times_s))
-    straight_m = step_lengths_m(trail.positions)
+    straight_m = trail.space.step_lengths_m(trail.positions)
     farthest_m = np.maximum(trail.speed_m_s * np.diff(trail.times_s), straight_m)
     # A body that is where it was has not moved: a control period is too short to go and come back.
     beside_m = np.where(straight_m > 0.0, 0.5 * np.sqrt(farthest_m**2 - straight_m**2), 0.0)

@@ -117,5 +117,5 @@ def _tell_true_place(trace: MissionTrace, environment: Environment, call: Mayday
     if (position := true_position(trace, call)) is None:
         return ""
     room = room_at(environment.rooms, position)
-    place = f"{'' if room is None else f'in {room.name}, '}at {tell_position(position, environment.building)}"
+    place = f"{'' if room is None else f'in {room.name}, '}at {tell_position(position, environment.space)}"
     return f"In truth, {in_prose(call.caller)} was {place}."

@@ -56,7 +56,7 @@ from launcher.trace.deadlocks import Deadlock, describe_deadlock, find_deadlocks
 from launcher.trace.intervals import TermInterval
 from launcher.trace.leader_terms import Takeover
 from launcher.trace.maydays import MaydayCall, list_maydays
-from launcher.trace.mission_trace import MissionTrace, Trail, step_lengths_m
+from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.trace.robot_waits import DrivingFigures, measure_driving
 from launcher.trace.wall_entries import wall_entries
 from launcher.wording import counted, in_prose, named_persons
@@ -266,7 +266,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         breaks[name] = [
             structs.replace(
                 one,
-                believed=belief_at(view, one.at_s, building),
+                believed=belief_at(view, one.at_s),
                 held_up=find_held_up(view, one, environment.rooms),
                 response=find_response(view, one.at_s, one.at_s + one.lasted_s),
                 dead_radio=find_dead_radio(view, one),
@@ -446,7 +446,7 @@ def _places(trail: Trail, times_s: Floats) -> Floats:
 
 
 def _distance_m(trail: Trail, control_hz: float) -> float:
-    steps_m = step_lengths_m(trail.positions)
+    steps_m = trail.space.step_lengths_m(trail.positions)
     return float(steps_m[np.diff(trail.times_s) <= silence_s(control_hz)].sum())
 
 

@@ -14,13 +14,11 @@ import numpy as np
 from agents.records import Estimate
 from agents.sensing.target_set import MISSED_S, RECORD_S, SIMPLER_M
 from launcher.trace.mission_trace import MissionTrace, Trail
-from launcher.trace.true_space import in_space_m
 from launcher.wording import counted, in_prose
 from planning.building import Building
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.room_outlines import RoomOutlines
-from planning.plane import beside
 from protocol.keys import AGENT
 from protocol.messages import Point
 
@@ -92,7 +90,7 @@ def measure_estimates(
     if not judged:
         return None
     placed = [(estimate.center, truths[0]) for *_, estimate, truths in judged if truths]
-    errors_m = [in_space_m(*pair, building) for pair in placed]
+    errors_m = [trace.space.distance_m(*pair) for pair in placed]
     held = [
         (at_s, (peer, one.agent), _holds_any(one, truths, trails[one.agent], trace.control_hz))
         for at_s, peer, one, truths in judged
@@ -202,13 +200,15 @@ def _tolerance_m(agent: Trail, control_hz: float) -> float:
 def _places(trail: Trail, time_s: float, control_hz: float) -> tuple[Point, ...]:
     """The person's position, if it was recorded before and after that moment without a gap.
 
-    If the person changed the layer between these records, it is given in both layers, the likelier one first.
+    If the person changed the level between these records, it is given on both levels, the likelier one first.
     """
     after = int(np.searchsorted(trail.times_s, time_s))
     if not 0 < after < len(trail.times_s) or trail.times_s[after] - trail.times_s[after - 1] > 2.0 / control_hz:
         return ()
     place = trail.position_at(time_s)
-    return tuple(dict.fromkeys((place, *(beside(place, trail.position(row)) for row in (after - 1, after)))))
+    return tuple(
+        dict.fromkeys((place, *(trail.space.project(place, trail.position(row)) for row in (after - 1, after))))
+    )
 
 
 def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -> bool:

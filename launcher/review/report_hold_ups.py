@@ -10,7 +10,7 @@ import msgspec
 
 from launcher.trace.hold_ups import HoldUp, find_hold_ups
 from launcher.trace.mission_trace import MissionTrace
-from launcher.trace.shown_positions import in_frame, on_storey, storey_at
+from launcher.trace.shown_positions import on_storey
 from launcher.wording import in_prose
 from planning.environment import Environment
 from planning.environment.named_rooms import room_at
@@ -49,9 +49,9 @@ def list_hold_ups(trace: MissionTrace, plan: Environment) -> list[PersonHoldUp]:
                 agent=name,
                 at_s=one.at_s,
                 lasted_s=one.lasted_s,
-                position=in_frame(one.position, plan.building),
+                position=plan.space.in_frame(one.position),
                 room="" if room is None else room.name,
-                storey=storey_at(one.position, plan.building),
+                storey=plan.space.name_level(one.position),
                 in_door=any(is_in_door(floor, place) for place in places),
             )
             found.append(hold_up)

@@ -20,7 +20,6 @@ from launcher.review.contacts import STANDING_M_S, TOUCHING_M
 from launcher.review.scanner_view import ScannerView
 from launcher.trace.mission_trace import Trail
 from planning.arrays import Floats
-from planning.plane import all_beside, step_m
 from protocol.messages import Point
 
 WALKING_M_S: Final = 1.5
@@ -66,10 +65,10 @@ def judge_touch(
     apart_s, at_s = robot.times_s[row - 1 : row + 1].tolist()
     for _ in range(_HALVINGS):
         middle_s = 0.5 * (apart_s + at_s)
-        touches = step_m(robot.position_at(middle_s), place(middle_s)) < touch_m
+        touches = robot.space.from_above_m(robot.position_at(middle_s), place(middle_s)) < touch_m
         apart_s, at_s = (apart_s, middle_s) if touches else (middle_s, at_s)
     here = robot.position_at(at_s)
-    arm = all_beside(place(at_s), here) - here
+    arm = robot.space.offsets(here, place(at_s))
     towards = arm / max(float(np.hypot(*arm)), TOUCHING_M)
     approach_m_s, longest_s = _speed_m_s(robot, row, towards), LONGEST_GAP / control_hz
 
@@ -99,8 +98,7 @@ def _speed_m_s(robot: Trail, row: int, towards: Floats) -> float:
     """The robot's mean speed along a unit vector (2,) in the period that ends with a record; 0 if there is none."""
     if not 0 < row < len(robot.times_s):
         return 0.0
-    before = robot.positions[row - 1]
-    step = all_beside(robot.positions[row], before) - before
+    step = robot.space.offsets(robot.positions[row - 1], robot.positions[row])
     return float(step @ towards / max(robot.times_s[row] - robot.times_s[row - 1], 1e-9))
 
 
@@ -121,8 +119,8 @@ def _was_moving(robot: Trail, row: int, towards: Floats, place: Callable[[float]
         robot.position(row - 1),
         robot.position(row),
     )
-    step_s = min(step_m(start, end) / robot.speed_m_s, until_s - from_s)
+    step_s = min(robot.space.from_above_m(start, end) / robot.speed_m_s, until_s - from_s)
     before_m_s, after_m_s = (_speed_m_s(robot, other, towards) for other in (row - 1, row + 1))
-    had_set_off = before_m_s > STANDING_M_S or step_m(start, place(until_s - step_s)) >= touch_m
-    had_not_stopped = after_m_s > STANDING_M_S or step_m(end, place(from_s + step_s)) < touch_m
+    had_set_off = before_m_s > STANDING_M_S or robot.space.from_above_m(start, place(until_s - step_s)) >= touch_m
+    had_not_stopped = after_m_s > STANDING_M_S or robot.space.from_above_m(end, place(from_s + step_s)) < touch_m
     return had_set_off and had_not_stopped

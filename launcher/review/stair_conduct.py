@@ -40,7 +40,7 @@ def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
     shared = sorted(entry for robot in robots for entry in _shared_flights(trace, robot, building))
     failures = [
         f"{robot.peer} {what}, first at {robot.times_s[rows[0]]:.1f} s, "
-        f"at {tell_position(robot.position(rows[0]), building)}"
+        f"at {tell_position(robot.position(rows[0]), robot.space)}"
         for found, what in ((falls, "does not climb, and drove onto stairs"), (rides, "was in a lift"))
         for robot, rows in found
         if rows

@@ -67,8 +67,7 @@ class TrueLinks:
 
         ``sees`` is the sight in somebody else's simulator, which goes before the floor.
         """
-        if (building := self.floor.building) is not None:
-            places = building.settle_all(places)
+        places = self.floor.space.settle_all(places)
         i, j = np.triu_indices(len(places), 1)
         p, q = places[i], places[j]
         if sees is None or not self.needs_sight:
@@ -95,8 +94,8 @@ class TrueLinks:
             times_s: (t,) float, mission time.
         """
         t, n = there.shape
-        if (building := self.floor.building) is not None:  # between two records, a gate is seldom crossed half way
-            places = building.settle_all(places.reshape(-1, 2)).reshape(places.shape)
+        # Between two records, a gate is seldom crossed half way.
+        places = self.floor.space.settle_all(places.reshape(-1, 2)).reshape(places.shape)
         linked = np.zeros((t, n, n), dtype=np.bool_)
         linked[:, range(n), range(n)] = True
         periods = np.searchsorted(self._floors.changes_s, times_s, side="right")

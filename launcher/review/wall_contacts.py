@@ -19,9 +19,7 @@ from agents.mission import FIRST_RULES
 from agents.simulated.scenery import Thing
 from agents.simulator import THING, WALL, Testimony
 from launcher.trace.mission_trace import MissionTrace, Trail
-from launcher.trace.shown_positions import in_frame, storey_at
 from planning.arrays import Floats
-from planning.building import Building
 from planning.environment import Environment
 from planning.environment.inflation import NothingLeft
 
@@ -77,7 +75,7 @@ def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallCont
         centres, gaps_m = np.asarray(shapely.points(trail.positions)), np.full(len(trail.times_s), np.inf)
         is_near = shapely.dwithin(border, centres, CLEAR_M)
         gaps_m[is_near] = shapely.distance(border, centres[is_near])
-        found += _contacts(trail, gaps_m, trace.control_hz, floor.building)
+        found += _contacts(trail, gaps_m, trace.control_hz)
     return tuple(found)
 
 
@@ -92,7 +90,7 @@ def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
         if trail.role == "robot" and len(trail.times_s):
             centres = np.asarray(shapely.points(trail.positions))
             gaps_m = np.min([_gaps_m(thing, trail, centres) for thing in trace.scenery.things], axis=0)
-            found += _contacts(trail, gaps_m, trace.control_hz, trace.true_floor.building if trace.true_floor else None)
+            found += _contacts(trail, gaps_m, trace.control_hz)
     return tuple(found)
 
 
@@ -105,7 +103,7 @@ def _gaps_m(thing: Thing, trail: Trail, centres: NDArray[np.object_]) -> Floats:
     return np.where(is_there & has_been_clear, gaps_m, np.inf)
 
 
-def _contacts(trail: Trail, gaps_m: Floats, control_hz: float, building: Building | None) -> list[WallContact]:
+def _contacts(trail: Trail, gaps_m: Floats, control_hz: float) -> list[WallContact]:
     """The summary of a robot's contacts, if it had any, from its gap (n,) at each of its records."""
     touching = np.flatnonzero(gaps_m < AT_WALL_M)
     if not len(touching):
@@ -116,8 +114,8 @@ def _contacts(trail: Trail, gaps_m: Floats, control_hz: float, building: Buildin
         episodes=len(np.unique(np.cumsum(gaps_m > CLEAR_M)[touching])),
         seconds=len(touching) / control_hz,
         first_s=float(trail.times_s[touching[0]]),
-        first_position=in_frame(first, building),
-        storey=storey_at(first, building),
+        first_position=trail.space.in_frame(first),
+        storey=trail.space.name_level(first),
     )
     return [contact]
 

@@ -9,7 +9,7 @@ from launcher.rules.violation import BrokenRule
 from launcher.simulation import SimulatedTeam
 from launcher.trace.true_space import touch
 from planning.building import Building
-from planning.plane import step_m
+from planning.space import Space
 from protocol.messages import Point
 
 LOOK_S: Final = 0.1
@@ -48,5 +48,6 @@ class BodyRules:
         for other, where in self._places.items():
             touch_m = self._radii_m[name] + self._radii_m[other] - ROUNDING_M
             if other != name and touch(place, where, touch_m, self._building):
-                text = f"{name} and {other} are {step_m(place, where):.3f} m apart, centre to centre"
+                apart_m = Space.of(self._building).from_above_m(place, where)
+                text = f"{name} and {other} are {apart_m:.3f} m apart, centre to centre"
                 raise BrokenRule("robots do not touch", text)

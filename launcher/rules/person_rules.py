@@ -14,7 +14,7 @@ from launcher.simulation import SimulatedTeam
 from launcher.trace.shown_positions import tell_position
 from launcher.trace.true_space import touch
 from planning.building import Building
-from planning.plane import step_m
+from planning.space import Space
 from protocol.messages import Point
 
 NEARING_M_S: Final = 0.05
@@ -36,7 +36,7 @@ class PersonRules:
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
-        self._building = building
+        self._space = Space.of(building)
         self._mission, self._team, self._persons = mission, team, brief(mission).team.persons
         self._touch_m = {
             (robot.name, person): mission.build_of(robot.name).robot_radius_m + traits.radius_m - ROUNDING_M
@@ -47,7 +47,7 @@ class PersonRules:
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
-        mission, team, building = self._mission, self._team, self._building
+        mission, team, space = self._mission, self._team, self._space
         names = [
             *(robot.name for robot in mission.robots),
             *(name for name, person in self._persons.items() if is_inside(team, person)),
@@ -56,10 +56,13 @@ class PersonRules:
         for (robot, person), touch_m in self._touch_m.items():
             if person not in now or person not in before:
                 continue
-            touched, touches = (touch(places[robot], places[person], touch_m, building) for places in (before, now))
-            nearing_m_s = (step_m(before[robot], before[person]) - step_m(now[robot], before[person])) / LOOK_S
+            touched, touches = (
+                touch(places[robot], places[person], touch_m, space.building) for places in (before, now)
+            )
+            then_m, now_m = (space.from_above_m(places[robot], before[person]) for places in (before, now))
+            nearing_m_s = (then_m - now_m) / LOOK_S
             if touches and not touched and nearing_m_s > NEARING_M_S:
-                where = tell_position(now[robot], building, 2, "")
+                where = tell_position(now[robot], space, 2, "")
                 text = f"{robot} hit {person} at {where} with {nearing_m_s:.2f} m/s"
                 raise BrokenRule("no robot drives into a person", text)
         self._before = now

@@ -19,6 +19,7 @@ from launcher.simulation.simulated_peer import SimulatedPeer
 from launcher.trace.shown_positions import tell_position
 from launcher.wording import is_named
 from planning.building import Building
+from planning.space import Space
 from protocol.messages import Envelope, Point
 
 EVERY: Final = 8
@@ -53,7 +54,7 @@ class SetRules:
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
-        self._building = building
+        self._space = Space.of(building)
         self._team, self._persons = team, brief(mission).team.persons
         self._estimates: dict[str, tuple[object, dict[str, SharedEstimate]]] = {}
         """By peer: its present role, and the estimates in that."""
@@ -97,5 +98,5 @@ class SetRules:
             self._missed_s.pop((peer.name, person), None)
         elif self._is_strict or now_s > self._missed_s.setdefault((peer.name, person), now_s) + MISSED_S:
             who = f"{person} at " if is_named(person) else ""
-            where = tell_position((x, y), self._building, unit="")
+            where = tell_position((x, y), self._space, unit="")
             raise BrokenRule("the person is inside every estimate", f"{who}{where} is outside that of {peer.name}")

@@ -45,6 +45,6 @@ class ThingRules:
                 if gap_m >= self._radii_m[robot.name]:
                     self._clear.add((robot.name, thing))
                 elif (robot.name, thing) in before:
-                    where = tell_position((x, y), self._floor.bare.building, 2, "")
+                    where = tell_position((x, y), self._floor.bare.space, 2, "")
                     raise BrokenRule("robots drive into no thing", f"{robot.name} hit thing {thing} at {where}")
         self._team.time.call_at(now_s + LOOK_S, self._look)

@@ -9,7 +9,7 @@ from agents.mission import Mission, brief
 from launcher.simulation.simulated_peer import SimulatedPeer, read_shared
 from launcher.trace.ground_ledger import GroundLedger
 from planning.building import Building
-from planning.plane import step_m
+from planning.space import Space
 from protocol.buses.bus import Received
 from protocol.buses.simulated_bus import VirtualTime
 from protocol.keys import route
@@ -45,6 +45,7 @@ class GroundAudit:
     ) -> None:
         builds = {robot.name: mission.build_of(robot.name) for robot in mission.robots}
         sizes = {name: (own.robot_radius_m, own.pose_error_m) for name, own in builds.items()}
+        self._space = Space.of(building)
         self.ledger = GroundLedger(sizes, building, in_parts=brief(mission).drives_in_parts)
         self._time, self._robots = time, {name: peers[name] for name in builds}
         self._pushed_after_s = {name: own.braking_s for name, own in builds.items() if has_pushes}
@@ -74,7 +75,7 @@ class GroundAudit:
 
     def _see(self, robot: SimulatedPeer) -> None:
         now_s, after_s = self._time.now_s, self._pushed_after_s.get(robot.name)
-        has_jumped = step_m(robot.place, self._seen[robot.name]) > self._jumps_m[robot.name]
+        has_jumped = self._space.from_above_m(robot.place, self._seen[robot.name]) > self._jumps_m[robot.name]
         self._seen[robot.name] = robot.place
         if has_jumped or (after_s is not None and now_s > robot.drives_until_s + after_s):
             self.ledger.put(robot.name, robot.place)

@@ -197,7 +197,9 @@ def simulate(
             team.time.run_until(ends_s)
         else:
             ends_s = conduct(team, ends_s)
-        trace = MissionTrace.of(records, mission, ends_s, casting.true_floor, casting.scenery)
+        trace = MissionTrace.of(
+            records, mission, ends_s, casting.true_floor, casting.scenery, casting.environment.space
+        )
         testimony = None if team.physics is None else team.physics.testimony
         return replace(trace, testimony=testimony, breaches=tuple(team.breaches.values()))
 

@@ -25,7 +25,6 @@ from launcher.starter.storey_starts import share_robots
 from launcher.starter.storey_ways import on_wheels
 from planning.arrays import Bools, Floats, Ints
 from planning.placements.limited_links import limit_links
-from planning.plane import split_at_layers
 from planning.trees.deployment import NO_CHAIN
 from planning.world.world import World
 
@@ -138,7 +137,7 @@ class ChainReach:
     def passed_by(self, paths: Iterable[Sequence[Point] | Floats]) -> Bools:
         """Which spots some paths cover, each (m, 2) metres: (n,) bool. A path may stay at one position."""
         passed = np.zeros(len(self.spots), dtype=np.bool_)
-        for corners in (piece for path in paths for piece in split_at_layers(path)):
+        for corners in (piece for path in paths for piece in self.floor.space.split(path)):
             along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(corners, axis=0).T)))
             steps_m = np.append(np.arange(0.0, along_m[-1], PASSED_M / 6.0), along_m[-1])
             for step in np.column_stack([np.interp(steps_m, along_m, axis) for axis in corners.T]):
@@ -175,5 +174,5 @@ def _spread(free: Environment) -> Floats:
     if (building := free.building) is None:
         return spots
     cabins = shapely.union_all([cabin for lift in building.lifts for cabin in building.cabins(lift)])
-    is_level = (building.layers_of(spots) < len(building.storeys)) & (building.settle_all(spots) == spots).all(axis=1)
+    is_level = ~free.space.are_on_stairs(spots) & (free.space.settle_all(spots) == spots).all(axis=1)
     return np.asarray(spots[is_level & ~shapely.contains_xy(cabins, *spots.T)])

@@ -22,7 +22,7 @@ from launcher.sizing.contact import APART_S
 from launcher.sizing.reach import find_chains
 from launcher.sizing.routes import PAUSE_S, TourRoute
 from launcher.starter.storey_starts import with_starts
-from planning.plane import between, split_at_layers, step_m
+from planning.space import Space
 
 if TYPE_CHECKING:
     from launcher.starter.first_scenario import OpenedScenario
@@ -109,7 +109,7 @@ def run_tour(
         tell: is told again and again which share of the tour is done.
     """
     mission = _with_routes(ready.mission, routes)
-    walks = {name: _Walk(route) for name, route in routes.items()}
+    walks = {name: _Walk(route, ready.environment.space) for name, route in routes.items()}
 
     def conduct(team: SimulatedTeam, ends_s: float) -> float:
         while team.time.now_s < ends_s and not all(walk.has_ended for walk in walks.values()):
@@ -131,7 +131,7 @@ def run_tour(
     return TourResult(
         robots=metrics.robots, tour=tour, counted_s=shares.seconds, contact=shares.chain_connected or 0.0,
         breaks=tuple(_find_losses(trace, metrics)),
-        paths=tuple(_simplify(one) for trail in _persons(trace).values() for one in split_at_layers(trail.positions)),
+        paths=tuple(_simplify(one) for trail in _persons(trace).values() for one in trace.space.split(trail.positions)),
         goals_reached=min(walk.reached for walk in walks.values()),
         pace=min((one.pace for one in waiting if one is not None), default=None),
         stalled=any(mission.person_traits[name].heeds and not walk.has_ended for name, walk in walks.items()),
@@ -156,14 +156,14 @@ def _find_death(metrics: Metrics) -> Death | None:
 class _Walk:
     """How far a person has come along a route."""
 
-    def __init__(self, route: TourRoute) -> None:
-        self._route, self._walked_m, self.reached = route, 0.0, 0
+    def __init__(self, route: TourRoute, space: Space) -> None:
+        self._route, self._space, self._walked_m, self.reached = route, space, 0.0, 0
         self._last: Point | None = None
 
     def note(self, position: Point | None) -> None:
         if position is None or self.has_ended:
             return
-        self._walked_m += step_m(position, self._last or position)
+        self._walked_m += self._space.from_above_m(position, self._last or position)
         self._last = position
         self.reached += math.dist(position, self._route.goals[self.reached]) <= ARRIVED_M
 
@@ -206,7 +206,7 @@ def _find_losses(trace: MissionTrace, metrics: Metrics) -> Iterator[LostContact]
         if until_s > at_s:
             step, share = divmod(float(np.interp(at_s, trail.times_s, np.arange(len(trail.times_s)))), 1.0)
             ends = trail.positions[int(step) : int(step) + 2]
-            x, y = (round(metres, 2) for metres in between(ends[0], ends[-1], share).tolist())
+            x, y = (round(metres, 2) for metres in trace.space.between(ends[0], ends[-1], share).tolist())
             yield LostContact(at_s=round(at_s, 2), lasted_s=round(until_s - at_s, 2), position=(x, y))
 
 

@@ -39,11 +39,11 @@ def find_weak_places(breaks: Sequence[LostContact], walks: GeodesicMap, rooms: S
         around_s = np.where(left, (near & left) @ lost_s, -1.0)
         middle = int(np.lexsort((lost_s, around_s.round(6)))[-1])
         position = breaks[middle].position
-        room, building = room_at(rooms, position), walks.environment.building
+        room, space = room_at(rooms, position), walks.environment.space
         name = "" if room is None else room.name
-        if building is not None and building.flight_of(layer := building.layer_of(position)) is not None:
-            name = building.name_layer(layer)
-        position, storey = locate(position, building)
+        if space.is_on_stairs(position):
+            name = space.name_level(position)
+        position, storey = locate(position, space)
         places.append(
             WeakPlace(
                 number=len(places) + 1, position=position, storey=storey, room=name,

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from launcher.starter.kinds import WALKING_M_S, OfferedKind
 from launcher.starter.radios import BY_SIGHT, OfferedRadio
+from planning.space import Space
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -61,9 +62,8 @@ def write_scenario(
     """
 
     def placed(position: Point) -> Sequence[float | str]:
-        if building is None:
-            return position
-        return *building.in_frame(position), building.storeys[building.storey_of(position)].name
+        space = Space.of(building)
+        return position if building is None else (*space.in_frame(position), space.name_storey(position))
 
     team = [_line("count", count, "they start around the base station")]
     if starts:

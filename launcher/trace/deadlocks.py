@@ -25,10 +25,10 @@ import numpy as np
 from agents.records import Track
 from launcher.trace.intervals import SILENT_S
 from launcher.trace.mission_trace import MissionTrace
-from launcher.trace.shown_positions import building_of, in_frame, on_storey, storey_at
+from launcher.trace.shown_positions import on_storey
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.named_rooms import Room, room_at
-from planning.plane import all_beside
+from planning.space import Space
 from protocol.messages import Point
 
 DEADLOCK_S: Final = 10.0
@@ -104,12 +104,14 @@ def find_deadlocks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[Dea
     waits = _find_waits(reports, pause)
     caught = ~_find_held(reports, pause, round(BLIP_S * hz))
     while True:
-        lasting = np.array([_lasting(own, one.positions, least) for own, one in zip(caught, reports, strict=True)])
+        lasting = np.array(
+            [_lasting(own, one.positions, least, trace.space) for own, one in zip(caught, reports, strict=True)]
+        )
         waits = {pair: when & lasting[pair[0]] & lasting[pair[1]] for pair, when in waits.items()}
         in_ring, caught = _find_rings(waits, caught.shape)
         if np.array_equal(caught, lasting):
             break
-    found, building = [], building_of(rooms)
+    found = []
     for spans in _group(caught, waits):
         if not any(reports[robot].has_path[first:end].mean() >= 0.5 for robot, first, end in spans):
             continue
@@ -123,9 +125,9 @@ def find_deadlocks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[Dea
             queued=tuple(names[robot] for robot in sorted({span.robot for span in spans} - members.keys())),
             at_s=first / hz,
             lasted_s=(end - first) / hz,
-            position=in_frame((x, y), building),
+            position=trace.space.in_frame((x, y)),
             room="" if room is None else room.name,
-            storey=storey_at((x, y), building),
+            storey=trace.space.name_level((x, y)),
         )
         found.append(deadlock)
     return tuple(sorted(found, key=lambda one: one.at_s))
@@ -220,13 +222,13 @@ def _find_held(reports: Sequence[_Reports], pause: int, blip: int) -> Bools:
     return held
 
 
-def _lasting(flags: Bools, positions: Floats, least: int) -> Bools:
+def _lasting(flags: Bools, positions: Floats, least: int, space: Space) -> Bools:
     """The flags (t,) that belong to so many in a row, in which a robot at positions (t, 2) does not get on."""
     lasting = np.zeros_like(flags)
     for first, end in _runs(flags):
         if (starts := end - first - least + 1) <= 0:
             continue
-        places = all_beside(positions[first:end], positions[first])
+        places = space.project_all(positions[first:end], positions[first])
         stays = np.arange(starts)
         for later in range(least - 1, 0, -1):
             stays = stays[np.hypot(*(places[stays + later] - places[stays]).T) <= HEADWAY_M]

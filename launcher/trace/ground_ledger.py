@@ -23,8 +23,8 @@ from typing import Final
 
 from launcher.trace.shown_positions import tell_position
 from launcher.trace.true_space import can_meet
-from planning.building import Building, Gate
-from planning.plane import APART_M, beside, shift_m
+from planning.building import Building
+from planning.space import Space
 from protocol.messages import ActingGrants, Authority, Capsule, Grants, GroundReport, Point
 
 ROUNDING_M: Final = 0.01
@@ -74,7 +74,7 @@ class GroundLedger:
     def __init__(
         self, robots: Mapping[str, tuple[float, float]], building: Building | None = None, *, in_parts: bool = False
     ) -> None:
-        self._building, self._in_parts = building, in_parts
+        self._building, self._space, self._in_parts = building, Space.of(building), in_parts
         self.breaches: dict[tuple[str, str], str] = {}
         """Robot and rule → a sentence on the first breach."""
         self._entries = {name: _Entry(*sizes) for name, sizes in robots.items()}
@@ -92,7 +92,7 @@ class GroundLedger:
         if any(_off_axis(position, one) + entry.radius_m <= one[4] for one in entry.ground):
             entry.anchor = position
         elif math.dist(position, entry.anchor) + entry.radius_m > max(entry.stands_on_m, entry.radius_m + ROUNDING_M):
-            where = tell_position(position, self._building, 2, "")
+            where = tell_position(position, self._space, 2, "")
             self._note(robot, "every robot is on its ground", f"left its ground at {where}", now_s)
 
     def hear_report(self, robot: str, report: GroundReport, now_s: float) -> None:
@@ -158,56 +158,47 @@ class GroundLedger:
     def _follow(self, entry: _Entry, position: Point) -> None:
         """Move a robot's ground with it, if it has crossed a gate."""
         before, entry.position = entry.position, position
-        if before is not None and abs(position[0] - before[0]) > APART_M:
+        if before is not None and not self._space.share_level(position, before):
             entry.kept = self._as_held(entry.kept, position)
             entry.unanswered = {number: self._as_held(one, position) for number, one in entry.unanswered.items()}
             if entry.anchor is not None:
                 entry.anchor = self._as_held(((*entry.anchor, *entry.anchor, 0.0),), position)[0][:2]
 
     def _as_held(self, ground: tuple[Capsule, ...], position: Point | None) -> tuple[Capsule, ...]:
-        """Ground in the layer of a robot, as far as it is in a layer that a gate near the robot leads to."""
-        if position is None or all(abs(one[0] - position[0]) <= APART_M for one in ground):
+        """Ground on the level of a robot, as far as it is on a level that a gate near the robot leads to."""
+        if position is None or all(self._space.share_level(one[:2], position) for one in ground):
             return ground
-        return tuple(
-            _moved(one, position) if self._building is None or self._gate(one[:2], position) else one for one in ground
-        )
+        return tuple(self._moved(one, position) if self._is_at_gate(position, one[:2]) else one for one in ground)
 
     def _overlap(self, some: Iterable[Capsule], others: Iterable[Capsule], holders: tuple[Point, Point]) -> float:
         """The greatest depth by which one robot's ground reaches into another's, given their positions; 0 if none."""
-        building, deepest_m = self._building, 0.0
-        spans = [
-            (two, two if building is None else _moved(two, holders[0]), math.dist(two[:2], two[2:4]) + two[4])
-            for two in others
-        ]
+        building, project, deepest_m = self._building, self._space.project, 0.0
+        spans = [(two, self._moved(two, holders[0]), math.dist(two[:2], two[2:4]) + two[4]) for two in others]
         for held in some:
-            one = held if building is None else _moved(held, holders[0])
+            one = self._moved(held, holders[0])
             start, span_m = one[:2], math.dist(one[:2], one[2:4]) + one[4]
             for other, two, other_m in spans:
                 if math.dist(start, two[:2]) >= span_m + other_m:
                     continue
                 for here, there in _nearest_pairs(one, two):
                     if (depth_m := one[4] + two[4] - math.dist(here, there)) > deepest_m and can_meet(
-                        beside(here, held[:2]), beside(there, other[:2]), building, holders
+                        project(here, held[:2]), project(there, other[:2]), building, holders
                     ):
                         deepest_m = depth_m
         return deepest_m
 
-    def _gate(self, other: Point, position: Point) -> Gate | None:
-        """The gate near a position that leads into the layer of another one."""
-        assert self._building is not None
-        own, onward = self._building.layer_of(position), self._building.layer_of(other)
-        gates = (gate for gate in self._building.gates_of[own] if {gate.storey, gate.flight} == {own, onward})
-        return next((gate for gate in gates if math.dist(position, gate.at(own)) <= NEAR_M + gate.width_m), None)
+    def _is_at_gate(self, position: Point, other: Point) -> bool:
+        """Whether a gate near a position leads to the level of another one."""
+        gates = self._space.gates_between(position, other)
+        return any(self._space.from_above_m(position, gate.middle) <= NEAR_M + gate.width_m for gate in gates)
+
+    def _moved(self, capsule: Capsule, position: Point) -> Capsule:
+        """A capsule on the level of a position."""
+        start, end = self._space.project(capsule[:2], position), self._space.project(capsule[2:4], position)
+        return *start, *end, capsule[4]
 
     def _note(self, robot: str, rule: str, text: str, now_s: float) -> None:
         self.breaches.setdefault((robot, rule), f"{robot} {text} after {now_s:.1f} s")
-
-
-def _moved(capsule: Capsule, position: Point) -> Capsule:
-    """A capsule in the layer of a position."""
-    ax, ay, bx, by, radius_m = capsule
-    by_m = shift_m(ax, position[0])
-    return ax + by_m, ay, bx + by_m, by, radius_m
 
 
 def _on_axis(position: Point, capsule: Capsule) -> Point:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from planning.plane import step_m
+from planning.space import Space
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -33,10 +33,12 @@ def find_hold_ups(trace: MissionTrace) -> list[HoldUp]:
 
     A hold-up that has not ended lasts until the end of the trace. A person who replays a track is never held up.
     """
-    return sorted(one for person in trace.persons.values() for one in _hold_ups_of(person, trace.duration_s))
+    return sorted(
+        one for person in trace.persons.values() for one in _hold_ups_of(person, trace.duration_s, trace.space)
+    )
 
 
-def _hold_ups_of(person: PersonTrace, end_s: float) -> list[HoldUp]:
+def _hold_ups_of(person: PersonTrace, end_s: float, space: Space) -> list[HoldUp]:
     found: list[HoldUp] = []
     times_s = [*(time_s for time_s, _ in person.hindered), end_s]
     for (from_s, record), until_s in zip(person.hindered, times_s[1:], strict=True):
@@ -45,7 +47,7 @@ def _hold_ups_of(person: PersonTrace, end_s: float) -> list[HoldUp]:
         at_s, position = from_s, record.position
         if found:
             last = found[-1]
-            if step_m(position, last.position) < HEADWAY_M and from_s < last.at_s + last.lasted_s + AGAIN_S:
+            if space.from_above_m(position, last.position) < HEADWAY_M and from_s < last.at_s + last.lasted_s + AGAIN_S:
                 at_s, _, position = found.pop()
         found.append(HoldUp(at_s, max(until_s, from_s) - at_s, position))
     return found

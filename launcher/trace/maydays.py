@@ -8,9 +8,9 @@ from typing import Final
 import msgspec
 
 from agents.situation.whereabouts import PersonDisc, disc_at, tell_where
+from agents.wording import space_of
 from launcher.mayday_answers import acknowledgement_of, ending_of, is_answer
 from launcher.trace.mission_trace import MissionTrace
-from launcher.trace.shown_positions import building_of, in_frame, storey_at
 from launcher.wording import in_prose
 from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
@@ -73,18 +73,18 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
         answers = ((time_s, one) for time_s, peer, one in trace.maydays if peer == base and one.text in texts)
         return next((time_s for time_s, one in answers if one.agent in ("", caller)), None)
 
-    found, building = [], building_of(rooms)
+    found, space = [], space_of(rooms)
     for at_s, caller, text, reached_s in sorted(calls, key=lambda call: call[0]):
         if not is_answer(text):
-            disc = _locate(trace, caller, at_s, building)
+            disc = _locate(trace, caller, at_s, space.building)
             room = disc and room_at(rooms, disc.center)
             later_s = min((reached_s or at_s) + LATER_S, trace.duration_s)
-            later = _locate(trace, caller, later_s, building)
+            later = _locate(trace, caller, later_s, space.building)
             is_news = later is not None and _first_place(later) != (disc and _first_place(disc))
             found.append(
                 MaydayCall(
-                    caller=caller, at_s=at_s, text=text, center=in_frame(disc.center, building) if disc else None,
-                    storey=storey_at(disc.center, building) if disc else "",
+                    caller=caller, at_s=at_s, text=text, center=space.in_frame(disc.center) if disc else None,
+                    storey=space.name_level(disc.center) if disc else "",
                     within_m=disc.radius_m if disc else None, room=room.name if room else None,
                     where=tell_where(disc), arrived_s=reached_s,
                     later_s=later_s if is_news else None, where_later=tell_where(later) if is_news else "",

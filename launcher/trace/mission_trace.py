@@ -35,8 +35,8 @@ from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
 from launcher.trace.person_trace import PersonTrace
 from planning.arrays import Floats
 from planning.environment import Environment
-from planning.plane import APART_M, all_beside, between
 from planning.radio.radio_model import RadioModel
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import (
     ChainReport,
     CoverageReport,
@@ -66,7 +66,7 @@ class Trail:
     times_s: Floats
     """(n,) float, mission time, ascending."""
     positions: Floats
-    """(n, 2) float, metres, map frame; in a building, points of the plane (:mod:`planning.plane`)."""
+    """(n, 2) float, metres: positions of :attr:`space`."""
     climbs: bool = False
     """Whether it is a robot that takes stairs."""
     has_driver: bool = False
@@ -74,6 +74,7 @@ class Trail:
     stopping_s: float | None = None
     """Of a robot whose simulated scanner shows bystanders: the time that a command lasts, plus its stated braking time.
     None for all others. The scanner of a driver shows no simulated body."""
+    space: Space = ONE_FLOOR
 
     def position(self, row: int) -> Point:
         """The position of one record, metres."""
@@ -83,13 +84,13 @@ class Trail:
     def positions_at(self, times_s: Floats) -> Floats:
         """Positions (t, 2), metres, at mission times (t,), in a trail that is not empty.
 
-        They lie evenly between two records, and in the layer of the nearer one.
+        They lie evenly between two records, and on the level of the nearer one.
         """
-        if not self._changes_layer:
+        if not self._changes_level:
             return np.column_stack([np.interp(times_s, self.times_s, axis) for axis in self.positions.T])
         rows = np.interp(times_s, self.times_s, np.arange(len(self.times_s)))
         before = np.minimum(rows.astype(np.int64), len(self.times_s) - 2)
-        return between(self.positions[before], self.positions[before + 1], rows - before)
+        return self.space.between(self.positions[before], self.positions[before + 1], rows - before)
 
     def position_at(self, time_s: float) -> Point:
         """:meth:`positions_at` for one time."""
@@ -97,13 +98,8 @@ class Trail:
         return x, y
 
     @cached_property
-    def _changes_layer(self) -> bool:
-        return bool((np.abs(np.diff(self.positions[:, 0])) > APART_M).any())
-
-
-def step_lengths_m(positions: Floats) -> Floats:
-    """The lengths (n - 1,) of the short steps between positions (n, 2) as seen from above, metres, in any layers."""
-    return np.asarray(np.hypot(*(all_beside(positions[1:], positions[:-1]) - positions[:-1]).T))
+    def _changes_level(self) -> bool:
+        return self.space.spans_levels(self.positions)
 
 
 @dataclass(frozen=True, eq=False)
@@ -180,6 +176,8 @@ class MissionTrace:
     """The edition of the rules that held when the mission ran (:attr:`agents.mission.Mission.rules`)."""
     channel_uses: tuple[tuple[float, ChannelUse], ...] = ()
     """What the peers have sent, second by second."""
+    space: Space = ONE_FLOOR
+    """Of all positions in the records."""
 
     @property
     def first_person(self) -> str:
@@ -218,6 +216,7 @@ class MissionTrace:
         duration_s: float | None = None,
         true_floor: Environment | None = None,
         scenery: Scenery = NO_SCENERY,
+        space: Space = ONE_FLOOR,
     ) -> MissionTrace:
         """Sort records (mission time, peer, record). The trace ends after ``duration_s``, or with the last record."""
         ordered = sorted(records, key=lambda entry: entry[0])
@@ -235,6 +234,7 @@ class MissionTrace:
                 climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
                 has_driver=entry.name in mission.drivers,
                 stopping_s=_stopping_s(mission, entry.name) if entry.role == "robot" else None,
+                space=space,
             )
             for entry in mission.roster
         )
@@ -297,11 +297,12 @@ class MissionTrace:
             redundancy=mission.redundancy,
             true_floor=true_floor,
             scenery=scenery,
+            space=space,
             radio=replace(mission.radio, shadowing_db=0.0) if mission.meeting else mission.radio,
             seed=mission.seed,
             is_live=bool(mission.dials),
             routers=tuple(
-                Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]))
+                Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]), space=space)
                 for name, (since_s, place) in routers.items()
             ),
         )

@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import msgspec
 from msgspec import structs
 
-from agents.wording import describe_hold_up, hold_up_of, is_standing
+from agents.wording import describe_hold_up, hold_up_of, is_standing, space_of
 from launcher.trace.intervals import SILENT_S
-from launcher.trace.shown_positions import building_of, in_frame, on_storey, storey_at
+from launcher.trace.shown_positions import on_storey
 from planning.environment.named_rooms import Room, room_at
-from planning.plane import step_m
+from planning.space import Space
 from protocol.messages import DrivingReport, Point
 
 if TYPE_CHECKING:
@@ -95,7 +95,7 @@ def measure_driving(trace: MissionTrace, rooms: Sequence[Room] = ()) -> DrivingF
     waits: list[list[_Period]] = []
     for robot in trace.steered:
         periods = [*_periods(trace, robot)]
-        waits += _waits_for_teammates(periods)
+        waits += _waits_for_teammates(periods, trace.space)
         for _, from_s, until_s, _, driving in periods:
             if cause := hold_up_of(driving):
                 (waiting_s if is_standing(driving) else slowed_s)[cause] += until_s - from_s
@@ -159,7 +159,7 @@ def _periods(trace: MissionTrace, robot: str) -> Iterator[_Period]:
             yield _Period(robot, time_s, min(until_s, trace.duration_s), track.position, track.driving)
 
 
-def _waits_for_teammates(periods: Sequence[_Period]) -> list[list[_Period]]:
+def _waits_for_teammates(periods: Sequence[_Period], space: Space) -> list[list[_Period]]:
     """The periods in which a robot stood for a teammate, grouped into waits."""
     waits: list[list[_Period]] = []
     latest: dict[str | None, list[_Period]] = {}
@@ -169,7 +169,7 @@ def _waits_for_teammates(periods: Sequence[_Period]) -> list[list[_Period]]:
             if (
                 wait is None
                 or period.from_s > wait[-1].until_s + AGAIN_S
-                or step_m(period.position, wait[0].position) > HEADWAY_M
+                or space.from_above_m(period.position, wait[0].position) > HEADWAY_M
             ):
                 waits.append(wait := [])
                 latest[period.driving.waits_for] = wait
@@ -179,13 +179,13 @@ def _waits_for_teammates(periods: Sequence[_Period]) -> list[list[_Period]]:
 
 def _as_wait(periods: Sequence[_Period], lasted_s: float, rooms: Sequence[Room]) -> RobotWait:
     middle = periods[len(periods) // 2]
-    room, building = room_at(rooms, middle.position), building_of(rooms)
+    room, space = room_at(rooms, middle.position), space_of(rooms)
     return RobotWait(
         robot=middle.robot,
         at_s=periods[0].from_s,
         lasted_s=lasted_s,
-        position=in_frame(middle.position, building),
-        storey=storey_at(middle.position, building),
+        position=space.in_frame(middle.position),
+        storey=space.name_level(middle.position),
         room="" if room is None else room.name,
         driving=structs.replace(middle.driving, intention=()),
     )

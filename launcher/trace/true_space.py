@@ -1,6 +1,6 @@
 """Where bodies truly are in a building, and whether they can meet there.
 
-A position of the plane (:mod:`planning.plane`) stands for a point in space: x and y in the building's frame, and the
+A position (:mod:`planning.space`) stands for a point in space: x and y in the building's frame, and the
 elevation of the floor or the step there. Two bodies *meet* if they overlap as seen from above, their floors differ by
 less than :data:`BODY_HEIGHT_M`, and neither a ceiling nor the side of a flight is between them. The last holds if the
 straight line from one to the other changes between storeys and flights only over first and last steps, however many.
@@ -18,7 +18,7 @@ import shapely
 
 from planning.arrays import Floats
 from planning.building import Building, Gate
-from planning.plane import PITCH_M, all_beside, beside
+from planning.space import Space
 from protocol.messages import Point
 
 BODY_HEIGHT_M: Final = 1.8
@@ -53,7 +53,7 @@ def arms_between(ones: Floats, others: Floats, building: Building | None, within
     """
     arms = others - ones
     if building is not None:
-        level = all_beside(others, ones) - ones
+        level = Space.of(building).offsets(ones, others)
         is_near = (building.layers_of(ones) != building.layers_of(others)) & (np.hypot(*level.T) <= within_m)
         for row in np.flatnonzero(is_near).tolist():
             (x, y), (u, v) = ones[row].tolist(), others[row].tolist()
@@ -66,12 +66,7 @@ def touch(one: Point, other: Point, within_m: float, building: Building | None) 
     """Whether bodies meet whose radii add up to ``within_m``, at two positions of the plane; metres."""
     if building is None or building.layer_of(one) == building.layer_of(other):
         return math.dist(one, other) < within_m
-    return math.dist(one, beside(other, one)) < within_m and can_meet(one, other, building)
-
-
-def in_space_m(one: Point, other: Point, building: Building | None) -> float:
-    """The distance between two positions as the crow flies, through any ceilings; metres."""
-    return math.dist(one, other) if building is None else building.distance_m(one, other)
+    return Space.of(building).from_above_m(one, other) < within_m and can_meet(one, other, building)
 
 
 def layers_along(start: Point, end: Point, building: Building) -> list[tuple[float, int]]:
@@ -114,7 +109,7 @@ def _locate(position: Point, near: Point, building: Building) -> Point:
 
 
 def _is_on_steps(point: Point, flight: int, building: Building) -> bool:
-    return bool(shapely.contains_xy(building.steps_of(flight), point[0] + flight * PITCH_M, point[1]))
+    return bool(shapely.contains_xy(building.steps_of(flight), *building.place(point, flight)))
 
 
 def _leads_to(start: Point, end: Point, building: Building) -> bool:

@@ -15,8 +15,8 @@ from agents.simulated.scenery import Thing
 from launcher.trace.mission_trace import MissionTrace, Trail
 from launcher.trace.shown_positions import tell_position
 from planning.arrays import Bools
-from planning.building import Building
 from planning.environment import Environment
+from planning.space import Space
 
 
 def wall_entries(trace: MissionTrace, plan: Environment) -> Iterator[str]:
@@ -36,9 +36,9 @@ def wall_entries(trace: MissionTrace, plan: Environment) -> Iterator[str]:
     for trail in trace.trails:
         if trail.role == "robot" and len(trail.times_s):
             steps = _steps(trail)
-            yield from _first(trail, ~shapely.covers(unwalled, steps), wall, plan.building)
+            yield from _first(trail, ~shapely.covers(unwalled, steps), wall, plan.space)
             for index, thing in enumerate(trace.scenery.things):
-                yield from _first(trail, _entered(thing, trail, steps), f"world.things[{index}]", plan.building)
+                yield from _first(trail, _entered(thing, trail, steps), f"world.things[{index}]", plan.space)
 
 
 def _steps(trail: Trail) -> NDArray[np.object_]:
@@ -64,8 +64,8 @@ def _entered(thing: Thing, trail: Trail, steps: NDArray[np.object_]) -> Bools:
     return np.asarray(is_in & (np.logical_or.accumulate(is_clear) | (thing.from_s == 0.0)))
 
 
-def _first(trail: Trail, is_inside: Bools, what: str, building: Building | None) -> Iterator[str]:
+def _first(trail: Trail, is_inside: Bools, what: str, space: Space) -> Iterator[str]:
     if is_inside.any():
         row = int(is_inside.argmax())
-        where = tell_position(trail.position(row), building)
+        where = tell_position(trail.position(row), space)
         yield f"{trail.peer} was inside {what}, first at {trail.times_s[row]:.1f} s, at {where}"

@@ -35,6 +35,7 @@ from planning.environment.sight_across import pairs_see_across
 from planning.environment.tiles import KEPT_TILES, Tile, crop, tile_around
 from planning.environment.triangulation import Triangulation, points_are_free, triangulate
 from planning.environment.wall_grid import sort_walls
+from planning.space import Space
 
 _SEAM_M = 1e-6
 """See-through areas overlap the floor by so much, or rounding would leave a wall between them."""
@@ -180,6 +181,11 @@ class Environment:
 
         sight = widened(self, self.unwalled and widened(self.unwalled, None))
         return sight._with(rooms=self.rooms, plan=self.plan, walkable=self)
+
+    @property
+    def space(self) -> Space:
+        """Answers how far positions of this map are apart, and on which storey they are."""
+        return Space.of(self.building)
 
     @property
     def layers(self) -> tuple[Environment, ...]:

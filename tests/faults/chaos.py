@@ -118,7 +118,9 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
     if broken is None and errors:
         broken = BrokenRule("no peer logs an error", errors[0])
     if broken is None and case.steers:
-        trace = MissionTrace.of(history, mission, team.time.now_s, casting.true_floor, casting.scenery)
+        trace = MissionTrace.of(
+            history, mission, team.time.now_s, casting.true_floor, casting.scenery, casting.environment.space
+        )
         broken = next(judge_conduct(trace, casting.environment), None)
     return Verdict(
         broken,

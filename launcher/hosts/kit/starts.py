@@ -46,12 +46,11 @@ class Starts:
 
     def apart(self, one: str, other: str) -> Apart:
         """The way from one member to another."""
-        mission, building, ends = self.mission, self.environment.building, (one, other)
+        mission, space, ends = self.mission, self.environment.space, (one, other)
         here, there = (mission.entry(name).start for name in ends)
-        is_hidden, rise_m = not self.environment.line_of_sight(here, there), 0.0
-        if building is not None:
-            low_m, high_m = building.elevations_m([here, there]).tolist()
-            here, there, rise_m = building.in_frame(here), building.in_frame(there), high_m - low_m
+        is_hidden = not self.environment.line_of_sight(here, there)
+        low_m, high_m = space.elevations_m([here, there]).tolist()
+        here, there, rise_m = space.in_frame(here), space.in_frame(there), high_m - low_m
         unknown = [f"{in_prose(name)} enters later" for name in ends if not self.is_there(name)]
         unknown += [UNSTATED for robot in mission.robots if robot.name in ends and not self.has_robots]
         return Apart(

@@ -126,7 +126,8 @@ def live_through(scenario: str, mission: Mission, casting: Casting, loss: float,
         peer.said = count
     team.time.run_until(duration_s)
     metrics = measure(
-        MissionTrace.of(records, mission, duration_s, casting.true_floor, casting.scenery), casting.environment
+        MissionTrace.of(records, mission, duration_s, casting.true_floor, casting.scenery, casting.environment.space),
+        casting.environment,
     )
     made = [proposal for proposal in metrics.trees if proposal.in_force]
     costs = [change.total_cost_m for change in metrics.topology_changes if change.total_cost_m is not None]

@@ -31,7 +31,9 @@ def way(time_s):
 def test_each_storey_shows_its_own_peers_stairs_and_findings(more):
     mission = make_mission((2.5, 2.0), way(0.0), [(10.0, 6.0)], announces=False)
     sets = [estimate(0.5, way(0.5), ("ground",)), estimate(3.0, way(3.0), ("first", "ground"))]
-    trace = MissionTrace.of([*walks(base=(2.5, 2.0), agent=way, robot1=(10.0, 6.0)), *sets, *more], mission, 10.0)
+    trace = MissionTrace.of(
+        [*walks(base=(2.5, 2.0), agent=way, robot1=(10.0, 6.0)), *sets, *more], mission, 10.0, space=house().space
+    )
     source = RunPage("house", MeasuredRun(mission, house(), trace, measure(trace, house())), True).write()
     assert {"stairs from ground to first", "first or ground", "lift"} <= set(WholePage(source).texts)
     first, ground, *moments = re.findall(r"<h4>.*?</svg>", source)

@@ -18,7 +18,10 @@ BASE, AWAY = (2.5, 2.0), (10.0, 6.0)
 
 def measured(agent, robot=AWAY, more=(), climb_m_s=0.5):
     mission = make_mission(BASE, AWAY, [AWAY], climb_m_s=climb_m_s)
-    metrics = measure(MissionTrace.of([*walks(base=BASE, agent=agent, robot1=robot), *more], mission, 10.0), house())
+    metrics = measure(
+        MissionTrace.of([*walks(base=BASE, agent=agent, robot1=robot), *more], mission, 10.0, space=house().space),
+        house(),
+    )
     shown = f"{msgspec.json.encode(metrics)} {tell_figures(metrics)} {tell_verdict({0: metrics})}"
     assert not re.search(r"(?<![\d.])\d{4}\.\d", shown), "no shifted x, and no kilometre"
     return metrics

@@ -92,4 +92,6 @@ def test_wide_robots_on_two_flights_overlap_across_the_landing():
     place = tower().building.place
     records = walks(1.0, base=(1, 1), agent=(1, 3), robot1=place((5, 5.99), LOWER), robot2=place((5, 7.21), UPPER))
     mission = make_mission((1, 1), (1, 3), [(1, 5), (1, 7)], robot_radius_m=0.62, climb_m_s=0.5)
-    assert [one.peers for one in measure(MissionTrace.of(records, mission), tower()).overlaps] == [("robot1", "robot2")]
+    assert [one.peers for one in measure(MissionTrace.of(records, mission, space=tower().space), tower()).overlaps] == [
+        ("robot1", "robot2")
+    ]

@@ -8,8 +8,7 @@ from random import Random
 import msgspec
 import pytest
 
-from planning import plane
-from planning.building_limits import MOST_FLIGHTS, MOST_STOREYS
+from planning import building_limits, plane
 from protocol.messages import (
     CoverageReport,
     Envelope,
@@ -39,7 +38,7 @@ def goal(position) -> bytes:
 
 def test_protocol_and_planning_mean_the_same_plane() -> None:
     assert layers.PITCH_M == plane.PITCH_M
-    assert MOST_LAYERS == MOST_STOREYS + MOST_FLIGHTS
+    assert MOST_LAYERS == building_limits.MOST_LAYERS
 
 
 def test_positions_name_their_layer_and_velocities_do_not() -> None:

@@ -1,0 +1,275 @@
+"""The questions about positions that everybody outside ``planning`` asks: how far, which way, on which storey.
+
+A position is a pair of floats. On a single floor, that is (x, y) in the map frame, and the answers are plain geometry.
+In a building, the pair also says on which *level* the position is: on which storey, or on which flight between two.
+Its difference from a position on another level then means nothing, and it is not for people to read. :class:`Space`
+hides that, so that the same code serves both. :mod:`planning.plane` says how the level is kept in the pair.
+"""
+
+# ruff: noqa: ARG002 - a single floor answers many questions without a look at the positions
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+from numpy.typing import ArrayLike
+
+from planning import plane
+from planning.arrays import Bools, Floats
+from planning.building_limits import MOST_LAYERS
+
+if TYPE_CHECKING:
+    from planning.building import Building, Gate, Position
+
+
+@dataclass(frozen=True)
+class Location:
+    """Where a position truly is."""
+
+    x_m: float
+    y_m: float
+    """Both in the frame of the map, which all storeys share."""
+    elevation_m: float = 0.0
+    """Of the floor or the step there."""
+    storey: str = ""
+    """The name of the storey, and on stairs that of the nearer end; empty on a single floor."""
+    stairs: str = ""
+    """The name of the flight or the ramp, such as ``stairs from ground to first``; empty on a storey."""
+
+
+class Space:
+    """The space of a single floor. :meth:`of` also gives that of a building, and every map has its own as ``space``.
+
+    Positions and lengths are metres. Arrays of positions have the shape (..., 2), and broadcast against each other.
+    """
+
+    building: Building | None = None
+
+    @staticmethod
+    def of(building: Building | None) -> Space:
+        """The space of a building, or of a single floor if there is none."""
+        return ONE_FLOOR if building is None else _Storeys(building)
+
+    # Distances and directions
+
+    def distance_m(self, one: Position, other: Position) -> float:
+        """The straight distance between two positions, through any walls and ceilings."""
+        return math.dist(one, other)
+
+    def from_above_m(self, one: Position, other: Position) -> float:
+        """The distance between two positions as seen from above."""
+        return math.dist(one, other)
+
+    def offsets(self, starts: ArrayLike, ends: ArrayLike) -> Floats:
+        """The vectors (..., 2) from some positions to others, as seen from above."""
+        return np.asarray(self.project_all(ends, starts) - np.asarray(starts, dtype=np.float64))
+
+    def step_lengths_m(self, track: Floats) -> Floats:
+        """The lengths (n - 1,) of the steps of a track (n, 2), as seen from above."""
+        return np.asarray(np.hypot(*self.offsets(track[:-1], track[1:]).T))
+
+    def elevations_m(self, positions: ArrayLike) -> Floats:
+        """The elevation (n,) of the floor or the step at positions (n, 2)."""
+        return np.zeros(np.size(positions) // 2)
+
+    def project(self, position: Position, onto: Position) -> Position:
+        """The position straight above or below one, on the level of another."""
+        return position
+
+    def project_all(self, positions: ArrayLike, onto: ArrayLike) -> Floats:
+        """:meth:`project` for arrays of positions: a new array."""
+        return np.asarray(np.asarray(positions, dtype=np.float64) + np.zeros(np.shape(onto)))
+
+    def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
+        """Positions (n, 2) on the level of an anchor, each in its direction and at its :meth:`distance_m`."""
+        return positions
+
+    # Tracks and clouds of positions
+
+    def between(self, starts: ArrayLike, ends: ArrayLike, shares: ArrayLike) -> Floats:
+        """The positions at some shares (...) of short steps. A step that changes the level does so half way."""
+        first, last = np.asarray(starts, dtype=np.float64), np.asarray(ends, dtype=np.float64)
+        return np.asarray(first + np.asarray(shares, dtype=np.float64)[..., None] * (last - first))
+
+    def mean(self, positions: Floats, weights: Floats | None = None) -> Floats:
+        """The mean (2,) of positions (n, 2), with weights (n,) that add up to 1: of those on the weightiest level."""
+        return np.asarray(positions.mean(axis=0) if weights is None else weights @ positions)
+
+    def settle(self, position: Position) -> Position:
+        """A position that a body has just reached. It is on the next level if it is beyond the end of a flight."""
+        return position
+
+    def settle_all(self, positions: Floats) -> Floats:
+        """:meth:`settle` for positions (n, 2): a new array."""
+        return positions.copy()
+
+    def find_transitions(self, path: ArrayLike) -> list[int]:
+        """The indices i at which a planned path (m, 2) changes the level. Its points i and i + 1 are the same place."""
+        return []
+
+    def split(self, track: ArrayLike) -> list[Floats]:
+        """The pieces (k, 2) of a path, or of a track of short steps (m, 2), that each stay on one level."""
+        return [np.asarray(track, dtype=np.float64).reshape(-1, 2)]
+
+    # Levels and their names
+
+    def missing_layer(self, position: Position) -> int | None:
+        """The number of the layer that a message has given a position, if the building has no such layer."""
+        return None
+
+    def share_level(self, one: Position, other: Position) -> bool:
+        """Whether two positions are on the same storey, or on the same flight."""
+        return True
+
+    def spans_levels(self, positions: Floats) -> bool:
+        """Whether some positions (n, 2) are not all on one level."""
+        return False
+
+    def are_on_stairs(self, positions: ArrayLike) -> Bools:
+        """Which positions (..., 2) are on a flight or a ramp: (...) bool."""
+        return np.zeros(np.shape(positions)[:-1], dtype=np.bool_)
+
+    def is_on_stairs(self, position: Position) -> bool:
+        """Whether a position is on a flight or a ramp."""
+        return False
+
+    def gates_between(self, one: Position, other: Position) -> list[Gate]:
+        """The first or last steps that lead from the level of one position straight to that of another."""
+        return []
+
+    def name_storey(self, position: Position) -> str:
+        """The storey of a position, and on stairs that of the nearer end; empty on a single floor."""
+        return ""
+
+    def name_level(self, position: Position) -> str:
+        """The storey or the flight of a position: ``first``, or ``stairs from ground to first``; empty likewise."""
+        return ""
+
+    # To and from what people read and write
+
+    def in_frame(self, position: Position) -> Position:
+        """The x and y of a position in the frame of the map."""
+        return position
+
+    def all_in_frame(self, positions: ArrayLike) -> Floats:
+        """:meth:`in_frame` for positions (..., 2) on levels that exist: a new array."""
+        return np.array(positions, dtype=np.float64)
+
+    def locate(self, position: Sequence[float] | Floats) -> Location:
+        """Where a position truly is. It may also be the (x, y, layer) of a message from a building."""
+        return Location(float(position[0]), float(position[1]))
+
+    def position(self, x_m: float, y_m: float, storey: str = "") -> Position:
+        """The position at a point of the map's frame, on a storey; without a name, on the one that is listed first.
+
+        A point within the steps of a flight is on that flight.
+
+        Raises:
+            ValueError: no storey has this name.
+        """
+        if storey:
+            raise ValueError(f"the map is one floor, and has no storey '{storey}'; give x and y alone")
+        return float(x_m), float(y_m)
+
+
+ONE_FLOOR: Final = Space()
+
+
+class _Storeys(Space):
+    """The space of a building, whose levels are the layers of the plane."""
+
+    building: Building
+
+    def __init__(self, building: Building) -> None:
+        self.building = building
+
+    def distance_m(self, one: Position, other: Position) -> float:
+        return self.building.distance_m(one, other)
+
+    def from_above_m(self, one: Position, other: Position) -> float:
+        return plane.step_m(one, other)
+
+    def elevations_m(self, positions: ArrayLike) -> Floats:
+        return self.building.elevations_m(positions)
+
+    def project(self, position: Position, onto: Position) -> Position:
+        return plane.beside(position, onto)
+
+    def project_all(self, positions: ArrayLike, onto: ArrayLike) -> Floats:
+        return plane.all_beside(positions, onto)
+
+    def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
+        return self.building.as_seen_from(anchor, positions)
+
+    def between(self, starts: ArrayLike, ends: ArrayLike, shares: ArrayLike) -> Floats:
+        return plane.between(starts, ends, shares)
+
+    def mean(self, positions: Floats, weights: Floats | None = None) -> Floats:
+        return plane.mean_place(positions, weights)
+
+    def settle(self, position: Position) -> Position:
+        return self.building.settle(position)
+
+    def settle_all(self, positions: Floats) -> Floats:
+        return self.building.settle_all(positions)
+
+    def find_transitions(self, path: ArrayLike) -> list[int]:
+        return plane.find_jumps(path)
+
+    def split(self, track: ArrayLike) -> list[Floats]:
+        return plane.split_at_layers(track)
+
+    def missing_layer(self, position: Position) -> int | None:
+        layer = round((position[0] - self.building.middle_x_m) / plane.PITCH_M)
+        return layer if self.building.layers <= layer < MOST_LAYERS else None
+
+    def share_level(self, one: Position, other: Position) -> bool:
+        return self.building.layer_of(one) == self.building.layer_of(other)
+
+    def spans_levels(self, positions: Floats) -> bool:
+        return len(positions) > 1 and bool(np.ptp(positions[:, 0]) > plane.APART_M)
+
+    def are_on_stairs(self, positions: ArrayLike) -> Bools:
+        return self.building.layers_of(positions) >= len(self.building.storeys)
+
+    def is_on_stairs(self, position: Position) -> bool:
+        return self.building.layer_of(position) >= len(self.building.storeys)
+
+    def gates_between(self, one: Position, other: Position) -> list[Gate]:
+        own, onward = self.building.layer_of(one), self.building.layer_of(other)
+        return [gate for gate in self.building.gates_of[own] if gate.other(own) == onward]
+
+    def name_storey(self, position: Position) -> str:
+        return self.building.storeys[self.building.storey_of(position)].name
+
+    def name_level(self, position: Position) -> str:
+        return self.building.name_layer(self.building.layer_of(position))
+
+    def in_frame(self, position: Position) -> Position:
+        if (layer := self.missing_layer(position)) is not None:
+            return position[0] - layer * plane.PITCH_M, position[1]
+        return self.building.in_frame(position)
+
+    def all_in_frame(self, positions: ArrayLike) -> Floats:
+        points = np.array(positions, dtype=np.float64)
+        points[..., 0] -= plane.PITCH_M * self.building.layers_of(points)
+        return points
+
+    def locate(self, position: Sequence[float] | Floats) -> Location:
+        point = float(position[0]), float(position[1])
+        if len(position) > 2:
+            point = self.building.place(point, int(position[2]))
+        x, y = self.in_frame(point)
+        stairs = self.name_level(point) if self.is_on_stairs(point) else ""
+        x = round(x, 9)  # 1017.3 - 1009 is 8.299999999999955
+        return Location(x, y, float(self.elevations_m([point])[0]), self.name_storey(point), stairs)
+
+    def position(self, x_m: float, y_m: float, storey: str = "") -> Position:
+        names = [one.name for one in self.building.storeys]
+        if storey and storey not in names:
+            raise ValueError(f"the building has no storey '{storey}'; choose one of {', '.join(names)}")
+        return self.building.step_on(self.building.place((float(x_m), float(y_m)), names.index(storey or names[0])))
