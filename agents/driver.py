@@ -402,8 +402,8 @@ class DiscDriver:
 
 
 def settled(free: Environment | None, place: Point) -> Point:
-    """A place that a body has just reached; in the next layer of a building if it has crossed a gate."""
-    return place if free is None or free.building is None else free.building.settle(place)
+    """A place that a body has just reached; on the next level of a building if it has crossed a gate."""
+    return place if free is None else free.space.settle(place)
 
 
 def step_end(free: Environment | None, passes: Passes | None, start: Point, end: Point, time_s: float) -> Point:

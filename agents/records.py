@@ -2,6 +2,9 @@
 
 ``Track`` is the truth about the recording peer, since each driver knows its own body. Everything else is what the peer
 believed or decided at the time. Of these values only the bodies of ``Told`` cross the wire.
+
+In a building, a position also holds its storey (:mod:`planning.space`). The recorder then fills in ``location`` and
+``locations``, which say where the position truly is. On a single floor they stay empty.
 """
 
 from __future__ import annotations
@@ -11,6 +14,7 @@ from typing import Literal, TypeAlias
 import msgspec
 
 from maps.former_names import add_former_classes
+from planning.space import Location
 from protocol.messages import (
     AlarmReport,
     ChainReport,
@@ -47,6 +51,8 @@ class Track(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     """Counter-clockwise from the x axis, if the driver says it."""
     driving: DrivingReport | None = None
     """The report of a robot that steers itself: its activity and intention, and the limit that binds."""
+    location: Location | None = None
+    """Of ``position``."""
 
 
 class Decision(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="decision"):
@@ -57,6 +63,8 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """Duration of the planning job (modelled in simulation)."""
     topology_changed: bool
     """Whether the links differ from those of the decision before, and not only the robots at their ends."""
+    locations: dict[str, Location] = {}
+    """Of each robot's goal."""
 
 
 class Ordered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="ordered"):
@@ -215,6 +223,8 @@ class Directed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """None: it knows of none, or neither leads nor acts."""
     posts: dict[str, Point] = {}
     """Each of the gap's closers in its own part → where it has sent that robot."""
+    locations: dict[str, Location] = {}
+    """Of ``posts``."""
 
 
 class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="estimate"):
@@ -247,6 +257,8 @@ class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """The person whose set this is."""
     storeys: tuple[str, ...] = ()
     """In a building, the names of the storeys on which the person may be; the first is that of ``center``."""
+    location: Location | None = None
+    """Of ``center``."""
 
 
 class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hearing"):
@@ -308,6 +320,8 @@ class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     waits: bool
     position: Point
     """The person's position; metres, map frame."""
+    location: Location | None = None
+    """Of ``position``."""
 
 
 class Attended(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="attended"):

@@ -188,18 +188,12 @@ def space_of(rooms: Sequence[Room]) -> Space:
     return Space.of(building_of(rooms))
 
 
-def describe_level(position: Point, space: Space) -> str:
-    """What follows a position: `` on storey first``, `` on the stairs from ground to first``, or nothing."""
-    name = space.name_level(position)
-    return name and f" on {'the' if space.is_on_stairs(position) else 'storey'} {name}"
-
-
 def describe_point(point: Point | Floats, rooms: Sequence[Room]) -> str:
     """A position without its room: ``(12.1, 4.0) m``, and in a building ``(12.1, 4.0) m on storey first``."""
     position, space, level = (float(point[0]), float(point[1])), space_of(rooms), ""
     if math.isfinite(position[0]):
         missing = space.missing_layer(position)
-        level = describe_level(position, space) if missing is None else f" in layer {missing} (there is none)"
+        level = space.describe_level(position) if missing is None else f" in layer {missing} (there is none)"
         position = space.in_frame(position)
     x, y = (round(value, 1) + 0.0 for value in position)  # adding zero turns -0.0 into 0.0
     return (f"({x:.1f}, {y:.1f}) m" if max(abs(x), abs(y)) < 1e12 else f"({x:.3g}, {y:.3g}) m") + level

@@ -14,16 +14,18 @@ from launcher.review.recorded_simulation import record_simulation
 from launcher.review.report import Metrics
 from launcher.scenario_file.drivers import check_virtual
 from launcher.scenario_file.fault_timetable import Timetable
+from launcher.scenario_file.ground import read_with_map
 from launcher.scenario_file.preparation import Preparation, prepare
 from launcher.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.simulation.listening import Listener, run_listening
 from launcher.simulation.simulation import SimulatedTeam, simulate
 from launcher.terminal import LONGEST_S
 from planning.building import Building
+from planning.space import Location, Space
 from protocol.messages import Envelope
 from protocol.messages.layers import in_layers
 
-__all__ = ["Metrics", "ScenarioFault", "simulate_scenario"]
+__all__ = ["Location", "Metrics", "ScenarioFault", "Space", "simulate_scenario", "space_of_scenario"]
 
 
 def simulate_scenario(
@@ -45,7 +47,8 @@ def simulate_scenario(
         duration_s: instead of the scenario's; 60 s if neither is given.
         on_message: is called with each message when a peer sends it, whether or not the radio delivers it. Its
             ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. In a building its
-            positions are (x, y, layer), as on the wire. What the function raises ends the mission, and is raised here.
+            positions are (x, y, layer), as on the wire, and :func:`space_of_scenario` tells their storeys. What the
+            function raises ends the mission, and is raised here.
         record: a rerun file (``.rrd``) to write.
         quick: has no effect.
 
@@ -74,6 +77,20 @@ def simulate_scenario(
         record=None if record is None else Path(record),
         conduct=None if on_message is None else partial(run_listening, on_message),
     )
+
+
+def space_of_scenario(scenario: str | PathLike[str]) -> Space:
+    """The space of a scenario's map. Its ``locate`` takes a position of a message or of a journal's record.
+
+    Args:
+        scenario: path of a scenario file, or the name of a packaged one.
+
+    Raises:
+        ScenarioFault: the scenario cannot be read. The text is one sentence.
+        ValueError: a map cannot be read.
+    """
+    file = find_scenario(fspath(scenario))
+    return read_with_map(file)[1].environment.space
 
 
 def _tell_in_layers(listener: Listener, building: Building, time_s: float, envelope: Envelope) -> None:

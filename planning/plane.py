@@ -43,6 +43,12 @@ def all_beside(points: ArrayLike, others: ArrayLike) -> Floats:
     return np.asarray(places + np.floor((near[..., :1] - places[..., :1]) / PITCH_M + 0.5) * _ALONG_X)
 
 
+def into_layer_of(capsules: Floats, x_m: float) -> Floats:
+    """Capsules (n, 5) moved into the layer that has this x, metres."""
+    shifts_m = PITCH_M * np.floor((x_m - capsules[:, :1]) / PITCH_M + 0.5)
+    return capsules + shifts_m * (1.0, 0.0, 1.0, 0.0, 0.0) if shifts_m.any() else capsules
+
+
 def step_m(start: tuple[float, float], end: tuple[float, float]) -> float:
     """The length of a short step as seen from above, metres, even if it leads into another layer."""
     return math.dist(start, beside(end, start))

@@ -84,6 +84,14 @@ class Space:
         """:meth:`project` for arrays of positions: a new array."""
         return np.asarray(np.asarray(positions, dtype=np.float64) + np.zeros(np.shape(onto)))
 
+    def project_capsules(self, capsules: Floats, onto: Position) -> Floats:
+        """:meth:`project` for capsules (n, 5), each with both ends and a radius. It may return the same array."""
+        return capsules
+
+    def mirror(self, positions: Floats, observer: Position) -> Floats:
+        """Positions (..., 2) as a body meets them: those just beyond the ends of its level are projected onto it."""
+        return positions
+
     def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
         """Positions (n, 2) on the level of an anchor, each in its direction and at its :meth:`distance_m`."""
         return positions
@@ -151,6 +159,11 @@ class Space:
 
     # To and from what people read and write
 
+    def describe_level(self, position: Position) -> str:
+        """The words after a position: `` on storey first``, `` on the stairs from ground to first``, or none."""
+        name = self.name_level(position)
+        return name and f" on {'the' if self.is_on_stairs(position) else 'storey'} {name}"
+
     def in_frame(self, position: Position) -> Position:
         """The x and y of a position in the frame of the map."""
         return position
@@ -201,6 +214,12 @@ class _Storeys(Space):
 
     def project_all(self, positions: ArrayLike, onto: ArrayLike) -> Floats:
         return plane.all_beside(positions, onto)
+
+    def project_capsules(self, capsules: Floats, onto: Position) -> Floats:
+        return plane.into_layer_of(capsules, onto[0])
+
+    def mirror(self, positions: Floats, observer: Position) -> Floats:
+        return self.building.mirror(positions, self.building.layer_of(observer))
 
     def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
         return self.building.as_seen_from(anchor, positions)

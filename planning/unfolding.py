@@ -14,7 +14,7 @@ import numpy as np
 
 from planning.arrays import Floats, Ints
 from planning.building import Building, Gate, Position
-from planning.plane import PITCH_M, all_beside
+from planning.plane import PITCH_M, all_beside, into_layer_of
 
 
 class Unfolding:
@@ -95,12 +95,6 @@ class Unfolding:
         if not self.gates_within(reach_m + extent_m) or self.walks_m(ends).min() > reach_m + extent_m:
             return ground
         return into_layer_of(ground, self.position[0])
-
-
-def into_layer_of(capsules: Floats, x_m: float) -> Floats:
-    """Capsules (n, 5) moved into the layer that has this x, metres."""
-    shifts_m = PITCH_M * np.floor((x_m - capsules[:, :1]) / PITCH_M + 0.5)
-    return capsules + shifts_m * (1.0, 0.0, 1.0, 0.0, 0.0) if shifts_m.any() else capsules
 
 
 def _from_gate_m(building: Building, gate: Gate, layer: int, points: Floats) -> Floats:

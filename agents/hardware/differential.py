@@ -13,14 +13,13 @@ from dataclasses import replace
 from random import Random
 from typing import Final
 
-from agents.driver import Passes, Ranged, settled, step_end
+from agents.driver import Passes, Ranged, step_end
 from agents.hardware.localisation import Localisation
 from agents.hardware.path_control import REST, Wheels, foresee, steer
 from agents.hardware.scanned import Scanned
 from agents.hardware.simulated_scanner import SimulatedScanner
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS, GAIN_M_S2, LATENCY, TICK_S
 from planning.environment import Environment
-from planning.plane import beside
 from protocol.messages import Point
 
 AXLE_M: Final = 0.3
@@ -186,9 +185,9 @@ class DifferentialDriver:
         self._place = step_end(self._free, self._passes, self._place, place, now_s)
         if self._place != place:
             self._wheels, self._bumped_s = Wheels(0.0, wheels.turning_rad_s), now_s
-        if (beyond := settled(self._free, self._place)) != self._place:
-            self._place, self._known = beyond, beside(self._known, beyond)
-            self._way = tuple(beside(point, beyond) for point in self._way)
+        if self._free is not None and (beyond := (space := self._free.space).settle(self._place)) != self._place:
+            self._place, self._known = beyond, space.project(self._known, beyond)
+            self._way = tuple(space.project(point, beyond) for point in self._way)
         self._reckon(step, now_s)
 
     def _reckon(self, step: Point, now_s: float) -> None:

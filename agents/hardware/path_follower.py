@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from planning.building import Building
-from planning.plane import beside
+from planning.space import Space
 from protocol.messages import Point
 
 ARRIVED_M = 1e-3
@@ -124,7 +124,7 @@ class PathFollower:
     """Follows one path at a time, at full speed, without cutting a corner and without overshooting."""
 
     def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
-        self._routes, self._building = routes, building
+        self._routes, self._space = routes, Space.of(building)
         self._speed_m_s = speed_m_s
         self._ahead: list[Point] = []
         self.target: Point | None = None
@@ -164,7 +164,7 @@ class PathFollower:
         self._pass(position)
         if not self._ahead or self.rides_to(position) is not None:
             return STANDING
-        x, y = self._beside(self._ahead[0], position)
+        x, y = self._space.project(self._ahead[0], position)
         dx, dy = x - position[0], y - position[1]
         distance_m = math.hypot(dx, dy)
         scale = self._speed_m_s / distance_m
@@ -174,21 +174,18 @@ class PathFollower:
         """The rest of the path, from ``position`` on; empty for a body that stands."""
         if not self._ahead:
             return ()
-        here = self._beside(position, self._ahead[0])
+        here = self._space.project(position, self._ahead[0])
         return (position, *self._ahead) if here == position else (position, here, *self._ahead)
 
     def rides_to(self, position: Point) -> Point | None:
         """Where the lift leads in which the body stands, if its path goes on by that lift; metres."""
-        if (building := self._building) is None or not self._ahead:
+        space = self._space
+        if not self._ahead or space.share_level(position, there := self._ahead[0]):
             return None
-        here, there = building.layer_of(position), building.layer_of(self._ahead[0])
-        return self._ahead[0] if here != there and max(here, there) < len(building.storeys) else None
-
-    def _beside(self, point: Point, other: Point) -> Point:
-        return point if self._building is None else beside(point, other)
+        return None if space.is_on_stairs(position) or space.is_on_stairs(there) else there
 
     def _pass(self, position: Point) -> None:
         while self._ahead and self.rides_to(position) is None:
-            if math.dist(position, self._beside(self._ahead[0], position)) >= ARRIVED_M:
+            if math.dist(position, self._space.project(self._ahead[0], position)) >= ARRIVED_M:
                 break
             del self._ahead[0]

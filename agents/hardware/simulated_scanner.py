@@ -13,7 +13,6 @@ from agents.hardware.scanned import Scanned
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
-from planning.plane import all_beside
 from protocol.messages import Point
 
 RAYS: Final = 360
@@ -44,6 +43,7 @@ class SimulatedScanner:
     """
 
     def __init__(self, floor: Environment, seed: str, cast: RayCast | None = None) -> None:
+        self._space = floor.space
         self._cast = cast or (lambda place, first_rad, _: cast_rays(place, first_rad, RAYS, REACH_M, floor.walls, ()))
         self._chance = np.random.default_rng(Random(seed).getrandbits(64))
         self._looked_s, self._heading_rad = -math.inf, 0.0
@@ -79,6 +79,6 @@ class SimulatedScanner:
         ranges_m = np.maximum(sweep[:, 3] + self._chance.normal(0.0, NOISE_M, RAYS), NOISE_M)
         ranges_m[ranges_m > REACH_M] = np.inf
         ranges_m[self._chance.random(RAYS) < FAILS] = np.nan
-        starts = all_beside(sweep[:, :2], measured[0, :2])  # the robot may have crossed a gate meanwhile
+        starts = self._space.project_all(sweep[:, :2], measured[0, :2])  # the robot may have crossed a gate meanwhile
         x, y = starts.mean(axis=0).tolist()
         return Scanned((x, y), sweep[:, 2].copy(), ranges_m, starts)

@@ -132,9 +132,8 @@ class RadioChoice:
         positions = {radio: position for radio, position in found.items() if position is not None}
         weights, near, floor = {}, [], self._floor()
         seen = {radio: floor.sees(position, person) for radio, position in positions.items()}
-        if floor.building is not None:
-            around = floor.building.as_seen_from(person, np.array([*positions.values()])).tolist()
-            positions = {radio: (x, y) for radio, (x, y) in zip(positions, around, strict=True)}
+        around = floor.space.as_seen_from(person, np.array([*positions.values()])).tolist()
+        positions = {radio: (x, y) for radio, (x, y) in zip(positions, around, strict=True)}
         for radio, position in positions.items():
             distance_m, sees = math.dist(position, person), seen[radio]
             weights[radio] = (1.0 if sees else HIDDEN) / (1.0 + (distance_m / FADES_M) ** 2)

@@ -69,7 +69,7 @@ class PersonSenses:
         self.parts: list[Part]
         """The components that take events, in their order."""
         self.height: HeightWatch | None = None
-        self.lying = LyingWatch(person, team.robots.get(name), self._last_position)
+        self.lying = LyingWatch(person, team.robots.get(name), self._last_position, tables().world.free.space)
         building = tables().world.free.building
         if person.announces:
             self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m)

@@ -122,8 +122,9 @@ class VoterBuilder:
         team, radio, name = briefing.team, briefing.radio, allegiance.name
         self.steers = briefing.planning.motion == "steering"
         starts = {one.name: one.start if one.announces and radio.is_relayed else None for one in team.persons.values()}
+        space = factory.atlas.roadmap.world.free.space
         self.orders = orders = StandingOrders(allegiance)
-        self.reports = reports = LatestReports(allegiance, team.first_person.name, crew=starts)
+        self.reports = reports = LatestReports(allegiance, team.first_person.name, crew=starts, space=space)
         self.team_map = TeamMap(factory.atlas, allegiance, reports, orders.book)
         self.senses = senses = {
             person: PersonSenses(briefing, one, name, self.tables, reports, incarnation, now_s, orders.is_calm)
@@ -160,7 +161,7 @@ class VoterBuilder:
         self.knowing += [] if self.probes is None else [self.probes]
         if self.steers and radio.is_relayed:  # robots that drive in stages all wait for each other
             is_near = {person: one.may_be_within for person, one in senses.items() if one.person.simulated}
-            self.knowing.append(ClosePeers(team, name, direction, orders, reports, is_near))
+            self.knowing.append(ClosePeers(team, name, direction, orders, reports, is_near, space))
         self.knowing += [self.known_radio] if radio.links_by_radio else []
         if self.steers:
             self.held = HeldGround(

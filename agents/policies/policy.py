@@ -14,6 +14,7 @@ from agents.policies.request import PlanRequest
 from agents.policies.whereabouts import Whereabouts
 from agents.tracking.constants import SEARCH
 from planning.arrays import Floats
+from planning.space import ONE_FLOOR, Location, Space
 from protocol.messages import Plan, Point
 
 if TYPE_CHECKING:
@@ -37,7 +38,11 @@ class _OnDemand:
 
 @dataclass(frozen=True, eq=False)
 class Situation:
-    """How the team stands. Positions are metres in the map's frame, or in a building in :mod:`planning.plane`."""
+    """How the team stands.
+
+    Positions are metres in the map's frame. In a building they also hold their storey, and :attr:`space` tells where
+    they truly are and how far they are apart.
+    """
 
     whereabouts: _OnDemand = _OnDemand()
     """All that is known of where the person may be and go."""
@@ -51,6 +56,8 @@ class Situation:
     """For the policy's own use: the same dictionary each time that this leader asks, and empty for another."""
     request: PlanRequest | None = None
     """The leader's whole request, of which the fields above are a simpler view; None in a situation made by hand."""
+    space: Space = ONE_FLOOR
+    """Of all these positions."""
 
     @property
     def plan_request(self) -> PlanRequest:
@@ -63,6 +70,16 @@ class Situation:
     def agent(self) -> Point:
         """Where the person is, or the middle of where they may be."""
         return self.whereabouts.center
+
+    @property
+    def agent_location(self) -> Location:
+        """The storey and the true position of :attr:`agent`."""
+        return self.space.locate(self.agent)
+
+    @property
+    def robot_locations(self) -> dict[str, Location]:
+        """The storey and the true position of each of :attr:`robots`."""
+        return {name: self.space.locate(position) for name, position in self.robots.items()}
 
     @property
     def way(self) -> Floats | None:

@@ -14,6 +14,7 @@ from agents.policies.whereabouts import Whereabouts, announce
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
+from planning.space import Space
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -66,6 +67,11 @@ class Site:
         if not isinstance(self._source, Roadmap):
             raise ValueError("this policy needs the site of a mission: build it with Site.of")
         return self._source
+
+    @property
+    def space(self) -> Space:
+        """Tells where positions truly are and how far they are apart, and gives those of points on a storey."""
+        return self.environment.space
 
     @property
     def _planner(self) -> DeploymentPlanner:

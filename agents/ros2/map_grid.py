@@ -14,7 +14,6 @@ from agents.situation.shown_floor import ShownFloor
 from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor
 from planning.map_files import grid_writer
-from planning.plane import PITCH_M
 from protocol.messages import MapArea
 
 FREE: Final = 0
@@ -65,10 +64,11 @@ def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = 
     shades = grid_writer.grid_shades(shown.corrected.drivable, unknown, low, high, cell_m)
 
     data = np.select([shades == grid_writer.FREE, shades == grid_writer.UNKNOWN], [FREE, UNKNOWN], WALL)
+    x, y = floor.space.in_frame(low.tolist())
     info = {
         "resolution": cell_m,
         "width": data.shape[1],
         "height": data.shape[0],
-        "origin": {"position": {"x": float(low[0]) - storey * PITCH_M, "y": float(low[1])}, "orientation": {"w": 1.0}},
+        "origin": {"position": {"x": x, "y": y}, "orientation": {"w": 1.0}},
     }
     return message("nav_msgs/OccupancyGrid", header={"frame_id": frame}, info=info, data=data.ravel().tolist())

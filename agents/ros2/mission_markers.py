@@ -8,6 +8,7 @@ from typing import Any, Final, TypeAlias
 
 from agents.ros2.messages import message
 from planning.building import Building
+from planning.space import Space
 from protocol.messages import ChainReport, Envelope, EstimateReport, Intent, Point, State
 
 LINES: Final = 5
@@ -90,7 +91,7 @@ class MissionMarkers:
         return self._building is None or self._building.layer_of(position) in self._layers
 
     def _in_frame(self, position: Point) -> Point:
-        return position if self._building is None else self._building.in_frame(position)
+        return Space.of(self._building).in_frame(position)
 
     def _marker(self, space: str, kind: int, points: Iterable[tuple[Point, Color]], size_m: float) -> dict[str, Any]:
         shown: Sequence[tuple[Point, Color]] = [*points]

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.scene.command_log import CommandLog
-from planning.plane import step_m
+from planning.space import Space
 from protocol.messages import Point
 
 WATCHED_S: Final = 2.0
@@ -53,10 +53,11 @@ class BrakeCheck:
 
     Args:
         log: has the commands, and the body as it is believed now.
+        space: of the positions.
     """
 
-    def __init__(self, log: CommandLog) -> None:
-        self._log, self._overruns = log, 0
+    def __init__(self, log: CommandLog, space: Space) -> None:
+        self._log, self._apart_m, self._overruns = log, space.from_above_m, 0
         self._seen: deque[_Seen] = deque()
         self._slide: _Slide | None = None
 
@@ -75,11 +76,11 @@ class BrakeCheck:
         x, y = position
         overrun_m = max((math.hypot(x - u, y - v) + then_m for _, (u, v), then_m in seen), default=0.0) - allowed_m
         if overrun_m > body.top_m_s * WATCHED_S:  # it has crossed a gate
-            overrun_m = max(step_m(one.position, position) + one.allowed_m for one in seen) - allowed_m
+            overrun_m = max(self._apart_m(one.position, position) + one.allowed_m for one in seen) - allowed_m
         seen.append(_Seen(now_s, position, allowed_m))
         self._overruns = self._overruns + 1 if overrun_m > ERRORS * body.pose_error_m + ROUNDING_M else 0
         if self._overruns >= IN_A_ROW:
-            first = max(seen, key=lambda one: step_m(one.position, position) + one.allowed_m)
+            first = max(seen, key=lambda one: self._apart_m(one.position, position) + one.allowed_m)
             self._slide = _Slide(first, now_s, brake_m_s2)
         elif self._slide is not None and (not fastest_m_s or log.drove_s >= self._slide.noticed_s):
             self._slide = None
@@ -92,7 +93,7 @@ class BrakeCheck:
         its end, unless the robot is told to drive on.
         """
         log, times_s = self._log, np.linspace(slide.first.time_s, now_s, 25)
-        gone_m = step_m(slide.first.position, position) + log.body.pose_error_m + 0.5 * ROUNDING_M
+        gone_m = self._apart_m(slide.first.position, position) + log.body.pose_error_m + 0.5 * ROUNDING_M
         for brake_m_s2 in (slide.before_m_s2 * WEAKER).tolist():
             speeds_m_s = [log.fastest_m_s(time_s, brake_m_s2, log.body.usual_s) for time_s in times_s.tolist()]
             if np.trapezoid(speeds_m_s, times_s) >= gone_m:

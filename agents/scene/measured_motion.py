@@ -16,7 +16,7 @@ from agents.scene.brake_check import BrakeCheck
 from agents.scene.command_log import CommandLog
 from planning.guard.body import BodyState
 from planning.guard.scene import Motion
-from planning.plane import beside
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
 OVER_S: Final = 0.35
@@ -41,14 +41,16 @@ class MotionWatch:
 
     Args:
         body: as the scenario and the driver state it; it stands at first.
+        space: of the positions.
     """
 
-    def __init__(self, body: SteeredBody) -> None:
+    def __init__(self, body: SteeredBody, space: Space = ONE_FLOOR) -> None:
+        self._space = space
         self.body = self._stated = body
         """The body as it has shown itself to be."""
         self.log = CommandLog(body)
         """Has to be told every command."""
-        self._brakes = BrakeCheck(self.log)
+        self._brakes = BrakeCheck(self.log, self._space)
         self._last: tuple[Point, float, float] | None = None
         """Position, heading and time of the last pose."""
         self._steps: deque[_Step] = deque()
@@ -60,7 +62,7 @@ class MotionWatch:
 
     def miss(self, position: Point, now_s: float) -> Motion:
         """Take a control period without a pose, given the last position. The next pose may be anywhere."""
-        self._last, self._brakes = None, BrakeCheck(self.log)
+        self._last, self._brakes = None, BrakeCheck(self.log, self._space)
         self._steps.clear()
         speed_m_s = self._fastest_m_s(now_s - self.body.period_s)
         return Motion(BodyState(*position, 0.0, speed_m_s, 0.0), speed_m_s)
@@ -114,7 +116,7 @@ class MotionWatch:
         last, self._last, steps = self._last, (position, heading_rad, now_s), self._steps
         if last is None or now_s <= last[2]:
             return
-        (x, y), from_s = beside(last[0], position), last[2]
+        (x, y), from_s = self._space.project(last[0], position), last[2]
         if self.body.takes == "paths":  # its heading may be unknown
             (u, v), told_m = (1.0, 0.0), self.log.farthest_m(from_s, now_s)
         else:

@@ -20,6 +20,7 @@ from agents.hardware.scanned import Scanned
 from planning.arrays import Bools, Floats
 from planning.mapping.moved_hits import find_free, find_near, group
 from planning.segments import find_clear, gaps_to_capsules
+from planning.space import Space
 from protocol.messages import Point
 
 REACH_M: Final = 5.0
@@ -213,13 +214,14 @@ class MoverWatch:
         if nearest is not None and math.dist(nearest.centre, position) < within_m:
             self.movers.remove(nearest)
 
-    def shift(self, by_m: float) -> None:
-        """Move all that it remembers along x, into another layer of a building."""
-        by = np.array([by_m, 0.0])
-        self._sweeps = deque(Sweep(one.time_s, *(points + by for points in one[1:])) for one in self._sweeps)
+    def follow_into(self, position: Point, space: Space) -> None:
+        """Project all that it remembers onto the level of a position."""
+        self._sweeps = deque(
+            Sweep(one.time_s, *(space.project_all(points, position) for points in one[1:])) for one in self._sweeps
+        )
         for mover in self.movers:
-            mover.hits, mover.first = mover.hits + by, (mover.first[0] + by_m, mover.first[1])
-            mover.centres = deque((time_s, (x + by_m, y)) for time_s, (x, y) in mover.centres)
+            mover.hits, mover.first = space.project_all(mover.hits, position), space.project(mover.first, position)
+            mover.centres = deque((time_s, space.project(centre, position)) for time_s, centre in mover.centres)
 
     def _read(self, scan: Scanned, walls: Floats, mapped: Bools, team: TeamBodies, now_s: float) -> tuple[Sweep, Bools]:
         """The sweep of a scan, and which of its loose hits the map explains."""

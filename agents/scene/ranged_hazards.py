@@ -54,7 +54,6 @@ from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
-from planning.plane import beside
 from protocol.messages import Point
 
 TAG_LOST_M: Final = 8.0
@@ -236,7 +235,8 @@ class RangedHazards(HazardFinder):
         if not own or now_s > own[-1].time_s + MISSED * self._period_s:
             return None
         last, receding = own[-1], estimate.receding(position, now_s)
-        anchor, level = beside(last.anchor, position), 1.0 if case.near.is_level(last.range_m) else LEVEL
+        space = case.near.space
+        anchor, level = space.project(last.anchor, position), 1.0 if case.near.is_level(last.range_m) else LEVEL
         arms = points - anchor
         lengths_m = np.maximum(np.hypot(*arms.T), 1e-6)
         walked_m = self._speed_m_s * abs(last.time_s - (now_s - case.age_s))
@@ -246,7 +246,7 @@ class RangedHazards(HazardFinder):
             least_m = np.maximum(least_m, level * receding.gap.least_m)
             there = anchor + arms * (receding.gap.least_m / lengths_m)[:, None]
             rates = [
-                (np.hypot(*(there - beside(one.anchor, position)).T) - read_least(one, estimate.radios))
+                (np.hypot(*(there - space.project(one.anchor, position)).T) - read_least(one, estimate.radios))
                 / max(last.time_s - one.time_s, 1e-3)
                 for one in own[:-1]
             ]

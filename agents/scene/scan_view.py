@@ -17,8 +17,8 @@ from planning.arrays import Bools, Floats
 from planning.guard.limits import SILENT_S
 from planning.guard.scene import Hazard, ScanScene
 from planning.mapping.moved_hits import find_near
-from planning.plane import all_beside, beside, shift_m
 from planning.segments import NO_CAPSULES
+from planning.space import Space
 from planning.world.door_radii import OUTLINE_M
 from protocol.messages import Point
 
@@ -96,10 +96,12 @@ class ScanView:
 
     Args:
         robot: its traits.
+        space: of the positions.
         needs_scans: whether the robot may not drive before its first scan.
     """
 
-    def __init__(self, robot: RobotTraits, *, needs_scans: bool) -> None:
+    def __init__(self, robot: RobotTraits, space: Space, *, needs_scans: bool) -> None:
+        self._space = space
         self.shift: Point = (0.0, 0.0)
         """What matching the last scan with the walls adds to the robot's pose."""
         self.watch = MoverWatch(min(robot.pose_error_m, MATCHED_M))
@@ -128,11 +130,12 @@ class ScanView:
         self.watch.see(scan, walls, mapped, team, now_s)
 
     def follow_into(self, position: Point) -> None:
-        """Keep all that the scans have shown in the layer of a position. The robot may have crossed a gate."""
-        if (scan := self._scan) is not None and (by_m := shift_m(scan.origin[0], position[0])):
-            hits, earlier = all_beside(scan.hits, position), all_beside(scan.earlier, position)
-            self._scan = scan._replace(origin=beside(scan.origin, position), hits=hits, earlier=earlier)
-            self.watch.shift(by_m)
+        """Keep all that the scans have shown on the level of a position. The robot may have crossed a gate."""
+        space = self._space
+        if (scan := self._scan) is not None and not space.share_level(scan.origin, position):
+            hits, earlier = space.project_all(scan.hits, position), space.project_all(scan.earlier, position)
+            self._scan = scan._replace(origin=space.project(scan.origin, position), hits=hits, earlier=earlier)
+            self.watch.follow_into(position, space)
 
     def read(self, walls: Floats, body: SteeredBody) -> ScanReading:
         """What the last scan adds to the walls (w, 5) of the map. Equal arguments give the same arrays."""

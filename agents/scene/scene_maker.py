@@ -55,8 +55,7 @@ class SceneMaker:
     def surround(self, bare: Scene, body: SteeredBody, near: Vicinity, now_s: float) -> Surroundings:
         """The whole scene, given one that has only the body, its motion, its lease and its ground."""
         scans, present = self._scans, {name: one.hazards for name, one in self._persons.items() if one.is_near(now_s)}
-        if near.unfolding is not None:
-            scans.follow_into(near.position)
+        scans.follow_into(near.position)
         found = [finder.find(near, body, now_s, scans) for finder in present.values()]
         reading, persons = scans.read(near.floor.walls, body), [one.body for one in found if one.body is not None]
         scene = replace(

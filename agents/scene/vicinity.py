@@ -31,10 +31,10 @@ class WalledFloor(Protocol):
 
 
 class Vicinity:
-    """The floor around a position, metres in the map frame. In a building it is unfolded into the position's layer."""
+    """The floor around a position, metres in the map frame. In a building it is unfolded onto the position's level."""
 
     def __init__(self, floor: WalledFloor, position: Point) -> None:
-        self.floor, self.position = floor, position
+        self.floor, self.position, self.space = floor, position, floor.possible.space
 
     @cached_property
     def unfolding(self) -> Unfolding | None:
@@ -45,10 +45,10 @@ class Vicinity:
     def is_level(self, reach_m: float) -> bool:
         """Whether no stairs are within a distance."""
         around = self.unfolding
-        return around is None or not (around.building.flight_of(around.layer) or around.gates_within(reach_m))
+        return around is None or not (self.space.is_on_stairs(self.position) or around.gates_within(reach_m))
 
     def sees(self, points: Floats) -> Bools:
-        """Which points (n, 2) of the position's own layer are in its sight."""
+        """Which points (n, 2) of the position's own level are in its sight."""
         return np.asarray(self.floor.possible.line_of_sight(np.array(self.position), points))
 
     def blind_corners(self, reach_m: float) -> Floats:
@@ -56,5 +56,5 @@ class Vicinity:
         return find_blind_corners(*self.position, reach_m, self.floor.corners, self.floor.possible.triangles)
 
     def beyond_gates(self, points: Floats, reach_m: float) -> Floats:
-        """Those of some points (n, 2) that lie in other layers within a walk of this length, where they truly are."""
+        """Those of some points (n, 2) that lie on other levels within a walk of this length, where they truly are."""
         return points[:0] if self.unfolding is None else self.unfolding.beyond(points, reach_m)

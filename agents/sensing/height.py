@@ -236,7 +236,7 @@ class HeightWatch:
         return self._reached[1]
 
     def _reach_of(self, rings: Sequence[Sequence[Point]]) -> Reach:
-        has_stairs = any(self.building.flight_of(self.building.layer_of(ring[0])) is not None for ring in rings)
+        has_stairs = any(self.building.space.is_on_stairs(ring[0]) for ring in rings)
         return Reach([self._span_m(ring) for ring in rings], has_stairs, any(map(self._is_in_lift, rings)))
 
     def _is_in_lift(self, ring: Sequence[Point]) -> bool:

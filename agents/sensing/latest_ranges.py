@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
-from planning.plane import step_m
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
 LATEST_S: Final = 1.0
@@ -52,7 +52,7 @@ class Receding(NamedTuple):
     """The person's own speed away from the robot; below 0 if they came nearer. Measured, and no bound."""
 
 
-def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds) -> Receding:
+def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds, space: Space = ONE_FLOOR) -> Receding:
     """What a robot's last three ranges say, oldest first, if it drives straight at the person.
 
     The newest range may be an outlier, so it counts as no longer than the two before it suggest, plus its bound. One
@@ -62,6 +62,7 @@ def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds
         own: the three ranges.
         age_s: how long before its time the robot was at the anchor of the newest.
         radios: what is known of their errors.
+        space: of the anchors.
     """
     first_m, second_m, third_m = least_m = [read_least(one, radios) for one in own]
     newest = own[-1]
@@ -69,7 +70,7 @@ def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds
     expected_m = second_m + min(0.0, second_m - first_m)
     third_m = expected_m if third_m > expected_m + OUTLIER_BOUNDS * bound_m else min(third_m, expected_m + bound_m)
     away_m_s = min(
-        (third_m - before_m + step_m(one.anchor, newest.anchor)) / max(newest.time_s - one.time_s, 1e-3)
+        (third_m - before_m + space.from_above_m(one.anchor, newest.anchor)) / max(newest.time_s - one.time_s, 1e-3)
         for one, before_m in zip(own[:-1], least_m, strict=False)
     )
     return Receding(Gap(third_m, newest.time_s - age_s, newest.time_s), away_m_s)

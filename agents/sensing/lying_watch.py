@@ -17,7 +17,7 @@ from typing import Final
 from agents.briefing import Person, RobotTraits
 from agents.records import LogLine
 from agents.role import Called, Effect, Event, Heard, Publish, Record, Woken
-from planning.plane import step_m
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import LyingReport, Point, Slant
 
 BODY_M: Final = 1.6
@@ -49,13 +49,20 @@ class LyingWatch:
         person: whom it watches.
         robot: the traits of this voter; None for the base station.
         position: returns where the person probably is at a mission time; None unless that is fresh.
+        space: of the positions.
     """
 
     hears = frozenset({"lying"})
     next_s = math.inf
 
-    def __init__(self, person: Person, robot: RobotTraits | None, position: Callable[[float], Point | None]) -> None:
-        self._person, self._position = person.name, position
+    def __init__(
+        self,
+        person: Person,
+        robot: RobotTraits | None,
+        position: Callable[[float], Point | None],
+        space: Space = ONE_FLOOR,
+    ) -> None:
+        self._person, self._position, self._apart_m = person.name, position, space.from_above_m
         self._touch_m = 0.0 if robot is None else robot.radius_m + person.radius_m
         self._walks_m_s = min(WALKS_M_S, SLOW_PACE * person.speed_m_s)
         self._is_blind = robot is not None and not robot.scanner
@@ -135,7 +142,9 @@ class LyingWatch:
             return
         first, middle, lately, last = (trail[round(share * (len(trail) - 1))] for share in (0.0, 0.5, 0.8, 1.0))
         legs = (first, middle), (middle, last), (first, last), (lately, last)
-        self._walks = all(step_m(start[1], end[1]) >= self._walks_m_s * (end[0] - start[0]) for start, end in legs)
+        self._walks = all(
+            self._apart_m(start[1], end[1]) >= self._walks_m_s * (end[0] - start[0]) for start, end in legs
+        )
         if self._walks:
             self._walked_s = middle[0]  # a fall at the end of the walk shows only later
             self._own = self._own if self._walked_s < self._until_s else None

@@ -319,7 +319,7 @@ class SharedEstimate:
         """What this peer's last three ranges say; None unless they came in a row, and lately."""
         if len(self._own) < REPEATED or now_s - self._own[0].time_s > 2.5 * self._unseen_s:
             return None
-        return read_receding([*self._own], self._ages_s[-1], self.radios)
+        return read_receding([*self._own], self._ages_s[-1], self.radios, self._sights[-1].environment.space)
 
     def seen_by(self, now_s: float) -> frozenset[str]:
         """The peers that have not asked the person in vain twice."""

@@ -10,7 +10,6 @@ import numpy as np
 import shapely
 
 from planning.arrays import Floats
-from planning.plane import APART_M
 from protocol.messages import Point
 
 MOST_CORNERS: Final = 40
@@ -33,6 +32,9 @@ MISSED_S: Final = 2.0
 
 SIMPLER_M: Final = 0.01
 """Tolerance by which the outline is simplified before it is sampled and drawn."""
+
+WIDE_M: Final = 500.0
+"""In a wider region, each part gets a grid of its own: one grid would have nearly all its points between the parts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,7 +114,7 @@ def _grid(region: shapely.Geometry) -> Floats:
     """Points of a square grid inside the region."""
     pitch = max(math.sqrt(float(shapely.area(region)) / GRID_POINTS), LEAST_PITCH_M)
     x0, _, x1, _ = shapely.bounds(region).tolist()
-    if x1 - x0 > APART_M and len(parts := shapely.get_parts(region)) > 1:  # in several layers of a building
+    if x1 - x0 > WIDE_M and len(parts := shapely.get_parts(region)) > 1:
         return np.concatenate([_lay_grid(part, pitch) for part in parts])
     return _lay_grid(region, pitch)
 

@@ -21,8 +21,8 @@ from typing import Final
 import numpy as np
 
 from agents.briefing import Tag
-from planning.plane import beside
 from planning.radio.shadowing import CORRELATED_M, Shadowing
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
 _SCORES: Final = [NormalDist().inv_cdf(share) for share in (0.001, 0.01, 0.05, 0.25, 0.5, 0.75, 0.95, 0.99, 0.999)]
@@ -61,16 +61,18 @@ class BuildingRanges:
         seed: of the building. Equal seeds give equal errors at equal positions.
         tag: where the tag is worn; None: nothing shadows it.
         chance: decides what differs from one range to the next.
+        space: of the positions.
     """
 
-    def __init__(self, seed: int, tag: Tag | None, chance: Random) -> None:
+    def __init__(self, seed: int, tag: Tag | None, chance: Random, space: Space = ONE_FLOOR) -> None:
+        self._space = space
         self._field, self._is_shadowed, self._chance = Shadowing(seed, 1.0), tag == "body", chance
         self._stepped: Point | None = None
         self._heading_rad = 0.0
 
     def follow(self, position: Point) -> None:
         """Note where the tag is now; metres, map frame. Its wearer turns to where they walk."""
-        x, y = self._stepped = beside(self._stepped or position, position)
+        x, y = self._stepped = self._space.project(self._stepped or position, position)
         if math.dist((x, y), position) >= STEP_M:
             self._stepped, self._heading_rad = position, math.atan2(position[1] - y, position[0] - x)
 

@@ -89,8 +89,8 @@ def bystanders_of(floor: ChangingFloor, scenery: Scenery, seed: int) -> tuple[By
         return ()
     world = World(floor.among(range(len(floor.things))), scenery.starts[0])
     worlds = [world]
-    if (building := world.free.building) is not None:  # each stays on one storey
-        storeys = [one for one in world.free.layers if building.layers_of(one.outer[0]) < len(building.storeys)]
+    if world.free.building is not None:  # each stays on one storey
+        storeys = [one for one in world.free.layers if not world.free.space.are_on_stairs(one.outer[0])]
         inside = shapely.get_coordinates([shapely.maximum_inscribed_circle(one.polygon, 0.1) for one in storeys])[::2]
         worlds = [World(one, (x, y)) for one, (x, y) in zip(storeys, inside.tolist(), strict=True)]
     starts = np.array(scenery.starts)

@@ -53,7 +53,7 @@ class Transponder:
         self._ranging = mission.ranging
         self._floor = environment.unwalled or environment
         self._sees: Callable[[Point, Point], bool] = sees or self._floor.sees
-        self._distance_m = math.dist if self._floor.building is None else self._floor.building.distance_m
+        self._space = self._floor.space
         self._reach_m = nominal_reach_m(mission.radio)
         self._person = person = person or mission.tracked_agent.name
         traits = mission.person_traits[person]
@@ -67,7 +67,9 @@ class Transponder:
         self._own_bias_m = 0.0 if owner else mission.ranging.simulated.bias_m.get(person, 0.0)
         self._building: BuildingRanges | None = None
         if mission.ranging.simulated.model == "building":
-            self._building = BuildingRanges(mission.seed, None if owner else mission.ranging.tag, self._noise)
+            self._building = BuildingRanges(
+                mission.seed, None if owner else mission.ranging.tag, self._noise, self._space
+            )
         self._waiting: dict[str, RangeRequest] = {}
         """The last question of each peer, until the next wake-up tells where the body is."""
 
@@ -101,17 +103,17 @@ class Transponder:
 
         ``heights_m`` are those of the radio and of the upright tag; by default, those of the built-in radio.
         """
-        apart_m = self._distance_m(anchor, position)
+        apart_m = self._space.distance_m(anchor, position)
         antenna_m, upright_m = heights_m or (USUAL_ANTENNA_M, self.upright_tag_m)
         if upright_m is None:
             return apart_m
-        building, rise_m = self._floor.building, tag_height_m(self._postures, upright_m, self._now_s()) - antenna_m
-        climb_m = 0.0 if building is None else float(np.diff(building.elevations_m([anchor, position]))[0])
+        rise_m = tag_height_m(self._postures, upright_m, self._now_s()) - antenna_m
+        climb_m = float(np.diff(self._space.elevations_m([anchor, position]))[0])
         return math.sqrt(max(apart_m**2 + rise_m * (rise_m + 2.0 * climb_m), 0.0))
 
     def answers(self, anchor: Point, position: Point) -> bool:
         """Whether a radio at ``anchor`` gets an answer from one at ``position``."""
-        if self._distance_m(anchor, position) > self._reach_m:
+        if self._space.distance_m(anchor, position) > self._reach_m:
             return False
         if self._building is not None:
             return self._draw_error_m(self._building, anchor, position) is not None
@@ -124,10 +126,8 @@ class Transponder:
     def _draw_error_m(self, ranges: BuildingRanges, anchor: Point, position: Point) -> float | None:
         """The error that the building adds. Across storeys, the position counts as being at its distance in space."""
         walls = self._walls(anchor, position)
-        if (building := self._floor.building) is not None:
-            x, y = building.as_seen_from(anchor, np.array([position]))[0].tolist()
-            position = x, y
-        return ranges.error_m(anchor, position, walls)
+        x, y = self._space.as_seen_from(anchor, np.array([position]))[0].tolist()
+        return ranges.error_m(anchor, (x, y), walls)
 
     def _walls(self, anchor: Point, position: Point) -> int:
         """The number of walls between two positions. Things that hide one from the other count as one."""
@@ -140,7 +140,7 @@ class Transponder:
         """By how much a range is too long, besides its scale; None: there is no answer."""
         faults = self._ranging.simulated
         bias_m = faults.bias_m.get(asker, 0.0) + self._own_bias_m
-        if self._building is not None and self._distance_m(anchor, position) <= self._reach_m:
+        if self._building is not None and self._space.distance_m(anchor, position) <= self._reach_m:
             drawn_m = self._draw_error_m(self._building, anchor, position)
             return None if drawn_m is None else drawn_m + bias_m
         if not self.answers(anchor, position):

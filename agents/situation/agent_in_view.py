@@ -85,9 +85,8 @@ class AnnouncedInView:
         if known is None:
             return None
         place, spoke_s = known
-        building = self._links().sight.building
-        storeys = () if building is None else (building.storeys[building.storey_of(place)].name,)
-        return AgentRegion(place, max(0.0, now_s - spoke_s), storeys=storeys)
+        storey = self._links().sight.space.name_storey(place)
+        return AgentRegion(place, max(0.0, now_s - spoke_s), storeys=(storey,) if storey else ())
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:  # noqa: ARG002 - the place says it all
         """By the link to that position, unless the person is silent."""

@@ -23,6 +23,7 @@ from agents.wording import (
     describe_position,
     hold_up_of,
     list_robots,
+    space_of,
 )
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
@@ -186,8 +187,7 @@ def way_concerns(
     goals = {one.robot: one.place for one in instructions if one.robot and one.place}
     if any(one.what == "meet" for one in instructions):
         goals |= {relay.robot: relay.position for relay in order.placements if not relay.spare}
-    building = building_of(rooms)
-    concerns, distance_m = [], math.dist if building is None else building.distance_m
+    concerns, distance_m = [], space_of(rooms).distance_m
     for robot, goal in goals.items():
         place = standing.get(robot)
         if place is None or distance_m(place, goal) < THERE_M or distance_m(place, last.center) > BESIDE_M:

@@ -18,10 +18,10 @@ import shapely
 from shapely.geometry.base import BaseGeometry
 
 from agents.situation.agent_in_view import AgentRegion
-from agents.wording import building_of
+from agents.wording import space_of
 from planning.arrays import Floats
-from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
+from planning.space import Space
 from protocol.messages import MOST_LIKELY, LikelyRoom, Point
 
 WALL_M: Final = 0.05
@@ -37,8 +37,8 @@ have measured, and the particles have settled on one of several explanations."""
 FADES_S: Final = 10.0
 """Without ranges, that weight falls to 1/e in this time."""
 
-_Place: TypeAlias = tuple[str, int]
-"""The name of a room, which is empty for the floor outside named rooms, and its layer."""
+_Place: TypeAlias = tuple[str, str, bool]
+"""The name of a room, which is empty outside named rooms, the name of its level, and whether that is a flight."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,39 +58,39 @@ def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
         region: where the person may be.
         rooms: the named rooms of the map, which know their building.
     """
-    building, center = building_of(rooms), region.center
-    if not rooms and building is None:
+    space, center = space_of(rooms), region.center
+    if not rooms and space.building is None:
         return RankedRooms(center, (), (), ())
-    areas_m2, near = _divide(region.outline, rooms, building)
+    areas_m2, near = _divide(region.outline, rooms, space)
     if not areas_m2:
-        areas_m2 = {_place_of(room_at(rooms, center), center, building): 1.0}
+        areas_m2 = {_place_of(room_at(rooms, center), center, space): 1.0}
     whole_m2 = sum(areas_m2.values())
     chances = {place: area_m2 / whole_m2 for place, area_m2 in areas_m2.items()}
     if region.guesses is not None and len(chances) > 1:
-        places = _places_of(region.guesses, near, building)
+        places = _places_of(region.guesses, near, space)
         if counts := Counter(place for place in places if place in chances):
             trust = TRUSTED * math.exp(-region.age_s / FADES_S) / (1.0 + (whole_m2 / VAGUE_M2) ** 2)
             chances = {at: (1.0 - trust) * one + trust * counts[at] / counts.total() for at, one in chances.items()}
             first = max(chances, key=chances.__getitem__)
-            if counts[first] and _places_of(np.array([center]), near, building) != [first]:
+            if counts[first] and _places_of(np.array([center]), near, space) != [first]:
                 center = _middle_one(region.guesses[[place == first for place in places]])
     ranked = sorted(chances, key=lambda place: -chances[place])
-    names = [*dict.fromkeys(name for name, _ in ranked if name)]
-    if not names and building is None:
+    names = [*dict.fromkeys(name for name, *_ in ranked if name)]
+    if not names and space.building is None:
         return RankedRooms(center, (), (), ())
     storeys = region.storeys
-    if building is not None and storeys:
-        storeys = tuple(dict.fromkeys((building.storeys[building.storey_of(center)].name, *storeys)))
+    if space.building is not None and storeys:
+        storeys = tuple(dict.fromkeys((space.name_storey(center), *storeys)))
     return RankedRooms(
         center,
-        tuple(_to_wire(place, chances[place], building) for place in ranked[:MOST_LIKELY]),
-        (*names, *([""] if names and not all(name for name, _ in ranked) else [])),
+        tuple(_to_wire(place, chances[place]) for place in ranked[:MOST_LIKELY]),
+        (*names, *([""] if names and not all(name for name, *_ in ranked) else [])),
         storeys,
     )
 
 
 def _divide(
-    outline: Sequence[Sequence[Point]], rooms: Sequence[Room], building: Building | None
+    outline: Sequence[Sequence[Point]], rooms: Sequence[Room], space: Space
 ) -> tuple[dict[_Place, float], list[Room]]:
     """The area of a region in each place that it touches, m²; and the rooms near it, the smallest first."""
     rings = [shapely.LinearRing(ring) for ring in outline if len(ring) > 2]
@@ -104,7 +104,7 @@ def _divide(
 
     def add(room: Room | None, part: BaseGeometry) -> bool:
         if part.area > 0.0:
-            place = _place_of(room, part.bounds[:2], building)
+            place = _place_of(room, part.bounds[:2], space)
             areas_m2[place] = areas_m2.get(place, 0.0) + part.area
         return bool(part.area > 0.0)
 
@@ -116,18 +116,20 @@ def _divide(
     return areas_m2, near
 
 
-def _place_of(room: Room | None, position: Point, building: Building | None) -> _Place:
-    return "" if room is None else room.name, 0 if building is None else building.layer_of(position)
+def _place_of(room: Room | None, position: Point, space: Space) -> _Place:
+    return "" if room is None else room.name, space.name_level(position), space.is_on_stairs(position)
 
 
-def _places_of(positions: Floats, near: Sequence[Room], building: Building | None) -> list[_Place]:
+def _places_of(positions: Floats, near: Sequence[Room], space: Space) -> list[_Place]:
     """The place of each position (n, 2). A doorway counts for the nearer room."""
     names = [""] * len(positions)
     if near:
         distances_m = shapely.distance([[room.polygon] for room in near], shapely.points(positions))
         nearest = zip(distances_m.argmin(axis=0), distances_m.min(axis=0), strict=True)
         names = [near[row].name if away_m <= DOORWAY_M else "" for row, away_m in nearest]
-    return [*zip(names, [0] * len(names) if building is None else building.layers_of(positions).tolist(), strict=True)]
+    return [
+        *zip(names, map(space.name_level, positions.tolist()), space.are_on_stairs(positions).tolist(), strict=True)
+    ]
 
 
 def _middle_one(positions: Floats) -> Point:
@@ -135,14 +137,12 @@ def _middle_one(positions: Floats) -> Point:
     return x, y
 
 
-def _to_wire(place: _Place, chance: float, building: Building | None) -> LikelyRoom:
-    name, layer = place
+def _to_wire(place: _Place, chance: float) -> LikelyRoom:
+    name, level, is_flight = place
     chance = math.floor(1e3 * chance + 1e-9) / 1e3  # only a certain place has the chance 1
-    if building is None:
-        return LikelyRoom(name=name, chance=chance)
-    if building.flight_of(layer) is not None:
-        return LikelyRoom(name=building.name_layer(layer), chance=chance, is_flight=True)
-    return LikelyRoom(name=name, chance=chance, storey=building.name_layer(layer))
+    if is_flight:
+        return LikelyRoom(name=level, chance=chance, is_flight=True)
+    return LikelyRoom(name=name, chance=chance, storey=level)
 
 
 @lru_cache(maxsize=1024)

@@ -173,7 +173,7 @@ class SituationReports:
         """The watches of the persons who were in the building at the last look."""
         self._alarm_s = math.inf
         """When the next concern becomes an alarm."""
-        self._alarms, self._standstill = AlarmBook(), Standstill()
+        self._alarms, self._standstill = AlarmBook(), Standstill(tables().nominal_links.sight.space)
         self._looking, self._speaking, self._listening = (Rhythm(time_s, 0.0) for time_s in (LOOK_S, SPEAK_S, LISTEN_S))
         self._begun_s, self._begun, self._looked_s = now_s, False, now_s
 

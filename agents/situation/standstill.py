@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from planning.plane import step_m
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
 STANDS_S: Final = 5.0
@@ -20,7 +20,8 @@ HARDLY_M: Final = 0.5
 class Standstill:
     """Finds the robots that have made no progress for a while."""
 
-    def __init__(self) -> None:
+    def __init__(self, space: Space = ONE_FLOOR) -> None:
+        self._apart_m = space.from_above_m
         self._since: dict[str, tuple[Point, float]] = {}
         """Where each robot was first of all places that are so near to its present one, and when."""
 
@@ -32,6 +33,6 @@ class Standstill:
             now_s: the present time.
         """
         for robot, place in places.items():
-            if step_m(self._since.setdefault(robot, (place, now_s))[0], place) > HARDLY_M:
+            if self._apart_m(self._since.setdefault(robot, (place, now_s))[0], place) > HARDLY_M:
                 self._since[robot] = place, now_s
         return {robot: place for robot, place in places.items() if now_s >= self._since[robot][1] + STANDS_S}

@@ -108,13 +108,14 @@ class DriverSeat:
     ) -> None:
         team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
         self._name, self._tables, self._held, self._measure = name, tables, held, measure
+        self.space = tables().steered_floor(name).possible.space
         self._body_with = partial(SteeredBody.of, own, team.door_radii, rates)
         seed, flanks = [briefing.seed, team.voters.voters.index(name)], briefing.ranging.tag is not None and own.ranges
         self._pilot_of = partial(Pilot, seed=seed, flanks=flanks)
         self._fit(None)
         bodies = {one: SteeredBody.of(its, team.door_radii, rates, BUILT_IN_LIMITS) for one, its in team.robots.items()}
         self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
-        self.scans = ScanView(own, needs_scans=needs_scans)
+        self.scans = ScanView(own, self.space, needs_scans=needs_scans)
         others = {one: its for one, its in team.robots.items() if one != name and briefing.drives_in_parts}
         self.strangers, self._drives_in_parts = (
             Strangers(others, team.starts, self.scans.watch),
@@ -131,7 +132,7 @@ class DriverSeat:
             team.base_position, own.climb_m_s, minded, lookouts, self.scans, drives_in_parts=briefing.drives_in_parts
         )
         self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.speed_m_s)
-        self._trail = RetreatTrail(rates, briefing.radio, keeps_ground=not briefing.drives_in_parts)
+        self._trail = RetreatTrail(rates, briefing.radio, self.space, keeps_ground=not briefing.drives_in_parts)
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
         """The floor of the map in force, and the same as measured."""
 
@@ -163,8 +164,7 @@ class DriverSeat:
             may_retreat = not (is_held or woken.lost or self._drives_in_parts)
             if may_retreat and (goal := self._trail.lead_back(position, now_s)) is not None:
                 task, lease_s, retreats = RobotTask(robot=self._name, goal=goal, insists=True), body.lasts_s, True
-        if floor.possible.building is not None:
-            held.follow_into(position[0])
+        held.follow_into(position, self.space)
         scene = Scene(body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable)
         state, near = self._commander.foresee(scene, woken.heading_rad), Vicinity(floor, position)
         teammates = self.teammates.now(tasks, now_s)
@@ -202,8 +202,8 @@ class DriverSeat:
     def _fit(self, wheels: WheelLimits | None) -> None:
         """Begin with a body whose driver has these limits, or takes no velocities."""
         body, self._wheels = self._body_with(wheels), wheels
-        self._motions, self._pilot = MotionWatch(body), self._pilot_of(body)
-        self._commander = Commander(self._motions.log, HandedPath(body) if body.takes == "paths" else None)
+        self._motions, self._pilot = MotionWatch(body, self.space), self._pilot_of(body)
+        self._commander = Commander(self._motions.log, HandedPath(body, self.space) if body.takes == "paths" else None)
 
     def _steer(
         self, bare: Scene, state: BodyState, near: Vicinity, floor: SteeredFloor, task: RobotTask,

@@ -19,8 +19,9 @@ from planning.arrays import Floats
 from planning.building import Building
 from planning.paths.polyline import length
 from planning.segments import NO_CAPSULES
+from planning.space import Space
 from planning.steering.grounds import LEEWAY_M, enclose, grant_claim
-from planning.unfolding import Unfolding, into_layer_of
+from planning.unfolding import Unfolding
 from protocol.messages import GroundReport, Holding, Point
 
 CLAIM_PERIODS: Final = 3.5
@@ -97,7 +98,7 @@ class Accounts(dict[str, Account]):
         super().__init__()
         self.has_news = False
         """Whether a robot that was silent has answered."""
-        self._needs, self._began_s, self._building = needs, now_s, building
+        self._needs, self._began_s, self._space = needs, now_s, Space.of(building)
 
     @property
     def is_wanted(self) -> bool:
@@ -157,16 +158,17 @@ class Accounts(dict[str, Account]):
         )
 
     def _find_free(self, claim: Floats, radius_m: float, others: list[Floats], within: Floats) -> Floats:
-        if self._building is not None:
+        if (building := self._space.building) is not None:
             x, y = claim[0].tolist()
-            around, reach_m = Unfolding(self._building, (x, y)), length(claim) + radius_m + LEEWAY_M
-            others, within = [around.met(ground, reach_m) for ground in others], into_layer_of(within, x)
+            around, reach_m = Unfolding(building, (x, y)), length(claim) + radius_m + LEEWAY_M
+            others, within = (
+                [around.met(ground, reach_m) for ground in others],
+                self._space.project_capsules(within, (x, y)),
+            )
         return grant_claim(claim, radius_m, np.concatenate([NO_CAPSULES, *others]), within)
 
     def _sum_up(self, name: str, ground: Floats, granted: Floats | None, growth_m: float, now_s: float) -> Holding:
-        ax, ay, bx, by, radius_m = enclose(
-            ground if self._building is None else into_layer_of(ground, ground[0, 0])
-        ).tolist()
+        ax, ay, bx, by, radius_m = enclose(self._space.project_capsules(ground, (ground[0, 0], ground[0, 1]))).tolist()
         return Holding(
             robot=name,
             within=(ax, ay, bx, by, round(radius_m + growth_m, 2)),

@@ -23,7 +23,7 @@ from planning.guard.body import BodyState
 from planning.guard.scene import Scene
 from planning.guard.verdict import SAMPLE_M
 from planning.paths.polyline import distance, distances, head, length, tail, walk
-from planning.plane import all_beside
+from planning.space import Space
 from protocol.messages import Point
 
 LEAST_KEPT_S: Final = 0.35
@@ -50,9 +50,11 @@ class HandedPath:
 
     Args:
         body: of the robot; it stands at first.
+        space: of the positions.
     """
 
-    def __init__(self, body: SteeredBody) -> None:
+    def __init__(self, body: SteeredBody, space: Space) -> None:
+        self._space = space
         self._body, self._arrived_m = body, max(body.tracking_m, ARRIVED_M)
         self.rest: Floats = np.zeros((1, 2))
         """(m, 2): what is left of the path, from its point that is nearest to the body."""
@@ -66,7 +68,7 @@ class HandedPath:
         """Take the scene of a new period. Returns the state in which the body may leave its path."""
         body, state, brake_m_s2 = scene.body, scene.motion.state, scene.body.dynamics.brake_m_s2
         position, self._fastest_m_s = (state.x_m, state.y_m), scene.motion.fastest_m_s
-        self.rest = all_beside(self.rest, position)  # it may have crossed a gate
+        self.rest = self._space.project_all(self.rest, position)  # it may have crossed a gate
         self.rest = _from_nearest(self.rest, position, body.stopping_m(body.top_m_s) + WAYPOINT_M)
         is_pushed = math.dist(position, self.rest[0]) > self._arrived_m + 2.0 * body.pose_error_m + SAME_M
         if is_pushed or not self._fastest_m_s:

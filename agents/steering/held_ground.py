@@ -18,10 +18,9 @@ from agents.role import Effect, Event, Heard
 from agents.scene.body import SteeredBody
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk
-from planning.plane import all_beside
 from planning.segments import NO_CAPSULES, distance_to_capsules
+from planning.space import Space
 from planning.steering.grounds import from_here_on, needed_capsules
-from planning.unfolding import into_layer_of
 from protocol.messages import ActingGrants, Authority, Capsule, Grants, GroundReport, Point, Term
 
 MOST_BEHIND: Final = 24
@@ -112,11 +111,12 @@ class HeldGround:
             silent = _capsules([one.within for one in grants.holdings if one.silent and one.robot != self._name])
             self.silent = self.silent if np.array_equal(silent, self.silent) else silent
 
-    def follow_into(self, x_m: float) -> None:
-        """Hold all ground in the layer of a building that has this x, metres. The robot may have crossed a gate."""
-        self._kept, self._ahead = into_layer_of(self._kept, x_m), into_layer_of(self._ahead, x_m)
-        self._granted = None if self._granted is None else into_layer_of(self._granted, x_m)
-        self._tracks = [(all_beside(track, (x_m, 0.0)), until_s) for track, until_s in self._tracks]
+    def follow_into(self, position: Point, space: Space) -> None:
+        """Hold all ground on the level of a position. The robot may have crossed a gate."""
+        project = space.project_capsules
+        self._kept, self._ahead = project(self._kept, position), project(self._ahead, position)
+        self._granted = None if self._granted is None else project(self._granted, position)
+        self._tracks = [(space.project_all(track, position), until_s) for track, until_s in self._tracks]
 
     def commit(self, track: Floats, body: SteeredBody, now_s: float) -> None:
         """Keep the ground for a command's track (n, 2). The command replaces the earlier ones when it takes effect."""

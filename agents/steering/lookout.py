@@ -17,7 +17,6 @@ from planning.environment.certain_sight import pulled_inside
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import walk
 from planning.paths.walking_on import walk_on
-from planning.plane import all_beside
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT
 
 PATHS: Final = 12
@@ -76,7 +75,7 @@ class PersonLookout:
         likely = np.empty((STEPS, 8))
         likely[:, :2], likely[:, 2:4] = (
             paths[0, :-1],
-            (all_beside(paths[0, 1:], paths[0, :-1]) - paths[0, :-1]) / STEP_S,
+            destinations.geodesics.environment.space.offsets(paths[0, :-1], paths[0, 1:]) / STEP_S,
         )
         likely[:, 4:] = body.radius_m + person.radius_m + unsure_m, unaware_s, person.speed_m_s, math.inf
         is_lost = isinstance(tracker, RangedTracker) and not tracker.recorded(now_s)[1]

@@ -23,7 +23,6 @@ from planning.arrays import Floats
 from planning.guard.limits import CRAWL_M_S
 from planning.guard.stopping import STANDS_M_S
 from planning.paths.polyline import length, walk_points
-from planning.plane import APART_M, all_beside
 from planning.segments import NO_CAPSULES
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT, measure_rollout, roll_out, sample_aims
 from protocol.messages import Point, RobotTask
@@ -190,13 +189,12 @@ class Pilot:
             self._followed = (float(path[0, 0]), float(path[0, 1])), snapshot.time_s
         if snapshot.time_s > self._followed[1] + STAYS_S:
             return self._followed[0], np.full(len(PROGRESS_MOMENTS), gap_m + THERE_M)
-        if self._flanks and task.behind == 1 and task.escorts in snapshot.forecasts and np.ptp(path[:, 0]) < APART_M:
+        space = snapshot.floor.possible.space
+        if self._flanks and task.behind == 1 and task.escorts in snapshot.forecasts and not space.spans_levels(path):
             flank = find_flank(path, snapshot.position, snapshot.floor.routes.environment)
             path, gap_m = (path, gap_m) if flank is None else (flank, ESCORT_M)
         x, y = path[AIM_MOMENT].tolist()
-        ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(
-            *(all_beside(path[PROGRESS_MOMENTS], (x, y)) - (x, y)).T
-        )
+        ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(*space.offsets((x, y), path[PROGRESS_MOMENTS]).T)
         return (x, y), np.maximum(gap_m - ahead_m, 0.0)
 
     def _roll_out(self, snapshot: Snapshot, course: Course) -> tuple[Floats, Floats, Floats, Floats]:

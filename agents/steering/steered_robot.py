@@ -18,7 +18,6 @@ from agents.team.self_report import SelfReport
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
 from agents.wording import describe_braking, describe_hold_up
-from planning.plane import step_m
 from protocol.messages import Gap, MapRevision, Point, RobotTask, State
 
 JOINS_S: Final = 1.5
@@ -137,7 +136,8 @@ class SteeredRobot:
             return WHOLE
         freed = [one.robot for one in self._orders.instructions if one.what == "free" and one.robot]
         last = self._silences.unaccounted(now_s, freed)
-        is_near = any(step_m(position, one) < WARY_M for one in (*last, *(() if gap is None else (gap.position,))))
+        apart_m = self._seat.space.from_above_m
+        is_near = any(apart_m(position, one) < WARY_M for one in (*last, *(() if gap is None else (gap.position,))))
         # A robot that a scanner has found may only have lost its radio, and may have driven on since.
         is_unled = bool(self._silences.absent(now_s, freed)) and not self._direction.is_led(now_s)
         is_cut_off = gap is not None and self._silences.lacks_base(now_s)

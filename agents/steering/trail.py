@@ -18,7 +18,7 @@ from agents.briefing import Rates
 from agents.radio import Radio
 from agents.steering.snapshot import Teammate
 from planning.arrays import Floats
-from planning.plane import APART_M
+from planning.space import Space
 from protocol.messages import Point
 
 KEPT_S: Final = 1.2
@@ -44,10 +44,12 @@ class RetreatTrail:
     Args:
         rates: says when a robot retreats.
         radio: says whether peers relay.
+        space: of the positions.
         keeps_ground: whether the robot needs a trail at all. One that drives on without a leader does not.
     """
 
-    def __init__(self, rates: Rates, radio: Radio, *, keeps_ground: bool = True) -> None:
+    def __init__(self, rates: Rates, radio: Radio, space: Space, *, keeps_ground: bool = True) -> None:
+        self._space = space
         self._kept_s = KEPT_S if radio.is_relayed and keeps_ground else 0.0
         self._after_s = rates.retreat_after_s * (SOONER if radio.is_relayed else 1.0)
         self._points: deque[tuple[Point, float]] = deque(maxlen=MOST_POINTS)
@@ -67,7 +69,7 @@ class RetreatTrail:
             (n, 2): the trail, from the position backwards.
         """
         points, has_news, self._led_s = self._points, heard_s > self._led_s, now_s
-        if points and math.dist(points[0][0], position) > APART_M:
+        if points and not self._space.share_level(points[0][0], position):
             points.clear()  # no robot retreats back across a gate
         is_there = bool(points) and math.dist(points[0][0], position) < PITCH_M
         points.appendleft((points.popleft()[0] if is_there else position, now_s))
@@ -84,7 +86,7 @@ class RetreatTrail:
     def lead_back(self, position: Point, now_s: float) -> Point | None:
         """Where a robot without a leader is to head now; None if it is to stand."""
         points = self._points
-        if now_s < self._led_s + self._after_s or (points and math.dist(points[0][0], position) > APART_M):
+        if now_s < self._led_s + self._after_s or (points and not self._space.share_level(points[0][0], position)):
             return None
         while points and math.dist(position, points[0][0]) < (AHEAD_M if len(points) > 1 else THERE_M):
             points.popleft()

@@ -11,7 +11,7 @@ from agents.role import Effect, Event, Woken
 from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
-from planning.plane import step_m
+from planning.space import Space
 from protocol.messages import Point
 
 NEAR_M: Final = 8.0
@@ -33,6 +33,7 @@ class ClosePeers:
         reports: has the others' positions.
         is_near: each simulated person → whether they may be within a distance of a position at a time. Such a person
             sees robots by their states.
+        space: of the positions.
     """
 
     hears = frozenset[str]()
@@ -46,7 +47,9 @@ class ClosePeers:
         orders: StandingOrders,
         reports: LatestReports,
         is_near: Mapping[str, Callable[[float, Point, float], bool]],
+        space: Space,
     ) -> None:
+        self._apart_m = space.from_above_m
         self.names: tuple[str, ...] = team.peers
         """Replaced whole, so that other threads may read it."""
         self._name, self._robots = name, [robot for robot in team.robots if robot != name]
@@ -61,7 +64,7 @@ class ClosePeers:
         if now_s >= self._looks_s:
             self._looks_s, here, order = now_s + LOOK_S, event.position, self._orders.latest
             places = ((robot, self._reports.heard_at(robot)) for robot in self._robots)
-            self._near = [robot for robot, place in places if place is None or step_m(here, place) <= NEAR_M]
+            self._near = [robot for robot, place in places if place is None or self._apart_m(here, place) <= NEAR_M]
             self._near += [person for person, is_near in self._is_near.items() if is_near(NEAR_M, here, now_s)]
             edges = () if order is None else order.edges
             self._near += [end for ends in edges if self._name in ends for end in ends]

@@ -15,7 +15,7 @@ import msgspec
 
 from agents.role import Effect, Event, Heard, Woken
 from agents.team.allegiance import Allegiance
-from planning.plane import APART_M, find_jumps
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import Intent, Point, State
 
 MOST_WAYPOINTS: Final = 1000
@@ -37,6 +37,7 @@ class LatestReports:
         agent: name of the first person. Only a person's ``intent`` counts.
         start: where that person is assumed to be until they are heard, if radio may not reach them there.
         crew: the name of each person → such a start.
+        space: of the positions.
     """
 
     hears = frozenset({"state", "intent"})
@@ -48,7 +49,9 @@ class LatestReports:
         agent: str,
         start: Point | None = None,
         crew: Mapping[str, Point | None] | None = None,
+        space: Space = ONE_FLOOR,
     ) -> None:
+        self._space = space
         self._allegiance, self._is_there = allegiance, allegiance.is_there
         self._agent, self._starts = agent, {agent: start, **(crew or {})}
         self._known: dict[str, Known] = {}
@@ -139,7 +142,7 @@ class LatestReports:
         way = intent.path or (intent.position,)
         if self._is_there(person, known.incarnation):
             return way
-        return _ahead(way, math.hypot(*intent.velocity) * (now_s - self._reported_s[person]))
+        return _ahead(way, math.hypot(*intent.velocity) * (now_s - self._reported_s[person]), self._space)
 
     def neighbours(self, peer: str) -> frozenset[str] | None:
         """Whom a robot or the base station hears straight; None if it is absent, or has not said so."""
@@ -152,10 +155,11 @@ class LatestReports:
         return self._behind.get(robot, ())
 
 
-def _ahead(way: tuple[Point, ...], walked_m: float) -> tuple[Point, ...]:
+def _ahead(way: tuple[Point, ...], walked_m: float, space: Space) -> tuple[Point, ...]:
     """What is left of a way after so many metres; its end at least. O(n) for n waypoints."""
     for number, (one, other) in enumerate(pairwise(way), 1):
-        length_m = 0.0 if abs(other[0] - one[0]) > APART_M and find_jumps((one, other)) else math.dist(one, other)
+        is_transition = not space.share_level(one, other) and space.find_transitions((one, other))
+        length_m = 0.0 if is_transition else math.dist(one, other)
         if walked_m < length_m:
             share = walked_m / length_m
             return (one[0] + share * (other[0] - one[0]), one[1] + share * (other[1] - one[1])), *way[number:]

@@ -19,7 +19,6 @@ from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Woken
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
-from planning.plane import step_m
 from protocol.messages import Point, Sighting, State
 
 SILENT_S, SILENT_REPORTS = 0.7, 1.4
@@ -181,7 +180,7 @@ class Silences:
                 is_first_look = now_s < one.heard_s + self.silent_s + 1.5 * LOOK_S
                 one.linked_s = one.heard_s if is_first_look else now_s
                 if post != one.position and _joins(links, members, one.position) is None:  # it is still on its way
-                    drives_s = WINDING * step_m(one.position, post) / self._team.speed_of(name)
+                    drives_s = WINDING * links.sight.space.from_above_m(one.position, post) / self._team.speed_of(name)
                     one.linked_s = max(one.linked_s, one.heard_s + drives_s)
             # A member that has not spoken since may be beyond the same gap, and only about to count as unheard.
             due_s = one.linked_s + self.silent_s

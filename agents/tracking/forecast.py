@@ -22,8 +22,8 @@ from planning.arrays import Floats, Ints
 from planning.paths.geodesic import NO_WAY_M
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import length, walk
-from planning.plane import mean_place
 from planning.readiness.moves import drive
+from planning.space import ONE_FLOOR, Space
 
 STARTS: Final = 4
 """Number of particles that represent the estimate of the person's position and velocity."""
@@ -51,11 +51,14 @@ class PathForecast:
     """From 0 to 1: how sure it is that the person only looks around."""
     stands: float = 0.0
     """From 0 to 1: how sure it is that it stands at present. On the walks it sets off soon all the same."""
+    space: Space = ONE_FLOOR
 
     @classmethod
-    def standing_at(cls, position: Floats, moments: int) -> PathForecast:
+    def standing_at(cls, position: Floats, moments: int, space: Space = ONE_FLOOR) -> PathForecast:
         """The forecast, for so many moments, of a target that stays at a position (2,), metres, for good."""
-        return cls(np.tile(position, (1, moments, 1)), np.ones(1), np.full((1, moments), np.inf), stands=1.0)
+        return cls(
+            np.tile(position, (1, moments, 1)), np.ones(1), np.full((1, moments), np.inf), stands=1.0, space=space
+        )
 
     @classmethod
     def of_all(cls, forecasts: Sequence[PathForecast]) -> PathForecast:
@@ -65,16 +68,21 @@ class PathForecast:
         """
         places, chances = [], []
         for one in forecasts:
-            places += [one.places, np.tile(mean_place(one.places[:, 0], one.chances), (1, one.places.shape[1], 1))]
+            places += [one.places, np.tile(one.start, (1, one.places.shape[1], 1))]
             chances += [(1.0 - one.stands) * one.chances, np.array([one.stands])]
         paths = np.concatenate(places)
-        return cls(paths, np.concatenate(chances), np.zeros(paths.shape[:2]))
+        return cls(paths, np.concatenate(chances), np.zeros(paths.shape[:2]), space=forecasts[0].space)
+
+    @property
+    def start(self) -> Floats:
+        """The mean (2,) of the positions at the first moment."""
+        return self.space.mean(self.places[:, 0], self.chances)
 
     @cached_property
     def middle(self) -> Floats:
         """The position (2,) at the last moment that is nearest to the mean of all paths."""
         ends = self.places[:, -1]
-        return np.asarray(ends[np.hypot(*(ends - mean_place(ends, self.chances)).T).argmin()])
+        return np.asarray(ends[np.hypot(*(ends - self.space.mean(ends, self.chances)).T).argmin()])
 
     def during(self, moments: slice) -> PathForecast:
         """The forecast for some of the moments."""
@@ -91,6 +99,7 @@ class Forecaster:
 
     def __init__(self, goals: GeodesicTable, speed_m_s: float) -> None:
         self._goals, self._geodesics, self._speed_m_s = goals, goals.geodesics, speed_m_s
+        self._space = goals.geodesics.environment.space
 
     def of_track(self, course: ParticleTrack, times_s: Floats, *, seen: bool = True) -> PathForecast:
         """The forecast for a person who announces nothing, at these times (t,) after the track's time. O(p n)."""
@@ -117,7 +126,8 @@ class Forecaster:
         purpose = (FORECAST.strolls - errands) / (FORECAST.strolls - FORECAST.errands)
         pace = math.hypot(*course.velocities.mean(axis=0)) / self._speed_m_s
         stands = seen * max(1.0 - pace / FORECAST.walking, 0.0)
-        return PathForecast(walks, chances, np.maximum(times_s - ends_s[:, None], 0.0), purpose, 1.0 - purpose, stands)
+        rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
+        return PathForecast(walks, chances, rested_s, purpose, 1.0 - purpose, stands, self._space)
 
     def of_path(self, way: Floats, times_s: Floats) -> PathForecast:
         """The forecast for a person at the beginning of their announced path (m, 2), metres, at these times (t,)."""
@@ -130,7 +140,8 @@ class Forecaster:
         walks[:, times_s <= arrives_s] = announced[times_s <= arrives_s]
         chances, ends_s = np.append((1.0 - FORECAST.stays) * chances, FORECAST.stays), np.append(ends_s, arrives_s)
         rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
-        return PathForecast(np.concatenate([walks, [announced]]), chances, rested_s, stands=float(arrives_s == 0.0))
+        paths = np.concatenate([walks, [announced]])
+        return PathForecast(paths, chances, rested_s, stands=float(arrives_s == 0.0), space=self._space)
 
     def _measure_m(self, start: Floats) -> Floats:
         return np.minimum(self._goals.lengths_again(start), NO_WAY_M)

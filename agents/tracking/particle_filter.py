@@ -30,8 +30,7 @@ from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.walking_on import walk_on
-from planning.plane import APART_M, between, mean_place
-from protocol.messages import Point
+from planning.space import Space
 
 PARTICLES: Final = 400
 
@@ -112,15 +111,15 @@ class _Tracks(NamedTuple):
     """(n, t, 2) float, metres, at even times."""
     since_s: float
     lasts_s: float
-    has_layers: bool
+    space: Space
 
     def at(self, time_s: float) -> Floats:
         """The positions (n, 2) at a time, or at the end of the step that is nearer to it."""
         moment = min(max((time_s - self.since_s) / self.lasts_s, 0.0), 1.0) * (MOMENTS - 1)
         first = min(int(moment), MOMENTS - 2)
         before, after = self.places[:, first], self.places[:, first + 1]
-        if self.has_layers:
-            return between(before, after, moment - first)
+        if self.space.building is not None:
+            return self.space.between(before, after, moment - first)
         return np.asarray((first + 1 - moment) * before + (moment - first) * after)
 
 
@@ -144,6 +143,7 @@ class ParticleFilter:
         tag: Tag | None = None,
     ) -> None:
         self._links, self._tag = LinkModel.of(links), tag
+        self._space = self._links.sight.space
         self._environment, self._goals, self._speed_m_s, self._period_s = self._links.sight, goals, speed_m_s, period_s
 
     def follow(
@@ -174,17 +174,16 @@ class ParticleFilter:
         fresh = self._draw(target, FRESH, chance)
         came = fresh.places[:, None] - times_s[::-1, None] * fresh.velocities[:, None]
         tracks, velocities = np.concatenate([tracks, came]), np.concatenate([velocities, fresh.velocities])
-        middle, building = mean_place(before.places), self._environment.building
-        seen = fresh.places if building is None else building.as_seen_from((middle[0], middle[1]), fresh.places)
-        off_m = np.hypot(*(seen - middle).T)
+        x, y = self._space.mean(before.places).tolist()
+        off_m = np.hypot(*(self._space.as_seen_from((x, y), fresh.places) - (x, y)).T)
         fit = np.log(np.concatenate([weights, FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4)]))
-        moved = _Tracks(tracks, before.time_s, times_s[-1], building is not None)
+        moved = _Tracks(tracks, before.time_s, times_s[-1], self._space)
         biases = {peer: one.with_fresh(FRESH) for peer, one in before.biases.items()}
         was_lost = before.was_lost
         if self._tag is None:
             fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
         elif heard.ranges:
-            level = {one.peer for one in heard.ranges if abs(one.anchor[0] - middle[0]) < APART_M}
+            level = {one.peer for one in heard.ranges if self._space.share_level(one.anchor, (x, y))}
             was_lost = was_lost and len(level) < 2  # a range through a ceiling tells no room
             if was_lost:
                 fit[-FRESH:] = math.log(FOUND_WEIGHT_PER_S * moved.lasts_s)
@@ -255,8 +254,7 @@ class ParticleFilter:
         # Nearer to a wall than the person's radius, a particle would find no path any more.
         sways[~paths.environment.line_of_sight(tracks[:, -1], tracks[:, -1] + sways)] = 0.0
         tracks += times_s[:, None] / passed_s * sways[:, None]
-        if (building := self._environment.building) is not None:
-            tracks[:, -1] = building.settle_all(tracks[:, -1])
+        tracks[:, -1] = self._space.settle_all(tracks[:, -1])
         return tracks, velocities, np.where(changes | stopped, CHANGE_WEIGHT, 1.0)
 
     def _find_paces(self, places: Floats) -> Floats:
@@ -266,10 +264,6 @@ class ParticleFilter:
         on_stairs = building.layers_of(places) >= len(building.storeys)
         return np.where(on_stairs, min(STAIRS_M_S / self._speed_m_s, 1.0), 1.0)[:, None]
 
-    def _as_seen_from(self, anchor: Point, places: Floats) -> Floats:
-        building = self._environment.building
-        return places if building is None else building.as_seen_from(anchor, places)
-
     def _fit_ranges(self, tracks: _Tracks, heard: LatestRanges) -> Floats:
         """The logarithm of how likely the ranges during a step are for each particle: (n,)."""
         fit = np.zeros(len(tracks.places))
@@ -277,7 +271,7 @@ class ParticleFilter:
         last = {one.peer: one for one in new}
         for one in new:
             then = tracks.at(one.time_s)
-            lengths_m = np.hypot(*(self._as_seen_from(one.anchor, then) - one.anchor).T)
+            lengths_m = np.hypot(*(self._space.as_seen_from(one.anchor, then) - one.anchor).T)
             off = (lengths_m - one.range_m) / max(0.5 * one.bound_m, LEAST_SCATTER_M)
             fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF) ** 2))
             if heard.prove_sight and one is last[one.peer]:
@@ -293,7 +287,7 @@ class ParticleFilter:
             if one.time_s > tracks.since_s:
                 then = tracks.at(one.time_s)
                 in_sight = np.asarray(self._environment.sees(np.array(one.anchor), then))
-                then = self._as_seen_from(one.anchor, then)
+                then = self._space.as_seen_from(one.anchor, then)
                 likelihood, biases[one.peer] = fit_range(tag, one, then, velocities, in_sight, biases.get(one.peer))
                 fit += likelihood
         return fit

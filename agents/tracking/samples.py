@@ -45,7 +45,7 @@ def spread(geodesics: GeodesicMap) -> GeodesicTable:
     grid = np.stack(np.meshgrid(*(np.arange(number) for number in numbers), indexing="ij"), axis=-1).reshape(-1, 2)
     points = first + grid * spacing_m
     places = np.concatenate([free.vertices[~free.is_reflex], points[free.contains(points)]])
-    if (building := free.building) is not None:  # nobody's way ends on the stairs
-        on_storeys = [(x, y) for x, y in places.tolist() if building.layer_of((x, y)) < len(building.storeys)]
-        places = np.array([place for place in on_storeys if building.settle(place) == place])
+    if free.building is not None:  # nobody's way ends on the stairs
+        on_storeys = [(x, y) for x, y in places[~free.space.are_on_stairs(places)].tolist()]
+        places = np.array([place for place in on_storeys if free.space.settle(place) == place])
     return GeodesicTable(geodesics, places)

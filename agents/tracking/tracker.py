@@ -32,7 +32,6 @@ from agents.tracking.standing import WINDOW_S, StandingWatch
 from agents.tracking.target import Glance, Target
 from agents.tracking.track import ParticleTrack
 from planning.arrays import Floats
-from planning.plane import beside, mean_place
 from planning.world.world import World
 from protocol.messages import Point, State
 
@@ -151,6 +150,7 @@ class RangedTracker:
         # If there is only one person, the body that a scanner reports can be nobody else.
         self.sightings = Sightings(person.speed_m_s, self._may_be_at if len(team.persons) > 1 else lambda *_: True)
         self._tables, self._wanted = tables, tables()
+        self._space = self._wanted.world.free.space
         self._built: TrackingTables | None = None
         """The tables whose filter was last built. Only a peer that advances the track wants that of a later map."""
         self._is_building = False
@@ -246,7 +246,7 @@ class RangedTracker:
         assert self.track is not None
         samples = np.array(region.samples)
         samples = samples[height.allows(samples, region.time_s)]
-        x, y = samples[np.hypot(*(samples - mean_place(self.track.places)).T).argmin()].tolist()
+        x, y = samples[np.hypot(*(samples - self._space.mean(self.track.places)).T).argmin()].tolist()
         return x, y
 
     def _update(self, now_s: float) -> TargetSet | None:
@@ -281,7 +281,7 @@ class RangedTracker:
             return
         estimate, time_s = self._estimate, region.time_s
         if (seen := self.sightings.track(time_s)) is not None:
-            x, y = mean_place(seen.places).tolist()
+            x, y = self._space.mean(seen.places).tolist()
             if self._may_be_at((x, y), time_s):
                 self._standby = None
                 self._follow(self._filter.on_floor(seen), region)
@@ -316,5 +316,5 @@ class RangedTracker:
     def _drift_m_s(self) -> Point:
         if not self._middles or (lasts_s := self._middles[-1][0] - self._middles[0][0]) < DRIFT_OVER_S / 2:
             return 0.0, 0.0
-        (x0, y0), (x1, y1) = beside(self._middles[0][1], self._middles[-1][1]), self._middles[-1][1]
+        (x0, y0), (x1, y1) = self._space.project(self._middles[0][1], self._middles[-1][1]), self._middles[-1][1]
         return (x1 - x0) / lasts_s, (y1 - y0) / lasts_s

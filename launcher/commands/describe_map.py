@@ -243,9 +243,10 @@ def _answer_roughly(named: str, environment: Environment, patience_s: float) -> 
             rough = ChainReach(opened).answer_roughly()
     except ScenarioFault as problem:
         return [("robots", f"not computed: {problem}")]
+    base = text_of(opened.scenario.base.position, environment.building)
     team = (
         f"That is for small robots at {GENERIC.speed_m_s:g} m/s, a person at {WALKING_M_S:g} m/s, and a base station "
-        f"at {text_of(opened.scenario.base.position)}, where it sees far."
+        f"at {base}, where it sees far."
     )
     return [
         ("robots", state_rough(rough)),

@@ -151,7 +151,7 @@ def _save_learned(trace: MissionTrace, file: Path) -> None:
             f"--learned {file}: this team has learned nothing of its radio; a team learns while it has a leader and "
             'links = "radio" in [radio]'
         )
-    save_learned(file, trace.learned, trace.radio.frequency_ghz)
+    save_learned(file, trace.learned, trace.radio.frequency_ghz, trace.space)
 
 
 def _open_alone(recording: Path, *, needs_run: bool) -> None:

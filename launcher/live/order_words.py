@@ -8,7 +8,6 @@ from typing import Final
 import msgspec
 
 from agents.mission import Mission
-from agents.wording import describe_level
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import read_point
 from launcher.wording import is_named, named_persons, printable
@@ -137,4 +136,4 @@ def describe_place(point: Point, room: str = "", building: Building | None = Non
     """A position, in metres, after the name of its room if that is given; in a building, with its storey."""
     space = Space.of(building)
     x, y = space.in_frame(point)
-    return f"{room}{' at ' * bool(room)}{x:.1f}, {y:.1f}{describe_level(point, space)}"
+    return f"{room}{' at ' * bool(room)}{x:.1f}, {y:.1f}{space.describe_level(point)}"

@@ -17,7 +17,6 @@ from agents.situation.whereabouts import tell_where
 from agents.wording import (
     describe_escort,
     describe_hold_up,
-    describe_level,
     describe_place,
     hold_up_of,
     is_standing,
@@ -275,7 +274,7 @@ def _room(point: Point | None, rooms: Sequence[Room]) -> str:
     if point is None:
         return ""
     room = room_at(rooms, point)
-    return ("" if room is None else f" in {room.name}") + describe_level(point, space_of(rooms))
+    return ("" if room is None else f" in {room.name}") + space_of(rooms).describe_level(point)
 
 
 def _place(point: Point | None, rooms: Sequence[Room]) -> str:

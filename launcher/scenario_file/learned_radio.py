@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Final, Literal
+from typing import TYPE_CHECKING, Final, Literal
 
 import msgspec
 
 from launcher.scenario_file.toml_file import read_toml
 from protocol.messages import LearnedRadio
+
+if TYPE_CHECKING:
+    from planning.space import Space
 
 _REMEDY: Final = "save it anew with `sightline review --learned`, or remove radio.learned"
 
@@ -22,14 +25,14 @@ class LearnedFile(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
     learned: LearnedRadio
 
 
-def save_learned(path: Path, learned: LearnedRadio, frequency_ghz: float) -> None:
-    """Write the file.
+def save_learned(path: Path, learned: LearnedRadio, frequency_ghz: float, space: Space) -> None:
+    """Write the file. In a building, a comment beside each place says where it truly is.
 
     Raises:
         OSError: it cannot be written.
     """
     values = msgspec.structs.asdict(learned)
-    places = "".join(f"    [{x}, {y}, {loss_db}],\n" for x, y, loss_db in values.pop("places"))
+    places = "".join(_write_place(x, y, loss_db, space) for x, y, loss_db in values.pop("places"))
     numbers = "".join(f"{key} = {value}\n" for key, value in values.items())
     path.write_text(
         "# What a team has learned of radio in its building. A scenario names this file as `learned` in [radio].\n"
@@ -37,6 +40,12 @@ def save_learned(path: Path, learned: LearnedRadio, frequency_ghz: float) -> Non
         f"places = [  # x and y in metres, and the loss in dB\n{places}]\n",
         encoding="utf-8",
     )
+
+
+def _write_place(x: float, y: float, loss_db: float, space: Space) -> str:
+    true_x, true_y = space.in_frame((x, y))
+    comment = (level := space.name_level((x, y))) and f"  # ({true_x:.1f}, {true_y:.1f}) m, {level}"
+    return f"    [{x}, {y}, {loss_db}],{comment}\n"
 
 
 def read_learned(path: Path, frequency_ghz: float, fault: type[ValueError]) -> LearnedRadio:

@@ -109,18 +109,21 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
             names the moment and the line.
     """
     free = ground.room("agent.radius_m", agent.radius_m, agent.start, "agent.start")
+    space = ground.environment.space  # in a building, the track is on the storey of the person's start
     reach_m = math.sqrt(2) * agent.radius_m + IN_WALL_M  # free space has square corners
 
-    def fit(places: Floats) -> float:
+    def fit(points: Floats) -> float:
+        places = space.project_all(points, agent.start)
         is_on_floor = ground.environment.contains(places).mean() > 0.9
         return 2.0 * (math.dist(places[0], agent.start) <= reach_m) + float(is_on_floor)
 
     recorded = read_track(ground.file, agent.track, fit)
-    changes = list(recorded.changes)
-    _check_start(ground.file, agent, recorded.rows[0, 1:3], free, reach_m)
-    smooth, window_s = repair.smoothed(recorded.rows, agent.speed_m_s)
+    changes, rows = list(recorded.changes), recorded.rows.copy()
+    rows[:, 1:3] = space.project_all(rows[:, 1:3], agent.start)
+    _check_start(ground.file, agent, rows[0, 1:3], free, reach_m)
+    smooth, window_s = repair.smoothed(rows, agent.speed_m_s)
     if window_s:
-        moved_m = np.hypot(*(smooth - recorded.rows)[:, 1:3].T).max()
+        moved_m = np.hypot(*(smooth - rows)[:, 1:3].T).max()
         changes.append(f"jitter smoothed over {window_s:g} s, which moves positions by up to {moved_m:.2f} m")
     walked = repair.thinned(smooth)
     _check_speed(ground.file, agent, walked, repair.SPRINT_M_S)
@@ -131,6 +134,7 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
         clear, moved_m = repair.clear_of_walls(begun, free, reach_m)
     except repair.Blocked as blocked:
         time_s, x, y, line = blocked.place
+        x, y = space.in_frame((x, y))
         barrier = "a wall" if ground.environment.unwalled is None else "a wall or unexplored space"
         raise ScenarioFault(
             f"{ground.file}: agent.track: {agent.track} leads through {barrier} at {time_s:.2f} s, near [{x:.2f}, "
@@ -152,8 +156,8 @@ def _check_start(file: Path, agent: Agent, first: Floats, free: Environment, rea
     """Raise unless a track begins at ``agent.start``, or beside it if it begins too near to a wall."""
     if math.dist(first, agent.start) > (repair.STRAY_M if free.contains([first])[0] else reach_m):
         raise ScenarioFault(
-            f"{file}: agent.start {text_of(agent.start)} is not where {agent.track} begins; make it "
-            f"{text_of((first[0], first[1]))}"
+            f"{file}: agent.start {text_of(agent.start, free.building)} is not where {agent.track} begins; make it "
+            f"{text_of((first[0], first[1]), free.building)}"
         )
 
 

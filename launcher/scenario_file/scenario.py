@@ -116,7 +116,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     seed: Annotated[int, Meta(ge=0, le=2**53)] = 0
     """The seed of all random choices."""
     storeys: dict[str, StoreyTable] = {}
-    """If there are any, ``map`` is that of the first, and positions are those of the plane (:mod:`planning.plane`)."""
+    """If there are any, ``map`` is that of the first, and positions hold their storey (:mod:`planning.space`)."""
     stairs: tuple[DrawnStairs, ...] = ()
     lifts: tuple[DrawnLift, ...] = ()
     world: TrueWorld = TrueWorld()

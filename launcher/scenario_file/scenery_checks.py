@@ -16,6 +16,7 @@ from agents.simulated.scenery import Scenery, SimulatorChoice, Thing
 from launcher.scenario_file.ground import named
 from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import table_of, text_of
+from planning.building import Building
 from planning.environment.inflation import NothingLeft
 from planning.environment.polygon_validation import InvalidEnvironment
 
@@ -44,12 +45,14 @@ def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
     This builds the floors of all times, so that no peer has to do that while it drives.
     """
     floor = truth.changing
+    building = floor.bare.building
     for index, (thing, shape) in enumerate(zip(floor.things, floor.shapes, strict=True)):
         place = f"{file}: world.things[{index}]"
         if shapely.intersection(shape, floor.bare.polygon).area == 0.0:
-            raise ScenarioFault(f"{place} at {text_of(thing.outline[0])} is inside a wall or off the map; move it")
+            corner = text_of(thing.outline[0], building)
+            raise ScenarioFault(f"{place} at {corner} is inside a wall or off the map; move it")
         crossings = (_crossed(name, person, thing, shape) for name, person in mission.person_traits.items())
-        if fault := _covered(mission, thing, shape) or next(filter(None, crossings), ""):
+        if fault := _covered(mission, thing, shape, building) or next(filter(None, crossings), ""):
             raise ScenarioFault(f"{place} {fault}")
     try:
         for time_s in (0.0, *floor.changes_s) if floor.things else ():
@@ -80,7 +83,7 @@ def _check_simulator(file: Path, name: str, mission: Mission, truth: GroundTruth
         raise ScenarioFault(f"{file}: {problem}") from problem
 
 
-def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
+def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon, building: Building | None) -> str:
     """Say which start or fixed radio a thing covers; empty if none."""
     fixed = {"base.position": mission.base_station.start} | named("radio.routers", tuple(mission.radio.routers))
     discs = [(name, position, 0.0) for name, position in fixed.items()] if thing.stops_sight else []
@@ -93,7 +96,7 @@ def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon) -> str:
         ]
     for name, position, radius_m in discs:
         if shapely.dwithin(shape, shapely.Point(position), radius_m):
-            return f"leaves no room at {name} {text_of(position)}; move one of the two"
+            return f"leaves no room at {name} {text_of(position, building)}; move one of the two"
     return ""
 
 

@@ -290,8 +290,8 @@ class SizeSearch:
     def _describe_site(self, site: BaseSite) -> BasePlace:
         scenario, own = site.opened.scenario, self._at_sites.get(site, [])
         is_chosen, is_compared = site is self._site, sum(map(bool, self._at_sites.values())) > 1
-        building = site.reach.floor.building
-        (position, storey), (start, _) = locate(site.position, building), locate(scenario.agent.start, building)
+        space = site.reach.floor.space
+        (position, storey), (start, _) = locate(site.position, space), locate(scenario.agent.start, space)
         return BasePlace(
             position=position, start=start, storey=storey, suggested=site is self._given, chosen=is_chosen,
             chain=site.rough.chain, in_swing=site.in_swing, team=sum_up(own)[0] if own and is_compared else None,

@@ -15,7 +15,6 @@ from msgspec import structs
 
 from agents.mission import GeographicAnchor, Mission
 from agents.situation.whereabouts import tell_where
-from agents.wording import describe_level
 from launcher.live.observer import Status
 from launcher.live.person_view import STATES, PersonStatus
 from launcher.wording import in_prose, is_named
@@ -97,7 +96,7 @@ def describe_status(
         elif building is not None:
             SubElement(
                 events[-1][-1], "remarks"
-            ).text = f"{name_of(mission, name)} is{describe_level(place, building.space)}."
+            ).text = f"{name_of(mission, name)} is{building.space.describe_level(place)}."
     if status.deployment is not None:
         places |= {router.name: router.position for router in status.deployment.routers}
         for person in status.persons:  # a line in TAK cannot branch

@@ -8,7 +8,7 @@ from agents.records import AnyRecord, Connectivity, Track, Weighed
 
 
 def without_drawings(record: AnyRecord) -> AnyRecord:
-    """The record without a robot's path and costs, and without the lines between peers. No figure depends on them.
+    """The record without a path, a track's location, costs and the lines between peers: no figure needs them.
 
     Of a robot's intention only the first point stays, which tells that the robot wants to move. These lines are
     recorded in every control period, and take half of the memory of all records.
@@ -16,8 +16,10 @@ def without_drawings(record: AnyRecord) -> AnyRecord:
     if isinstance(record, Track):
         driving = record.driving
         if driving is not None and driving.intention:
-            return structs.replace(record, path=(), driving=structs.replace(driving, intention=driving.intention[:1]))
-        return structs.replace(record, path=()) if record.path else record
+            driving = structs.replace(driving, intention=driving.intention[:1])
+        elif not record.path and record.location is None:
+            return record
+        return structs.replace(record, path=(), driving=driving, location=None)
     if isinstance(record, Weighed):
         return Weighed(costs={})
     return structs.replace(record, links=(), tree_links=()) if isinstance(record, Connectivity) else record

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from agents.wording import describe_level
 from planning.space import Space
 from protocol.messages import Point
 
@@ -15,4 +14,4 @@ def on_storey(storey: str) -> str:
 def tell_position(position: Point, space: Space, digits: int = 1, unit: str = " m") -> str:
     """A position, metres, as ``(12.1, 4.0) m``, or ``(12.1, 4.0) m on storey first``."""
     x, y = space.in_frame(position)
-    return f"({x:.{digits}f}, {y:.{digits}f}){unit}{describe_level(position, space)}"
+    return f"({x:.{digits}f}, {y:.{digits}f}){unit}{space.describe_level(position)}"

@@ -31,6 +31,7 @@ from planning.paths.corner_paths import (
     search_from,
 )
 from planning.paths.legs import find_all_legs, find_legs, list_legs
+from planning.space import ONE_FLOOR
 
 NO_WAY_M: Final = 1e6
 """Stands for the infinite length between two storeys that nothing joins, where lengths are subtracted."""
@@ -161,9 +162,11 @@ class GeodesicMap:
 
     def _refuse(self, point: Floats) -> NotInFreeSpace:
         name = f" of the map {self.environment.name!r}" if self.environment.name else ""
-        return NotInFreeSpace(
-            f"{name_place(point[0], point[1])} is not in the free space{name}: move it away from the walls"
-        )
+        space, position = self.environment.space, (point[0], point[1])
+        if not math.isfinite(position[0]):
+            space = ONE_FLOOR
+        place = name_place(*space.in_frame(position)) + space.describe_level(position)
+        return NotInFreeSpace(f"{place} is not in the free space{name}: move it away from the walls")
 
 
 @kernel

@@ -140,7 +140,12 @@ def floor_like(
             anchor = x, y
         assert anchor is not None
         around = unwalled.layer(number) if isinstance(unwalled, BuildingFloor) else None
-        return part_at(shapely.multipolygons(own), anchor, layer.name, around)
+        try:
+            return part_at(shapely.multipolygons(own), anchor, layer.name, around)
+        except InvalidEnvironment as error:  # its text has positions of the plane
+            x, y = building.in_frame(anchor)
+            text = f"no valid floor is left around ({x:.1f}, {y:.1f}){plan.space.describe_level(anchor)}"
+            raise InvalidEnvironment(text) from error
 
     return plan.remade(make, position)
 

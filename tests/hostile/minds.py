@@ -65,7 +65,7 @@ class RobotMind:
         self.is_led, self._now_s, self._heard_s = True, 0.0, {}
         self.unheard = frozenset(team.robots.keys() - {name} if is_split else ())
         members = SimpleNamespace(name=name, is_there=lambda peer, _: self._now_s < self._heard_s[peer] + ABSENT_S)
-        reports = LatestReports(members, person.name)
+        reports = LatestReports(members, person.name, space=tables.world.free.space)
         senses = PersonSenses(briefing, person, name, lambda: tables, reports, 0, 0.0, lambda _: False)
         watched = senses.watched(lambda _: self.is_led, lambda _: has_person)
         watched = watched._replace(lookout=SimpleNamespace(forecast=lambda *_: None))

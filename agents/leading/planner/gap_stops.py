@@ -16,7 +16,6 @@ from planning.arrays import Bools, Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.method_cache import cache_method
 from planning.placements.wider_placements import WiderPlacements
-from planning.plane import step_m
 from planning.segments import find_clear
 from planning.trees.quickest_chain import quickest_chain
 from planning.trees.relays import count_links
@@ -141,7 +140,8 @@ class GapStops:
         if not self._linked[rows[:-1], rows[1:]].all():
             return None
         drives_s = {name: self._drives_s(name, robots[name]).item(self._rows[post]) for name, post in posts.items()}
-        drives_s = {name: time_s for name, time_s in drives_s.items() if step_m(robots[name], posts[name]) > THERE_M}
+        apart_m = self._roadmap.graph.free.space.from_above_m
+        drives_s = {name: time_s for name, time_s in drives_s.items() if apart_m(robots[name], posts[name]) > THERE_M}
         return GapChain(dict(posts), drives_s, end, True)
 
     def nearest_link(

@@ -31,7 +31,6 @@ from agents.leading.planner.tasks import choose_escort
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.tracking.target import Target
-from planning.plane import step_m
 from protocol.messages import Gap, Point, RobotTask, SilentRobot
 
 TOGETHER_S: Final = 1.5
@@ -97,6 +96,7 @@ class _Mender:
         self._unheard = {name: one for name, one in request.unheard.items() if name in self._team.robots}
         self._before = {one.robot: one for one in request.tasks if one.robot in robots}
         self._far = {name: one.post or one.position for name, one in self._unheard.items() if not one.missed_from}
+        self._space = roadmap.graph.free.space
         self._free = {name: at for name, at in robots.items() if name not in request.homeward}
         self._relays = {one.robot for one in (() if request.previous is None else request.previous.relays)}
         self._posts: dict[str, Point] = {}
@@ -152,7 +152,7 @@ class _Mender:
         assert position is not None
         ranks = {}
         for name, one in self._unheard.items():
-            away_m = step_m(one.position, position)
+            away_m = self._space.from_above_m(one.position, position)
             went_with = lost_s is None or abs(one.heard_s - lost_s) < TOGETHER_S
             if went_with or one.escorts == person.name or (away_m < NEAR_M and not one.missed_from):
                 ranks[name] = one.escorts != person.name, away_m
@@ -165,7 +165,7 @@ class _Mender:
         """Give a person of this side an escort. Returns where their chain begins."""
         assert person.position is not None
         posted = {name for name, one in self._before.items() if one.insists} - self._request.held_up
-        near = [name for name, at in self._free.items() if step_m(at, person.position) < NEAR_M]
+        near = [name for name, at in self._free.items() if self._space.from_above_m(at, person.position) < NEAR_M]
         # A robot that cannot get past the person changes places with the escort, which then stays a closer.
         robots = [name for name in near if name in self._request.held_up] or [
             name for name in self._free if name not in posted

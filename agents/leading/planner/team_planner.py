@@ -149,7 +149,8 @@ class TeamPlanner:
         robots = {name: position for name, position in positions.items() if name not in {self._team.base, *sent}}
         obstacles = [*sent.values(), *((x, y) for path in request.lost.values() for x, y in path.tolist())]
         whereabouts = partial(expect_whereabouts, self.roadmap, request)
-        return Situation(whereabouts, robots, request.previous, obstacles, request.memory.notes, request), sent
+        notes, space = request.memory.notes, self._site.space
+        return Situation(whereabouts, robots, request.previous, obstacles, notes, request, space), sent
 
     def _ask(self, situation: Situation) -> PlannedPosts:
         """The posts of the policy, or of a search if the only person has been missed for too long."""

@@ -22,7 +22,6 @@ from agents.records import Track
 from planning.arrays import Floats
 from planning.building import Building
 from planning.environment import Environment
-from planning.plane import PITCH_M
 from protocol.messages import Point
 
 Place: TypeAlias = tuple[float, ...]
@@ -106,22 +105,17 @@ class BuildingSpace(FlatSpace):
     building: Building
 
     def __init__(self, building: Building) -> None:
-        self.building = building
+        self.building, self._space = building, building.space
 
     def point(self, position: Point) -> Place:
         """Above its floor or its step."""
-        building = self.building
-        if building.flight_of(layer := building.layer_of(position)) is None:
-            elevation_m = building.storeys[layer].elevation_m
-        else:
-            elevation_m = float(building.elevations_m([position])[0])
-        return position[0] - layer * PITCH_M, position[1], elevation_m + BODY_M
+        where = self._space.locate(position)
+        return where.x_m, where.y_m, where.elevation_m + BODY_M
 
     def on_floor(self, positions: Sequence[Point] | Floats, above_m: float = MARK_M) -> Floats:
         """Positions (n, 2) of the plane as places (n, 3) so high above their floor; metres."""
         points = np.asarray(positions, dtype=np.float64).reshape(-1, 2)
-        x = points[:, 0] - PITCH_M * self.building.layers_of(points)
-        return np.column_stack([x, points[:, 1], self.building.elevations_m(points) + above_m])
+        return np.column_stack([self._space.all_in_frame(points), self._space.elevations_m(points) + above_m])
 
     def ways(self, lines: Iterable[Sequence[Point]]) -> list[Sequence[Place]]:
         """A link between two storeys passes through their floors."""

@@ -1,8 +1,8 @@
 """Writes the recording: one rerun file for each process, merged by ``launcher.review`` after the run.
 
 Every record goes into the file twice: as exact JSON under ``journal/<peer>``, for the review and other programs, and as
-a drawing. ``docs/recording.md`` lists the entities. The journal has positions of the plane (:mod:`planning.plane`), and
-:mod:`agents.peer.recording.drawn_space` says where they are drawn.
+a drawing. ``docs/recording.md`` lists the entities. :mod:`agents.peer.recording.drawn_space` says where positions are
+drawn.
 
 No peer knows which links truly held, or which of several peers' messages counts. So the review draws that afterwards
 (:mod:`launcher.review.account`). Only a recorder that streams a running mission draws what the team reports instead.
@@ -27,6 +27,7 @@ from numpy.typing import NDArray
 from agents.mission import Mission
 from agents.peer.recording.corrections_picture import draw_corrections
 from agents.peer.recording.drawn_space import BuildingSpace, space_of
+from agents.peer.recording.located_records import with_locations
 from agents.peer.recording.map_picture import draw_map
 from agents.peer.recording.recorder_account import AccountDrawing
 from agents.peer.recording.recorder_columns import Columns, journal_columns, scalar_columns
@@ -257,7 +258,9 @@ class RerunRecorder:
             return
         now_ns = round(time_s * 1e9)
         self._file.set_time(now_ns)
-        self._gather(now_ns, f"{JOURNAL}/{peer}", journal_columns, msgspec.json.encode(record).decode())
+        building = None if self._plan is None else self._plan.building
+        entry = record if building is None else with_locations(record, building.space)
+        self._gather(now_ns, f"{JOURNAL}/{peer}", journal_columns, msgspec.json.encode(entry).decode())
         match record:
             case Track():
                 self._draw_track(time_s, peer, record)
@@ -374,8 +377,7 @@ class RerunRecorder:
         if before is None or _body(before) != _body(track):
             self._gather(now_ns, f"{home}/body", space.body_columns, track)
             if track.role == "tracked_agent" and (building := space.building) is not None:
-                layer = building.layer_of(track.position)
-                self._file.enter(f"{STOREY}/{self._label(peer)}", building.name_layer(layer))
+                self._file.enter(f"{STOREY}/{self._label(peer)}", building.space.name_level(track.position))
         if before is None or before.mode != track.mode:
             self._log(f"mode/{peer}", rr.StateChange(state=track.mode))
         if before is not None and before.position != track.position:

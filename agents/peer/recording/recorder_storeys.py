@@ -59,7 +59,7 @@ def draw_found_areas(file: RecordingFile, areas: Sequence[MapArea], space: Build
 def _draw_stairs(file: RecordingFile, space: BuildingSpace) -> None:
     building, lines = space.building, []
     for layer, flight in enumerate(building.flights, len(building.storeys)):
-        treads = space.on_floor(find_treads(flight, layer)).reshape(-1, 2, 3)
+        treads = space.on_floor(find_treads(flight) + building.place((0.0, 0.0), layer)).reshape(-1, 2, 3)
         lines += [*treads, treads[:, 0], treads[:, 1]]
     if lines:
         file.log("world/map/stairs", space.lines(lines, colors=STAIRS, radii=-0.6), static=True)

@@ -12,7 +12,6 @@ from shapely.affinity import translate
 from planning.arrays import Floats
 from planning.building import Building, Flight
 from planning.environment import Environment
-from planning.plane import PITCH_M
 from protocol.messages import Point
 
 TREAD_M: Final = 0.3
@@ -32,12 +31,12 @@ class StoreyMark(NamedTuple):
 
 def mark_storey(building: Building, storey: int) -> Iterator[StoreyMark]:
     """The marks of one storey, given its number."""
-    shift_m = storey * PITCH_M
+    origin = building.place((0.0, 0.0), storey)
     for gate in building.gates_of[storey]:
         flight = building.flight_of(gate.flight)
         assert flight is not None
-        middle, area = translate(shapely.LineString(flight.path), shift_m), translate(flight.outline(), shift_m)
-        steps = shapely.MultiLineString(find_treads(flight, storey).tolist())
+        middle, area = translate(shapely.LineString(flight.path), *origin), translate(flight.outline(), *origin)
+        steps = shapely.MultiLineString((find_treads(flight) + origin).tolist())
         way, other = ("up", flight.head) if storey == flight.foot else ("down", flight.foot)
         label = f"{way} to {building.storeys[other].name}"
         x, y = middle.interpolate(0.3 if storey == flight.foot else 0.7, normalized=True).coords[0]
@@ -50,9 +49,9 @@ def mark_storey(building: Building, storey: int) -> Iterator[StoreyMark]:
             yield StoreyMark(cabin, diagonals, "lift", building.place(lift.middle, storey))
 
 
-def find_treads(flight: Flight, layer: int) -> Floats:
-    """The ends (n, 2, 2) of the steps that are drawn of a flight, from its foot on; metres, in a layer of the plane."""
-    middle = translate(shapely.LineString(flight.path), layer * PITCH_M)
+def find_treads(flight: Flight) -> Floats:
+    """The ends (n, 2, 2) of the steps that are drawn of a flight, from its foot on; metres, building's frame."""
+    middle = shapely.LineString(flight.path)
     along_m = np.arange(0.5 * TREAD_M, middle.length - 0.01, TREAD_M)
     at, ahead = (shapely.get_coordinates(shapely.line_interpolate_point(middle, along_m + m)) for m in (0.0, 0.01))
     across = (ahead - at)[:, ::-1] * (-1.0, 1.0) * (0.5 * flight.width_m / 0.01)

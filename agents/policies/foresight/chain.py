@@ -22,7 +22,6 @@ from agents.team.link_sight import places_on
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.placements.placement_sight import PointSight
-from planning.plane import step_m
 from protocol.messages import Branch, ChainReason, NamedEdge, Placement, Plan, Point, Router
 
 
@@ -68,7 +67,8 @@ class ChainReader:
         needed = min(len(relays), len(relays) if relays_needed is None else relays_needed)
         weight = self._weigh(rows) if serves else 0.0
         starts = dict(zip(self._goals, self._scene.team.positions.tolist(), strict=True))
-        driven_m, prices = sum(step_m(starts[name], self._goals[name]) for name in relays), DEPLOYMENTS.chain
+        apart_m = self._scene.model.graph.free.space.from_above_m
+        driven_m, prices = sum(apart_m(starts[name], self._goals[name]) for name in relays), DEPLOYMENTS.chain
         return Plan(
             placements=tuple(placements),
             edges=tuple(pairwise(chain)),

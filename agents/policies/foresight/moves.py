@@ -17,7 +17,6 @@ from planning.arrays import Bools, Float32s, Floats, Ints
 from planning.method_cache import cache_method
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import WiderPlacements
-from planning.plane import mean_place
 from planning.readiness.lateness import square_times
 from planning.readiness.lattice import KEPT_POSITIONS, Lattice, Neighbourhood
 from planning.readiness.moves import drive, measure_hold_ups
@@ -152,7 +151,7 @@ class MoveModel:
                 numbers.setdefault((x, y), 1 + len(starts) + len(numbers))
         points = [self.base, *starts, *numbers]
         stops = Stops(np.vstack([points, self.graph.positions]), next(iter(self._lattices.values())).sight(points))
-        standing = np.tile(mean_place(person.places[:, 0], person.chances), (1, person.places.shape[1], 1))
+        standing = np.tile(person.start, (1, person.places.shape[1], 1))
         paths = np.concatenate([person.places, standing])
         chances = np.append((1.0 - person.stands) * person.chances, person.stands)
         return [self._list(team, row, numbers, stops, paths, chances) for row in range(len(starts))], stops

@@ -84,7 +84,8 @@ class SceneMaker:
         request, radio, aim = situation.plan_request, self._radio, person.forecast
         if robots and person.relays_needed is not None and person.relays_needed > len(robots):
             here = pulled_inside(request.links.sight, aim.during(slice(1)).middle)[0]
-            aim = PathForecast.standing_at(person.network.farthest_towards(here, len(robots)), aim.places.shape[1])
+            end = person.network.farthest_towards(here, len(robots))
+            aim = PathForecast.standing_at(end, aim.places.shape[1], aim.space)
         routers = () if situation.previous is None else situation.previous.routers
         return MoveScene(
             model=self.model,
@@ -130,12 +131,12 @@ class SceneMaker:
         """Where a target may be at the model's forecast times; at the hideout, if it is sought."""
         forecaster, times_s = self._forecaster(self._speed_m_s(target)), self.model.forecast_times_s
         if hideout is not None:
-            return PathForecast.standing_at(np.array(hideout), len(times_s))
+            return PathForecast.standing_at(np.array(hideout), len(times_s), self.model.graph.free.space)
         if target.track is not None:
             return forecaster.of_track(target.track, times_s, seen=bool(target.ranged_by))
         if target.announced_path:
             return forecaster.of_path(np.array(target.announced_path), times_s)
-        return PathForecast.standing_at(np.array(target.position), len(times_s))
+        return PathForecast.standing_at(np.array(target.position), len(times_s), self.model.graph.free.space)
 
     def expect(
         self, request: PlanRequest, stops: Stops, forecasts: Sequence[PathForecast], robots: int

@@ -10,10 +10,10 @@ from planning.environment import Environment
 
 def draw_places(free: Environment, chance: np.random.Generator, number: int) -> Floats:
     """The free ones (n, 2), metres, of so many positions drawn evenly over a map; in a building, over its storeys."""
-    if (building := free.building) is None:
+    if free.building is None:
         places = chance.uniform(free.bounds[:2], free.bounds[2:], (number, 2))
         return places[free.contains(places)]
-    boxes = np.array([one.bounds for one in free.layers if building.layers_of(one.outer[0]) < len(building.storeys)])
+    boxes = np.array([one.bounds for one in free.layers if not free.space.are_on_stairs(one.outer[0])])
     drawn = boxes[chance.integers(len(boxes), size=number)]
     places = chance.uniform(drawn[:, :2], drawn[:, 2:])
-    return np.asarray(places[free.contains(places) & (building.settle_all(places) == places).all(axis=1)])
+    return np.asarray(places[free.contains(places) & (free.space.settle_all(places) == places).all(axis=1)])

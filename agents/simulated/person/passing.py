@@ -24,7 +24,6 @@ from planning.environment.polygon_validation import InvalidEnvironment
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap, NotInFreeSpace
 from planning.paths.polyline import length, tail, walk
-from planning.plane import beside, find_jumps
 from protocol.messages import Point, State
 
 NEAR_M: Final = 3.0
@@ -143,15 +142,13 @@ class Passing:
         return places
 
     def _as_met(self, other: Point, position: Point) -> Point:
-        """The position of another body; in the person's own layer if it is just beyond a gate."""
-        if (building := self._free.building) is None:
-            return other
-        x, y = building.mirror(np.array(other), building.layer_of(position)).tolist()
+        """The position of another body; on the person's own level if it is just beyond a gate."""
+        x, y = self._free.space.mirror(np.array(other), position).tolist()
         return x, y
 
     def _is_barred(self, way: Sequence[Point], others: Sequence[Point]) -> bool:
-        if self._free.building is not None and (jumps := find_jumps(way)):
-            way = [*way[: jumps[0] + 1], *(beside(point, way[0]) for point in way[jumps[0] + 2 : jumps[0] + 3])]
+        if jumps := (space := self._free.space).find_transitions(way):
+            way = [*way[: jumps[0] + 1], *(space.project(point, way[0]) for point in way[jumps[0] + 2 : jumps[0] + 3])]
         return any(distance_off(a, b, other) < self._apart_m(other) for a, b in pairwise(way) for other in others)
 
     def _way_round(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:

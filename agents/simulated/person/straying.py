@@ -11,7 +11,6 @@ import numpy as np
 from agents.hardware.path_follower import Routes
 from planning.arrays import Floats
 from planning.environment import Environment
-from planning.plane import find_jumps
 from protocol.messages import Point
 
 SWERVE_M: Final = 3.0
@@ -44,9 +43,8 @@ class Straying:
             ValueError: ``p`` or ``q`` is not in free space.
         """
         corners = self._shortest.path(p, q)
-        return np.concatenate(
-            [self._stray(piece) for piece in np.split(corners, np.add(find_jumps(corners), 1).astype(int))]
-        )
+        pieces = np.split(corners, np.add(self._free.space.find_transitions(corners), 1).astype(int))
+        return np.concatenate([self._stray(piece) for piece in pieces])
 
     def _stray(self, corners: Floats) -> Floats:
         """The same for a shortest path (m, 2) within one layer of a building."""

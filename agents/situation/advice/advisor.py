@@ -45,7 +45,7 @@ from agents.team.surroundings import OwnBody
 from agents.tracking.target import Target
 from planning.links.link_model import LinkModel
 from planning.paths.polyline import length
-from planning.plane import beside, find_jumps
+from planning.space import Space
 from planning.steering.rollouts import MOMENT_S
 from protocol.messages import Advice, DeploymentOrder, DrivingReport, Gap, Instruction, Point, State
 
@@ -221,7 +221,7 @@ class Advisor:
         for name, state in states.items():
             path, speed_m_s = MemberCourse(state.path, math.hypot(*state.velocity))
             if state.driving is not None:
-                path, speed_m_s = _follow_intention(state, state.driving)
+                path, speed_m_s = _follow_intention(state, state.driving, self._tables().nominal_links.sight.space)
             elif name in before and 0.0 < now_s - before_s < CALM_S:
                 speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
             drives = len(path) > 1 and speed_m_s > CRAWLS * self._team.envelope.speed_m_s
@@ -347,13 +347,13 @@ class Advisor:
         return not is_held and (order is None or order.relays_needed <= len(order.placements))
 
 
-def _follow_intention(state: State, driving: DrivingReport) -> MemberCourse:
+def _follow_intention(state: State, driving: DrivingReport, space: Space) -> MemberCourse:
     """A robot's intention at its mean speed, and then the rest of its path. A robot that is blocked stands."""
     if not driving.intention or driving.activity in ("blocked", "stuck"):
         return MemberCourse((state.position,))
     intended = (state.position, *driving.intention)
     intended_m = length(np.array(intended))
     rest = [point for end, point in enumerate(state.path, 1) if length(np.array(state.path[:end])) > intended_m]
-    if rest and (across := beside(intended[-1], rest[0])) != intended[-1] and find_jumps(state.path):
+    if rest and (across := space.project(intended[-1], rest[0])) != intended[-1] and space.find_transitions(state.path):
         rest.insert(0, across)  # the intention has led it across a gate
     return MemberCourse((*intended, *rest), intended_m / (MOMENT_S * len(driving.intention)))

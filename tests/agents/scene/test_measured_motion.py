@@ -14,6 +14,7 @@ from planning.guard.stopping import track_velocities
 from planning.plane import PITCH_M
 from tests.missions import steered_body
 from tests.planning.guard.scenes import BODY, MISSION
+from tests.small_building import HOUSE
 
 
 def stop_hard(body, brake_m_s2, seed, *, pushed_m=0.0):
@@ -64,7 +65,7 @@ def test_a_sound_body_is_never_taken_for_one_that_slides(slip, jump_m):
 
 @pytest.mark.parametrize("velocity", [(0.8, 0.0), (-0.5, 0.0), (0.0, 0.6)])
 def test_a_body_that_rolls_untold_has_its_measured_velocity_also_across_a_gate(velocity):
-    watch = MotionWatch(BODY)
+    watch = MotionWatch(BODY, HOUSE.space)
     for period in range(8):
         x, y = 0.1 * period * np.array(velocity)
         motion = watch.see((x + PITCH_M * (period > 5), y), 0.0, 0.1 * period)

@@ -22,6 +22,7 @@ from planning.plane import PITCH_M
 from planning.segments import NO_CAPSULES
 from tests.missions import hazard_finder
 from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
+from tests.small_building import HOUSE
 
 ROOM = Environment([(-4, -4), (4, -4), (4, 4), (-4, 4)])
 WALLS = np.column_stack([ROOM.walls.reshape(-1, 4), np.zeros(4)])
@@ -30,7 +31,7 @@ ALONE = TeamBodies(NO_CAPSULES, np.zeros(0))
 
 @pytest.fixture
 def view():
-    return ScanView(brief(MISSION).team.robots["robot1"], needs_scans=True)
+    return ScanView(brief(MISSION).team.robots["robot1"], HOUSE.space, needs_scans=True)
 
 
 def show(view, now_s, discs, team=ALONE, gap_rad=0.0):

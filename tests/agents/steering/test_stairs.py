@@ -21,7 +21,7 @@ from planning.building import Building, Flight, Storey
 from planning.map_files.storeys.drawn_building import DrawnBuilding
 from planning.map_files.storeys.stacking import stack
 from planning.paths.geodesic import GeodesicMap
-from planning.unfolding import into_layer_of
+from planning.plane import into_layer_of
 from protocol.election.roster import Roster
 from protocol.messages import Authority, GroundReport
 from tests.agents.scene.test_hazards import MISSION

@@ -29,7 +29,7 @@ def driven(heading_rad, for_s=4.0, floor=ROOM, start=(3.0, 3.0), **settings):
         body.drive((math.cos(heading_rad), math.sin(heading_rad)), 1.0)
         return body.place
 
-    return MissionTrace.of(walks(for_s, base=(1.0, 1.0), robot1=place), mission)
+    return MissionTrace.of(walks(for_s, base=(1.0, 1.0), robot1=place), mission, space=floor.space)
 
 
 @pytest.mark.parametrize("body", ["disc", "differential"])

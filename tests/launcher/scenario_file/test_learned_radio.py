@@ -12,6 +12,7 @@ from launcher.scenario_file.learned_radio import save_learned
 from launcher.scenario_file.radio_table import radio_model
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.radio.radio_model import RadioModel
+from planning.space import ONE_FLOOR
 from tests.launcher.scenario_file.test_radio_table import read
 
 KNOWN = replace(RadioModel().known, wall_db=11.5, places=((11.25, -0.75, 18.5), (123456.75, 0.75, -1.0)), readings=412)
@@ -22,7 +23,7 @@ BY_RADIO = '[radio]\nmodel = "path-loss"\nlinks = "radio"\n'
 @pytest.mark.parametrize("known", [KNOWN, RadioModel().known])
 def test_a_saved_map_is_read_whole(tmp_path, encoding, known):
     file = tmp_path / "gebäude 3.toml"
-    save_learned(file, message_of(known), 2.4)
+    save_learned(file, message_of(known), 2.4, ONE_FLOOR)
     file.write_bytes(file.read_text(encoding="utf-8").replace("\n", "\r\n").encode(encoding))
     assert radio_model(read(tmp_path, f'{BY_RADIO}learned = "{file.name}"')).known == known
 
@@ -42,7 +43,7 @@ def test_a_saved_map_is_read_whole(tmp_path, encoding, known):
     ],
 )
 def test_each_fault_is_a_sentence_with_its_remedy(tmp_path, tables, message):
-    save_learned(tmp_path / "saved.toml", message_of(KNOWN), 2.4)
+    save_learned(tmp_path / "saved.toml", message_of(KNOWN), 2.4, ONE_FLOOR)
     with pytest.raises(ScenarioFault, match=message):
         read(tmp_path, tables)
 

@@ -12,6 +12,7 @@ from launcher.trace.deadlocks import describe_deadlock, find_deadlocks
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.environment.named_rooms import Room
+from planning.space import ONE_FLOOR
 from protocol.messages import DrivingReport
 from tests.launcher.review.two_storeys import FIRST, at, house
 from tests.missions import make_mission
@@ -41,7 +42,9 @@ def during(first, end, report, otherwise=RESTS):
     return lambda tenth: report if first <= tenth < end else otherwise
 
 
-def trace_of(*robots, place=lambda number, _: (float(number), 2.0), more=(), duration_s=30.0, **settings):
+def trace_of(
+    *robots, place=lambda number, _: (float(number), 2.0), more=(), duration_s=30.0, space=ONE_FLOOR, **settings
+):
     """Each robot has a report, or a function of the tenth of a second. None stands for no record."""
     records = list(more)
     for number, says in enumerate(robots, 1):
@@ -53,7 +56,7 @@ def trace_of(*robots, place=lambda number, _: (float(number), 2.0), more=(), dur
                 )
                 records.append((tenth / 10 + 0.004 * number, f"robot{number}", track))
     mission = make_mission((1.0, 1.0), (9.0, 7.0), [(1.0, 2.0)] * len(robots), **settings)
-    return MissionTrace.of(records, mission, duration_s)
+    return MissionTrace.of(records, mission, duration_s, space=space)
 
 
 def rings(*robots, **settings):
@@ -134,7 +137,7 @@ def test_robots_that_are_where_they_should_be_count_only_if_they_keep_another_fr
 
 
 def test_in_a_building_the_place_names_its_storey():
-    trace = trace_of(behind(2), behind(1), place=lambda number, _: at(9.0 + number, 5.0, FIRST))
+    trace = trace_of(behind(2), behind(1), place=lambda number, _: at(9.0 + number, 5.0, FIRST), space=house().space)
     (found,) = find_deadlocks(trace, house().rooms)
     assert "in Attic at (10.0, 5.0) m on storey first, for 30.0 s" in describe_deadlock(found)
 

@@ -6,6 +6,7 @@ import shapely
 from rerun.chunk import RrdReader
 
 from agents.peer.recording.drawn_space import space_of
+from agents.peer.recording.located_records import with_locations
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Connectivity, Told
 from launcher.review.recordings import read_records
@@ -31,7 +32,15 @@ def test_everything_is_drawn_in_the_frame_of_the_building_at_the_height_of_its_f
     def drawn(entity, component="LineStrips3D:strips"):
         return np.vstack([one for _, row in rows(file, f"/world/{entity}", component) for one in row])
 
-    assert [one[1:] for one in read_records(file)] == [one[1:] for one in records]
+    journal = read_records(file)
+    assert [one[1:] for one in journal] == [(peer, with_locations(one, house().space)) for _, peer, one in records]
+    where = journal[-1][2].location
+    assert (where.x_m, where.elevation_m, where.storey, where.stairs) == (
+        7.0,
+        2.25,
+        "first",
+        "stairs from ground to first",
+    )
     assert np.allclose(drawn("sight"), [(2.5, 2.0, 0.3), (10.0, 6.0, 3.3)])
     x, _, z = drawn("peers/agent/body", "Points3D:positions").T
     assert z - 0.3 == pytest.approx(np.interp(x, (4.0, 8.0), (0.0, 3.0)), abs=1e-4) and x[-1] == pytest.approx(11.03)

@@ -1,0 +1,22 @@
+"""Adds to a record where its positions truly are, before it goes into the journal of a mission in a building."""
+
+from __future__ import annotations
+
+from msgspec import structs
+
+from agents.records import AnyRecord, Decision, Directed, Estimate, Hindered, Track
+from planning.space import Space
+
+
+def with_locations(record: AnyRecord, space: Space) -> AnyRecord:
+    """The record with its ``location`` or its ``locations``, if it has such a field."""
+    match record:
+        case Track(position=position) | Hindered(position=position) | Estimate(center=position):
+            return structs.replace(record, location=space.locate(position))
+        case Decision():
+            goals = {one.robot: one.position for one in record.deployment.placements}
+        case Directed():
+            goals = record.posts
+        case _:
+            return record
+    return structs.replace(record, locations={robot: space.locate(goal) for robot, goal in goals.items()})
