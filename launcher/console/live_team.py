@@ -107,6 +107,7 @@ class LiveTeam:
         name = f"console_{secrets.token_hex(4)}" if identity is None else identity.name
         self._inbox: Inbox[None] = Inbox()
         self._bus = watch_team(mission, name, self._inbox.put, KINDS, identity)
+        self._factor = mission.real_time_factor
         self._requests = Requests(
             mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s(), mission.recording_id
         )
@@ -131,6 +132,10 @@ class LiveTeam:
             MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values()), is_recap=True),
         ]
 
+    def _steady_s(self) -> float:
+        """A clock that nobody sets, and that passes as mission time does."""
+        return self._factor * time.monotonic()
+
     def look(self) -> list[ConsoleFrame]:
         """What is new since the last look."""
         for event in self._inbox.wait(0.0):
@@ -139,7 +144,7 @@ class LiveTeam:
                 self._up.note(event, envelope, self._now_s())
                 if envelope is not None:
                     self._requests.hear(envelope)
-        self._requests.repeat(time.monotonic())
+        self._requests.repeat(self._steady_s())
         self._answer_faults()
         now_s, said, frames = self._now_s(), self._feed.take(), list[ConsoleFrame]()
         self._past.keep(now_s, said)
@@ -167,10 +172,10 @@ class LiveTeam:
         """Ask something of the team."""
         if ask.order is not None:
             self._requests.order(
-                ask.id, ask.order, reply, time.monotonic(), ask.area, only_seen=ask.only_seen, ends=ask.ends
+                ask.id, ask.order, reply, self._steady_s(), ask.area, only_seen=ask.only_seen, ends=ask.ends
             )
         elif ask.goal is not None and not why_no_goal(self._mission, ask.goal.agent):
-            self._requests.send_agent(ask.id, ask.goal.position, reply, time.monotonic(), ask.goal.agent)
+            self._requests.send_agent(ask.id, ask.goal.position, reply, self._steady_s(), ask.goal.agent)
         elif ask.fault is not None and self._cause is not None:
             self._causing.append((ask.id, self._launcher.submit(self._cause, as_fault_order(ask.fault)), reply))
         else:

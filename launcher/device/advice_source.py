@@ -47,6 +47,7 @@ class AdviceSource:
         self._building, self._owner = building, OwnerFrame(mission=f"{mission.recording_id}/{name}")
         person = mission.entry(name)
         self._person, self._epoch_unix_s, self._now_s = person.name, mission.epoch_unix_s, now_s
+        self._factor = mission.real_time_factor  # the page counts by the wall clock
         self._feed, self._told_s = Feed([person.name]), -math.inf
         self._inbox: Inbox[None] = Inbox()
         self._bus = ZenohBus.open(
@@ -68,7 +69,7 @@ class AdviceSource:
             if isinstance(advice := envelope.body, Advice) and advice.agent == self._person:
                 left_s = advice.valid_for_s - max(self._epoch_unix_s + now_s - envelope.sent_at_s, 0.0)
                 if left_s > 0.0:
-                    aged = structs.replace(envelope, body=structs.replace(advice, valid_for_s=left_s))
+                    aged = structs.replace(envelope, body=structs.replace(advice, valid_for_s=left_s / self._factor))
                     return [MessagesFrame(time_s=now_s, messages=(aged,))]
         return [MessagesFrame(time_s=now_s, messages=())]
 

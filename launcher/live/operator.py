@@ -145,7 +145,7 @@ def _ask(
     clock: Callable[[], float],
     building: Building | None,
 ) -> Generator[tuple[float, _Reply | None], None, None]:
-    """Repeat a request. Yield the seconds so far with each reply of a speaker, and with None after each repetition."""
+    """Repeat a request. Yield the mission time so far with each reply of a speaker, and with None after each round."""
     endpoints = mission.endpoints
     if not any(listens(endpoint, 1.0) for endpoint in endpoints):
         raise ScenarioFault(
@@ -161,7 +161,7 @@ def _ask(
     kinds = {f"{kind_of(request)}_reply"}
     bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, kinds=kinds, identity=identity)
     try:
-        begun_s = time.monotonic()
+        begun_s, factor = time.monotonic(), mission.real_time_factor
         for sequence in count():
             envelope = Envelope(
                 sender=name, incarnation=incarnation, sequence=sequence, sent_at_s=clock(), body=request
@@ -172,8 +172,8 @@ def _ask(
                 for event in inbox.wait(left_s):
                     reply = _reply(event, expected, speakers) if isinstance(event, Received) else None
                     if reply is not None and reply.correlation == request.correlation:
-                        yield time.monotonic() - begun_s, reply
-            yield time.monotonic() - begun_s, None
+                        yield factor * (time.monotonic() - begun_s), reply
+            yield factor * (time.monotonic() - begun_s), None
     finally:
         bus.close()
 

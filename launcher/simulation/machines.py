@@ -15,6 +15,10 @@ KeyT = TypeVar("KeyT")
 ResultT = TypeVar("ResultT")
 
 
+class MachinesLost(ScenarioFault):
+    """The cluster has stopped answering."""
+
+
 @dataclass(frozen=True)
 class Job(Generic[ResultT]):
     """One mission, as a call of ``run(shared, *arguments)``. A cluster gets it by pickle."""

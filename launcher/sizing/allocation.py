@@ -79,7 +79,7 @@ class TourAllocation:
         if not suffices(named, self._aim) or named.tours < LEAST_TOURS:
             return False
         smaller = teams.get(named.robots - 1)
-        return named.robots == self._least if smaller is None else is_worse(smaller, named, results, self._aim)
+        return named.robots == self._least if smaller is None else _falls_short(smaller, self._aim)
 
     def propose(self) -> tuple[int, int] | None:
         """The robots and the number of the tour that is needed most; None if no further tour is."""
@@ -135,7 +135,7 @@ class TourAllocation:
             between = next((n for n in range(robots - 1, short, -1) if self._begun[n]), (short + robots) // 2)
             return {between: FIRST} | ({robots: RIVAL} if best.tours < LEAST_TOURS else {})
         weights = {robots: FIRST} if best.tours < LEAST_TOURS or best.low < aim else {}
-        if short in teams and not (self._is_judged(teams[short]) and is_worse(teams[short], best, results, aim)):
+        if short in teams and not _falls_short(teams[short], aim):
             weights |= {short: FIRST} | ({robots: FIRST} if best.tours < teams[short].tours else {})
         if self._begun[robots + 1] < LEAST_TOURS:  # a buyer wants to see the teams on both sides
             weights[robots + 1] = BESIDE

@@ -132,6 +132,8 @@ class SpareTeam(Struct, frozen=True, kw_only=True):
     contact: float | None = None
     """Apart from these gaps."""
     longest_gap_s: float | None = None
+    failed: tuple[int, ...] = ()
+    """The robots of the smaller teams that did not survive."""
 
 
 class RadioLoad(Struct, frozen=True, kw_only=True):

@@ -13,19 +13,22 @@ from launcher.wording import counted
 def state_order(answer: SizeAnswer) -> str:
     """The first sentence of a simulated answer."""
     team, aim = next(one for one in answer.teams if one.robots == answer.robots), f"{100.0 * answer.aim:g} %"
+    if team.stalled:
+        return "Order nothing yet: the person was held back for good."
     if not suffices(team, answer.aim):
-        return (
-            f"Order nothing yet: no team of up to {counted(answer.teams[-1].robots, 'robot')} kept contact for {aim}."
-        )
-    text = f"Order {counted(team.robots, 'robot')}{' (unconfirmed)' * (not answer.confirmed)}"
-    if (spare := answer.spare) is not None and spare.survives is not False:
+        largest = counted(answer.teams[-1].robots, "robot")
+        return f"Order nothing yet: no team of up to {largest} kept contact for {aim} of the time."
+    text, spare = f"Order {counted(team.robots, 'robot')}{' (unconfirmed)' * (not answer.confirmed)}", answer.spare
+    if spare is not None and spare.survives is not False and (spare.contact is None or spare.contact >= answer.aim):
         text += f", or {'' if spare.survives else 'probably '}{spare.robots} if contact has to outlast the death of one"
     return f"{text}."
 
 
 def explain_order(answer: SizeAnswer) -> Iterator[str]:
     """What the larger team rests on, and what the radio has to carry."""
-    if (spare := answer.spare) is not None and (spare.contact is None or spare.longest_gap_s is None):
+    if (spare := answer.spare) is not None and spare.failed:
+        yield f"With {' or '.join(map(str, spare.failed))} robots, contact did not outlast the death of one."
+    if spare is not None and (spare.contact is None or spare.longest_gap_s is None):
         yield f"The death of a robot was not simulated with {spare.robots} robots."
     elif spare is not None and spare.contact is not None:
         tours = f"{counted(spare.tours, 'tour')} with {spare.robots} robots in which one of the chain died"

@@ -9,7 +9,8 @@ from __future__ import annotations
 
 import gc
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from statistics import fmean
 from typing import TYPE_CHECKING, Final, Literal, NamedTuple
 
@@ -18,8 +19,8 @@ from msgspec import structs
 
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.scenario_file.scenario import ScenarioFault
-from launcher.simulation.machines import THIS_MACHINE, Job, Machines, MissionPool
-from launcher.sizing.allocation import TourAllocation, recommend, suffices
+from launcher.simulation.machines import THIS_MACHINE, Job, Machines, MachinesLost, MissionPool
+from launcher.sizing.allocation import LEAST_TOURS, TourAllocation, recommend, suffices
 from launcher.sizing.answer import BasePlace, SizeAnswer, TourResult
 from launcher.sizing.bases import BaseSite, choose_site, find_sites, may_try_others
 from launcher.sizing.budget import SITES_AFTER, TimeBudget
@@ -47,7 +48,7 @@ MOST_SPARE: Final = 6
 """No team is tried that has more robots than twice the first guess, and so many."""
 
 SETTLED_TOURS: Final = 4
-"""A bracketed answer with so many tours lets the deaths go first."""
+"""An answer with so many tours lets the deaths go first."""
 
 MOST_PREPARED: Final = 3
 """Teams whose preparations are kept. On a large floor each takes more than 100 MB."""
@@ -102,6 +103,7 @@ class SizeSearch:
         self._at_sites: dict[BaseSite, list[TourResult]] = {}
         """The tours by which sites are compared. All have the same team, and the routes of the first site."""
         self._budget, self._begun_s = TimeBudget(0.0, 1), 0.0
+        self._trouble = ""
 
     def run(
         self,
@@ -125,7 +127,7 @@ class SizeSearch:
         if seconds and self._teams is None and may_try_others(self.opened):
             self._sites = find_sites(self._given)
             self._search_at(self._sites[0])
-        with machines.pool() as pool:
+        with machines.pool() as pool, self._keeping_tours():
             while self._spent_s < seconds and not is_cancelled():
                 self._fill(pool)
                 if not self._running:
@@ -147,6 +149,16 @@ class SizeSearch:
         )  # fmt: skip
         self.answer = self._worded(answer)
         return self.answer
+
+    @contextmanager
+    def _keeping_tours(self) -> Iterator[None]:
+        """End with the answer so far if the machines are lost, unless there is none."""
+        try:
+            yield
+        except MachinesLost as problem:
+            if not self.answer.teams:
+                raise
+            self._trouble = f"The tours ended early. {problem}."
 
     @property
     def _spent_s(self) -> float:
@@ -198,8 +210,8 @@ class SizeSearch:
     def _propose_team(self) -> _Tour | None:
         """The next tour at the chosen site: of the search, or with a death."""
         allocation, searches = self._allocation, self._allocation.propose()
-        if allocation.is_bracketed:
-            named = recommend(allocation.results, self.answer.aim)
+        results, aim = allocation.results, self.answer.aim
+        if self._teams is None and results and suffices(named := recommend(results, aim), aim):
             dies = self._spares.propose(named.robots)
             if dies is not None and (searches is None or named.tours >= SETTLED_TOURS):
                 return _Tour("death", self._site, *dies)
@@ -267,9 +279,10 @@ class SizeSearch:
         self.answer = self._sum_up()
 
     def _sum_up(self) -> SizeAnswer:
-        """The answer of the tours so far. At a new site, the former answer stands until that site has a tour."""
+        """The answer of the tours so far. At a new site, the former answer stands until a team is judged there."""
         results, site = self._allocation.results, self._site
-        if not results:
+        is_new = bool(self.answer.teams) and self.reach is not site.reach
+        if not results or (is_new and max(team.tours for team in sum_up(results)) < LEAST_TOURS):
             return self.answer
         self.opened, self.reach = site.opened, site.reach
         named = recommend(results, self.answer.aim)
@@ -305,7 +318,9 @@ class SizeSearch:
         if not answer.teams:
             return structs.replace(answer, headline=state_answer(answer), remarks=remarks)
         headline = f"{state_order(answer)} {state_answer(answer)}"
-        return structs.replace(answer, headline=headline, remarks=(*explain_order(answer), *remarks))
+        return structs.replace(
+            answer, headline=headline, remarks=(*filter(None, [self._trouble]), *explain_order(answer), *remarks)
+        )
 
     def _progress(self, pool: _Pool) -> float:
         done = 0.0

@@ -227,7 +227,8 @@ def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | N
         reached = answer.rough.reached[min(fewer, len(answer.rough.reached) - 1)]
         chain = f"a standing chain of {fewer} reaches {percent(reached)} of the {name_whole(answer.rough)}"
         if answer.confirmed:
-            yield f"A team of {fewer} is too small for the tours: {chain}."
+            needs = "the whole chain" if team.pace is not None else f"{aim} of what any chain reaches"
+            yield f"A team of {fewer} is ruled out: {chain}, and these tours need {needs}."
         else:
             yield f"A team of {fewer} was not judged{', and may do as well' * (reached >= answer.aim)}: {chain}."
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from typing import Final
 
+from msgspec import structs
+
 from launcher.sizing.answer import SpareTeam, TourResult
 
 VICTIMS: Final = ("relay", "escort", "relay", "escort")
@@ -44,7 +46,8 @@ class SpareTrials:
         """The smallest team beyond ``named`` robots that has not failed; the largest if all have."""
         sizes = range(named + 1, max(min(named + MOST_SPARES, self.most), named + 1) + 1)
         teams = [self._judge(robots) for robots in sizes]
-        return next((team for team in teams if team.survives is not False), teams[-1])
+        team = next((team for team in teams if team.survives is not False), teams[-1])
+        return structs.replace(team, failed=tuple(range(named + 1, team.robots)))
 
     def _judge(self, robots: int) -> SpareTeam:
         done = self._done.get(robots, [])

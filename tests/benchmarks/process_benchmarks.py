@@ -51,7 +51,7 @@ class _Plans:
         name = uuid.uuid4().hex
         (self._folder / f"{name}.toml").write_text(self._scenario, encoding="utf-8")
         command = [sys.executable, "-m", "launcher.cli", "run", f"{name}.toml", "--duration", "15", "--name", name]
-        subprocess.run(command, cwd=self._folder, check=True, capture_output=True)
+        subprocess.run([*command, "--real-time-factor", "1"], cwd=self._folder, check=True, capture_output=True)
         metrics = json.loads((self._folder / "runs" / name / "metrics.json").read_text(encoding="utf-8"))
         self._times = metrics["planning"]
         return self._times["median_s"]

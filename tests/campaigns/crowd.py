@@ -31,6 +31,7 @@ from protocol.buses.zenoh_bus import ZenohBus
 from protocol.credentials.holders import LAUNCHER
 from protocol.credentials.key_folder import KeyFolder
 from protocol.messages import decode
+from tests.figures.trees import environment_of
 from tests.places import ROOT
 
 PATIENCE_S: Final = 180.0
@@ -94,7 +95,7 @@ def measure(folder: Path, robots: int, seconds: float, keys: bool) -> tuple[floa
     with output.open("wb") as stream:
         launcher = subprocess.Popen(
             [sys.executable, "-m", "launcher.cli", "run", "crowd.toml", "--name", "crowd"],
-            cwd=folder, env={**os.environ, "PYTHONPATH": str(ROOT)}, stdout=stream, stderr=subprocess.STDOUT,
+            cwd=folder, env=environment_of(ROOT), stdout=stream, stderr=subprocess.STDOUT,
         )  # fmt: skip
     began_s = time.monotonic()
     try:

@@ -30,6 +30,7 @@ from launcher.review.recordings import read_records
 from launcher.scenario_file.fault_timetable import Fault, Kill, Loss, Partition, Pause, Timetable
 from launcher.scenario_file.run_folder import RunFolder
 from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
+from tests.figures.trees import environment_of
 from tests.launcher.scenario_file.written_timetable import write_timetable
 from tests.places import ROOT
 
@@ -116,7 +117,7 @@ def run(folder: Path, name: str, faults: Sequence[Fault], duration_s: float, see
     (folder / f"{name}-faults.toml").write_text(write_timetable(Timetable(faults=tuple(faults))))
     command = [sys.executable, "-m", "launcher.cli", "run", f"{name}.toml", "--chaos", f"{name}-faults.toml"]
     done = subprocess.run(
-        [*command, "--name", name], cwd=folder, env={**os.environ, "PYTHONPATH": str(ROOT)}, capture_output=True,
+        [*command, "--name", name], cwd=folder, env=environment_of(ROOT), capture_output=True,
         text=True, check=False,
     )  # fmt: skip
     (folder / f"{name}.txt").write_text(done.stdout + done.stderr)

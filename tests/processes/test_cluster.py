@@ -36,7 +36,7 @@ POLICY = "from agents.policies.convoy import Convoy\n\n\nclass Mine(Convoy):\n  
 class Dask:
     def __init__(self, folder, stack):
         self._folder, self._stack = folder, stack
-        _, self.address = self._start("scheduler", *HERE, "--port", "0", says=r"Scheduler at: +(\S+)\n")
+        self.scheduler, self.address = self._start("scheduler", *HERE, "--port", "0", says=r"Scheduler at: +(\S+)\n")
 
     def add_worker(self, tree=ROOT):
         words = "worker", self.address, *HERE, "--nthreads", "1", "--no-nanny", "--local-directory", "."
@@ -99,11 +99,13 @@ def runners_of(worker):
 
 
 def test_all_three_commands_give_the_local_figures_although_a_worker_is_killed(dask, start, tmp_path):
-    doomed, _ = dask.add_worker(), dask.add_worker()
+    doomed, other = dask.add_worker(), dask.add_worker()
     words, cluster = ("simulate", "own.toml", "--seeds", "3", "--duration", "6", "--json"), ("--cluster", dask.address)
     far = start(*words, *cluster)
     wait_for(lambda: runners_of(doomed) or far.poll() is not None, "a mission on the worker", 300.0)
     end(doomed)
+    wait_for(lambda: runners_of(other), "a mission on the other worker", 300.0)
+    runners_of(other)[0].kill()
     figures = [json.loads(printed(one))["missions"] for one in (far, start(*words))]
     for mission in (*figures[0], *figures[1]):
         del mission["planning"]  # measured by the wall clock
@@ -119,7 +121,7 @@ def test_all_three_commands_give_the_local_figures_although_a_worker_is_killed(d
     assert far_tours == near_tours != []
 
 
-def test_ctrl_c_frees_the_workers_and_another_version_is_refused(dask, start, tmp_path):
+def test_ctrl_c_frees_the_workers_and_a_lost_scheduler_or_another_version_gets_a_sentence(dask, start, tmp_path):
     words = "simulate", "plain.toml", "--duration", "80000", "--cluster", dask.address
 
     def refusal():
@@ -140,5 +142,11 @@ def test_ctrl_c_frees_the_workers_and_another_version_is_refused(dask, start, tm
     for package in PACKAGES:
         shutil.copytree(ROOT / package, tmp_path / "other" / package)
     (tmp_path / "other/agents/more.py").write_text("MORE = 1\n")
+    endless = start(*words)
+    wait_for(lambda: runners_of(worker), "a mission on the worker", 300.0)
     dask.add_worker(tmp_path / "other")
     assert "has another version of Sightline" in refusal()
+
+    end(dask.scheduler)
+    _, err = endless.communicate()
+    assert endless.returncode == 2 and "does not answer any more" in err and "Traceback" not in err

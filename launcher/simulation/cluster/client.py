@@ -19,7 +19,7 @@ from distributed.client import FutureCancelledError
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.simulation.cluster.packing import Packed, pack
 from launcher.simulation.cluster.worker import Ending, Parcel, run_parcel
-from launcher.simulation.machines import Job, KeyT, ResultT
+from launcher.simulation.machines import Job, KeyT, MachinesLost, ResultT
 from launcher.source_digest import digest_source
 from launcher.wording import counted, printable
 
@@ -29,7 +29,14 @@ ANSWERS_S: Final = 10.0
 COUNTED_S: Final = 1.0
 """Time between two counts of the workers."""
 
+ATTEMPTS: Final = 3
+"""Of a mission whose process is killed."""
+
 _INSTALL: Final = "install this version of Sightline there, and start it again"
+
+
+class _Killed(ChildProcessError):
+    """The process of a mission has died, and its worker has not."""
 
 
 @contextmanager
@@ -80,7 +87,7 @@ class Cluster:
         if time.monotonic() > self._counted_s + COUNTED_S:
             before, self._counted_s = self._threads, time.monotonic()
             with self._asking():
-                self._threads = self._client.nthreads()
+                self._threads = self._client.sync(self._client.scheduler.ncores, callback_timeout=3.0 * ANSWERS_S)
             if self._threads.keys() != before.keys():
                 cores = counted(sum(self._threads.values()), "core")
                 text = f"{counted(len(self._threads), 'worker')} with {cores}" if self._threads else "no worker left"
@@ -131,9 +138,7 @@ class Cluster:
         if ending.kind == "raised":
             raise pickle.loads(ending.pickled)
         if ending.kind != "result":
-            raise ChildProcessError(
-                f"the process of a mission was killed on {ending.worker}, perhaps for lack of memory"
-            )
+            raise _Killed(f"the process of a mission was killed on {ending.worker}, perhaps for lack of memory")
         return pickle.loads(ending.pickled), ending.took_s
 
     def _note_share(self, event: tuple[float, tuple[str, float]]) -> None:
@@ -143,7 +148,7 @@ class Cluster:
 
     @contextmanager
     def _asking(self) -> Iterator[None]:
-        lost = ScenarioFault(f"--cluster {self._address}: the scheduler has gone; start it and this command again")
+        lost = MachinesLost(f"The scheduler {self._address} does not answer any more; start it and this command again")
         if self._client.status != "running":
             raise lost
         try:
@@ -155,8 +160,10 @@ class Cluster:
 @dataclass
 class _Running(Generic[KeyT]):
     key: KeyT
+    job: Job[Any]
     future: Future[Ending]
     begun_s: float
+    attempt: int
 
 
 class ClusterMissions(Generic[KeyT, ResultT]):
@@ -184,10 +191,10 @@ class ClusterMissions(Generic[KeyT, ResultT]):
         """For each mission that runs: the share of it that is done, and the seconds since it began."""
         return [(self._cluster.shares[key], time.monotonic() - one.begun_s) for key, one in self._running.items()]
 
-    def begin(self, key: KeyT, run: Job[ResultT]) -> None:
+    def begin(self, key: KeyT, run: Job[ResultT], attempt: int = 1) -> None:
         """Begin a mission."""
         future = self._cluster.submit(run, tells=self._tells)
-        self._running[str(future.key)] = _Running(key, future, time.monotonic())
+        self._running[str(future.key)] = _Running(key, run, future, time.monotonic(), attempt)
         future.add_done_callback(self._ended.put)
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
@@ -197,7 +204,13 @@ class ClusterMissions(Generic[KeyT, ResultT]):
         except Empty:
             _ = self._cluster.cores  # tells of workers that have come or gone
             return []
-        return [(one.key, *self._cluster.take(one.future))]
+        try:
+            return [(one.key, *self._cluster.take(one.future))]
+        except _Killed:
+            if one.attempt == ATTEMPTS:
+                raise
+        self.begin(one.key, one.job, one.attempt + 1)
+        return []
 
 
 def _other_version(worker: str) -> ScenarioFault:

@@ -25,7 +25,7 @@ KEPT: Final = 3
 
 def serve(pipe: Connection, folder: Path) -> None:
     """Answer each job with ``share`` any number of times, and then with ``result`` or ``raised``."""
-    sys.path.append(str(folder))
+    sys.path.insert(0, str(folder))  # before any older copy on this machine
     shared = lru_cache(KEPT)(partial(unpack, folder=folder))
     with suppress(EOFError, BrokenPipeError):
         while True:

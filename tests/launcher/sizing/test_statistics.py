@@ -204,6 +204,13 @@ def test_a_guess_that_is_far_too_large_is_halved_and_confirmed_only_by_a_smaller
     assert allocation.is_bracketed
 
 
+def test_a_smaller_team_that_is_worse_but_may_reach_the_aim_confirms_nothing() -> None:
+    allocation = TourAllocation(3, range(1, 9), AIM)
+    for one in tours_of(2, 0.945, 0.947) + tours_of(3, 1.0, 1.0):
+        allocation.add(one)
+    assert recommend(allocation.results, AIM).robots == 3 and not allocation.is_bracketed
+
+
 def test_teams_that_were_asked_for_confirm_nothing() -> None:
     allocation = TourAllocation(5, range(3, 9), AIM, {3: 2})
     for one in tours_of(3, 1.0, 1.0):
