@@ -145,6 +145,10 @@ class Space:
         """Whether a position is on a flight or a ramp."""
         return False
 
+    def are_on_storey(self, positions: ArrayLike, storey: int, *, with_stairs: bool = False) -> Bools:
+        """Which positions (..., 2) are on the storey of a number, or ``with_stairs`` on a flight that ends there."""
+        return np.ones(np.shape(positions)[:-1], dtype=np.bool_)
+
     def gates_between(self, one: Position, other: Position) -> list[Gate]:
         """The first or last steps that lead from the level of one position straight to that of another."""
         return []
@@ -257,6 +261,10 @@ class _Storeys(Space):
 
     def is_on_stairs(self, position: Position) -> bool:
         return self.building.layer_of(position) >= len(self.building.storeys)
+
+    def are_on_storey(self, positions: ArrayLike, storey: int, *, with_stairs: bool = False) -> Bools:
+        flights = [gate.flight for gate in self.building.gates_of[storey] if with_stairs]
+        return np.isin(self.building.layers_of(positions), [storey, *flights])
 
     def gates_between(self, one: Position, other: Position) -> list[Gate]:
         own, onward = self.building.layer_of(one), self.building.layer_of(other)

@@ -47,8 +47,8 @@ def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = 
     Complexity: O(c log n) for c cells and n corners.
     """
     if isinstance(floor := environment, BuildingFloor):
-        environment = next(layer for layer in floor.layers if floor.number_of(layer) == storey)
-        areas = [area for area in areas if floor.building.layer_of(area.outline[0]) == storey]
+        environment = next(layer for layer in floor.layers if floor.space.are_on_storey(layer.outer[0], storey))
+        areas = [area for area in areas if floor.space.are_on_storey(area.outline[0], storey)]
     shown = ShownFloor(environment, areas)
     ground = shown.corrected.ground
     inside = shapely.union(ground, shown.unexplored)

@@ -42,8 +42,7 @@ class MissionMarkers:
     """
 
     def __init__(self, frame: str, radius_m: float, building: Building | None = None, storey: int = 0) -> None:
-        self._frame, self._radius_m, self._building = frame, radius_m, building
-        self._layers = {storey, *(() if building is None else (gate.flight for gate in building.gates_of[storey]))}
+        self._frame, self._radius_m, self._space, self._storey = frame, radius_m, Space.of(building), storey
         self._bodies: dict[str, tuple[Point, Color, float]] = {}
         """Peer → place, colour, when it said so."""
         self._estimates: dict[str, tuple[EstimateReport, float]] = {}
@@ -72,11 +71,11 @@ class MissionMarkers:
         markers = []
         if estimates := [estimate for estimate, at_s in self._estimates.values() if at_s >= since_s]:
             outlines = [ring for estimate in estimates for ring in estimate.outline if self._is_shown(ring[0])]
-            rings = [pairwise(map(self._in_frame, (*ring, ring[0]))) for ring in outlines]
+            rings = [pairwise(map(self._space.in_frame, (*ring, ring[0]))) for ring in outlines]
             sides = [(end, AGENT) for ring in rings for side in ring for end in side]
             markers.append(self._marker("estimate", LINES, sides, 0.05))
             bodies = {one.agent: (one.center, AGENT) for one in estimates if one.center is not None} | bodies
-        bodies = {peer: (self._in_frame(at), color) for peer, (at, color) in bodies.items() if self._is_shown(at)}
+        bodies = {peer: (self._space.in_frame(at), color) for peer, (at, color) in bodies.items() if self._is_shown(at)}
         if self._chain is not None and self._chain[1] >= since_s:
             links = [link for link in self._chain[0].links if bodies.keys() >= {*link.ends}]
             ends = [(bodies[end][0], SEES[link.sees]) for link in links for end in link.ends]
@@ -88,10 +87,7 @@ class MissionMarkers:
         return message("visualization_msgs/MarkerArray", markers=markers)
 
     def _is_shown(self, position: Point) -> bool:
-        return self._building is None or self._building.layer_of(position) in self._layers
-
-    def _in_frame(self, position: Point) -> Point:
-        return Space.of(self._building).in_frame(position)
+        return bool(self._space.are_on_storey(position, self._storey, with_stairs=True))
 
     def _marker(self, space: str, kind: int, points: Iterable[tuple[Point, Color]], size_m: float) -> dict[str, Any]:
         shown: Sequence[tuple[Point, Color]] = [*points]

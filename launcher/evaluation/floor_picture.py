@@ -118,11 +118,11 @@ class FloorPart:
         points, building = [(x, y) for x, y in np.reshape(positions, (-1, 2)).tolist()], self.building
         if building is None:
             return points
-        flights = [gate.flight for gate in building.gates_of[self.storey] if whole_flights]
         return [
             building.in_frame(point)
             for point in points
-            if building.layer_of(point) in flights or building.storey_of(point) == self.storey
+            if building.storey_of(point) == self.storey
+            or building.space.are_on_storey(point, self.storey, with_stairs=whole_flights)
         ]
 
 

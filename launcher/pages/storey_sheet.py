@@ -44,8 +44,7 @@ class StoreySheet(MapSheet):
         """The pieces of a way that lie on this storey and on its flights."""
         if len(places) < 2:
             return ""
-        own = [self._storey, *(gate.flight for gate in self._building.gates_of[self._storey])]
-        is_shown = np.isin(self._building.layers_of(places), own)
+        is_shown = self._space.are_on_storey(places, self._storey, with_stairs=True)
         edges = np.flatnonzero(np.diff(is_shown, prepend=False, append=False)).reshape(-1, 2)
         moved, way = self._space.project_all(places, self._middle), super().way
         return "".join(way(moved[first:after]) for first, after in edges)

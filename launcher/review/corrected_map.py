@@ -69,7 +69,8 @@ def _save_building(plan: BuildingFloor, corrections: MapCorrections, path: Path)
     storeys = []
     for number, storey in enumerate(drawn.storeys):
         floor = storey.floor
-        if areas := tuple(in_frame(one) for one in corrections.areas if building.layer_of(one.outline[0]) == number):
+        own = (one for one in corrections.areas if plan.space.are_on_storey(one.outline[0], number))
+        if areas := tuple(map(in_frame, own)):
             anchor = next((gate.at(0, -LANDING_M) for gate in building.gates_of[number]), None)
             floor = _corrected(floor, structs.replace(corrections, areas=areas), path, anchor).with_rooms(floor.rooms)
         storeys.append(storey._replace(floor=floor))

@@ -124,10 +124,10 @@ class ChainReach:
         if building is None or self.chains is None:
             return UNSET
         wheeled = on_wheels(structs.replace(scenario, robots=structs.replace(scenario.robots, count=robots)))
-        shared, layers = share_robots(len(wheeled), self.chains.wanted), building.layers_of(self.spots)
+        shared, is_on = share_robots(len(wheeled), self.chains.wanted), building.space.are_on_storey
         return tuple(
             StoreyFacts(
-                name=storey.name, toured=len(own := self.robots[layers == number]) > 0,
+                name=storey.name, toured=len(own := self.robots[is_on(self.spots, number)]) > 0,
                 reached=float(np.mean(own != NO_CHAIN)) if len(own) else 0.0,
                 robots=shared.count(number) if wheeled else None,
             )

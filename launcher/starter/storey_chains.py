@@ -98,13 +98,11 @@ class StoreyChains:
 
     def _find_open(self, scenario: Scenario, floor: BuildingFloor, positions: Floats) -> Bools:
         """At which placements (n, 2) a robot can be."""
-        building = floor.building
-        if not self.climbs:
-            is_level = floor.without_flights(scenario.clear_radius_m).contains(positions)
-            return is_level & np.isin(building.layers_of(positions), self.storeys)
-        storeys = [*find_arrivals(building, scenario.base.position, by_lift=False)]
-        flights = [gate.flight for gate in building.gates if gate.storey in storeys]
-        return np.isin(building.layers_of(positions), storeys + flights)
+        storeys = find_arrivals(floor.building, scenario.base.position, by_lift=False) if self.climbs else self.storeys
+        is_open = np.zeros(len(positions), dtype=np.bool_)
+        for storey in storeys:
+            is_open |= floor.space.are_on_storey(positions, storey, with_stairs=self.climbs)
+        return is_open if self.climbs else is_open & floor.without_flights(scenario.clear_radius_m).contains(positions)
 
     def _by_storey(self, points: Floats) -> tuple[Ints, Bools]:
         """The relays (n, storeys) of the chains to some positions (n, 2), and which of these any chain reaches."""

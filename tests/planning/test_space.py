@@ -26,6 +26,8 @@ def test_distances_and_locations_in_a_building_are_those_in_space(building, left
         assert (where.x_m, where.y_m, where.elevation_m) == pytest.approx((x, y, z), abs=1e-8)
         assert where.storey == ("ground" if z < 1.75 else "first")
         assert where.stairs == ("stairs from ground to first" if 0.0 < z < 3.5 else "")
+        assert space.are_on_storey(position, 1) == (z == 3.5)
+        assert space.are_on_storey(position, 1, with_stairs=True) == (z > 0.0)
         for other, truth in zip(positions[:10], truths, strict=False):
             assert space.distance_m(position, other) == pytest.approx(math.dist((x, y, z), truth))
             assert space.from_above_m(position, other) == pytest.approx(math.dist((x, y), truth[:2]))

@@ -30,7 +30,8 @@ def draw_storeys(file: RecordingFile, plan: Environment, space: BuildingSpace) -
     """Draw the floor and the name of each storey, and the stairs and lifts."""
     building = space.building
     for floor in plan.layers:
-        if building.flight_of(storey := building.layer_of(floor.bounds[:2])) is None:
+        if not plan.space.is_on_stairs(corner := floor.bounds[:2]):
+            storey = building.storey_of(corner)
             _draw_face(file, f"world/map/free/{storey}", space.face(floor.rings, 0.0), FLOOR, static=True)
     west, south, _, _ = frame_bounds(plan, building)
     corners = [(west, south, storey.elevation_m) for storey in building.storeys]

@@ -78,7 +78,7 @@ def _take_building(
         plans[0] = _alone(with_team_of(plans[0], scenario))
         base, start = scenario.base.position, scenario.agent.start
         own = building.storey_of(base)
-        beside = building.in_frame(start) if building.layer_of(start) == own else None
+        beside = building.in_frame(start) if building.space.are_on_storey(start, own) else None
         plans[own] = replace(plans[own], base=building.in_frame(base), start=beside)
     storeys = tuple(
         StoreyDraft(name=one.name, elevation_m=one.elevation_m, plan=plan)
