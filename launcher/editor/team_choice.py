@@ -16,6 +16,7 @@ from launcher.scenario_file.scenario import ScenarioFault, parse_scenario
 from launcher.scenario_file.starts import checked_starts
 from launcher.sizing.reach import ChainReach
 from launcher.starter.first_scenario import OpenedScenario, place_team
+from launcher.starter.in_the_way import describe_obstruction
 from launcher.starter.kinds import FIELD_COUNT, GENERIC, KINDS, WALKING_M_S, OfferedKind
 from launcher.starter.places import NoRoom, choose_places, describe_doors, judge_base, judge_start
 from launcher.starter.radios import RADIOS, OfferedRadio
@@ -62,7 +63,7 @@ def _complete(
         start = start or choose_places(floor, kind.clear_radius_m, count or rough, base).start
         fault = judge_start(floor, start)
         fault = fault or judge_together(_as_scenario(floor, kind, radio, base, start, count or rough))
-        warnings.append(describe_doors(floor, base, kind))
+        warnings += describe_doors(floor, base, kind), describe_obstruction(floor, base)
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_NAME}: ")
     team = offer_team(kind, radio, count or rough or FIELD_COUNT, fault=fault, warnings=warnings)

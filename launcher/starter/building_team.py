@@ -30,8 +30,8 @@ def draft_scenario(ground: Ground, base: Point, start: Point, kind: OfferedKind,
 
 def settle_team(
     ground: Ground, base: Point, start: Point, kind: OfferedKind, count: int | None, radio: OfferedRadio
-) -> Scenario:
-    """The first scenario in a building.
+) -> tuple[Scenario, StoreyChains]:
+    """The first scenario in a building, and the chains that its team can make.
 
     Args:
         ground: the building.
@@ -42,11 +42,11 @@ def settle_team(
         radio: of all peers.
 
     Raises:
-        ScenarioFault: a storey has no room for its robots.
+        ScenarioFault: there is no room for the robots.
     """
     scenario = draft_scenario(ground, base, start, kind, radio)
     chains = StoreyChains(scenario, ground.environment)
     if count is None:
         count = min(max(FIELD_COUNT, chains.most_needed) if kind.climbs else sum(chains.wanted.values()), MOST_ROBOTS)
     scenario = structs.replace(scenario, robots=structs.replace(scenario.robots, count=count))
-    return with_starts(scenario, ground, chains.wanted)
+    return with_starts(scenario, ground, chains.wanted), chains

@@ -133,11 +133,12 @@ def _start_in_building(
 ) -> OpenedScenario:
     from launcher.starter.building_team import settle_team
     from launcher.starter.storey_starts import count_starts, describe_shares
+    from launcher.starter.storeys_left_out import describe_left_out
 
     assert floor.building is not None
     ground = Ground(Path(named), floor)
     (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None)
-    scenario = settle_team(ground, base, start, kind, count, radio)
+    scenario, chains = settle_team(ground, base, start, kind, count, radio)
     starts = scenario.robots.starts
     text = write_scenario(
         named, base, start, kind, scenario.robot_count, radio=radio, building=floor.building, starts=starts
@@ -145,7 +146,9 @@ def _start_in_building(
     chosen = _describe_choices(scenario, floor, kind, radio, "")
     if starts:
         shares = describe_shares(count_starts(floor.building, starts))
-        chosen += (f"The robots take no stairs, and start {shares}. With --climbs, size and new choose ones that do.",)
+        climbing = " With --climbs, size and new choose ones that do." * (len(chains.by_stairs) > 1)
+        chosen += (f"The robots take no stairs, and start {shares}.{climbing}",)
+        chosen += (left_out,) if (left_out := describe_left_out(scenario, ground, chains)) else ()
     return OpenedScenario(Path(named), scenario, ground, text, chosen)
 
 
@@ -154,6 +157,7 @@ def _describe_choices(
 ) -> tuple[str, ...]:
     """What a first scenario has; ``why`` follows the number of its robots."""
     from agents.wording import describe_position
+    from launcher.starter.in_the_way import describe_obstruction
 
     base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
     toured = "floor" if floor.building is None else "building"
@@ -162,6 +166,7 @@ def _describe_choices(
         f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and {radio.words}.",
         f"The base station stands {base}, where it sees far. The person starts {start}, tours the {toured} at "
         f"{WALKING_M_S:g} m/s{waits or ' and tells no route'}.",
+        *filter(None, [describe_obstruction(floor, scenario.base.position)]),
     )
 
 
@@ -173,6 +178,7 @@ def place_team(
     *,
     remote: bool = False,
     base: Point | None = None,
+    near: Point | None = None,
 ) -> tuple[StartPlaces, int]:
     """Where a team starts on a floor, and how many robots it has.
 
@@ -183,21 +189,26 @@ def place_team(
         count: of the robots; None: as under field conditions, or as many as have room.
         remote: see :func:`launcher.starter.places.choose_places`.
         base: the position of the base station, if that is given.
+        near: in a building, a position on the storey that the base station is to stand on.
 
     Raises:
         ScenarioFault: the floor has no room for them.
     """
+    from launcher.starter.in_the_way import describe_obstruction
     from launcher.starter.places import NoRoom, choose_places  # loads compiled code, which a scenario file does not
-    from launcher.starter.storey_ways import storey_around
 
-    floor, wanted = storey_around(floor, base), count or FIELD_COUNT
-    lack = ""
+    wanted, lack, in_the_way = count or FIELD_COUNT, "", None
     for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
         try:
-            places = choose_places(floor, clear_radius_m, room_for, base, remote=remote)
+            places = choose_places(floor, clear_radius_m, room_for, base, remote=remote, near=near)
             if room_for > wanted and math.dist(*places) > FARTHEST_START_M:
                 places = choose_places(floor, clear_radius_m, wanted, places.base)
-            return places, min(wanted, room_for)
         except NoRoom as problem:
+            if in_the_way is not None:
+                return in_the_way, wanted
             lack = str(problem)
+            continue
+        if room_for <= wanted or base is not None or not describe_obstruction(floor, places.base):
+            return places, min(wanted, room_for)
+        in_the_way = places  # without the spare room, there may be a clear position
     raise ScenarioFault(f"{named}: {lack}")

@@ -1,4 +1,4 @@
-"""Where a base station would be in the way."""
+"""Where somebody who stands would be in the way: of a door, or of those who take the stairs or a lift."""
 
 from __future__ import annotations
 
@@ -9,12 +9,40 @@ import shapely
 
 if TYPE_CHECKING:
     from planning.arrays import Bools, Floats
+    from planning.building import Building
     from planning.environment import Environment
+    from protocol.messages import Point
 
 SWING_M: Final = 1.0
 """A door sweeps the floor within this distance of its posts. Any corner that juts out may be such a post."""
+
+LANDING_M: Final = 1.0
+"""So many metres in front of a flight, and around a lift, are left to those who take it."""
 
 
 def are_in_swing(floor: Environment, positions: Floats) -> Bools:
     """Which of some positions (n, 2), metres, a door may sweep over: (n,) bool."""
     return np.asarray(shapely.dwithin(shapely.MultiPoint(floor.reflex_vertices), shapely.points(positions), SWING_M))
+
+
+def are_on_landing(building: Building, positions: Floats, radius_m: float = 0.0) -> Bools:
+    """Which of some discs around positions (n, 2), metres, reach the landing of a flight or of a lift: (n,) bool."""
+    landings = [
+        *(gate.strip(gate.storey, -LANDING_M, LANDING_M) for gate in building.gates),
+        *(cabin.buffer(LANDING_M) for lift in building.lifts for cabin in building.cabins(lift)),
+    ]
+    return np.asarray(shapely.dwithin(shapely.union_all(landings), shapely.points(positions), radius_m))
+
+
+def are_in_the_way(floor: Environment, positions: Floats) -> Bools:
+    """At which of some positions (n, 2), metres, a base station is in a door's swing or on a landing: (n,) bool."""
+    in_swing = are_in_swing(floor, positions)
+    return in_swing if floor.building is None else in_swing | are_on_landing(floor.building, positions)
+
+
+def describe_obstruction(floor: Environment, base: Point) -> str:
+    """Say in a sentence that a base station at a position may be in the way; empty if it is not."""
+    if not are_in_the_way(floor, np.array([base]))[0]:
+        return ""
+    what = "a door post or a corner" if are_in_swing(floor, np.array([base]))[0] else "stairs or a lift"
+    return f"The base station is within {max(SWING_M, LANDING_M):g} m of {what}, and may be in the way."

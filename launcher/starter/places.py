@@ -2,12 +2,13 @@
 
 The base station stands where the view is longest, which is usually at an end of the main corridor or hall, as an
 entrance is. An evaluation wants the hardest case instead: the most remote position, from which the paths to all others
-are longest. Either position has room for the team. Positions are in metres, in the map frame.
+are longest. Either position has room for the team, and is clear of doors and stairs if the floor has such a position.
+Positions are in metres, in the map frame.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import islice
 from typing import TYPE_CHECKING, Final, NamedTuple
 
@@ -16,6 +17,8 @@ import shapely
 
 from launcher.scenario_file.person_tables import PERSON_RADIUS_M
 from launcher.scenario_file.starts import places_around
+from launcher.starter.in_the_way import are_in_the_way, describe_obstruction
+from launcher.starter.storey_ways import storey_around
 from launcher.wording import counted
 from planning.arrays import Floats
 from planning.environment.inflation import NothingLeft
@@ -66,22 +69,30 @@ class StartPlaces(NamedTuple):
 
 
 def choose_places(
-    floor: Environment, clear_radius_m: float, count: int, base: Point | None = None, *, remote: bool = False
+    floor: Environment,
+    clear_radius_m: float,
+    count: int,
+    base: Point | None = None,
+    *,
+    remote: bool = False,
+    near: Point | None = None,
 ) -> StartPlaces:
     """Positions with room for the robots around the base station, and the person in its sight, ahead of the robots.
 
     They are as sound for any smaller team.
 
     Args:
-        floor: the map as drawn.
+        floor: the map as drawn. In a building, the team sets out on one storey.
         clear_radius_m: a robot's radius and margin.
         count: of the robots.
         base: the position of the base station, if the user has chosen it.
         remote: whether the base station takes the most remote position instead of the longest view.
+        near: in a building, a position on the storey that the base station is to stand on.
 
     Raises:
         NoRoom: no such positions were found.
     """
+    whole, floor = floor, storey_around(floor, base or near)
     try:
         compiled = CompiledMap(
             floor, radius_m=clear_radius_m, containing=base or _find_main_part(floor, clear_radius_m)
@@ -89,12 +100,24 @@ def choose_places(
         free = compiled.free
     except NothingLeft as problem:
         raise NoRoom(_describe_lack(floor, clear_radius_m, count, base)) from problem
-    ranked = _remote_positions if remote else _viewpoints
-    for position in ranked(compiled) if base is None else [base]:
-        robots = places_around(floor, free, position, clear_radius_m, count)[:count]
-        if len(robots) == count and (start := _choose_start(floor, free, position, robots, clear_radius_m)):
-            return StartPlaces(position, start)
-    raise NoRoom(_describe_lack(floor, clear_radius_m, count, base))
+
+    def find_room(positions: Iterable[Point]) -> StartPlaces | None:
+        for position in positions:
+            robots = places_around(floor, free, position, clear_radius_m, count)[:count]
+            if len(robots) == count and (start := _choose_start(floor, free, position, robots, clear_radius_m)):
+                return StartPlaces(position, start)
+        return None
+
+    if base is not None:
+        places = find_room([base])
+    else:
+        ranked = _remote_first(compiled) if remote else _far_sighted(compiled)
+        places = find_room(_shortlist(floor, ranked, remote=remote))
+        if places is not None and describe_obstruction(whole, places.base):
+            places = find_room(_shortlist(floor, ranked[~are_in_the_way(whole, ranked)], remote=remote)) or places
+    if places is None:
+        raise NoRoom(_describe_lack(floor, clear_radius_m, count, base))
+    return places
 
 
 def _find_main_part(floor: Environment, radius_m: float) -> Point | None:
@@ -108,8 +131,8 @@ def _find_main_part(floor: Environment, radius_m: float) -> Point | None:
     return None if inside.is_empty else (inside.x, inside.y)
 
 
-def _viewpoints(compiled: CompiledMap) -> Iterator[Point]:
-    """Positions for the base station, by the sum of the distances to all floor in sight, and then some others."""
+def _far_sighted(compiled: CompiledMap) -> Floats:
+    """Positions (n, 2) for the base station, by the sum of the distances to all floor in sight."""
     free = compiled.free
     x0, y0, x1, y1 = free.bounds
     # The second bound keeps the grid small around a thin floor that runs diagonally.
@@ -118,22 +141,20 @@ def _viewpoints(compiled: CompiledMap) -> Iterator[Point]:
     points = np.vstack([free.polygon.point_on_surface().coords, np.stack(grid, axis=-1).reshape(-1, 2)]).round(2)
     points = points[free.contains(points)]
     view_m = (compiled.environment.visibility_matrix(points) * np.linalg.norm(points[:, None] - points, axis=2)).sum(1)
-    positions = [(x, y) for x, y in points[np.argsort(-view_m, kind="stable")].tolist()]
-    yield from positions[:MOST_TRIED]
-    yield from _thin_out(positions)
+    return np.asarray(points[np.argsort(-view_m, kind="stable")])
 
 
-def _remote_positions(compiled: CompiledMap) -> Iterator[Point]:
-    """Positions for the base station: roomy ones, the most remote first, and then others from all over the floor."""
+def _remote_first(compiled: CompiledMap) -> Floats:
+    """Positions (n, 2) for the base station, by the mean length of the paths to all others."""
     graph = compiled.point_placements()
-    order = np.argsort(-graph.distances.mean(axis=1), kind="stable")
-    positions = [(x, y) for x, y in graph.positions[order].round(3).tolist()]
-    yield from islice((one for one in positions if _is_roomy(compiled.environment, one)), MOST_TRIED)
-    yield from _thin_out(positions)
+    return np.asarray(graph.positions[np.argsort(-graph.distances.mean(axis=1), kind="stable")].round(3))
 
 
-def _thin_out(positions: list[Point]) -> list[Point]:
-    return positions[:: len(positions) // MOST_TRIED + 1]
+def _shortlist(floor: Environment, ranked: Floats, *, remote: bool) -> Iterator[Point]:
+    """The best of some positions (n, 2), roomy ones if they are remote, and then others from all over the floor."""
+    positions = [(x, y) for x, y in ranked.tolist()]
+    yield from islice((one for one in positions if not remote or _is_roomy(floor, one)), MOST_TRIED)
+    yield from positions[:: len(positions) // MOST_TRIED + 1]
 
 
 def _is_roomy(floor: Environment, position: Point) -> bool:

@@ -10,6 +10,7 @@ import numpy as np
 from agents.mission import brief
 from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.preparation import make_mission
+from launcher.scenario_file.storey_reach import are_reached
 from launcher.starter.storey_ways import find_arrivals, on_wheels
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import pulled_inside
@@ -48,6 +49,7 @@ class StoreyChains:
         self.storeys = [*find_arrivals(floor.building, scenario.base.position)]
         self._nodes = scenario.robots.nodes
         roadmap = Roadmap(brief(make_mission(scenario, (), None, {}, None)), World(floor, scenario.base.position))
+        self._graph = roadmap.graph
         self._sight, graph = roadmap.links.sight, limit_links(roadmap.graph, roadmap.links)
         if routers := scenario.radio.routers:
             graph = link_over_routers(graph, routers, served=None if scenario.announces else self._base)
@@ -77,9 +79,19 @@ class StoreyChains:
 
     @cached_property
     def needs(self) -> dict[int, int]:
-        """Each of :attr:`storeys` → the most robots that any chain has there, and at least one."""
+        """Each of :attr:`storeys` → the most robots that any chain has there, and at least one.
+
+        A storey is absent if no link reaches a robot on wheels there.
+        """
         most = self._by_storey(self._probes)[0].max(axis=0, initial=1)
-        return {storey: -(-int(most[storey]) // (1 + self._nodes)) for storey in self.storeys}
+        served = [one for one in self.storeys if self.climbs or one == self.storeys[0] or self._relays[:, one].any()]
+        return {storey: -(-int(most[storey]) // (1 + self._nodes)) for storey in served}
+
+    @cached_property
+    def by_stairs(self) -> set[int]:
+        """The storeys that robots of this size get to from the base station if they climb."""
+        layers = self._building.layers_of(self._graph.positions[are_reached(self._graph, [self._base])])
+        return set(self.storeys) & set(layers.tolist())
 
     @cached_property
     def most_needed(self) -> int:

@@ -19,11 +19,13 @@ from launcher.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.sizing.reach import ChainReach
 from launcher.starter.building_team import draft_scenario
 from launcher.starter.first_scenario import OpenedScenario, place_team
+from launcher.starter.in_the_way import describe_obstruction
 from launcher.starter.kinds import FIELD_COUNT, OfferedKind
 from launcher.starter.places import NoRoom, describe_doors, judge_base, judge_start
 from launcher.starter.radios import RADIOS, OfferedRadio
 from launcher.starter.storey_starts import count_starts, describe_shares, with_starts
 from launcher.starter.storey_ways import storey_around
+from launcher.starter.storeys_left_out import describe_left_out
 from planning.environment.building_floor import BuildingFloor
 from protocol.messages import Point
 
@@ -93,13 +95,13 @@ def _choose(
         own, gathered = storey_around(floor, base or start), count if kind.climbs else None
         if fault := (base and judge_base(own, base, kind, 1)) or (start and judge_start(own, start)) or "":
             raise NoRoom(fault)
-        (base, suggested), _ = place_team(str(_FILE), own, kind.clear_radius_m, gathered, base=base)
+        (base, suggested), _ = place_team(str(_FILE), floor, kind.clear_radius_m, gathered, base=base, near=start)
         start = start or suggested
         reach = _find_reach(floor, kind, radio, base, suggested)
         assert reach.chains is not None
         answer = reach.answer_roughly()
         rough = answer.robots
-        warnings.append(describe_doors(own, base, kind))
+        warnings += describe_doors(own, base, kind), describe_obstruction(floor, base)
         warnings += [
             f"Chains of these robots reach {int(100.0 * one.reached)} % of the storey “{one.name}”."
             if one.toured
@@ -116,6 +118,7 @@ def _choose(
             raise NoRoom(fault)
         scenario, starts = drafted, drafted.robots.starts
         shares = describe_shares(count_starts(building, starts)) if starts else ""
+        warnings.append(describe_left_out(drafted, ground, reach.chains))
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_FILE}: ")
     team = offer_team(kind, radio, count or rough or FIELD_COUNT, fault=fault, warnings=warnings)

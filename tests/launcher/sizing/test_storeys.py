@@ -47,7 +47,7 @@ def test_each_storey_gets_a_robot_first_and_then_its_share() -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("robots", "reached", "shared"), [("", 0.0, 2), ("climbs = true", 1.0, None)])
+@pytest.mark.parametrize(("robots", "reached", "shared"), [("", 0.0, 0), ("climbs = true", 1.0, None)])
 def test_sight_passes_bent_stairs_only_with_robots_that_climb(tmp_path, robots, reached, shared) -> None:
     words = "size", write_halls(tmp_path, BENT, robots), "--time", 0, "--json", "--report", tmp_path / "size.html"
     answer = json.loads(run(*words))
