@@ -167,7 +167,7 @@ def test_a_building_has_at_most_ten_storeys(apart: BuildingDraft, tmp_path: Path
 def test_a_saved_building_is_sound_and_opens_again(laid: BuildingDraft, tmp_path: Path, climbs: bool) -> None:
     bent = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0), (8.0, 3.5)), width_m=1.0)
     name, base = NameStorey(name='the "loft"', elevation_m=3.0), PlaceSomebody(who="base", position=(21.5, 12.0))
-    draft = edited(laid, bent, name, base, ChooseRobots(count=5, climbs=climbs))
+    draft = edited(laid, bent, name, base, ChooseRobots(count=5, climbs=climbs, radio="2.4ghz"))
     for file, content in make_building_files(draft, "house").items():
         (tmp_path / file).write_bytes(content)
     ready = prepare(tmp_path / "house.toml", lambda _: None)
