@@ -153,7 +153,7 @@ class StartSpots:
     def _spots(self) -> Floats:
         """(n, 2): the base station, and then the spots, the cheapest first."""
         spots = np.vstack([self._base, *map(self._propose, self._arrivals)])
-        tree, is_kept = shapely.STRtree(shapely.points(spots)), np.ones(len(spots), dtype=np.bool_)
+        tree, is_kept = shapely.STRtree(np.asarray(shapely.points(spots))), np.ones(len(spots), dtype=np.bool_)
         for spot, point in enumerate(tree.geometries):
             if is_kept[spot]:
                 near = tree.query(point, "dwithin", (2.0 + GAP / 2.0) * self._radius_m)

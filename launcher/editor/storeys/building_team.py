@@ -87,7 +87,7 @@ def _choose(
     base: Point | None,
     start: Point | None,
 ) -> BuildingTeam:
-    fault, warnings, rough, scenario, shares = "", [], None, None, ""
+    fault, warnings, rough, scenario, shares = "", list[str](), None, None, ""
     ground, building = Ground(_FILE, floor), floor.building
     try:
         for layer in floor.layers:
