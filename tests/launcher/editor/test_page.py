@@ -237,6 +237,9 @@ def test_two_pictures_become_a_building_by_clicks(page: Page, tmp_path: Path) ->
         page.click("[data-climbs=true]")
         shows("[data-climbs][aria-pressed=true]", "Yes")
         page.click("[data-climbs=false]")
+        shows("#warnings", f"No robot starts on {MARKUP}")  # no relay has room at the foot of the stairs
+        page.click("#radios >> text=at 2.4 GHz")
+        expect(page.locator("#warnings")).not_to_contain_text("No robot starts", timeout=PATIENCE_MS)
         shows("#shares", f"on {MARKUP}")
         page.click("#next")
         page.click("#save")
