@@ -16,6 +16,8 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
+import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment, read_ring, signed_area
@@ -29,6 +31,7 @@ from planning.map_files.own_json import read_own_map
 from planning.map_files.reference_systems import Conversion, UnsuitableSystem, find_conversion, name_system
 from planning.map_files.rooms import (
     ADD_DOORS,
+    WALL_THICKNESS_M,
     LevelDrawing,
     choose_level,
     count_outdoors,
@@ -344,7 +347,19 @@ def _choose_polygon(
     measured = [(_measure(path, candidate, containing), candidate) for candidate in candidates]
     (_, area_m2), chosen = max(measured, key=lambda pair: pair[0])
     choices.question_part(area_m2, sum(area for (_, area), _ in measured), containing, ADD_DOORS)
-    return replace(chosen, assumptions=(*chosen.assumptions, f"1 of {len(candidates)} polygons; {apart}"))
+    is_town = _count_corners(candidates) > MOST_CORNERS
+    others = [] if is_town else [shape_of(it) for it in candidates if it is not chosen]
+    said = f"1 of {len(candidates)} polygons; {apart}"
+    return replace(chosen, assumptions=(*chosen.assumptions, said), cut_off=_set_apart(others, shape_of(chosen)))
+
+
+def _set_apart(others: Sequence[BaseGeometry], chosen: BaseGeometry) -> tuple[shapely.Polygon, ...]:
+    """Some polygons with walls between them, and towards the chosen one."""
+    inner = shapely.buffer(others, -WALL_THICKNESS_M / 2, join_style="mitre")
+    parts = shapely.get_parts(
+        shapely.union_all(inner).difference(chosen.buffer(WALL_THICKNESS_M / 2, join_style="mitre"))
+    )
+    return tuple(part for part in parts if part.area > 0.0)
 
 
 def _measure(path: Path, candidate: FloorPolygon, containing: Floats | None) -> tuple[bool, float]:

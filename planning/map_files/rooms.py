@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import reduce
 from typing import Final, TypeAlias
 
 import numpy as np
@@ -41,6 +42,9 @@ ADD_DOORS: Final = 'add the doors as lines, points or polygons with the property
 _COVERED: Final = "obstacles cover all its floor: draw the floor as a polygon"
 
 _AROUND_ROOMS: Final = (FeatureRole.OUTLINE, FeatureRole.OTHER, FeatureRole.OUTDOORS)
+
+_UNITS: Final = ("unit", "corridor")
+"""IMDF has only the first, but other files borrow its words."""
 
 _THICKEST_WALL_M: Final = 0.6
 """Openings lead through walls up to this thickness."""
@@ -99,12 +103,14 @@ def choose_level(
     else:
         fault = "it has several levels" if level is None else f"it has no level '{level}'"
         raise ask_for_level(choices, fault, sorted(present))
-    return [it for it in _for_floors(features) if wanted is None or not it.levels or wanted in it.levels]
+    chosen = [it for it in _for_floors(features) if wanted is None or not it.levels or wanted in it.levels]
+    has_own = any(it.kind == "corridor" and it.levels for it in chosen)  # else it would lie within the common one
+    return [it for it in chosen if it.levels or not (has_own and it.kind == "corridor")]
 
 
 def _for_floors(features: Sequence[FloorFeature]) -> Sequence[FloorFeature]:
     if any(it.kind == "unit" and it.polygons for it in features):
-        return [it for it in features if it.kind == "unit" or it.role in (FeatureRole.OPENING, FeatureRole.SOLID)]
+        return [it for it in features if it.kind in _UNITS or it.role in (FeatureRole.OPENING, FeatureRole.SOLID)]
     if any(it.role in (FeatureRole.ROOM, FeatureRole.AREA) and it.polygons for it in features):
         has_levels = any(it.levels and it.polygons for it in features)
         return [it for it in features if it.role not in _AROUND_ROOMS and not (has_levels and _is_site(it))]
@@ -222,13 +228,15 @@ def shape_of(polygon: FloorPolygon) -> BaseGeometry:
 
 
 def _leave_out_faulty(polygons: Sequence[FloorPolygon], shapes: Shapes, is_floor: Bools, said: list[str]) -> None:
-    """Clear ``is_floor`` for polygons whose rings are not simple, and say so; raise if the largest is such a one."""
+    """Clear ``is_floor`` for polygons whose rings cross, and say so; raise if the largest is such a one."""
     largest = np.argmax(np.where(is_floor, shapely.area(shapes), -1.0))
     faults = []
     for index in np.flatnonzero(is_floor).tolist():
         try:
             read_simple_rings((polygons[index].outer, *polygons[index].holes))
         except InvalidEnvironment as fault:
+            if _only_touches(polygons[index]):
+                continue
             if index == largest:
                 raise
             is_floor[index] = False
@@ -236,6 +244,12 @@ def _leave_out_faulty(polygons: Sequence[FloorPolygon], shapes: Shapes, is_floor
     if faults:
         more = f"; and {len(faults) - 1} more" if faults[1:] else ""
         said.append(faults[0] + more)
+
+
+def _only_touches(polygon: FloorPolygon) -> bool:
+    """Whether its rings meet without crossing, so that what it covers is clear."""
+    drawn = shapely.Polygon(np.asarray(polygon.outer), [np.asarray(hole) for hole in polygon.holes])
+    return abs(drawn.area - shape_of(polygon).area) < 1e-3 * drawn.area
 
 
 def _sort_inner(
@@ -347,10 +361,24 @@ def _join_tagged(
 ) -> tuple[shapely.Geometry, list[str]]:
     """The space of polygons as OpenStreetMap has them: rooms have walls, corridors and areas have none."""
     around = shapely.buffer(shapely.boundary(shapes[is_room]), WALL_THICKNESS_M / 2, join_style="mitre")
-    space = shapely.difference(_merge(shapes), shapely.union_all([walls, *around]))
+    space = _without_walls(shapes, np.array([walls, *around], dtype=np.object_))
     if openings:
         return _open_doors(space, len(shapes), openings)
     return space, [f"{len(shapes)} polygons; corridors and areas are joined where they touch, rooms have no doors"]
+
+
+def _without_walls(shapes: Shapes, walls: Shapes) -> shapely.Geometry:
+    """The union of some polygons less some walls.
+
+    Neighbours draw one wall twice, with other rounding. GEOS then now and then loses a whole room, which is put back.
+    """
+    space, near = shapely.difference(_merge(shapes), shapely.union_all(walls)), shapely.STRtree(walls)
+    points = shapely.point_on_surface(shapes)
+    for index in np.flatnonzero(~shapely.intersects(space, points)):
+        if not len(near.query(points[index], "intersects")):
+            own = walls[near.query(shapes[index], "intersects")]
+            space = shapely.union(space, reduce(shapely.difference, own, shapes[index]))
+    return space
 
 
 def _merge(shapes: Shapes) -> shapely.Geometry:

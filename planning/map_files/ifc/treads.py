@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
-from itertools import pairwise, product
+from itertools import islice, pairwise, product
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -14,7 +14,7 @@ from shapely.geometry.base import BaseGeometry
 from planning.arrays import Floats
 from planning.building_limits import MOST_TURNS
 from planning.map_files.ifc.meshes import Deck, find_decks, shadow
-from planning.map_files.storeys.flight_lines import STRAY_M, follow_line, make_flight
+from planning.map_files.storeys.flight_lines import LEAST_WIDTH_M, STRAY_M, follow_line, make_flight
 from planning.map_files.storeys.shown_joints import Stairway
 from planning.map_files.wall_lines import widen
 
@@ -141,7 +141,9 @@ def _find_ends(treads: Sequence[BaseGeometry], covered: BaseGeometry) -> Iterato
     outline = np.diff(shapely.get_coordinates(shapely.convex_hull(covered).simplify(0.02)), axis=0)
     for side in outline[np.argsort(-np.hypot(*outline.T))[:3]]:
         axes = np.array([side, -side, (-side[1], side[0]), (side[1], -side[0])])
-        yield _make_end(axes[(axes @ (middles[1] - middles[0])).argmax()], treads[0], treads[0])
+        ends = (_make_end(axes[(axes @ onward).argmax()], treads[0], treads[0]) for onward in np.diff(middles, axis=0))
+        # A last tread that lies beside the others misleads, and then gives an end as narrow as a tread is deep.
+        yield from islice((end for end in ends if end.width_m >= LEAST_WIDTH_M), 1)
 
 
 def _make_end(inward: Floats, first: BaseGeometry, typical: BaseGeometry) -> _End:

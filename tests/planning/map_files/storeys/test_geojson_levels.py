@@ -400,3 +400,13 @@ def test_levels_of_one_name_are_called_after_their_buildings(tmp_path: Path) -> 
         Environment.load(file := write(tmp_path, *features))
     for chosen in ("Gym L0,Gym L1", "Gym-0-uuid,Gym-1-uuid"):
         assert storeys_of(read_building(file, chosen)) == [("Gym L0", 0), ("Gym L1", 3.5)]
+
+
+def test_units_without_doors_are_in_doubt_and_a_corridor_around_them_is_the_floor(tmp_path: Path) -> None:
+    units = [(shapely.box(x, 0, x + 6, 4), {"feature_type": "unit", "level_id": k}) for x in (0, 6.5) for k in (0, 1)]
+    assert [it.kind for it in read_building(write(tmp_path, *units)).drawn[0].doubts] == ["door"]
+    pinched = shapely.Polygon([(0, 0), (20, 0), (20, 10), (10, 10), (11, 9), (9, 9), (10, 10), (0, 10)])
+    common, own = (pinched, {}), (shapely.box(0, 0, 15, 8), {"level_id": 1})
+    corridors = ((shape, tags | {"feature_type": "corridor"}) for shape, tags in (common, own))
+    floor = read_building(write(tmp_path, *units, *corridors))
+    assert [it.area for it in floor.drawn] == pytest.approx([199 - 50, 120 - 50], abs=0.3)

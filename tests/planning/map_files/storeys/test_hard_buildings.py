@@ -88,3 +88,9 @@ def test_a_spiral_is_for_persons_only() -> None:
     floor = read_building(shared("AC20-FZK-Haus.ifc", "maps/storeys/developed"))
     assert ([it.kind for it in floor.building.lifts], floor.building.flights) == (["spiral stairs"], ())
     assert all(can_walk(floor, storey, (3, 3), floor.building.lifts[0].middle) for storey in range(2))
+
+
+def test_no_room_is_lost_where_neighbours_draw_their_wall_twice() -> None:
+    floor = read_building(shared("APBorig.osm", "maps/storeys/kept"), "2,3")
+    assert is_floor(floor, -21.5, 1.7, 0)
+    assert is_floor(floor, -6, -25.1, 1)
