@@ -21,7 +21,7 @@ from numpy.typing import ArrayLike
 from shapely.affinity import translate
 from shapely.geometry.base import BaseGeometry
 
-from planning.arrays import Floats, Ints
+from planning.arrays import Bools, Floats, Ints
 from planning.building_limits import FLIGHT_WIDTH_M, LiftKind
 from planning.plane import PITCH_M, all_beside, step_m
 from planning.space import Space
@@ -30,6 +30,9 @@ Position: TypeAlias = tuple[float, float]
 
 OVERLAP_M: Final = 1.0
 """The floors of two layers reach so far beyond their gate, so that a body can drive across it."""
+
+FIRST_STEPS_M: Final = 2.0
+"""No robot enters a flight while a person may be within this length of it, unless the flight turns before."""
 
 ASTRAY_M, JUMPS_M = 0.5, 4.0
 """The pose of a body on a flight may lie so far beside it, and a pose may jump onto a flight from so far in front."""
@@ -83,6 +86,23 @@ class Flight:
         """The share of its height, from 0 to 1, that it has reached at some distances (n,) along the path."""
         level_m = sum(np.clip(along_m - start_m, 0.0, end_m - start_m) for start_m, end_m in self.landings_m)
         return (along_m - level_m) / self.run_m
+
+    def reaches_m(self, share: float) -> float:
+        """How far along the path it has reached a share of its height."""
+        along_m = share * self.run_m
+        for start_m, end_m in self.landings_m:
+            along_m += (end_m - start_m) * (start_m < along_m)
+        return along_m
+
+    def course_at(self, along_m: float) -> tuple[Position, Position]:
+        """The point so far along the path, and the unit vector that points up the path there."""
+        for (x, y), end in pairwise(self.path):
+            leg_m = math.dist((x, y), end)
+            if along_m <= leg_m or end == self.path[-1]:
+                break
+            along_m -= leg_m
+        u, v = (end[0] - x) / leg_m, (end[1] - y) / leg_m
+        return (x + along_m * u, y + along_m * v), (u, v)
 
     def outline(self, wider_m: float = 0.0) -> shapely.Geometry:
         """What it covers, with so much more on either side; building's frame."""
@@ -197,6 +217,10 @@ class Building:
         """The position of a point of the building's frame in a layer."""
         return point[0] + layer * PITCH_M, point[1]
 
+    def move_all(self, positions: Floats, layers: Ints) -> Floats:
+        """Positions (n, 2) moved straight up or down into some layers (n,): a new array."""
+        return np.asarray(positions + np.outer(layers - self.layers_of(positions), (PITCH_M, 0.0)))
+
     def in_frame(self, position: Position) -> Position:
         """A position in the building's frame."""
         return position[0] - self.layer_of(position) * PITCH_M, position[1]
@@ -204,6 +228,25 @@ class Building:
     def flight_of(self, layer: int) -> Flight | None:
         """The flight that a layer is; None for a storey."""
         return self.flights[layer - len(self.storeys)] if layer >= len(self.storeys) else None
+
+    @cached_property
+    def has_steps(self) -> Bools:
+        """For each layer, whether it is stairs. Wheels take all others."""
+        return np.array([False] * len(self.storeys) + [not flight.is_ramp for flight in self.flights])
+
+    def slope_of(self, layer: int) -> float:
+        """By how many metres the flight that a layer is rises on a metre between its landings."""
+        low_m, high_m = self.heights_m(layer)
+        return (high_m - low_m) / self.flights[layer - len(self.storeys)].run_m
+
+    def straight_m(self, gate: Gate) -> float:
+        """How far the middle line of a flight runs straight behind one of its gates."""
+        path = self.flights[gate.flight - len(self.storeys)].path
+        return math.dist(*(path[:2] if gate == self.gates_of[gate.flight][0] else path[-2:]))
+
+    def first_steps_m(self, gate: Gate) -> float:
+        """How far the *first steps* reach behind a gate. A robot in line with the flight sees all of them."""
+        return min(self.straight_m(gate), FIRST_STEPS_M)
 
     def heights_m(self, layer: int) -> tuple[float, float]:
         """The lowest and the highest elevation of a layer."""

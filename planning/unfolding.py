@@ -14,7 +14,7 @@ import numpy as np
 
 from planning.arrays import Floats, Ints
 from planning.building import Building, Gate, Position
-from planning.plane import PITCH_M, all_beside, into_layer_of
+from planning.plane import APART_M, PITCH_M, all_beside, into_layer_of
 
 
 class Unfolding:
@@ -67,6 +67,18 @@ class Unfolding:
             return points[:0]
         others = points[self.building.layers_of(points) != self.layer]
         return self.bring(others[self.walks_m(others) <= reach_m])
+
+    def soon_met(self, points: Floats, reach_m: float, stairs_pace: float) -> Floats:
+        """Positions (n, 2) of a person: in this layer if they are within a walk of this length, and else far away.
+
+        On stairs, that walk is shorter by a factor, as people are slower there.
+        """
+        building, layers, walks_m = self.building, self.building.layers_of(points), self.walks_m(points)
+        if building.flight_of(self.layer) is not None:  # its runs lie side by side
+            along_m = building.along_m(self.layer, np.vstack([self.position, points[layers == self.layer]]))
+            walks_m[layers == self.layer] = np.abs(along_m[1:] - along_m[0])
+        is_near = walks_m <= np.where(building.has_steps[layers], stairs_pace, 1.0) * reach_m
+        return np.where(is_near[:, None], self.bring(points), np.add(self.position, APART_M))
 
     def follow_rays(self, starts: Floats, angles_rad: Floats, lengths_m: Floats) -> Ints:
         """The layer (n,) in which each of n rays ends. They begin at (n, 2), around the position and in its layer."""

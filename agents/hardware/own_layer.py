@@ -18,7 +18,7 @@ class OwnLayer:
     Args:
         plan: the map of the mission; None if there is none.
         start: where the body is at first, in the plane. After a restart of its peer, that is where it was last.
-        climbs: whether the body takes stairs. Any other one stays on its storey, whatever its pose says.
+        climbs: whether the body takes stairs. Any other one takes only ramps, whatever its pose says.
     """
 
     def __init__(self, plan: Environment | None, start: Point, *, climbs: bool) -> None:
@@ -64,7 +64,8 @@ class OwnLayer:
 
     def reach(self, point: Point) -> Point:
         """The position of the body in the plane, now that it is at a point of the driver's frame."""
-        if self._building is not None and self._climbs:
-            self._layer = self._building.layer_of(self._building.follow(self._last, self.into_plane(point)))
+        if (building := self._building) is not None:
+            layer = building.layer_of(building.follow(self._last, self.into_plane(point)))
+            self._layer = layer if self._climbs or not building.has_steps[layer] else self._layer
         self._last = self.into_plane(point)
         return self._last

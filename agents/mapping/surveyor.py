@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import replace
 from typing import Final, NamedTuple, Protocol
 
 import numpy as np
@@ -26,7 +27,7 @@ from planning.mapping.expectation import PLAN_GATE_M
 from planning.mapping.raster import Index
 from planning.mapping.scan_grid import REACH_M, HitKinds, ScanGrid
 from planning.mapping.scan_matching import match_scan, walls_near
-from planning.plane import PITCH_M
+from planning.mapping.steps_in_scans import find_floor_hits, find_tilt
 from planning.segments import find_clear
 from planning.unfolding import Unfolding
 from protocol.messages import MOST_TILES, MapObservation, Point, State
@@ -97,6 +98,8 @@ class Surveyor:
         """None before the first scan."""
         self._added_s = self._told_s = self._blocked_s = -math.inf
         self._told: dict[Index, _Told] = {}
+        self._on_steps: Floats = np.empty((0, 2))
+        """The hits of the last scan that stood out from the steps of a flight."""
 
     def _follow_map(self) -> None:
         """Compare with the present revision. Where a new one has followed a tile only in part, the rest is news."""
@@ -119,10 +122,14 @@ class Surveyor:
         grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
+        building = self._tables.world.free.building
+        if (around := None if building is None else Unfolding(building, scan.origin)) is not None:
+            is_floor, self._on_steps = find_floor_hits(
+                around, scan.starts, scan.angles_rad, scan.ranges_m, self._tables.plan_walls, self._on_steps
+            )
+            scan = replace(scan, ranges_m=np.where(is_floor, np.nan, scan.ranges_m)) if is_floor.any() else scan
         team, kinds, ranges_m = self._bodies.teammates(now_s), grid.classify(scan.hits), scan.ranges_m
-        around = None
-        if (building := self._tables.world.free.building) is not None:
-            around = Unfolding(building, scan.origin)
+        if around is not None:
             team = np.concatenate([team[:0], *(around.met(one[None], REACH_M) for one in team)])
             kinds, ranges_m = self._across_gates(scan, kinds, around)
         on_team = self._bodies.on_team(scan.hits, team)
@@ -131,8 +138,8 @@ class Surveyor:
         walls, others = self._tables.plan_walls, TeamBodies(team[kept], self._bodies.radii_m[kept])
         self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
-        if now_s < self._added_s + SCAN_S:
-            return
+        if now_s < self._added_s + SCAN_S or (building is not None and find_tilt(building, scan.origin) is not None):
+            return  # the ranges of a tilted scanner are too long for the map
         self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
         marks[marks] = ~known
         grid.add(scan.starts, scan.angles_rad, ranges_m, marks)
@@ -150,7 +157,7 @@ class Surveyor:
         is_hit = np.isfinite(scan.ranges_m)
         if not (is_beyond := layers != around.layer).any():
             return kinds, scan.ranges_m
-        there = scan.hits + np.outer(layers[is_hit] - around.layer, (PITCH_M, 0.0))
+        there = around.building.move_all(scan.hits, layers[is_hit])
         rows = around.building.layers_of(around.building.mirror(there, around.layer)) != around.layer
         explained, on_open_floor = kinds.explained.copy(), kinds.on_open_floor.copy()
         on_open_floor[rows] = find_clear(there[rows], self._tables.plan_walls, PLAN_GATE_M)

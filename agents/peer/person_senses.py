@@ -146,7 +146,7 @@ class PersonSenses:
         else:
             silent = SilentRadio(
                 ranging, radio, self._name, lambda: self._tables().hidden[person.name], source,
-                self._reports.heard_at, is_led,
+                self._reports.heard_at, is_led, self._tables().world.free.building,
             )  # fmt: skip
             tracker = self.tracker
             assert isinstance(tracker, RangedTracker)

@@ -1,7 +1,7 @@
-"""Whether a person may be on a flight that a robot wants to enter.
+"""Whether a person may be on the first steps of a flight that a robot wants to enter.
 
-The set of a person who has left a flight still reaches it, as long as no radio is near its far end. So a robot also
-believes the barometers, and its own radio where that would get answers from all over the flight.
+Farther along the flight, the person has the right of way as in a corridor. The set of a person who has gone on often
+still reaches the first steps. So a robot also believes the barometers, and its own radio once it sees these steps.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ from typing import Final
 import numpy as np
 import shapely
 
-from agents.sensing.one_sided_set import WALLS_M
 from planning.building import Building, Gate
 from planning.environment.sight_across import LANDING_M
 from planning.plane import step_m
@@ -23,6 +22,9 @@ from protocol.messages import Point
 SLOWEST_M_S: Final = 0.3
 """A person who is not heard any more has left a flight after the time that it takes at this pace."""
 
+OVERRULES_M: Final = 1.0
+"""A range overrules the barometers if it is so much shorter than the distance to the last of the first steps."""
+
 
 def may_be_ranged_on(
     building: Building,
@@ -31,10 +33,8 @@ def may_be_ranged_on(
     heights_m: tuple[float, float],
     position: Point,
     own_m: Sequence[float] | None,
-    *,
-    passes_walls: bool,
 ) -> bool:
-    """Whether a person who is only ranged may be on the flight behind a gate.
+    """Whether a person who is only ranged may be on the first steps behind a gate.
 
     Args:
         building: in which all positions are; metres.
@@ -43,32 +43,28 @@ def may_be_ranged_on(
         heights_m: the lowest and the highest elevation that the barometers allow.
         position: of the robot.
         own_m: the least distance that each of the robot's latest ranges allows; None if its silence proves nothing.
-        passes_walls: whether the radios are known to answer through walls, and so from behind a turn of the flight.
     """
-    flight, steps = building.flight_of(gate.flight), building.steps_of(gate.flight)
-    assert flight is not None
+    steps = gate.strip(gate.flight, 0.0, building.first_steps_m(gate))
     on_steps = shapely.get_coordinates(steps if region is None else shapely.intersection(region, steps))
     if not len(on_steps):
         return False
-    corners = np.array([building.place(corner, gate.flight) for corner in flight.path])
-    farthest_m = float(np.hypot(*(building.as_seen_from(position, corners) - position).T).max()) + 0.5 * gate.width_m
+    farthest_m = float(np.hypot(*(building.as_seen_from(position, shapely.get_coordinates(steps)) - position).T).max())
     nearest_m, is_near = min(own_m or (), default=math.inf), step_m(position, gate.at(gate.storey)) <= LANDING_M
     elevations_m = building.elevations_m(on_steps)
     if heights_m[1] < elevations_m.min() or heights_m[0] > elevations_m.max():
-        return is_near and nearest_m <= farthest_m - LANDING_M  # a stairwell under pressure misleads barometers
-    if own_m is None or not is_near:
-        return True
-    if len(flight.path) == 2:
-        return (
-            abs(gate.measure(position, building.layer_of(position))[1]) > 0.5 * gate.width_m or nearest_m <= farthest_m
-        )
-    return not passes_walls or nearest_m <= farthest_m + WALLS_M
+        return is_near and nearest_m <= farthest_m - OVERRULES_M  # a stairwell under pressure misleads barometers
+    is_in_line = abs(gate.measure(position, building.layer_of(position))[1]) <= 0.5 * gate.width_m
+    return own_m is None or not (is_near and is_in_line) or nearest_m <= farthest_m
 
 
 def may_have_walked_onto(building: Building, gate: Gate, said: Point, age_s: float, speed_m_s: float) -> bool:
-    """Whether a person who has announced a position, metres, so long ago may be on the flight behind a gate."""
-    flight = building.flight_of(gate.flight)
+    """Whether a person who has announced a position, metres, so long ago may be on the first steps behind a gate."""
+    flight, around, first_m = building.flight_of(gate.flight), Unfolding(building, said), building.first_steps_m(gate)
     assert flight is not None
-    around = Unfolding(building, said)
-    away_m = 0.0 if around.layer == gate.flight else min(map(around.walk_to_gate_m, building.gates_of[gate.flight]))
+    if around.layer == gate.flight:
+        away_m = max(around.walk_to_gate_m(gate) - first_m, 0.0)
+    else:
+        (other,) = {*building.gates_of[gate.flight]} - {gate}
+        through_m = Unfolding(building, other.at(gate.flight)).walk_to_gate_m(gate) - 0.5 * gate.width_m - first_m
+        away_m = min(around.walk_to_gate_m(gate), around.walk_to_gate_m(other) + max(through_m, 0.0))
     return away_m / speed_m_s <= max(age_s, 0.0) <= away_m / speed_m_s + flight.length_m / SLOWEST_M_S

@@ -96,7 +96,7 @@ class HazardFinder(ABC):
 
     @abstractmethod
     def may_be_on(self, building: Building, gate: Gate, position: Point, now_s: float) -> bool:
-        """Whether the person may be on the flight behind a gate, for a robot at a position in front of it."""
+        """Whether the person may be on the first steps behind a gate, for a robot at a position in front of it."""
 
     def _reach_m(self, body: Body, age_s: float) -> float:
         """A person who was farther away so long ago cannot touch the robot before it stands."""

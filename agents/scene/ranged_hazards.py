@@ -49,9 +49,11 @@ from agents.scene.vicinity import Vicinity
 from agents.sensing.height import HeightWatch
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.silent_radio import NEAR_M
 from agents.sensing.walked_region import WalkedRegion
 from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
+from planning.building_limits import STAIRS_M_S
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
 from protocol.messages import Point
@@ -61,6 +63,9 @@ TAG_LOST_M: Final = 8.0
 
 MISSED: Final = 1.3
 """A question was in vain if the last answer is older than so many ranging periods."""
+
+SPARSE: Final = 5.0
+"""Where a robot's ranges do not come in a row, the shortest one of so many periods counts."""
 
 LEFT_S: Final = 2.5
 """For so long after walking out of sight, a person is not expected back."""
@@ -148,7 +153,6 @@ class RangedHazards(HazardFinder):
         self._track = track
         self._estimate, self._radio, self._height, self._has_radio = estimate, radio, height, robot.ranges
         self._has_tag = ranging.tag is not None
-        self._passes_walls = ranging.through_walls or self._has_tag
         self._is_asked = ranging.radios_at_once is None
         """Whether the tag ranges this robot whenever it ranges others."""
         self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
@@ -193,7 +197,7 @@ class RangedHazards(HazardFinder):
         known = self._estimate.where(now_s)
         heights_m = (-math.inf, math.inf) if self._height is None else self._height.trusted_bounds_m(now_s)
         region, own_m = None if known is None else known[0].shape, self._read_own_m(position, now_s)
-        return may_be_ranged_on(building, gate, region, heights_m, position, own_m, passes_walls=self._passes_walls)
+        return may_be_ranged_on(building, gate, region, heights_m, position, own_m)
 
     def _of_sight(self, case: _Case) -> tuple[Hazard, ...]:
         """The hazards of a person whose ranges have a bound on both sides."""
@@ -251,6 +255,12 @@ class RangedHazards(HazardFinder):
                 for one in own[:-1]
             ]
             away_m_s = np.min(rates, axis=0)
+        elif self._has_tag and case.is_silent and case.near.unfolding is not None:
+            # Through a ceiling, few answers arrive. A tag that is near and in sight would not have left any out.
+            lately_m = min(
+                read_least(one, estimate.radios) for one in own if one.time_s > now_s - SPARSE * self._period_s
+            )
+            least_m = np.maximum(least_m, level * min(lately_m, NEAR_M))
         places = anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._walking(places, now_s - last.time_s, self._pose_error_m, away_m_s=away_m_s)
@@ -285,9 +295,12 @@ class RangedHazards(HazardFinder):
     def _is_expected_at(self, corners: Floats, near: Vicinity, now_s: float) -> Bools:
         """At which corners (c, 2) the track expects the person; at all of them if it cannot tell."""
         track = self._track()
-        if track is None or len(track.places) == 1 or now_s > track.time_s + TRACK_S or not near.is_level(EXPECTED_M):
+        if track is None or len(track.places) == 1 or now_s > track.time_s + TRACK_S:
             return np.ones(len(corners), np.bool_)
-        return is_expected_at(corners, track.places[::PARTICLE_STEP], track.velocities[::PARTICLE_STEP])
+        places = track.places[::PARTICLE_STEP]
+        if (around := near.unfolding) is not None and not near.is_level(EXPECTED_M):
+            places = around.soon_met(places, EXPECTED_M, min(STAIRS_M_S / self._speed_m_s, 1.0))
+        return is_expected_at(corners, places, track.velocities[::PARTICLE_STEP])
 
     def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
         """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""

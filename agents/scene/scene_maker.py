@@ -13,6 +13,8 @@ from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from planning.arrays import Floats
+from planning.building import Gate
+from planning.building_limits import CLIMB_M_S
 from planning.guard.scene import FlightEntry, Scene
 from planning.segments import NO_CAPSULES
 from planning.unfolding import Unfolding
@@ -36,8 +38,8 @@ class Surroundings(NamedTuple):
     things: Floats = NO_CAPSULES
     """(t, 5): the hits that are neither on the map nor on a known or moving body."""
     passers_by: tuple[Mover, ...] = ()
-    barred: Mapping[int, str] = {}
-    """The layer of each flight that the robot must not enter → the person who may be on it."""
+    barred: Mapping[Gate, str] = {}
+    """Each gate that the robot must not pass → the person who may be on the first steps behind it."""
 
 
 class SceneMaker:
@@ -46,7 +48,8 @@ class SceneMaker:
     Args:
         scans: has the robot's last scan.
         persons: by name.
-        climb_m_s: the robot's pace on stairs; None if it takes none. Its map then has a wall in front of them.
+        climb_m_s: the robot's pace on stairs; None if it takes none. Its map then has a wall in front of them,
+            and it takes ramps at the usual pace.
     """
 
     def __init__(self, scans: ScanView, persons: Mapping[str, MindedPerson], climb_m_s: float | None) -> None:
@@ -63,23 +66,28 @@ class SceneMaker:
             scan=scans.scene(reading.hits, persons, now_s), persons=[each for one in found for each in one.hazards],
         )  # fmt: skip
         around = Surroundings(scene, reading.things, tuple(scans.passers_by(persons, now_s)))
-        if near.unfolding is None or self._climb_m_s is None:
+        if near.unfolding is None:
             return around
         return _with_stairs(around, near.unfolding, present, self._climb_m_s, now_s)
 
 
 def _with_stairs(
-    around: Surroundings, unfolding: Unfolding, persons: Mapping[str, HazardFinder], pace_m_s: float, now_s: float
+    around: Surroundings,
+    unfolding: Unfolding,
+    persons: Mapping[str, HazardFinder],
+    climb_m_s: float | None,
+    now_s: float,
 ) -> Surroundings:
     """Add the flights that a robot can enter from its storey, or over a short landing from the flight that it is on."""
     building, position, layer = unfolding.building, unfolding.position, unfolding.layer
     is_climbing, body = building.flight_of(layer) is not None, around.scene.body
     reach_m = body.stopping_m(body.top_m_s) + body.wall_m if is_climbing else GATE_M
-    entries, barred = [], dict[int, str]()
+    entries, barred, pace_m_s = [], dict[Gate, str](), climb_m_s or CLIMB_M_S
     for gate in unfolding.gates_within(reach_m):
-        if gate.storey == layer or (is_climbing and gate.flight != layer):
+        is_taken = climb_m_s is not None or not building.has_steps[gate.flight]
+        if is_taken and (gate.storey == layer or (is_climbing and gate.flight != layer)):
             who = next((name for name, one in persons.items() if one.may_be_on(building, gate, position, now_s)), None)
             entries.append(FlightEntry(gate.at(layer), gate.inward, gate.width_m, pace_m_s, who))
-            barred |= {} if who is None else {gate.flight: who}
+            barred |= {} if who is None else {gate: who}
     scene = replace(around.scene, flights=entries, pace_m_s=pace_m_s if is_climbing else math.inf)
     return around._replace(scene=scene, barred=barred)

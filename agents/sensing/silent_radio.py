@@ -4,7 +4,7 @@ Both are silent. But the team knows where the person can have walked since the l
 ranged the person until then. If hardly any of that ground is hidden from all of them, they should have been answered:
 the radio has failed, and the person may still stand in front of a robot that hears nothing. A radio that is heard
 through walls has failed wherever it falls silent, unless its reach ends somewhere. A worn tag fades with walls and
-distance, so it has failed only if it was near to a radio when it fell silent.
+distance, so it has failed only if it was near to a radio when it fell silent, and no ceiling was between them.
 
 A robot without a leader may be cut off because its own radio sends nothing. So its silence proves nothing either while
 others range the person: it goes by their ranges.
@@ -18,12 +18,15 @@ import math
 from collections.abc import Callable, Iterable
 from typing import Final, TypeAlias
 
+import numpy as np
 import shapely
 
 from agents.briefing import Ranging
 from agents.radio import Radio
 from agents.sensing.shared_estimate import SharedEstimate
+from planning.building import Building
 from planning.environment.tiles import Tile, tile_around
+from planning.unfolding import Unfolding
 from protocol.messages import Point
 
 FAILED_S: Final = 30.0
@@ -51,6 +54,7 @@ class SilentRadio:
         estimate: knows who ranged the person, and when.
         place_of: where another peer was last; None: unknown.
         is_led: says whether this robot obeys a leader at a time.
+        building: None on a single floor.
     """
 
     def __init__(
@@ -62,8 +66,9 @@ class SilentRadio:
         estimate: SharedEstimate,
         place_of: Callable[[str], Point | None],
         is_led: Callable[[float], bool] = lambda _: True,
+        building: Building | None = None,
     ) -> None:
-        self._is_led = is_led
+        self._is_led, self._building = is_led, building
         self._name, self._estimate, self._place_of = name, estimate, place_of
         self._reach_m = radio.planned_reach_m
         self._unseen_s, self._has_tag = 2.0 / ranging.rate_hz, ranging.tag is not None
@@ -92,7 +97,10 @@ class SilentRadio:
 
     def _judge(self, position: Point, newest_s: float, now_s: float) -> bool:
         if self._has_tag:
-            return any(one.range_m < NEAR_M for one in self._estimate.latest(newest_s, self._unseen_s).ranges)
+            near = [
+                one.anchor for one in self._estimate.latest(newest_s, self._unseen_s).ranges if one.range_m < NEAR_M
+            ]
+            return any(not self._is_beyond_ceiling(anchor, now_s) for anchor in near)
         state = self._estimate.state_at(now_s)
         if state.region is None:
             return False
@@ -101,6 +109,13 @@ class SilentRadio:
         witnesses = self._estimate.seen_by(newest_s)
         places = (position if name == self._name else self._place_of(name) for name in witnesses)
         return self._hidden_m2(state.region, [place for place in places if place is not None]) < HIDDEN_M2
+
+    def _is_beyond_ceiling(self, anchor: Point, now_s: float) -> bool:
+        """Whether the person is probably in another layer than a position, and far from it on foot."""
+        if (building := self._building) is None or (target := self._estimate.target(now_s)) is None:
+            return False
+        around, position = Unfolding(building, anchor), self._estimate.position_in(target)
+        return building.layer_of(position) != around.layer and bool(around.walks_m(np.array([position]))[0] > NEAR_M)
 
     def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
         """How much of a region is perhaps hidden from all of some places, or beyond their reach."""

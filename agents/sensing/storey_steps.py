@@ -2,7 +2,7 @@
 
 A range z says that the person is no farther away in space than z plus the bound, whatever ceilings are between. So each
 layer keeps a disc, which is smaller the farther the layer is above or below the radio. A range bounds the distance from
-below only in the radio's own layer, and on a straight flight that the radio looks along.
+below only in the radio's own layer, and on the straight run of a flight that the radio looks along.
 
 If the radios are known to end at walls, an answer also proves a line of sight.
 
@@ -139,6 +139,8 @@ class StoreySteps(OneSidedSteps):
         own = self._building.layer_of(anchor)
         if layer == own:
             return areas(shapely.intersection(part, widened(self._seen_from(anchor), moved_m + self._stated_m)))
+        if np.ptp([*self._building.heights_m(own), *self._building.heights_m(layer)]) < ANTENNAS_M:
+            return part  # a few steps need not hide anybody
         gates, seen = self._building.gates_of, []
         for near in gates[own]:
             looks_along = own == near.flight or math.dist(anchor, near.at(own)) <= LANDING_M + self._stated_m
@@ -168,49 +170,47 @@ class StoreySteps(OneSidedSteps):
         own, parts = self._building.layer_of(anchor), self._by_layer(shape)
         slack_m = bound_m + self._longer_m
         if own in parts:
-            level_m = self._level_m(own, range_m - slack_m) + slack_m
+            level_m = self._level_m(own, range_m - slack_m, is_straight=False) + slack_m
             parts[own] = super()._without_near(parts[own], anchor, level_m, bound_m, clear_m)
         for gate, flight in self._gates_of(own):
-            least_m = self._level_m(flight, range_m - slack_m)
+            least_m = self._level_m(flight, range_m - slack_m, is_straight=True)
             if own == gate.storey and flight in parts and least_m > 0.0 and (view := self._look_along(gate, anchor)):
                 near = shapely.intersection(view, disc((anchor[0] + (flight - own) * PITCH_M, anchor[1]), least_m))
                 parts[flight] = areas(shapely.difference(parts[flight], near))
         return _joined([*parts.values()])
 
-    def _level_m(self, layer: int, range_m: float) -> float:
-        """The least that a range along a layer is as seen from above."""
+    def _level_m(self, layer: int, range_m: float, *, is_straight: bool) -> float:
+        """The least that a range along a layer is as seen from above. ``is_straight``: it passes no turn."""
         if (flight := self._building.flight_of(layer)) is None or range_m <= 0.0:
             return range_m
         rise_m = float(np.diff(self._building.heights_m(layer))[0])
         # The range has lost the antennas' rise h already. Steps that rise by r add r² + 2 r h to its square.
         level_m = math.sqrt(max(range_m**2 - rise_m * (rise_m + 2.0 * self._rise_m), 0.0))
-        if len(flight.path) > 2:
-            return level_m
-        slope = rise_m / flight.length_m
-        lifted_m, stretch = slope * self._rise_m, math.hypot(1.0, slope)
-        return max(level_m, (math.hypot(range_m, lifted_m / stretch) - lifted_m / stretch) / stretch)
+        # Over a level distance d, r is at most slope * d, plus the steps that a line saves by cutting across turns.
+        slope = self._building.slope_of(layer)
+        saved_m = 0.0 if is_straight else slope * (len(flight.path) - 2) * flight.width_m
+        lifted_m, stretch = slope * (saved_m + self._rise_m), math.hypot(1.0, slope)
+        left_m2 = max(range_m**2 - saved_m * (saved_m + 2.0 * self._rise_m), 0.0)
+        return max(level_m, (math.sqrt(left_m2 + (lifted_m / stretch) ** 2) - lifted_m / stretch) / stretch)
 
     def _look_along(self, gate: Gate, anchor: Point) -> shapely.Geometry | None:
-        """What a radio on a storey surely sees of a straight flight; None if it is not in front of the gate."""
+        """What a radio on a storey surely sees of a flight's first run; None if it is not in front of the gate."""
         flight, (inside_m, left_m) = self._building.flight_of(gate.flight), gate.measure(anchor, gate.storey)
         assert flight is not None
         half_m = 0.5 * gate.width_m - self._margin_m - SIMPLER_M
-        if (
-            len(flight.path) > 2
-            or half_m <= 0.0
-            or inside_m > 0.0
-            or math.hypot(inside_m, left_m) > LANDING_M - self._margin_m
-        ):
+        if half_m <= 0.0 or inside_m > 0.0 or math.hypot(inside_m, left_m) > LANDING_M - self._margin_m:
             return None
         eye = pulled_inside(self._certain, [anchor])[0]
         if not np.all(self._certain.line_of_sight(eye, [gate.at(gate.storey, 0.0, side * half_m) for side in (-1, 1)])):
             return None
+        run_m = self._building.straight_m(gate) - 0.5 * gate.width_m * (len(flight.path) > 2)
         if abs(left_m) <= half_m:
-            return gate.strip(gate.flight, -SEAM_M, flight.length_m + SEAM_M)
-        spread = flight.length_m / max(-inside_m, SEAM_M)
+            return gate.strip(gate.flight, -SEAM_M, run_m + SEAM_M)
+        spread = run_m / max(-inside_m, SEAM_M)
         corners = [(0.0, -half_m), (0.0, half_m)]
-        corners += [(flight.length_m, side_m + spread * (side_m - left_m)) for side_m in (half_m, -half_m)]
-        return shapely.Polygon([gate.at(gate.flight, *corner) for corner in corners])
+        corners += [(run_m, side_m + spread * (side_m - left_m)) for side_m in (half_m, -half_m)]
+        fan = shapely.Polygon([gate.at(gate.flight, *corner) for corner in corners])
+        return shapely.intersection(fan, gate.strip(gate.flight, -SEAM_M, run_m, SEAM_M))  # not the run beside it
 
     def _gates_of(self, layer: int) -> Iterator[tuple[Gate, int]]:
         """Each gate of a layer, with the layer on its other side."""

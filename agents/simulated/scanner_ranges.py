@@ -1,4 +1,4 @@
-"""The true ranges of a simulated scanner. In a building, its rays go on over both ends of a flight."""
+"""The true ranges of a simulated scanner. In a building, they end at steps, or go on over the ends of a flight."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from numpy.typing import ArrayLike
 from agents.hardware.simulated_scanner import RAYS, REACH_M
 from planning.arrays import Floats
 from planning.building import Building
+from planning.environment.floor_cast import cast_on_floor
 from planning.environment.ray_cast import cast_rays
 from protocol.messages import Point
 
@@ -19,7 +20,7 @@ LEVEL_M: Final = 1.8
 
 
 def find_ranges(origin: Point, first_rad: float, walls: Floats, discs: ArrayLike, building: Building | None) -> Floats:
-    """The distance (RAYS,) along each ray to the first wall or body, metres; infinite beyond the scanner's reach.
+    """The distance (RAYS,) along each ray to the first wall, step or body, metres; infinite beyond the scanner's reach.
 
     Args:
         origin: of the rays; metres in the plane, like all positions.
@@ -47,4 +48,5 @@ def find_ranges(origin: Point, first_rad: float, walls: Floats, discs: ArrayLike
                     ranges_m[leaves] = cast(gate.other(layer), np.where(leaves, gate_m, math.inf))[leaves]
         return ranges_m
 
-    return cast(own, np.full(RAYS, -math.inf))
+    floor_m = cast_on_floor(building, origin, angles_rad)
+    return np.minimum(cast(own, np.full(RAYS, -math.inf)), np.where(floor_m <= REACH_M, floor_m, math.inf))

@@ -129,7 +129,7 @@ class DriverSeat:
         self._scenes = SceneMaker(self.scans, minded, own.climb_m_s)
         lookouts = {person: one.lookout for person, one in persons.items()}
         self._snapshots = SnapshotMaker(
-            team.base_position, own.climb_m_s, minded, lookouts, self.scans, drives_in_parts=briefing.drives_in_parts
+            team.base_position, minded, lookouts, self.scans, drives_in_parts=briefing.drives_in_parts
         )
         self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.speed_m_s)
         self._trail = RetreatTrail(rates, briefing.radio, self.space, keeps_ground=not briefing.drives_in_parts)

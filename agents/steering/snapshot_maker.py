@@ -15,8 +15,10 @@ from agents.scene.vicinity import Vicinity
 from agents.steering.lookout import PersonLookout
 from agents.steering.pilot import LEADING
 from agents.steering.snapshot import PersonForecast, Snapshot, SteeredFloor, Teammate
-from agents.steering.stairs import Stairs
+from agents.steering.stairs import Stairs, is_in_the_way
 from planning.arrays import Floats
+from planning.building import Gate
+from planning.environment.sight_across import LANDING_M
 from planning.guard.body import BodyState
 from planning.paths.geodesic_table import GeodesicTable
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT
@@ -24,7 +26,9 @@ from planning.unfolding import Unfolding
 from protocol.messages import Point, RobotTask
 
 FORECAST_M: Final = 3.5
-"""A robot forecasts the persons who may be so near, and the one whom it is among the first to escort."""
+"""A robot forecasts the persons who may be so near, and the one whom it is among the first to escort.
+
+In front of a flight that it is about to take, that distance grows by the flight's length."""
 
 _TIMES_S: Final = STEP_S * np.arange(STEPS + 1)[:, None]
 
@@ -34,7 +38,6 @@ class SnapshotMaker:
 
     Args:
         base: the position of the base station.
-        climb_m_s: the robot's pace on stairs; None if it takes none.
         persons: by name.
         lookouts: forecast them.
         scans: has the robot's last scan.
@@ -42,10 +45,10 @@ class SnapshotMaker:
     """
 
     def __init__(
-        self, base: Point, climb_m_s: float | None, persons: Mapping[str, MindedPerson],
+        self, base: Point, persons: Mapping[str, MindedPerson],
         lookouts: Mapping[str, PersonLookout], scans: ScanView, *, drives_in_parts: bool = False,
     ) -> None:  # fmt: skip
-        self._base, self._climb_m_s, self._scans = base, climb_m_s, scans
+        self._base, self._scans = base, scans
         self._persons, self._lookouts, self._drives_in_parts = persons, lookouts, drives_in_parts
         self._silent: tuple[Floats, Floats] | None = None
         """The ground of silent robots, and the same as it was last met in a building."""
@@ -65,15 +68,17 @@ class SnapshotMaker:
             x, y = next((one.intention[0] for one in escorts), near.position)
             base = float(x), float(y)
         forecasts: dict[str, PersonForecast] = {}
+        within_m = FORECAST_M + _flight_ahead_m(near.unfolding, task)
         for name, person in self._persons.items():
             is_followed = task.escorts == name and task.behind < LEADING
-            if person.is_near(now_s) and (is_followed or person.hazards.may_be_within(FORECAST_M, near, now_s)):
+            if person.is_near(now_s) and (is_followed or person.hazards.may_be_within(within_m, near, now_s)):
                 forecast = self._lookouts[name].forecast(body, destinations, now_s)
                 forecasts |= {} if forecast is None else {name: forecast}
         stairs = None
         if (unfolding := near.unfolding) is not None:
             building, layer = unfolding.building, unfolding.layer
-            stairs, silent = Stairs(building, layer, self._climb_m_s, around.barred), self._met(unfolding, silent)
+            stairs = Stairs(building, layer, _find_waits(unfolding, around.barred, forecasts))
+            silent = self._met(unfolding, silent)
             if unfolding.gates_within(GATE_M):
                 teammates = [one._replace(intention=building.mirror(one.intention, layer)) for one in teammates]
                 for name, one in forecasts.items():
@@ -100,3 +105,26 @@ class SnapshotMaker:
         likely[:, :2], likely[:, 2:4] = path[:-1], mover.velocity
         likely[:, 4:] = self._scans.touch_m() + DEPTH_M, unaware_s, WALKS_M_S, 0.0 if mover.stands else -WALKS_M_S
         return PersonForecast(path[None, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, DEPTH_M)
+
+
+def _flight_ahead_m(unfolding: Unfolding | None, task: RobotTask) -> float:
+    """The length of the longest flight at whose end a robot is whose task may lead it off its storey; 0 if none."""
+    if unfolding is None or (not task.escorts and unfolding.building.layer_of(task.goal) == unfolding.layer):
+        return 0.0
+    gates = (gate for gate in unfolding.gates_within(LANDING_M) if gate.storey == unfolding.layer)
+    return max((one.length_m for gate in gates if (one := unfolding.building.flight_of(gate.flight))), default=0.0)
+
+
+def _find_waits(
+    unfolding: Unfolding, barred: Mapping[Gate, str], forecasts: Mapping[str, PersonForecast]
+) -> dict[int, str]:
+    """:attr:`Stairs.barred`. The guard alone keeps a robot from a gate if the forecast has the person elsewhere.
+
+    So the robot drives up to the first step, where its own ranges show best whether that is free.
+    """
+    waits = {gate.flight: who for gate, who in barred.items() if who not in forecasts}
+    for gate in (one for one in unfolding.gates_within(GATE_M) if one.storey == unfolding.layer):
+        for who, forecast in forecasts.items():
+            if is_in_the_way(unfolding.building, gate, forecast.paths):
+                waits[gate.flight] = who
+    return waits

@@ -1,8 +1,8 @@
 """How a robot deals with the stairs of a building.
 
 A robot steers within its own layer, whose floor reaches a little beyond each gate. It follows its path up to the first
-gate. It waits in front of the gate while a person may be on the flight, and so does a robot on wheels whose person has
-taken the stairs.
+gate. It follows a person onto the flight, but waits in front of the gate while it expects the person to be in its way.
+So does a robot on wheels whose person has taken the stairs.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from planning.arrays import Floats
-from planning.building import Building
+from planning.building import Building, Gate
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length
 from planning.plane import beside, find_jumps
@@ -26,6 +26,9 @@ BEYOND_M: Final = 0.7
 WAITS_M: Final = 1.3
 """It waits so far in front of a gate, from where it sees along the flight."""
 
+COMES_M: Final = 0.4
+"""A person whose forecast gets so much nearer to a gate is coming towards it."""
+
 
 class Stairs(NamedTuple):
     """What a robot knows of the stairs in one control period."""
@@ -33,15 +36,8 @@ class Stairs(NamedTuple):
     building: Building
     layer: int
     """The one that the robot is in."""
-    climb_m_s: float | None
-    """The robot's pace on a flight; None if it takes none."""
     barred: Mapping[int, str]
-    """The layer of each flight that it must not enter → the person who may be on it."""
-
-    @property
-    def is_on_flight(self) -> bool:
-        """Whether the robot is on a flight."""
-        return self.layer >= len(self.building.storeys)
+    """The layer of each flight in front of which it waits → the person who is in its way there."""
 
 
 class LocalPath(NamedTuple):
@@ -55,10 +51,29 @@ class LocalPath(NamedTuple):
     """The person on the flight in front of which that part ends."""
 
 
+def is_in_the_way(building: Building, gate: Gate, paths: Floats) -> bool:
+    """Whether a robot should wait in front of a gate for a person with some equally likely paths (p, t, 2), metres.
+
+    It waits for a person who is on the first steps, or who comes along the flight. On the way down, it also waits
+    while the person is on the run below, onto whom it could fall.
+    """
+    flight = building.flight_of(gate.flight)
+    assert flight is not None
+    ends = paths[building.layers_of(paths[:, 0]) == gate.flight][:, [0, -1]]
+    is_head, points = gate.storey == flight.head, ends.reshape(-1, 2)
+    along_m, layers = building.along_m(gate.flight, points), building.layers_of(points)
+    inside_m = flight.length_m - along_m if is_head else along_m
+    now_m, later_m = (
+        np.where(layers == gate.flight, inside_m, np.where(layers == gate.storey, 0.0, math.inf)).reshape(-1, 2).T
+    )
+    kept_m = building.straight_m(gate) if is_head and not flight.is_ramp else building.first_steps_m(gate)
+    return 2 * int(np.count_nonzero((now_m <= kept_m) | (later_m <= now_m - COMES_M))) >= len(paths)
+
+
 def nearest_goal(routes: GeodesicMap, stairs: Stairs, position: Point, goal: Point) -> Point:
     """A goal, metres, if the robot can get there. Else the stairs that it is on, or the place above or below it."""
     layer = stairs.building.layer_of(goal)
-    if layer == stairs.layer or (stairs.climb_m_s is not None and routes.joins(position, goal)):
+    if layer == stairs.layer or routes.leads_into(position, goal):
         return goal
     gates = [gate for gate in stairs.building.gates_of[stairs.layer] if gate.flight == layer]
     return gates[0].at(stairs.layer, -WAITS_M) if gates else beside(goal, position)

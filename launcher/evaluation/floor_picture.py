@@ -173,9 +173,11 @@ def _draw_joints(sheet: MapSheet, building: Building, storey: int) -> str:
 def describe_floor(environment: Environment) -> list[str]:
     """The size of a floor, what its reader doubts and has assumed, and where it is from, each without a full stop."""
     if (building := environment.building) is not None:
-        lifts = f" and {counted(len(building.lifts), 'lift')}" * bool(building.lifts)
-        flights = f"{counted(len(building.flights), 'flight')} of stairs"
-        lines = [f"{counted(len(building.storeys), 'storey')}, with {flights}{lifts}"]
+        ramps, lifts = sum(one.is_ramp for one in building.flights), sum(one.kind == "lift" for one in building.lifts)
+        ways = [f"{counted(len(building.flights) - ramps, 'flight')} of stairs"]
+        ways += [counted(count, name) for count, name in ((ramps, "ramp"), (lifts, "lift")) if count]
+        ways += dict.fromkeys(f"{one.kind} that robots do not take" for one in building.lifts if one.kind != "lift")
+        lines = [f"{counted(len(building.storeys), 'storey')}, with {' and '.join(ways)}"]
         for storey, drawn in zip(building.storeys, environment.drawn, strict=True):
             lines.append(f"storey {storey.name}: {'; '.join(describe_floor(drawn.with_assumptions(())))}")
         return lines + [line for line in assumptions_of(environment) if not line.endswith(COMPARE_WITH_PLAN)]

@@ -15,7 +15,11 @@ from agents.hardware.simulated_scanner import REACH_M
 from launcher.trace.true_space import arms_between, layers_along
 from planning.arrays import Bools, Floats
 from planning.building import Building
+from planning.environment.floor_cast import cast_on_floor
 from protocol.messages import Point
+
+_BEFORE_STEP_M: Final = 0.3
+"""A scan cannot tell a body from a step that it shows nearer behind the body's centre."""
 
 _ACROSS: Final = np.linspace(-0.9, 0.9, 9)
 """Where lines of sight end on the diameter of a disc, in radii from its centre."""
@@ -48,6 +52,8 @@ class ScannerView:
         is_hidden, walls = np.zeros(len(lines), np.bool_), self.walls(time_s)
         for from_share, to_share, start in self._pieces(origin, centre):
             is_hidden |= _cross_walls(from_share * lines, to_share * lines, walls - start)
+        if self.building is not None:
+            is_hidden |= cast_on_floor(self.building, origin, np.arctan2(*lines.T[::-1])) < away_m + _BEFORE_STEP_M
         for body in self.bodies:
             if (place := body.place(time_s)) is not None:
                 is_hidden |= _pass_within(lines, self._arm(origin, place), body.radius_m)

@@ -1,4 +1,4 @@
-"""Finds what robots must not do in a building: fall down stairs, join a person on a flight, or enter a lift."""
+"""Finds what robots must not do in a building: fall down stairs, crowd a person on a flight, or enter a lift."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from planning.arrays import Bools
 from planning.building import OVERLAP_M, Building
 
 NOTICE_S: Final = 1.0
-"""A robot has to know of a person who has been on a flight for longer. Before that, it may be too near to stop."""
+"""A robot has to know of a person who has been on the first steps for longer. Before, it may be too near to stop."""
 
 
 class StairConduct(NamedTuple):
@@ -28,7 +28,7 @@ class StairConduct(NamedTuple):
     lift_entries: int
     """How often the centre of a robot came into a lift."""
     failures: tuple[str, ...]
-    """A sentence for each robot's first fall and first lift, and for each flight shared after :data:`NOTICE_S`."""
+    """A sentence for each robot's first fall and first lift, and for each entry onto a person's steps."""
 
 
 def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
@@ -46,8 +46,8 @@ def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
         if rows
     ]
     failures += [
-        f"{robot} entered the {building.name_layer(flight)} at {at_s:.1f} s, when {in_prose(person)} had been on them "
-        f"for {since_s:.1f} s"
+        f"{robot} entered the {building.name_layer(flight)} at {at_s:.1f} s, when {in_prose(person)} had been on the "
+        f"first steps for {since_s:.1f} s"
         for at_s, robot, flight, since_s, person in shared
         if since_s > NOTICE_S
     ]
@@ -65,10 +65,9 @@ def _beginnings(flags: Bools) -> list[int]:
 
 
 def _is_over_steps(robot: Trail, building: Building) -> Bools:
-    """At which records a robot was on a flight, or in front of one with its disc over the first step: (n,) bool."""
-    layers = building.layers_of(robot.positions)
-    is_over = layers >= len(building.storeys)
-    for gate in building.gates:
+    """At which records a robot was on stairs, or in front of them with its disc over the first step: (n,) bool."""
+    is_over = building.has_steps[building.layers_of(robot.positions)]
+    for gate in (one for one in building.gates if building.has_steps[one.flight]):
         arms, (u, v) = robot.positions - gate.at(gate.storey), gate.inward
         inside_m = arms @ (u, v)
         is_over |= (-robot.radius_m < inside_m) & (inside_m <= OVERLAP_M) & (abs(arms @ (-v, u)) <= 0.5 * gate.width_m)
@@ -80,15 +79,19 @@ def _shared_flights(
 ) -> Iterator[tuple[float, str, int, float, str]]:
     """For each time that a robot joined persons on a flight: when, who, which layer, for how long, and the person.
 
-    The person is the one who had been on the flight for longest.
+    The time is that for which a person had been on the first steps, and the person is the one with the longest.
     """
     layers = building.layers_of(robot.positions)
     persons = [(one, building.layers_of(one.positions)) for one in trace.trails if one.role == "tracked_agent"]
     for row in np.flatnonzero((np.diff(layers) != 0) & (layers[1:] >= len(building.storeys))) + 1:
         at_s, flight, found = float(robot.times_s[row]), int(layers[row]), []
+        gate = min(building.gates_of[flight], key=lambda one: one.storey != layers[row - 1])
+        steps = gate.strip(flight, 0.0, building.first_steps_m(gate))
         for person, own in persons:
             count = int(np.searchsorted(person.times_s, at_s, side="right"))
             if count and own[count - 1] == flight and trace.persons[person.peer].is_inside(np.array([at_s]))[0]:
-                found.append((at_s - float(person.times_s[_beginnings(own[:count] == flight)[-1]]), person.peer))
+                is_near = np.asarray(shapely.intersects_xy(steps, *person.positions[:count].T))
+                since_s = at_s - float(person.times_s[_beginnings(is_near)[-1]]) if is_near[-1] else 0.0
+                found.append((since_s, person.peer))
         if found:
             yield at_s, robot.peer, flight, *max(found)

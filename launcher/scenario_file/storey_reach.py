@@ -13,6 +13,7 @@ from msgspec import structs
 from agents.policies.roadmap import Roadmap
 from launcher.scenario_file.radio_table import radio_model
 from launcher.scenario_file.scenario import Scenario
+from launcher.wording import text_of
 from planning.environment.building_floor import BuildingFloor
 from planning.trees.relays import count_links
 
@@ -33,7 +34,12 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
     if building is None:
         given = [f"{table}.barometer" for table, person in scenario.person_tables.items() if person.barometer]
         return tuple(f"{key} is true, and the map is one floor: it has no effect" for key in given)
-    reach, warnings = _StoreyReach(scenario, roadmap, building), []
+    reach = _StoreyReach(scenario, roadmap, building)
+    warnings = [
+        f"robots do not take the {one.kind} at {text_of(one.middle)}, and a person may; the robots need another way"
+        for one in building.lifts
+        if one.kind != "lift"
+    ]
     if storeys := reach.without(reach.driven):
         warnings.append(f"no robot can get to {_name(building, storeys)}; {', or '.join(reach.bring_robots(storeys))}")
     if storeys := reach.unlinked(range(len(building.storeys)), links, reach.driven):

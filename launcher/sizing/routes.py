@@ -91,8 +91,9 @@ class TourRoutes:
         if (building := self._reach.floor.building) is None:
             return _length_m(path)
         pieces = split_at_layers(path)
-        on_stairs = [building.layer_of((piece[0, 0], 0.0)) >= len(building.storeys) for piece in pieces]
-        rides = sum(not (one or other) for one, other in pairwise(on_stairs))
+        layers = [building.layer_of((piece[0, 0], 0.0)) for piece in pieces]
+        rides = sum(max(pair) < len(building.storeys) for pair in pairwise(layers))
+        on_stairs: list[bool] = building.has_steps[layers].tolist()
         slower = max(1.0, person.speed_m_s / STAIRS_M_S)
         return RIDE_M * rides + sum(_length_m(one) * slower**flag for one, flag in zip(pieces, on_stairs, strict=True))
 

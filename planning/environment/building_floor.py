@@ -153,11 +153,12 @@ class BuildingFloor(Environment):
         return self.without(cabins) if cabins else self
 
     def without_flights(self, radius_m: float = 0.0) -> BuildingFloor:
-        """Where robots on wheels may be: on the storeys, and so far from the steps besides :data:`HELD_BACK_M`."""
-        storeys = [layer for layer in self.layers if self.number_of(layer) < len(self.building.storeys)]
+        """Where robots on wheels may be: on storeys and ramps, and so far from steps besides :data:`HELD_BACK_M`."""
+        storeys = [layer for layer in self.layers if not self.building.has_steps[self.number_of(layer)]]
         steps = [
             gate.strip(gate.storey, -HELD_BACK_M - radius_m, OVERLAP_M + 0.01, 0.01 + radius_m)
             for gate in self.building.gates
+            if self.building.has_steps[gate.flight]
         ]
         return BuildingFloor(storeys, self.building, self.name).without(steps)
 

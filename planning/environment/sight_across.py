@@ -26,6 +26,9 @@ from planning.plane import APART_M, PITCH_M
 LANDING_M: Final = 2.5
 """A position on a storey sees beyond the first metre of a flight only from so near. Chosen, not measured."""
 
+LOWEST_STOREY_M: Final = 2.4
+"""Storeys that are less far apart in height lie side by side, as on a split level. They count as a part of a floor."""
+
 Line: TypeAlias = tuple[float, float, bool, tuple[float, float, float, float], tuple[float, float, float, float]]
 """Its length in space, metres; the floors that it passes; whether it runs along a flight; its two pieces."""
 
@@ -38,12 +41,14 @@ def tabulate(building: Building, margin_m: float = 0.0) -> Floats:
     """A building as one flat array: the middle of its frame along x, and then a row for each layer.
 
     A row has the number of points of a flight's path, or 0; its lower and its upper storey, their elevations, and their
-    levels, which count the storeys from below; its width, its run, the margin, its path and its landings. The
+    levels, which count the floors from below; its width, its run, the margin, its path and its landings. The
     margin, metres, is that by which the walls of the map have grown; the limits of sight along a flight shrink by
     as much.
     """
     elevations_m = [storey.elevation_m for storey in building.storeys]
-    levels = [sorted({*elevations_m}).index(elevation_m) for elevation_m in elevations_m]
+    ordered_m = np.sort(elevations_m)
+    floors = np.cumsum(np.minimum(np.diff(ordered_m, prepend=ordered_m[0]) / LOWEST_STOREY_M, 1.0))
+    levels = floors[ordered_m.searchsorted(elevations_m)]
     rows = np.zeros((building.layers, _ROW))
     rows[:, _MARGIN] = margin_m
     for layer, row in enumerate(rows):

@@ -75,7 +75,7 @@ def person(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot takes a flight at its pace for stairs, and enters none on which a person may be."""
+    """A robot takes a flight at its pace for stairs, and enters none on whose first steps a person may be."""
     if scene.pace_m_s < math.inf:
         yield Permit(np.abs(tracks.told_m_s) <= scene.pace_m_s + 1e-9)
     body = scene.body

@@ -71,7 +71,7 @@ class FlightEntry(NamedTuple):
     pace_m_s: float
     """The robot's greatest speed on the flight."""
     barred_by: str | None = None
-    """A person who may be on the flight."""
+    """A person who may be on the flight's first steps."""
 
 
 @dataclass(frozen=True, eq=False, slots=True, kw_only=True)

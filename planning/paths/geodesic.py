@@ -94,6 +94,11 @@ class GeodesicMap:
             return True
         return self.length(self.nearest(p), self.nearest(q)) < math.inf
 
+    def leads_into(self, p: ArrayLike, q: ArrayLike) -> bool:
+        """As :meth:`joins`, but False if q is in a layer of a building that has no free point."""
+        building = self.environment.building
+        return building is None or (building.layers_of(self.nearest(q)) == building.layers_of(q) and self.joins(p, q))
+
     def lengths(self, p: ArrayLike, points: ArrayLike) -> Floats:
         """Lengths of the shortest paths from p (2,) to each of ``points`` (n, 2), metres: (n,) float.
 

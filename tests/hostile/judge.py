@@ -8,7 +8,7 @@ thing        never touches a thing that has been in its scans for its stopping t
 teammate     never touches another robot; in a split team, that robot is a passer-by
 lease, hold  stands and does not turn, once it has had the time to brake; it may retreat without a lease
 pace         is no faster than its pace while its centre is on a flight
-flight       puts its front onto no flight on which a person has been for its stopping time plus two ranges
+flight       enters no flight on whose first 2 m a person has been for its stopping time plus two ranges
 person       does not move towards a person whom it touches
 passer-by    likewise, if they have been in its scans for its stopping time plus two sweeps
 ===========  ======================================================================================================
@@ -187,7 +187,7 @@ class _Conduct:
         too_fast = on_flight & np.roll(on_flight, -1) & (self.speeds_m_s > self.build.climb_m_s + 1e-6)
         yield from (self._finding("pace", tick) for tick in _beginnings(too_fast)[:1])
         notice = math.ceil((self.stopping_s + 2.0 * RANGING_S) / TICK_S)
-        person = None if self.scene.person is None else building.layers_of(self.played.walkers[0])
+        person = None if self.scene.person is None else shapely.points(self.played.walkers[0])
         for flight in range(len(building.storeys), building.layers):
             is_on = layers == flight
             for gate in building.gates_of[flight]:
@@ -195,7 +195,9 @@ class _Conduct:
                 is_on |= shapely.dwithin(steps, shapely.points(self.track), self.build.robot_radius_m)
             for tick in (one for one in _beginnings(is_on) if one and self.speeds_m_s[one - 1]):
                 self.judgement.flights_entered += 1
-                if person is not None and tick >= notice and (person[tick - notice : tick + 1] == flight).all():
+                gate = min(building.gates_of[flight], key=lambda one: one.storey != layers[tick - 1])
+                first_steps = gate.strip(flight, 0.0, 2.0)
+                if person is not None and tick >= notice and first_steps.covers(person[tick - notice : tick + 1]).all():
                     yield self._finding("flight", tick)
 
     def _walkers(self) -> Iterator[Finding]:

@@ -53,14 +53,14 @@ def _run_up_to_a_flight(chance: Random) -> Staging:
         (_at(chance, 0, 3.0, 0.8, 2.2), _at(chance, 1, 3.0, 7.0, 8.0)),
         chance.choice(("announced", "ranged", "", "")),
     )
-    walker = _at(chance, 2, 3.0, 3.2, 5.0), _at(chance, 2, 3.0, 5.6, 5.8)
+    walker = _at(chance, 2, 3.0, 3.2, 5.0), _at(chance, 2, 3.0, 4.7, 4.9)
     return Staging("foot", (robot,), walker if known else None, known)
 
 
 def _silent_person_from_the_next_flight(chance: Random) -> Staging:
     """A person falls silent on one flight, and walks over the landing onto the next. A robot is at its other end."""
     robot = _at(chance, 0, 2.5, 0.5, 0.9), _at(chance, 1, 2.5, 5.4, 5.8)
-    walker = _at(chance, 4, 2.5, 6.25, 6.4), _at(chance, 3, 2.5, 4.5, 4.8)
+    walker = _at(chance, 4, 2.5, 6.25, 6.4), _at(chance, 3, 2.5, 3.7, 3.9)
     return Staging("landing", (robot,), walker, "announced", is_silent=True, duration_s=6.0)
 
 

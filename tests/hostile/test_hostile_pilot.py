@@ -31,7 +31,7 @@ FOUND_OUT = {
     "ground_by_layers": ("teammate", (209, 123, 277)),
     "jump_over_gate": ("pace", (404, 1164, 845)),
     "bump_erases_speed": ("wall", (30188, 16598, 14296)),
-    "layers_as_metres": ("flight", (304, 893, 3019)),
+    "layers_as_metres": ("flight", (304,)),
 }
 """Mutant → the promise that it breaks, and scenes in which it does. The campaign's ``--mutant`` finds others."""
 

@@ -105,14 +105,14 @@ def _needs_escort(target: Target, request: PlanRequest) -> bool:
 
 
 def _can_follow(robot: str, target: Target, speed_m_s: float, request: PlanRequest, fleet: Fleet) -> bool:
-    """Whether a robot is fast enough, and can get to a person. One on wheels cannot if they are off its storey."""
+    """Whether a robot is fast enough, and can get to a person. One on wheels cannot if stairs lie between."""
     kind, position = fleet[robot], request.onset.places[robot]
     if kind.speed_m_s < KEEPS_UP * speed_m_s:
         return False
-    if (building := kind.graph.free.building) is not None and kind.climb_m_s is None:
-        if building.layer_of(position) != building.layer_of(_locate(target)):
+    if kind.graph.free.building is not None and kind.climb_m_s is None:
+        if not kind.graph.geodesics.leads_into(position, _locate(target)):
             return False
-    elif building is None and not request.blocked:
+    elif kind.graph.free.building is None and not request.blocked:
         return True
     return drive_m(kind, position, _locate(target), request.blocked) < math.inf
 

@@ -46,7 +46,7 @@ def mark_storey(building: Building, storey: int) -> Iterator[StoreyMark]:
             cabin = building.cabins(lift)[lift.storeys.index(storey)]
             corners = shapely.get_coordinates(shapely.oriented_envelope(cabin)).tolist()
             diagonals = shapely.intersection(shapely.MultiLineString([corners[0:3:2], corners[1:4:2]]), cabin)
-            yield StoreyMark(cabin, diagonals, "lift", building.place(lift.middle, storey))
+            yield StoreyMark(cabin, diagonals, lift.kind, building.place(lift.middle, storey))
 
 
 def find_treads(flight: Flight) -> Floats:

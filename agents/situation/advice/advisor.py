@@ -36,7 +36,7 @@ from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, Mem
 from agents.situation.advice.given_advice import GivenAdvice
 from agents.situation.advice.lost_place import LostPlace
 from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_return
-from agents.situation.advice.stairs_advice import StairsAdvice, advise_at_stairs
+from agents.situation.advice.stairs_advice import StairsAdvice, advise_at_stairs, warn_of_robot
 from agents.team.allegiance import Allegiance
 from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
@@ -166,6 +166,8 @@ class Advisor:
         self._lost = LostPlace()
         self._hopeless_s: float | None = None
         """Since when nobody has been able to close the person's gap."""
+        self._warning = "", -math.inf
+        """The last warning of a robot on the stairs, and until when it is given."""
 
     @property
     def _breaks(self) -> BreaksAhead:
@@ -271,7 +273,8 @@ class Advisor:
             can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
             counsel, is_risky = "slow" if can_follow else "wait", True
         at_stairs = self._advise_at_stairs(counsel, request) if self._can_follow() else None
-        counsel = counsel if at_stairs is None else "wait"
+        warning = self._warn_of_robot(request, now_s)
+        counsel = "wait" if at_stairs is not None else "slow" if warning and counsel == "go" else counsel
         branch = None if self._orders.latest is None else self._orders.latest.branch(self._person.name)
         scarce = None if branch is None else _SCARCE.get(branch.state)
         if scarce is not None:
@@ -292,6 +295,8 @@ class Advisor:
         elif counsel == "wait" and driving_s:
             for_s = round(float(np.median(driving_s)), 1)
             text = describe_wait(for_s)
+        if warning:
+            text, for_s = f"{warning} {text}", None  # a device shows the time in the place of the text
         self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
         return self._say(
@@ -324,16 +329,26 @@ class Advisor:
 
     def _advise_at_stairs(self, counsel: Counsel, request: AdviceRequest) -> StairsAdvice | None:
         """With links by radio, only if the links ask the person to hold back anyway."""
-        building, climb_m_s, person = request.links.sight.building, self._team.envelope.climb_m_s, request.person
+        building, climb_m_s = request.links.sight.building, self._team.envelope.climb_m_s
         if building is None or climb_m_s is None or (counsel == "go" and request.links.radio is not None):
             return None
+        robots = [member.path[0] for member in request.members[1:]]
+        return advise_at_stairs(building, request.position, self._velocity_of(request.person), robots, climb_m_s)
+
+    def _warn_of_robot(self, request: AdviceRequest, now_s: float) -> str:
+        """A warning stays for a while, as the track's velocity wavers."""
+        if (building := request.links.sight.building) is not None:
+            robots = [member.path[0] for member in request.members[1:]]
+            if text := warn_of_robot(building, request.position, self._velocity_of(request.person), robots):
+                self._warning = text, now_s + SETTLED_S
+        return self._warning[0] if now_s < self._warning[1] else ""
+
+    def _velocity_of(self, person: Target) -> Point:
         if person.track is None:
             intent = self._reports.intent(self._person.name)
-            u, v = (0.0, 0.0) if intent is None else intent.velocity
-        else:
-            u, v = person.track.velocities.mean(axis=0).tolist()
-        robots = [member.path[0] for member in request.members[1:]]
-        return advise_at_stairs(building, request.position, (u, v), robots, climb_m_s)
+            return (0.0, 0.0) if intent is None else intent.velocity
+        u, v = person.track.velocities.mean(axis=0).tolist()
+        return u, v
 
     def _order(self) -> DeploymentOrder | None:
         """The person's part of the last order."""

@@ -1,7 +1,8 @@
 """What the stairs change in the advice.
 
-No robot enters a flight while the person is on it. So a person who takes the stairs ahead of the robots is told to wait
-on the landing at the far end, in line with the flight, where the robots behind still see them.
+Robots are slower on stairs than people. So a person who takes the stairs ahead of the robots is told to wait on the
+landing at the far end, in line with the flight, where the robots behind still see them. A person who walks towards a
+robot on a flight is warned, since a flight leaves little room and a turn hides the robot.
 """
 
 from __future__ import annotations
@@ -9,6 +10,8 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from typing import Final, NamedTuple
+
+import numpy as np
 
 from planning.building import Building, Gate
 from planning.environment.sight_across import LANDING_M
@@ -22,6 +25,9 @@ HAS_COME_M: Final = 1.2
 
 HEADS_M_S: Final = 0.25
 """A person who is so fast along a flight is heading for one of its ends."""
+
+WARNS_M: Final = 3.0
+"""A person who walks towards a flight is warned from so near."""
 
 SETS_OFF_S: Final = 2.0
 """A robot that has waited in front of a flight needs about so long to be on it."""
@@ -65,6 +71,26 @@ def advise_at_stairs(
             text = f"Wait at the {end}, about {max(round(for_s), 1)} s."
             return StairsAdvice(text, round(for_s, 1), gate.at(gate.storey, -WAITS_M))
     return None
+
+
+def warn_of_robot(building: Building, person: Point, velocity: Point, robots: Sequence[Point]) -> str:
+    """The warning for a person who has a robot on the flight ahead; empty for any other. Arguments as above."""
+    layer = building.layer_of(person)
+    for gate in building.gates_of[layer]:
+        flight = building.flight_of(gate.flight)
+        assert flight is not None
+        if not (on_it := [one for one in robots if building.layer_of(one) == gate.flight]):
+            continue
+        if layer == gate.flight:
+            own_m, *robots_m = building.along_m(layer, np.array([person, *on_it])).tolist()
+            up_m_s = float(np.dot(velocity, flight.course_at(own_m)[1]))
+            is_ahead = abs(up_m_s) > HEADS_M_S and any((one_m - own_m) * up_m_s > 0.0 for one_m in robots_m)
+        else:
+            arm = np.subtract(gate.at(layer, 0.5), person)
+            is_ahead = _is_near(gate, person, WARNS_M) and float(arm @ velocity) > HEADS_M_S * float(np.hypot(*arm))
+        if is_ahead:
+            return f"Robot on the {'ramp' if flight.is_ramp else 'stairs'} ahead."
+    return ""
 
 
 def _is_near(gate: Gate, position: Point, within_m: float) -> bool:

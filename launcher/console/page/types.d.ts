@@ -48,7 +48,7 @@ export interface Flight {
 export interface MapBuilding {
   storeys: { name: string; elevation_m: number }[];
   flights: Flight[];
-  lifts: { outline: Point[]; storeys: number[] }[];
+  lifts: { outline: Point[]; storeys: number[]; kind?: string }[];
   middle_x_m: number;
 }
 

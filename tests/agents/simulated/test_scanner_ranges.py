@@ -28,12 +28,21 @@ def hits_on(floor, origin, body):
     [
         (((8.15, 5.9), 2), ((8.9, 6.5), 1), True),
         (((8.0, 5.0), 2), ((8.0, 8.5), 1), True),
-        (((8.0, 0.5), 0), ((8.0, 3.5), 2), True),
+        (((8.0, 2.5), 2), ((8.0, 3.5), 2), True),
+        (((8.0, 0.5), 0), ((8.0, 3.5), 2), False),
         (((8.0, 5.0), 2), ((9.5, 6.3), 1), False),
         (((8.0, 5.9), 2), ((8.0, 7.0), 0), False),
         (((8.0, 1.0), 0), ((8.0, 7.0), 1), False),
     ],
-    ids=["beside the last step", "far on the landing", "on the steps", "behind the rail", "below", "a storey above"],
+    ids=[
+        "beside the last step",
+        "far on the landing",
+        "on the steps",
+        "above the first steps",
+        "behind the rail",
+        "below",
+        "a storey above",
+    ],
 )
 def test_a_body_beyond_a_gate_is_scanned_and_in_view_alike(origin, body, is_seen):
     origin, body = HOUSE.place(*origin), HOUSE.place(*body)

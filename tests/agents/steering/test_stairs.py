@@ -2,21 +2,16 @@
 
 from dataclasses import replace
 from functools import partial
-from unittest.mock import Mock
 
 import numpy as np
 import pytest
 import shapely
 
-from agents.briefing import Ranging
-from agents.mission import brief
 from agents.scene.flight_watch import may_be_ranged_on, may_have_walked_onto
-from agents.scene.ranged_hazards import RangedHazards
-from agents.sensing.shared_estimate import SharedEstimate
-from agents.situation.advice.stairs_advice import advise_at_stairs
+from agents.situation.advice.stairs_advice import advise_at_stairs, warn_of_robot
 from agents.steering.ground_accounts import GroundNeed
 from agents.steering.ground_book import GroundBook
-from agents.steering.stairs import Stairs, localise, nearest_goal
+from agents.steering.stairs import Stairs, is_in_the_way, localise, nearest_goal
 from planning.building import Building, Flight, Storey
 from planning.map_files.storeys.drawn_building import DrawnBuilding
 from planning.map_files.storeys.stacking import stack
@@ -24,7 +19,6 @@ from planning.paths.geodesic import GeodesicMap
 from planning.plane import into_layer_of
 from protocol.election.roster import Roster
 from protocol.messages import Authority, GroundReport
-from tests.agents.scene.test_hazards import MISSION
 from tests.agents.steering.ground_model import overlap_m
 from tests.planning.buildings.test_unfolding import STOREYS, STRAIGHT
 from tests.small_building import HOUSE, house_floor
@@ -35,10 +29,10 @@ FLIGHT = 2
 def test_a_robot_heads_beyond_the_gate_or_waits_in_front_of_it():
     routes = GeodesicMap(house_floor().inflated(0.25))
     path = routes.path((2.0, 1.0), HOUSE.place((8.0, 7.0), 1))
-    free, barred = (localise(path, routes, Stairs(HOUSE, 0, 0.5, one)) for one in ({}, {FLIGHT: "agent"}))
+    free, barred = (localise(path, routes, Stairs(HOUSE, 0, one)) for one in ({}, {FLIGHT: "agent"}))
     assert (*free.points[-1], free.rest_m, free.waits_for) == (8.0, pytest.approx(2.7), pytest.approx(4.3), None)
     assert (*barred.points[-1], barred.waits_for) == (8.0, pytest.approx(0.7), "agent")
-    on_wheels = Stairs(HOUSE, 0, None, {})
+    on_wheels, routes = Stairs(HOUSE, 0, {}), GeodesicMap(house_floor().inflated(0.25).without_flights())
     assert nearest_goal(routes, on_wheels, (2.0, 1.0), HOUSE.place((8.0, 4.0), FLIGHT)) == pytest.approx((8.0, 0.7))
     assert nearest_goal(routes, on_wheels, (2.0, 1.0), HOUSE.place((3.0, 4.0), 1)) == (3.0, 4.0)
 
@@ -83,7 +77,7 @@ def test_a_silent_person_on_the_next_flight_bars_this_one_as_soon_as_one_on_the_
     flights = Flight(((19, 3), (19, 8)), 0, 1), Flight(((16.5, 8), (16.5, 3)), 1, 2)
     three = Building((Storey("g", 0), Storey("f", 3.5), Storey("s", 7)), flights, middle_x_m=10)
     for said in (three.place((16.5, 8.1), 1), three.place((16.5, 7.9), 4)):
-        assert [may_have_walked_onto(three, three.gates[0], said, age_s, 1.3) for age_s in (0.5, 2.0)] == [False, True]
+        assert [may_have_walked_onto(three, three.gates[0], said, age_s, 1.3) for age_s in (0.5, 4.0)] == [False, True]
 
 
 def test_a_person_ahead_of_the_robots_is_told_to_wait_at_the_far_end_of_the_flight():
@@ -105,34 +99,54 @@ ANY_HEIGHT, ON_STEPS = (-np.inf, np.inf), shapely.Point(HOUSE.place((8.0, 3.5), 
         pytest.param(shapely.box(0, 0, 1, 1), ANY_HEIGHT, (8.0, 0.7), [1.0], False, id="the set is elsewhere"),
         pytest.param(ON_STEPS, ANY_HEIGHT, (8.0, 0.7), [9.0, 3.0], True, id="one range is short"),
         pytest.param(ON_STEPS, ANY_HEIGHT, (8.0, 0.7), [9.0], False, id="the range is longer than the flight"),
+        pytest.param(None, ANY_HEIGHT, (8.0, 0.7), [4.0], False, id="the person is beyond the first steps"),
         pytest.param(ON_STEPS, ANY_HEIGHT, (6.8, 1.5), [9.0], True, id="a wall may have made it long"),
         pytest.param(ON_STEPS, ANY_HEIGHT, (8.0, 0.7), [], False, id="a working radio gets no answer"),
         pytest.param(None, ANY_HEIGHT, (8.0, 0.7), None, True, id="no set, and no radio"),
         pytest.param(ON_STEPS, (2.3, 4.7), (6.8, 1.5), None, False, id="the barometers say upstairs"),
-        pytest.param(ON_STEPS, (2.3, 4.7), (8.0, 0.7), [3.0], True, id="a short range overrules them"),
+        pytest.param(ON_STEPS, (2.3, 4.7), (8.0, 0.7), [2.0], True, id="a short range overrules them"),
     ],
 )
 def test_when_a_ranged_person_bars_a_straight_flight(region, heights_m, position, own_m, is_barred):
-    assert may_be_ranged_on(HOUSE, HOUSE.gates[0], region, heights_m, position, own_m, passes_walls=True) == is_barred
+    assert may_be_ranged_on(HOUSE, HOUSE.gates[0], region, heights_m, position, own_m) == is_barred
 
 
-def test_silence_frees_a_flight_that_turns_only_for_radios_that_pass_walls():
-    turning = replace(HOUSE, flights=(Flight(((8.0, 2.0), (8.0, 6.0), (4.0, 6.0)), 0, 1),))
-    ask = partial(may_be_ranged_on, turning, turning.gates[0], None, ANY_HEIGHT, (8.0, 0.7), [])
-    assert (ask(passes_walls=False), ask(passes_walls=True)) == (True, False)
+DOG_LEG = replace(HOUSE, flights=(Flight(((8, 2), (8, 5.3), (6.6, 5.3), (6.6, 2)), 0, 1, 1.2, ((2.7, 5.3),)),))
 
 
-def test_a_person_who_falls_silent_at_the_stairs_bars_them_until_a_slow_walker_has_passed():
-    said = HOUSE.place((8.0, 7.3), 1)
-    barred = [may_have_walked_onto(HOUSE, HOUSE.gates[0], said, age_s, 1.3) for age_s in (0.1, 1.1, 14.0, 15.0)]
-    assert barred == [False, True, True, False]
+def test_silence_frees_the_first_steps_of_a_flight_that_turns_since_they_are_in_sight():
+    ask = partial(may_be_ranged_on, DOG_LEG, DOG_LEG.gates[0], None, ANY_HEIGHT)
+    assert [ask((8.0, 0.7), []), ask((8.0, 0.7), None), ask((9.0, 1.5), [])] == [False, True, True]
 
 
 @pytest.mark.parametrize(
-    ("told", "is_barred"), [({}, True), ({"needs_sight": True}, True), ({"through_walls": True}, False)]
+    ("gate", "now", "later", "waits"),
+    [
+        pytest.param(0, (8, 3), (8, 4.4), True, id="on the first steps"),
+        pytest.param(0, (8, 4.2), (7.5, 5.3), False, id="farther up"),
+        pytest.param(0, (6.6, 3), (6.6, 3), False, id="standing on the run beside"),
+        pytest.param(0, (6.6, 3), (6.6, 4.4), True, id="coming down"),
+        pytest.param(1, (6.6, 4.2), (7.1, 5.3), True, id="on the run below"),
+        pytest.param(1, (7.7, 5.3), (8, 4.2), False, id="beyond the half landing"),
+    ],
 )
-def test_a_radio_of_which_nothing_is_stated_may_not_hear_round_the_turn_of_a_flight(told, is_barred):
-    turning = replace(HOUSE, flights=(Flight(((8.0, 2.0), (8.0, 6.0), (4.0, 6.0)), 0, 1),))
-    team, estimate = brief(MISSION).team, Mock(SharedEstimate, own_ranges=(), where=lambda _: None, radios=None)
-    finder = RangedHazards(team.robots["robot1"], team.first_person, Ranging(**told), estimate, None)
-    assert finder.may_be_on(turning, turning.gates[0], (8.0, 0.7), 5.0) is is_barred
+def test_when_a_robot_waits_for_a_person_on_a_dog_leg(gate, now, later, waits):
+    paths = np.array([[DOG_LEG.place(now, FLIGHT), DOG_LEG.place(later, FLIGHT)]])
+    assert is_in_the_way(DOG_LEG, DOG_LEG.gates[gate], paths) == waits
+
+
+def test_a_person_is_warned_of_a_robot_on_the_flight_ahead_and_of_no_other():
+    def warned(person, layer, velocity, robot=(6.6, 3.0), robot_layer=FLIGHT):
+        return warn_of_robot(DOG_LEG, DOG_LEG.place(person, layer), velocity, [DOG_LEG.place(robot, robot_layer)])
+
+    assert warned((8, 0.5), 0, (0, 1)) == warned((8, 4), FLIGHT, (0, 0.6)) == "Robot on the stairs ahead."
+    assert warned((6.6, 0.5), 1, (0, 1)) and warned((6.6, 2.3), FLIGHT, (0, 0.6))
+    assert not warned((8, 0.5), 0, (0, -1)), "the person walks away"
+    assert not warned((6.6, 3), FLIGHT, (0, -0.6), robot=(8, 3)), "the robot follows"
+    assert not warned((8, 0.5), 0, (0, 1), robot=(6.6, 1), robot_layer=1), "the robot is upstairs"
+
+
+def test_a_person_who_falls_silent_at_the_stairs_bars_them_until_a_slow_walker_has_passed():
+    said = (8.0, 0.7)
+    barred = [may_have_walked_onto(HOUSE, HOUSE.gates[0], said, age_s, 1.3) for age_s in (0.1, 1.1, 14.0, 15.0)]
+    assert barred == [False, True, True, False]

@@ -62,13 +62,18 @@ def test_wheels_over_the_first_step_are_a_fall(stops_x, falls):
     assert metrics.failures == (text,) * falls
 
 
-@pytest.mark.parametrize(("enters_s", "shared", "fails"), [(0.5, 0, False), (1.5, 1, False), (3.0, 1, True)])
-def test_a_shared_flight_is_a_failure_after_a_second(enters_s, shared, fails):
+@pytest.mark.parametrize(
+    ("enters_s", "stops_x", "shared", "fails"),
+    [(0.2, 5.8, 0, False), (1.5, 5.8, 1, False), (3.0, 5.8, 1, True), (3.0, 7.0, 1, False)],
+)
+def test_a_shared_flight_is_a_failure_after_a_second_on_the_first_steps(enters_s, stops_x, shared, fails):
     metrics = measured(
-        lambda t: upwards(max(8.95 - t, 7.0)), lambda t: upwards(min(max(4.05 + t - enters_s, 3.0), 5.0))
+        lambda t: upwards(max(8.95 - 3.0 * t, stops_x)), lambda t: upwards(min(max(4.05 + t - enters_s, 3.0), 5.0))
     )
     assert metrics.shared_flights == shared
-    text = "robot1 entered the stairs from ground to first at 3.0 s, when the person had been on them for 2.0 s"
+    text = (
+        "robot1 entered the stairs from ground to first at 3.0 s, when the person had been on the first steps for 2.0 s"
+    )
     assert metrics.failures == (text,) * fails
 
 

@@ -47,7 +47,7 @@ export class Joints {
       const [[left, right], [bottom, top]] = spans(cabin);
       this.#cabins.push(cabin);
       const at = /** @type {Point} */ ([(left + right) / 2, (bottom + top) / 2]);
-      this.spaces.push({ name: "lift", at, width_m: right - left, height_m: top - bottom });
+      this.spaces.push({ name: lift.kind ?? "lift", at, width_m: right - left, height_m: top - bottom });
     }
   }
 
