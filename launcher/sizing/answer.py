@@ -173,7 +173,7 @@ class BasePlace(Struct, frozen=True, kw_only=True):
     chain: int
     """As in the rough answer."""
     in_swing: bool = False
-    """Whether a door may sweep over it (:data:`launcher.starter.in_the_way.SWING_M`)."""
+    """Whether it is on a landing, or a door may sweep over it (:data:`launcher.starter.in_the_way.SWING_M`)."""
     team: TeamContact | None = None
     """The tours by which it was compared, which have the same team at all positions; None if there was no time."""
     gain: TeamGain | None = None

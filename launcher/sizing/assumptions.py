@@ -30,7 +30,7 @@ def list_assumptions(opened: OpenedScenario, floor: Environment, *, may_move: bo
     base = f"The base station stands at {text_of(scenario.base.position, building)}"
     around = "The robots start around it."
     if building is not None and on_wheels(scenario):
-        around = "The robots of its storey start around it, and those of other storeys near the stairs."
+        around = "The robots start on the storeys that they serve, each linked to it."
     chosen = ". Sightline chose that position, and another one may need another number of robots"
     if may_move:
         chosen = " at first. Sightline chose that position, and tries others; the answer says which one it is for"

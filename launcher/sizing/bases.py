@@ -21,7 +21,7 @@ from launcher.sizing.contact import compare_teams, sum_up
 from launcher.sizing.reach import ChainReach
 from launcher.sizing.routes import TourRoutes
 from launcher.starter.first_scenario import OpenedScenario, place_team
-from launcher.starter.in_the_way import are_in_swing
+from launcher.starter.in_the_way import are_in_the_way
 from launcher.starter.storey_ways import storey_around
 from planning.arrays import Ints
 from planning.trees.deployment import NO_CHAIN
@@ -58,7 +58,7 @@ class BaseSite:
         self.rough = self.reach.answer_roughly()
         self.routes = TourRoutes(self.reach, opened.scenario)
         self.position: Point = opened.scenario.base.position
-        self.in_swing = bool(are_in_swing(self.reach.floor, np.array([self.position]))[0])
+        self.in_swing = bool(are_in_the_way(self.reach.floor, np.array([self.position]))[0])
 
 
 def move_base(opened: OpenedScenario, position: Point, *, suggested: bool = False) -> OpenedScenario:
@@ -123,7 +123,7 @@ def _rank_positions(reach: ChainReach, base: Point) -> Iterator[Point]:
     floor, spots = reach.floor, reach.spots[reach.robots != NO_CHAIN].round(2)
     spots = spots[storey_around(floor, base).contains(spots)]
     at_wall = shapely.dwithin(floor.polygon.boundary, shapely.points(spots), OFF_WALL_M)
-    is_clear = ~(at_wall | are_in_swing(floor, spots))
+    is_clear = ~(at_wall | are_in_the_way(floor, spots))
     positions, goals = spots[is_clear][:MOST_RANKED], reach.spots[: 2 * MOST_RANKED]
     costs = [_chain_cost(reach.graph.relays_to(position, goals)) for position in positions]
     yield from ((x, y) for x, y in positions[np.argsort(costs, kind="stable")].tolist())

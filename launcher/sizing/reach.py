@@ -21,7 +21,7 @@ from launcher.scenario_file.starts import checked_starts, explores
 from launcher.scenario_file.true_floor import read_true_floor
 from launcher.sizing.answer import RoughAnswer, StoreyFacts
 from launcher.starter.storey_chains import StoreyChains
-from launcher.starter.storey_starts import share_robots
+from launcher.starter.storey_starts import share_robots, with_starts
 from launcher.starter.storey_ways import on_wheels
 from planning.arrays import Bools, Floats, Ints
 from planning.placements.limited_links import limit_links
@@ -76,7 +76,7 @@ class ChainReach:
         self._radius_m = max(person.radius_m for person in scenario.persons.values())
         self.walks = world.space(self._radius_m, scenario.agent.start).geodesics
         """The person's shortest paths."""
-        self._scenario, building = opened.scenario, self.floor.building
+        self._scenario, self._ground, building = opened.scenario, ground, self.floor.building
         if building is not None and ground.environment.building is None:
             raise ScenarioFault(f"{file}: world.map has storeys, and the team's map has none; give it as map instead")
         self.chains = find_chains(opened)
@@ -123,8 +123,13 @@ class ChainReach:
         building, scenario = self.floor.building, self._scenario
         if building is None or self.chains is None:
             return UNSET
-        wheeled = on_wheels(structs.replace(scenario, robots=structs.replace(scenario.robots, count=robots)))
-        shared, is_on = share_robots(len(wheeled), self.chains.wanted), building.space.are_on_storey
+        team = structs.replace(scenario, robots=structs.replace(scenario.robots, count=robots, starts=()))
+        wheeled, is_on = on_wheels(team), building.space.are_on_storey
+        try:
+            starts = zip(team.by_robot, with_starts(team, self._ground, self.chains.wanted).robots.starts, strict=False)
+            shared = [building.storey_of(start) for name, start in starts if name in wheeled]
+        except ScenarioFault:  # a first guess may have no room
+            shared = share_robots(len(wheeled), self.chains.wanted)
         return tuple(
             StoreyFacts(
                 name=storey.name, toured=len(own := self.robots[is_on(self.spots, number)]) > 0,

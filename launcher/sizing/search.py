@@ -174,10 +174,13 @@ class SizeSearch:
         # goals of a person who waits for it.
         waits = any(person.heeds for person in scenario.persons.values())
         least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
-        # Sight breaks at once, so a team needs its whole chains, and a robot that goes ahead. A radio link fades.
-        chains = least if scenario.radio.links == "radio" else max(rough.chain, rough.standing or 0)
+        # Sight breaks at once, so a team needs its whole chains, and a robot that goes ahead.
+        guess = rough.persons * max(rough.chain, rough.standing or 0) + 1
+        if scenario.radio.links == "radio":
+            # Chains are planned with a reserve of signal, so one robot fewer may still keep contact.
+            guess, least = rough.persons * least, least if waits else max(1, least - 1)
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
-        self._site, self._allocation = site, TourAllocation(rough.persons * chains + 1, sizes, aim, self._teams)
+        self._site, self._allocation = site, TourAllocation(guess, sizes, aim, self._teams)
         self._spares = SpareTrials(aim, MOST_ROBOTS)
 
     # --- Which tour is next

@@ -96,7 +96,7 @@ def _describe_storeys(storeys: Sequence[StoreyFacts]) -> Iterator[str]:
         parts = ", and ".join(f"{percent(one.reached)} of {one.name}" for one in short)
         yield (
             f"Chains reach {parts}, however many the robots are. Check the doors on the map, or take smaller robots. "
-            "Sight passes only along straight stairs: others need robots that climb, a router, or links by radio."
+            "Sight passes from storey to storey only along straight stairs, and radio also passes floors."
         )
 
 
@@ -267,7 +267,7 @@ def _judge_places(answer: SizeAnswer) -> Iterator[str]:
     text = (
         f"Sightline chose among {len(answer.places)} positions for the base station. The floor needs a chain {chains}."
     )
-    text += f" That position is within {SWING_M:g} m of a door post or a corner." * other.in_swing
+    text += f" That position is within {SWING_M:g} m of a door post, a corner or a landing." * other.in_swing
     if other.team is None or (gain := other.gain) is None:
         yield f"{text} No tour has compared the two{' yet' * (not answer.finished)}."
     elif other.team.stalled:

@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from msgspec import structs
+
 import maps
 from launcher.scenario_file.ground import Ground, check_corners, load_map, read_with_map
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
@@ -139,10 +141,12 @@ def _start_in_building(
     ground = Ground(Path(named), floor)
     (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None)
     scenario, chains = settle_team(ground, base, start, kind, count, radio)
+    scenario = structs.replace(scenario, base=structs.replace(scenario.base, suggested=scenario.base.position))
     starts = scenario.robots.starts
     text = write_scenario(
-        named, base, start, kind, scenario.robot_count, radio=radio, building=floor.building, starts=starts
-    )
+        named, base, start, kind, scenario.robot_count, suggested=True, radio=radio, building=floor.building,
+        starts=starts,
+    )  # fmt: skip
     chosen = _describe_choices(scenario, floor, kind, radio, "")
     if starts:
         shares = describe_shares(count_starts(floor.building, starts))

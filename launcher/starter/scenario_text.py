@@ -85,8 +85,8 @@ def write_scenario(
         "",
         "[base]",
         _line("position", placed(base)),
-        *[_line("suggested", base, "while the position is this one, `sightline size` also tries others")]
-        * (suggested and building is None),
+        *[_line("suggested", placed(base), "while the position is this one, `sightline size` also tries others")]
+        * suggested,
         "",
         "[agent]  # the person",
         _line("start", placed(start)),

@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from launcher.sizing.answer import LostContact
-from launcher.sizing.bases import BaseSite, find_sites, move_base
+from launcher.sizing.bases import BaseSite, find_sites, may_try_others, move_base
 from launcher.sizing.routes import TourRoute
 from launcher.sizing.sentences import describe_weak_place
 from launcher.sizing.weak_places import find_weak_places
@@ -99,6 +99,8 @@ def test_new_writes_a_sound_scenario_for_the_map_of_a_building(tmp_path: Path) -
     for storey, arrival in (("high", (8, 1)), ("roof", (11, 5))):
         own = [start[:2] for start in starts if start[2] == storey]
         assert len(own) >= 2 and all(1.0 < math.dist(start, arrival) < 3.5 for start in own)
+    assert may_try_others(open_scenario(str(tmp_path / "made/house.toml")))
+    assert may_try_others(open_scenario(str(tmp_path / "house.json")))
     assert "is sound" in run("check", tmp_path / "made/house.toml")
     assert "has storeys" in run("plan", tmp_path / "house.json", "--base", "1,4", "--agent", "2,1", status=2)
 
