@@ -42,7 +42,8 @@ class _Killed(ChildProcessError):
 @contextmanager
 def connect(address: str, announce: Callable[[str], None]) -> Iterator[Cluster]:
     """Use a cluster; see :func:`launcher.simulation.machines.open_machines`."""
-    logging.getLogger("distributed").setLevel(logging.CRITICAL)  # each of its troubles gets a sentence here
+    for name in ("distributed", "distributed.client"):  # each of their troubles gets a sentence here
+        logging.getLogger(name).setLevel(logging.CRITICAL)
     try:
         with warnings.catch_warnings(action="ignore"):
             client = Client(address, timeout=ANSWERS_S, set_as_default=False)
