@@ -23,13 +23,16 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Ints
 from planning.building_limits import FLIGHT_WIDTH_M, LiftKind
-from planning.plane import PITCH_M, all_beside, step_m
+from planning.plane import APART_M, PITCH_M, all_beside, step_m
 from planning.space import Space
 
 Position: TypeAlias = tuple[float, float]
 
 OVERLAP_M: Final = 1.0
 """The floors of two layers reach so far beyond their gate, so that a body can drive across it."""
+
+CLEAR_M: Final = 0.5 * APART_M
+"""A shape that reaches so far beyond a layer's floor stays clear of all other layers."""
 
 FIRST_STEPS_M: Final = 2.0
 """No robot enters a flight while a person may be within this length of it, unless the flight turns before."""
@@ -216,6 +219,10 @@ class Building:
     def place(self, point: Position, layer: int) -> Position:
         """The position of a point of the building's frame in a layer."""
         return point[0] + layer * PITCH_M, point[1]
+
+    def move(self, position: Position, layer: int) -> Position:
+        """A position moved straight up or down into a layer."""
+        return self.place(position, layer - self.layer_of(position))
 
     def move_all(self, positions: Floats, layers: Ints) -> Floats:
         """Positions (n, 2) moved straight up or down into some layers (n,): a new array."""

@@ -141,6 +141,10 @@ class Space:
         """Which positions (..., 2) are on a flight or a ramp: (...) bool."""
         return np.zeros(np.shape(positions)[:-1], dtype=np.bool_)
 
+    def are_on_steps(self, positions: ArrayLike) -> Bools:
+        """Which positions (..., 2) are on a flight that is no ramp: (...) bool."""
+        return np.zeros(np.shape(positions)[:-1], dtype=np.bool_)
+
     def is_on_stairs(self, position: Position) -> bool:
         """Whether a position is on a flight or a ramp."""
         return False
@@ -258,6 +262,9 @@ class _Storeys(Space):
 
     def are_on_stairs(self, positions: ArrayLike) -> Bools:
         return self.building.layers_of(positions) >= len(self.building.storeys)
+
+    def are_on_steps(self, positions: ArrayLike) -> Bools:
+        return np.asarray(self.building.has_steps[self.building.layers_of(positions)])
 
     def is_on_stairs(self, position: Position) -> bool:
         return self.building.layer_of(position) >= len(self.building.storeys)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -217,6 +218,40 @@ JUDGED = ("planning.guard.", "planning.unfolding.", "agents.scene.", "agents.ste
 READINGS = {("launcher/rules/ground_rules.py", "agents.steering.steered_robot.SteeredRobot")}
 """A judge may name these components, to find them in a simulated peer and read what they have said."""
 
+PLANE = ("planning.plane.", "protocol.messages.layers.")
+"""These modules know how far the layers of a building lie apart. All but the edge ask :mod:`planning.space` instead."""
+
+PLANE_EDGE = {
+    "protocol/messages/envelope.py": "converts the positions of messages to and from the wire",
+    "protocol/schemas.py": "documents that",
+    "launcher/api.py": "hands messages to programs as they are on the wire",
+    "agents/sensing/region_message.py": "shortens a region for its message, layer by layer",
+    "agents/situation/map_report.py": "makes a building of its message",
+    "agents/situation/whereabouts.py": "words the message of an estimate, also for readers who have no map",
+    "launcher/scenario_file/storey_tables.py": "converts a scenario's positions before its maps are read",
+}
+
+ASKS_FOR_LAYER = re.compile(r"\.(layer_of|layers_of|number_of)\b")
+LAYER_USERS = [
+    # It tells a driver its storey, and converts its positions.
+    "agents/hardware/own_layer.py",
+    # They are about stairs, whose gates name the layers on both sides.
+    "agents/mapping/surveyor.py",
+    "agents/scene/flight_watch.py",
+    "agents/sensing/height.py",
+    "agents/sensing/storey_steps.py",
+    "agents/simulated/changing_floor.py",
+    "agents/simulated/scanner_ranges.py",
+    "agents/situation/advice/stairs_advice.py",
+    "agents/steering/stairs.py",
+    "launcher/review/report_estimate.py",
+    "launcher/review/scanner_view.py",
+    "launcher/review/stair_conduct.py",
+    "launcher/scenario_file/storey_reach.py",
+    "launcher/trace/true_space.py",
+]
+"""Besides ``planning`` and the edge, only these files ask for the number of a position's layer."""
+
 
 @cache
 def imports(file: str) -> list[tuple[int, str, bool]]:
@@ -277,6 +312,17 @@ def test_the_guard_knows_no_pilot_planner_election_or_storey() -> None:
     for file in sources("planning/guard"):
         for line, name, _ in imports(file):
             assert name.partition(".")[0] not in PACKAGES or name.startswith(GUARD_MAY_USE), f"{file}:{line}: {name}"
+
+
+def test_only_planning_and_the_edge_know_the_plane_of_a_building() -> None:
+    outside = sources(*(package for package in PACKAGES if package != "planning"))
+    assert {file for file in outside for _, name, _ in imports(file) if f"{name}.".startswith(PLANE)} == {*PLANE_EDGE}
+
+
+def test_few_files_ask_for_the_layer_of_a_position() -> None:
+    for file in set(sources("agents", "launcher")) - {*PLANE_EDGE, *LAYER_USERS}:
+        asked = ASKS_FOR_LAYER.findall((ROOT / file).read_text(encoding="utf-8"))
+        assert not asked, f"{file}: ask the map's space instead of {asked[0]}"
 
 
 def test_no_package_uses_one_beside_or_above_it() -> None:

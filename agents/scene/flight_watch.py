@@ -15,7 +15,6 @@ import shapely
 
 from planning.building import Building, Gate
 from planning.environment.sight_across import LANDING_M
-from planning.plane import step_m
 from planning.unfolding import Unfolding
 from protocol.messages import Point
 
@@ -49,7 +48,8 @@ def may_be_ranged_on(
     if not len(on_steps):
         return False
     farthest_m = float(np.hypot(*(building.as_seen_from(position, shapely.get_coordinates(steps)) - position).T).max())
-    nearest_m, is_near = min(own_m or (), default=math.inf), step_m(position, gate.at(gate.storey)) <= LANDING_M
+    nearest_m = min(own_m or (), default=math.inf)
+    is_near = building.space.from_above_m(position, gate.at(gate.storey)) <= LANDING_M
     elevations_m = building.elevations_m(on_steps)
     if heights_m[1] < elevations_m.min() or heights_m[0] > elevations_m.max():
         return is_near and nearest_m <= farthest_m - OVERRULES_M  # a stairwell under pressure misleads barometers

@@ -111,11 +111,13 @@ class SilentRadio:
         return self._hidden_m2(state.region, [place for place in places if place is not None]) < HIDDEN_M2
 
     def _is_beyond_ceiling(self, anchor: Point, now_s: float) -> bool:
-        """Whether the person is probably in another layer than a position, and far from it on foot."""
+        """Whether the person is probably on another level than a position, and far from it on foot."""
         if (building := self._building) is None or (target := self._estimate.target(now_s)) is None:
             return False
         around, position = Unfolding(building, anchor), self._estimate.position_in(target)
-        return building.layer_of(position) != around.layer and bool(around.walks_m(np.array([position]))[0] > NEAR_M)
+        return not building.space.share_level(position, anchor) and bool(
+            around.walks_m(np.array([position]))[0] > NEAR_M
+        )
 
     def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
         """How much of a region is perhaps hidden from all of some places, or beyond their reach."""

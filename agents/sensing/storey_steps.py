@@ -22,11 +22,10 @@ import shapely
 from agents.sensing.one_sided_set import AROUND, SIMPLER_M, OneSidedSteps, RangedRegion, areas, disc, within_disc
 from agents.sensing.walkable_ground import widened
 from estimation.measurements.learned_bounds import LearnedBounds
-from planning.building import OVERLAP_M, Gate
+from planning.building import CLEAR_M, OVERLAP_M, Gate
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.sight_across import LANDING_M
-from planning.plane import APART_M, PITCH_M
 from protocol.messages import Point
 
 ANTENNAS_M: Final = 1.5
@@ -72,7 +71,7 @@ class StoreySteps(OneSidedSteps):
         """A region with all floor within a distance of it as seen from above, in every layer that it can get to."""
         parts = self._by_layer(held.shape)
         near = widened(
-            shapely.convex_hull(shapely.union_all([_moved(one, -k) for k, one in parts.items()])), distance_m
+            shapely.convex_hull(shapely.union_all([self._moved(one, -k) for k, one in parts.items()])), distance_m
         )
         reached, onward = set(parts), list(parts)
         while onward:
@@ -90,7 +89,7 @@ class StoreySteps(OneSidedSteps):
                 )
             onward += [other for other in dict.fromkeys(nexts) if other not in reached]
             reached.update(nexts)
-        floors = [(_moved(near, layer), self._floors[layer]) for layer in sorted(reached & self._floors.keys())]
+        floors = [(self._moved(near, layer), self._floors[layer]) for layer in sorted(reached & self._floors.keys())]
         return replace(held, shape=self._settle(_joined([shapely.intersection(*pair) for pair in floors])))
 
     def _step(self, shape: shapely.Geometry, distance_m: float) -> shapely.Geometry:
@@ -113,7 +112,7 @@ class StoreySteps(OneSidedSteps):
                         shape, gate.strip(layer, sign * SEAM_M, sign * (OVERLAP_M + SEAM_M), SEAM_M)
                     )
                     if other in self._floors:
-                        moved = _moved(areas(shapely.intersection(part, beyond)), other - layer)
+                        moved = self._moved(areas(shapely.intersection(part, beyond)), other - layer)
                         crossed.append(areas(shapely.intersection(moved, self._floors[other])))
         return areas(shapely.union_all([shape, *crossed])) if crossed else shape
 
@@ -122,13 +121,13 @@ class StoreySteps(OneSidedSteps):
 
     def _within(self, shape: shapely.Geometry, anchor: Point, most_m: float, moved_m: float) -> shapely.Geometry:
         building, kept = self._building, []
-        own, elevation_m = building.layer_of(anchor), float(building.elevations_m([anchor])[0])
+        elevation_m = float(building.elevations_m([anchor])[0])
         for layer, part in self._by_layer(shape).items():
             low_m, high_m = building.heights_m(layer)
             apart_m = max(max(low_m - elevation_m, elevation_m - high_m) - self._antennas_m, 0.0)
             if most_m <= apart_m:
                 continue
-            centre = anchor[0] + (layer - own) * PITCH_M, anchor[1]
+            centre = building.move(anchor, layer)
             part = within_disc(part, centre, math.sqrt(most_m**2 - apart_m**2) + moved_m)
             kept.append(part if self._seen_from is None else self._in_sight(part, layer, anchor, moved_m))
         return _joined(kept)
@@ -155,7 +154,7 @@ class StoreySteps(OneSidedSteps):
     def _beyond(self, gate: Gate, anchor: Point, moved_m: float) -> shapely.Geometry:
         """All of a storey that a radio on the flight, or at its other end, may see through the gate."""
         inside_m, left_m = gate.measure(anchor, self._building.layer_of(anchor))
-        looks_m = LANDING_M + self._stated_m if inside_m > OVERLAP_M + self._stated_m else APART_M / 2.0
+        looks_m = LANDING_M + self._stated_m if inside_m > OVERLAP_M + self._stated_m else CLEAR_M
         half_m, corners = 0.5 * gate.width_m, [(-2.0 * looks_m, 0.0)]
         for side in (1.0, -1.0):  # each post, and far along the outermost ray that passes it
             ray_rad = math.atan2(max(half_m + self._stated_m - side * left_m, 0.0), max(inside_m - self._stated_m, 0.0))
@@ -175,7 +174,7 @@ class StoreySteps(OneSidedSteps):
         for gate, flight in self._gates_of(own):
             least_m = self._level_m(flight, range_m - slack_m, is_straight=True)
             if own == gate.storey and flight in parts and least_m > 0.0 and (view := self._look_along(gate, anchor)):
-                near = shapely.intersection(view, disc((anchor[0] + (flight - own) * PITCH_M, anchor[1]), least_m))
+                near = shapely.intersection(view, disc(self._building.move(anchor, flight), least_m))
                 parts[flight] = areas(shapely.difference(parts[flight], near))
         return _joined([*parts.values()])
 
@@ -212,6 +211,11 @@ class StoreySteps(OneSidedSteps):
         fan = shapely.Polygon([gate.at(gate.flight, *corner) for corner in corners])
         return shapely.intersection(fan, gate.strip(gate.flight, -SEAM_M, run_m, SEAM_M))  # not the run beside it
 
+    def _moved(self, shape: shapely.Geometry, layers: int) -> shapely.Geometry:
+        """A region so many layers farther on. Rounding may let its outline touch itself, which is mended."""
+        moved = shapely.transform(shape, lambda points: points + self._building.place((0.0, 0.0), layers))
+        return moved if shapely.is_valid(moved) else areas(shapely.make_valid(moved, method="structure"))
+
     def _gates_of(self, layer: int) -> Iterator[tuple[Gate, int]]:
         """Each gate of a layer, with the layer on its other side."""
         return ((gate, gate.flight if layer == gate.storey else gate.storey) for gate in self._building.gates_of[layer])
@@ -228,9 +232,3 @@ def _joined(shapes: list[shapely.Geometry]) -> shapely.Geometry:
     """One region of some that do not overlap."""
     parts = [part for shape in shapes for part in shapely.get_parts(areas(shape)) if not part.is_empty]
     return parts[0] if len(parts) == 1 else shapely.MultiPolygon(parts)
-
-
-def _moved(shape: shapely.Geometry, layers: int) -> shapely.Geometry:
-    """A region so many layers farther on. Rounding may let its outline touch itself, which is mended."""
-    moved = shapely.transform(shape, lambda points: points + np.array([layers * PITCH_M, 0.0]))
-    return moved if shapely.is_valid(moved) else areas(shapely.make_valid(moved, method="structure"))

@@ -109,7 +109,7 @@ class SnapshotMaker:
 
 def _flight_ahead_m(unfolding: Unfolding | None, task: RobotTask) -> float:
     """The length of the longest flight at whose end a robot is whose task may lead it off its storey; 0 if none."""
-    if unfolding is None or (not task.escorts and unfolding.building.layer_of(task.goal) == unfolding.layer):
+    if unfolding is None or (not task.escorts and unfolding.building.space.share_level(task.goal, unfolding.position)):
         return 0.0
     gates = (gate for gate in unfolding.gates_within(LANDING_M) if gate.storey == unfolding.layer)
     return max((one.length_m for gate in gates if (one := unfolding.building.flight_of(gate.flight))), default=0.0)

@@ -259,10 +259,7 @@ class ParticleFilter:
 
     def _find_paces(self, places: Floats) -> Floats:
         """The share (n, 1) of its speed that each particle has where it is: on stairs, people are slower."""
-        if (building := self._environment.building) is None:
-            return np.ones((len(places), 1))
-        on_stairs = building.has_steps[building.layers_of(places)]
-        return np.where(on_stairs, min(STAIRS_M_S / self._speed_m_s, 1.0), 1.0)[:, None]
+        return np.where(self._space.are_on_steps(places), min(STAIRS_M_S / self._speed_m_s, 1.0), 1.0)[:, None]
 
     def _fit_ranges(self, tracks: _Tracks, heard: LatestRanges) -> Floats:
         """The logarithm of how likely the ranges during a step are for each particle: (n,)."""

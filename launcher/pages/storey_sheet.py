@@ -26,8 +26,8 @@ class StoreySheet(MapSheet):
     def __init__(self, floor: Environment, storey: int, places: Floats, long_side: float, around_m: float) -> None:
         assert floor.building is not None
         self._building, self._space, self._storey = floor.building, floor.space, storey
-        self._middle = self._building.place((self._building.middle_x_m, 0.0), storey)
         west, south, east, north = frame_bounds(floor, self._building)
+        self._middle = self._building.place((0.5 * (west + east), 0.0), storey)
         bounds = *self._building.place((west, south), storey), *self._building.place((east, north), storey)
         super().__init__(floor, self._space.project_all(places, self._middle), long_side, around_m, bounds)
         self.title = self._building.storeys[storey].name

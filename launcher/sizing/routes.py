@@ -17,7 +17,6 @@ import numpy as np
 from planning.arrays import Bools, Floats
 from planning.building_limits import STAIRS_M_S
 from planning.environment.building_floor import RIDE_M
-from planning.plane import split_at_layers
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
@@ -88,12 +87,10 @@ class TourRoutes:
 
     def _measure_m(self, person: Agent, path: Floats) -> float:
         """The length of a path (m, 2), as :attr:`TourRoute.length_m` counts it."""
-        if (building := self._reach.floor.building) is None:
-            return _length_m(path)
-        pieces = split_at_layers(path)
-        layers = [building.layer_of((piece[0, 0], 0.0)) for piece in pieces]
-        rides = sum(max(pair) < len(building.storeys) for pair in pairwise(layers))
-        on_stairs: list[bool] = building.has_steps[layers].tolist()
+        pieces = (space := self._reach.floor.space).split(path)
+        starts = [piece[0] for piece in pieces]
+        rides = sum(not (one or other) for one, other in pairwise(space.are_on_stairs(starts).tolist()))
+        on_stairs: list[bool] = space.are_on_steps(starts).tolist()
         slower = max(1.0, person.speed_m_s / STAIRS_M_S)
         return RIDE_M * rides + sum(_length_m(one) * slower**flag for one, flag in zip(pieces, on_stairs, strict=True))
 

@@ -90,8 +90,8 @@ class StoreyChains:
     @cached_property
     def by_stairs(self) -> set[int]:
         """The storeys that robots of this size get to from the base station if they climb."""
-        layers = self._building.layers_of(self._graph.positions[are_reached(self._graph, [self._base])])
-        return set(self.storeys) & set(layers.tolist())
+        reached = self._graph.positions[are_reached(self._graph, [self._base])]
+        return {storey for storey in self.storeys if self._building.space.are_on_storey(reached, storey).any()}
 
     @cached_property
     def most_needed(self) -> int:

@@ -27,7 +27,7 @@ class StoreyWalk:
         """A leg from a position, metres, at the pace that the person has there."""
         if leg == STANDING:
             return leg
-        on_stairs = self._building.has_steps[self._building.layer_of(position)]
+        on_stairs = self._building.space.are_on_steps(position)
         pace = min(STAIRS_M_S / math.hypot(*leg.velocity), 1.0) if on_stairs else 1.0
         return Leg((pace * leg.velocity[0], pace * leg.velocity[1]), min(leg.lasts_s / pace, LONGEST_LEG_S))
 
