@@ -47,7 +47,7 @@ class Site(NamedTuple):
 SITES = {
     "institute": Site(REAL / "AC11-Institute-Var-2-IFC.ifc", (21.0, 3.0), (21.0, 8.0)),
     "office": Site(REAL / "20160414office_model_CV2_fordesign.ifc", (16.0, 16.0), (18.0, 12.5)),
-    "duplex": Site(REAL / "duplex.ifc", (6.0, -2.0), (1.5, -4.5)),
+    "duplex": Site(REAL / "duplex.ifc", (2.8, -15.8), (7.3, -13.3)),
     "townhouse": Site(Path(launcher.__file__).parent / "scenarios" / "storeys.toml", (10.0, 5.5), (14.8, 5.5)),
 }
 
