@@ -17,8 +17,8 @@ from planning.map_files.ifc.levels import HALL_M2, STEP_M, Levels, ModelLevel
 from planning.map_files.ifc.meshes import GRID_M, section, shadow
 from planning.map_files.ifc.stair_runs import NEAR_STOREY_M, StairRuns
 from planning.map_files.storeys.building_doubts import LEAST_ROOM_M2, doubt_at
+from planning.map_files.storeys.joints import SILL_M
 from planning.map_files.storeys.shafts import Shaft, find_shaft
-from planning.map_files.storeys.stacking import SILL_M
 from planning.map_files.wall_lines import close_gaps, widen
 
 _CUTS_M: Final = (0.351, 1.201)

@@ -14,12 +14,18 @@ from shapely.ops import substring
 
 from planning.building import OVERLAP_M, Building, Flight, Lift, Position, Storey
 from planning.building_limits import MOST_FLIGHTS, MOST_LANDINGS, MOST_STOREYS, WIDEST_M
-from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs
+from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey
 
 Stretches: TypeAlias = tuple[tuple[float, float], ...]
 
 RAIL_M: Final = 0.05
 """The thickness of what parts a flight from the floor beside it."""
+
+SILL_M: Final = 0.3
+"""The floor may end so far in front of a flight, as it does where a plan draws the stairs as an obstacle."""
+
+STEEPEST_RAMP: Final = 0.25
+"""Rise per run. Chosen: three times that of a ramp for wheelchairs."""
 
 SHORTEST_M: Final = 2.0 * OVERLAP_M + 0.2
 """A shorter flight would let the floors of two flights above each other meet."""
@@ -64,7 +70,7 @@ def number_building(drawn: DrawnBuilding) -> Building:
             f"the storeys reach from x = {west:.1f} to {east:.1f} m, which is more than the {WIDEST_M:g} m that a "
             "building may have; draw all storeys in one frame"
         )
-    flights = tuple(_number_flight(f"stairs[{index}]", one, storeys) for index, one in enumerate(drawn.stairs))
+    flights = tuple(_number_flight(f"stairs[{index}]", one, drawn.storeys) for index, one in enumerate(drawn.stairs))
     for (index, one), (other_index, other) in combinations(enumerate(flights), 2):
         if (one.foot, one.head) == (other.foot, other.head) and shapely.intersects(one.outline(), other.outline()):
             raise BadBuilding(f"stairs[{index}] and stairs[{other_index}] run through each other; move or remove one")
@@ -103,7 +109,7 @@ def find_storey(place: str, name: str, names: Sequence[str]) -> int:
     return names.index(name)
 
 
-def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[Storey]) -> Flight:
+def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[DrawnStorey]) -> Flight:
     first, last = (find_storey(f"{place}.ends", end[2], [one.name for one in storeys]) for end in stairs.ends)
     rise_m = storeys[last].elevation_m - storeys[first].elevation_m
     if abs(rise_m) < LEAST_RISE_M:
@@ -114,7 +120,20 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[Storey]) -
     flight = Flight(path, first, last, stairs.width_m, _find_landings(place, stairs, path), stairs.ramp)
     if flight.run_m < LEAST_RUN_M:
         raise BadBuilding(f"{place} has {flight.run_m:.2f} m of steps; move its ends apart, or shorten its landings")
-    flight = _lengthen(flight if rise_m > 0.0 else _turn_round(flight))
+    if stairs.ramp and (slope := abs(rise_m) / flight.run_m) > STEEPEST_RAMP:
+        raise BadBuilding(
+            f"{place} is a ramp with a slope of {100.0 * slope:.0f} %, and wheels take {100.0 * STEEPEST_RAMP:.0f} % "
+            "at most; check its ends and the storeys' elevation_m, or leave out ramp"
+        )
+    stated = flight if rise_m > 0.0 else _turn_round(flight)
+    flight = _lengthen(stated)
+    for end, storey in ((0, storeys[flight.foot]), (-1, storeys[flight.head])):
+        added = shapely.LineString([stated.path[end], flight.path[end]])
+        if added.length > SILL_M and not storey.floor.polygon.covers(substring(added, SILL_M, added.length)):
+            raise BadBuilding(
+                f"{place} is short, and lacks the floor that it needs in front of its end on '{storey.name}'; move it "
+                "away from the wall, or make it longer"
+            )
     if len(flight.landings_m) > MOST_LANDINGS:
         raise BadBuilding(f"{place} has too many landings for the floor that it needs at its ends; leave one out")
     if _is_tight(flight):

@@ -22,9 +22,10 @@ from planning.building_limits import FLIGHT_WIDTH_M
 from planning.map_files.feature_roles import Climb
 from planning.map_files.geojson import FloorFeature
 from planning.map_files.storeys.flight_lines import as_ramp, follow_line
+from planning.map_files.storeys.joints import SILL_M
 from planning.map_files.storeys.shafts import CLOSED_KINDS, WALL_M, Shaft
 from planning.map_files.storeys.shown_joints import Cabin, Fit, Stairway
-from planning.map_files.storeys.stacking import LANDING_M, SILL_M
+from planning.map_files.storeys.stacking import LANDING_M
 
 _LONGEST_LANDING_M: Final = 8.0
 _DEEPEST_LANDING_M: Final = 3.0

@@ -23,9 +23,9 @@ from planning.map_files.storeys.drawn_building import (
     DrawnLift,
     DrawnStorey,
 )
-from planning.map_files.storeys.joints import RAIL_M, draw_flight, number_building
+from planning.map_files.storeys.joints import RAIL_M, SILL_M, draw_flight, number_building
 from planning.map_files.storeys.shown_joints import Cabin, Fit, Stairway
-from planning.map_files.storeys.stacking import LANDING_M, SILL_M, lay_storey
+from planning.map_files.storeys.stacking import LANDING_M, lay_storey
 
 _MOST_LOST: Final = 0.25
 """Stairs that would cut off a greater share of a storey are not as they were derived."""

@@ -16,12 +16,9 @@ from planning.environment.named_rooms import Room
 from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.building_doubts import is_settled
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStorey
-from planning.map_files.storeys.joints import RAIL_M, draw_flight, number_building
+from planning.map_files.storeys.joints import RAIL_M, SILL_M, draw_flight, number_building
 from planning.map_files.wall_lines import close_gaps
 from planning.plane import PITCH_M
-
-SILL_M: Final = 0.3
-"""The floor may end so far in front of a flight, as it does where a plan draws the stairs as an obstacle."""
 
 LANDING_M: Final = 0.8
 """There has to be floor up to so far in front of a flight."""

@@ -120,7 +120,7 @@ def opened_whole(file: Path) -> BuildingDraft:
 def test_a_drawn_ramp_replaces_the_stairs_that_the_reader_has_closed(tmp_path: Path) -> None:
     draft = opened_whole(write(tmp_path, corridor("0;1"), steps((5, 5), (10, 5))))
     assert view_building(draft, with_team=False).building.kinds == ["closed stairs"]
-    ramp = AddStairs(storeys=(0, 1), path=((5.0, 5.0), (10.0, 5.0)), width_m=1.2, form="ramp")
+    ramp = AddStairs(storeys=(0, 1), path=((3.0, 5.0), (18.0, 5.0)), width_m=1.2, form="ramp")
     draft = edited(draft, ramp, AddLift(corners=((14.0, 2.0), (18.0, 3.0)), form="escalator"))
     view = view_building(draft, with_team=False)
     assert (view.building.kinds, [it.is_ramp for it in view.building.stairs], view.doubts) == (

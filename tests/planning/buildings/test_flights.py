@@ -52,7 +52,7 @@ def test_three_steps_rise_where_they_are_drawn_and_cost_a_link_no_whole_floor():
 
 @pytest.mark.parametrize("stairs", [DOG_LEG, WINDERS, THREE_STEPS, RAMP, OPEN_WELL])
 def test_a_flight_is_passed_stored_and_sent_as_it_is_and_links_have_its_heights(stairs):
-    floor = build((stairs,))
+    floor = build((stairs,), 1.2 if stairs.ramp else 3.0)
     building, free = floor.building, floor.inflated(0.3)
     assert stack(unstack(floor)).building == rebuild(describe_building(building)) == building
     assert GeodesicMap(free).joins((1, 1), building.place((1, 1), 1))

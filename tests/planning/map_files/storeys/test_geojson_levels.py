@@ -264,14 +264,20 @@ def test_a_flight_is_found_between_the_doors_of_a_well_of_any_shape(tmp_path: Pa
 @pytest.mark.parametrize(
     "ramp",
     [
-        footway((20, 3), (32, 3), level="0;1", incline="8%"),
-        (shapely.box(20, 2, 32, 4), {"indoor": "area", "type": "ramp", "level": "0;1"}),
+        footway((20, 3), (36, 3), level="0;1", incline="8%"),
+        (shapely.box(20, 2, 36, 4), {"indoor": "area", "type": "ramp", "level": "0;1"}),
     ],
 )
 def test_a_ramp_between_two_levels_is_a_flight_for_wheels(tmp_path: Path, ramp: Feature) -> None:
-    floor = read_building(write(tmp_path, corridor("0"), corridor("1", shapely.box(32, 0, 44, 10)), ramp))
-    assert [(it.path, it.is_ramp) for it in floor.building.flights] == [(((20, 3), (32, 3)), True)]
+    floor = read_building(write(tmp_path, corridor("0"), corridor("1", shapely.box(36, 0, 44, 10)), ramp))
+    assert [(it.path, it.is_ramp) for it in floor.building.flights] == [(((20, 3), (36, 3)), True)]
     assert can_climb(floor, (2, 2), (40, 8))
+
+
+def test_a_ramp_that_is_too_steep_for_wheels_is_doubted(tmp_path: Path) -> None:
+    ramp = footway((20, 3), (26, 3), level="0;1", incline="up")
+    floor = read_building(write(tmp_path, corridor("0"), corridor("1", shapely.box(26, 0, 44, 10)), ramp))
+    assert not floor.building.flights and "ramp" in said(floor)
 
 
 def test_short_stairs_are_not_made_longer_through_a_wall(tmp_path: Path) -> None:

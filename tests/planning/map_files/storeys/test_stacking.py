@@ -80,6 +80,8 @@ NARROW = Environment(box(0, 0, 20, 1.2))
         ([stairs((0.2, 5), (5, 5))], HALL, r"stairs\[0\] end at \[0.2, 5\] on 'a' in a wall"),
         ([stairs((15, 5), (19.6, 5))], HALL, r"end at \[19.6, 5\] on 'b' in a wall"),
         ([STRAIGHT], Environment(HALL.outer, [box(10.4, 2, 10.5, 8)]), "on 'b' in a wall"),
+        ([stairs((4.9, 5), (5.5, 5))], Environment(HALL.outer, [box(4.2, 2, 4.35, 8)]), "is short, and lacks"),
+        ([DrawnStairs(ends=STRAIGHT.ends, ramp=True)], HALL, "a ramp with a slope of 60 %"),
         ([stairs((5, 5), (5.1, 5))], HALL, "has 0.10 m of steps"),
         ([stairs((5, 5), (10, 5), storeys="aa")], HALL, "at the same height"),
         ([stairs((5, 5), (10, 5), storeys="ax")], HALL, "names the storey 'x'; choose one of a, b, c"),
