@@ -34,8 +34,8 @@ RealTimeFactor = Annotated[
     float | None,
     typer.Option(
         envvar="SIGHTLINE_REAL_TIME_FACTOR",
-        help="Seconds of mission time in a second, 0.25 to 1. If not given, a simulated team that has less than half "
-        "a core for each peer runs more slowly than real time.",
+        help="Seconds of mission time in a second, 0.25 to 1. If not given, a simulated team runs as fast as this "
+        "host keeps up with, and at most in real time.",
     ),
 ]
 

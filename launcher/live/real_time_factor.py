@@ -17,6 +17,9 @@ from launcher.scenario_file.scenario import ScenarioFault
 CORES_PER_PEER: Final = 0.5
 """What a peer of a steering team needs of a core of 2 GHz while a person walks, if all cores are at work."""
 
+CORES_IN_BUILDING: Final = 1.0
+"""The same in a building, where the feasible set and the plans span several storeys."""
+
 LEAST: Final = 0.25
 """A voice, which keeps real time, still fits into its channel at this factor."""
 
@@ -29,13 +32,14 @@ def usable_cores() -> float:
     return min(len(os.sched_getaffinity(0)), quota())
 
 
-def choose_factor(mission: Mission, cores: float, asked: float | None = None) -> float:
+def choose_factor(mission: Mission, cores: float, asked: float | None = None, *, has_storeys: bool = False) -> float:
     """The real-time factor of a run.
 
     Args:
         mission: as its peers will read it.
         cores: of the host.
         asked: the user's factor; None: the greatest that the host keeps up with, and at most 1.
+        has_storeys: whether the mission's map is a building.
 
     Raises:
         ScenarioFault: the user's factor is below 1, and something in the mission keeps real time.
@@ -47,7 +51,7 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None) ->
         return asked
     if real or mission.motion != "steering":
         return 1.0
-    share = cores / (CORES_PER_PEER * len(mission.processes))
+    share = cores / ((CORES_IN_BUILDING if has_storeys else CORES_PER_PEER) * len(mission.processes))
     return min(max(math.floor(STEPS * share + 1e-9) / STEPS, LEAST), 1.0)
 
 

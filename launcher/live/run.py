@@ -114,7 +114,8 @@ def run(
         tell(f"Warning: {warning}", console, "yellow")
     mission, network = on_network(file, preparation), preparation.scenario.network
     here = [entry.name for entry in mission.processes if entry.name not in elsewhere(mission)]
-    factor = choose_factor(mission, cores := usable_cores(), real_time_factor)
+    cores, has_storeys = usable_cores(), preparation.environment.building is not None
+    factor = choose_factor(mission, cores, real_time_factor, has_storeys=has_storeys)
     mission = structs.replace(mission, duration_s=duration_s or mission.duration_s, real_time_factor=factor)
     if factor < 1.0 and real_time_factor is None:
         text = f"{counted(len(here), 'peer')} share {cores:g} core{'s' * (cores != 1)}, so mission time passes"

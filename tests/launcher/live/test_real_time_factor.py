@@ -19,6 +19,10 @@ def test_each_of_the_eight_peers_gets_half_a_core(demo, cores, factor):
     assert choose_factor(demo, cores) == factor
 
 
+def test_in_a_building_each_peer_gets_a_whole_core(demo):
+    assert choose_factor(demo, 4, has_storeys=True) == 0.5
+
+
 def test_the_user_has_the_last_word(demo):
     assert (choose_factor(demo, 2, 1.0), choose_factor(demo, 64, 0.3)) == (1.0, 0.3)
 
