@@ -76,10 +76,10 @@ def test_a_second_start_computes_nothing_of_the_map(
 
 
 def test_peers_share_the_spaces_that_they_drive_in(folder: Path, office: Environment, team: Mission) -> None:
-    """Two radii with the clearance of bodies, and the one that the agent finds its ways in; not one for every start."""
+    """For robots and for the agent, one for the body and one to find ways in; not one for every start."""
     for entry in team.roster[1:]:
         Casting(team, office).cast(entry.name)
-    assert len(list(folder.glob("free-*.npz"))) == 3
+    assert len(list(folder.glob("free-*.npz"))) == 4
 
 
 @pytest.mark.parametrize(("start", "ends_at"), [((1.0, 2.0), 4.0 - math.sqrt(0.25 - 0.04)), ((8.0, 2.0), 9.5)])

@@ -14,6 +14,7 @@ from launcher.review.report import measure
 from launcher.simulation import simulate
 from launcher.trace.hold_ups import find_hold_ups, longest_hold_up_s
 from planning.environment import Environment
+from planning.space import ONE_FLOOR
 from tests.missions import make_mission
 
 ROOMS = Environment(
@@ -43,6 +44,7 @@ def test_the_relay_in_the_door_lets_the_person_out_of_the_room(announces: bool) 
 def test_waits_at_one_position_are_one_hold_up_which_may_last_to_the_end() -> None:
     changes = [(1.0, 0.0), (3.0, 0.0), (5.0, 0.4), (6.0, 0.4), (8.0, 3.0), (9.0, 3.0), (30.0, 3.0)]
     hindered = [(at_s, Hindered(waits=row % 2 == 0, position=(x, 0.0))) for row, (at_s, x) in enumerate(changes)]
-    trace = SimpleNamespace(persons={"agent": SimpleNamespace(hindered=hindered)}, duration_s=42.0)
+    trace = SimpleNamespace(persons={"agent": SimpleNamespace(hindered=hindered)}, duration_s=42.0, space=ONE_FLOOR)
     assert [(one.at_s, one.lasted_s) for one in find_hold_ups(trace)] == [(1.0, 5.0), (8.0, 1.0), (30.0, 12.0)]
-    assert longest_hold_up_s(SimpleNamespace(persons={"agent": SimpleNamespace(hindered=())}, duration_s=42.0)) == 0.0
+    trace.persons["agent"].hindered = ()
+    assert longest_hold_up_s(trace) == 0.0
