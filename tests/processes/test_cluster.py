@@ -78,6 +78,7 @@ def start(tmp_path):
             process = subprocess.Popen(
                 [*SIGHTLINE, *words], cwd=tmp_path, env=environment_of(ROOT), stdout=subprocess.PIPE,
                 stderr=subprocess.PIPE, text=True, start_new_session=True,
+                preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # a shell's background job ignores it
             )  # fmt: skip
             stack.enter_context(process)
             stack.callback(end, process)
