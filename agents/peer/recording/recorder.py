@@ -137,7 +137,6 @@ class RerunRecorder:
         team: shown as the recording's name.
         recording_id: id of the run; files with the same id merge into one recording.
         peer: name of this process's peer; the recording's properties list it with its file.
-        bulk: whether it writes seldom, which takes less memory and disk. A killed process then loses more.
         indexed: whether the file ends with an index. That grows in memory until the end, by some 50 MB in an hour of
             one peer. Merging adds the index to a file that has none.
 
@@ -145,11 +144,8 @@ class RerunRecorder:
         OSError: the file cannot be created.
     """
 
-    def __init__(
-        self, file: Path | Served, *, team: str, recording_id: str, peer: str, indexed: bool = True, bulk: bool = False
-    ) -> None:
-        self._file = RecordingFile(file, team=team, recording_id=recording_id, peer=peer, indexed=indexed, bulk=bulk)
-        self._bulk = bulk
+    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str, indexed: bool = True) -> None:
+        self._file = RecordingFile(file, team=team, recording_id=recording_id, peer=peer, indexed=indexed)
         self._plan: Environment | None = None
         self._revision = (0, 0)
         self._roles: dict[str, str] = {}
@@ -321,7 +317,7 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(f"{record.sender} on {record.channel}: {said}", level=level))
             case LogLine():
                 self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=LEVELS[record.level]))
-        if not self._bulk and isinstance(record, Decision | Directed | LogLine | Mishap | TopologyChange | TreeAnswer):
+        if isinstance(record, Decision | Directed | LogLine | Mishap | TopologyChange | TreeAnswer):
             self._file.write(f"{JOURNAL}/{peer}", journal_columns)  # not the drawings: a host in trouble logs much
         self._file.flush(now=isinstance(record, LogLine) and record.level == "error")
 

@@ -29,9 +29,6 @@ DRAW_PERIOD_S: Final = 2.0
 """Wall time between two writes of the drawings in a file. A write costs the same for few rows as for many, and a peer
 has a dozen."""
 
-BULK_S: Final = 20.0
-"""Mission time between two writes of a simulation. Each write leaves an entry in the index, which stays in memory."""
-
 
 class Served(NamedTuple):
     """Stands for a file: what would be written is told to all viewers that connect."""
@@ -51,16 +48,14 @@ class RecordingFile:
         OSError: the file cannot be created.
     """
 
-    def __init__(
-        self, file: Path | Served, *, team: str, recording_id: str, peer: str, indexed: bool = True, bulk: bool = False
-    ) -> None:
+    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str, indexed: bool = True) -> None:
         if isinstance(file, Path):
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_bytes(b"")  # fails with a clear error if the place is unusable, which rerun does not
         self._stream = rr.RecordingStream(
             APPLICATION,
             recording_id=recording_id,
-            batcher_config=rr.ChunkBatcherConfig(flush_tick=BULK_S if bulk else FLUSH_PERIOD_S),
+            batcher_config=rr.ChunkBatcherConfig(flush_tick=FLUSH_PERIOD_S),
         )
         rr.set_log_time_enabled(False, recording=self._stream)
         if isinstance(file, Path):
@@ -83,7 +78,6 @@ class RecordingFile:
         self._due: list[tuple[str, Columns]] = []
         """The drawings whose rows are next to be written."""
         self._pauses_until = 0.0
-        self._bulk_due_ns = 0 if bulk else None
         self._draw_period_s = DRAW_PERIOD_S if isinstance(file, Path) else FLUSH_PERIOD_S
 
     @property
@@ -117,10 +111,6 @@ class RecordingFile:
 
     def flush(self, *, now: bool) -> None:
         """Write the gathered rows, if it is time or ``now`` is set."""
-        if self._bulk_due_ns is not None and not now:
-            if self._now_ns < self._bulk_due_ns:
-                return
-            self._bulk_due_ns, now = self._now_ns + round(1e9 * BULK_S), True
         now_s = time.monotonic()
         if now or now_s - self._flushed_at >= FLUSH_PERIOD_S:
             self._flushed_at = now_s
