@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal
 
@@ -15,8 +16,6 @@ from launcher.terminal import busy, check_option, err, tell
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
-    from contextlib import AbstractContextManager
-
     from launcher.simulation.machines import Machines
     from launcher.starter.first_scenario import OpenedScenario
 
@@ -80,10 +79,22 @@ LARGEST_M = 100.0
 
 
 def machines_of(cluster: str | None) -> AbstractContextManager[Machines]:
-    """Where the missions of a command run, by its ``--cluster``."""
-    from launcher.simulation.machines import open_machines
+    """The workers of the Dask scheduler that ``--cluster`` names; without one, this machine.
 
-    return open_machines(cluster, lambda text: tell(text, err))
+    Raises:
+        ScenarioFault: Dask is not installed, or the cluster cannot be used.
+    """
+    from launcher.simulation.machines import THIS_MACHINE
+
+    if cluster is None:
+        return nullcontext(THIS_MACHINE)
+    try:
+        from launcher.simulation.cluster.client import connect
+    except ModuleNotFoundError as problem:
+        if problem.name not in ("dask", "distributed"):
+            raise
+        raise ScenarioFault("--cluster needs Dask: in Sightline's folder, call pip install '.[cluster]'") from None
+    return connect(cluster, lambda text: tell(text, err))
 
 
 def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenario:

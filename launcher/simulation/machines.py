@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from typing import Any, Final, Generic, Protocol, TypeVar
 
@@ -81,24 +81,3 @@ class _ThisMachine:
 
 
 THIS_MACHINE: Final[Machines] = _ThisMachine()
-
-
-def open_machines(cluster: str | None, announce: Callable[[str], None]) -> AbstractContextManager[Machines]:
-    """The workers of the Dask scheduler at an address; without one, this machine.
-
-    Args:
-        cluster: such as ``tcp://10.0.0.1:8786``.
-        announce: is told how many workers there are, whenever that changes.
-
-    Raises:
-        ScenarioFault: Dask is not installed, or the cluster cannot be used.
-    """
-    if cluster is None:
-        return nullcontext(THIS_MACHINE)
-    try:
-        from launcher.simulation.cluster.client import connect
-    except ModuleNotFoundError as problem:
-        if problem.name not in ("dask", "distributed"):
-            raise
-        raise ScenarioFault("--cluster needs Dask: in Sightline's folder, call pip install '.[cluster]'") from None
-    return connect(cluster, announce)

@@ -41,7 +41,15 @@ class _Killed(ChildProcessError):
 
 @contextmanager
 def connect(address: str, announce: Callable[[str], None]) -> Iterator[Cluster]:
-    """Use a cluster; see :func:`launcher.simulation.machines.open_machines`."""
+    """Use the workers of a Dask scheduler.
+
+    Args:
+        address: such as ``tcp://10.0.0.1:8786``.
+        announce: is told how many workers there are, whenever that changes.
+
+    Raises:
+        ScenarioFault: the cluster cannot be used.
+    """
     for name in ("distributed", "distributed.client"):  # each of their troubles gets a sentence here
         logging.getLogger(name).setLevel(logging.CRITICAL)
     try:
