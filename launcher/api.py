@@ -104,11 +104,12 @@ def simulate_prepared(
     duration_s: float | None = None,
     record: Path | None = None,
     report: Path | None = None,
+    picture: Path | None = None,
     more_faults: Timetable | None = None,
     loss: float = 0.0,
     conduct: Callable[[SimulatedTeam, float], float] | None = None,
 ) -> Metrics:
-    """Run and measure one mission of a checked scenario, and write its report as an HTML page if a file is given.
+    """Run and measure one mission of a checked scenario, and write its report (HTML) and picture (GIF) if asked.
 
     The other arguments are those of :func:`launcher.simulation.simulate`.
     """
@@ -129,10 +130,16 @@ def simulate_prepared(
             conduct=conduct,
         ),
     )
-    if report is not None:
-        from launcher.pages.run_page import RunPage
+    if report is not None or picture is not None:
         from launcher.review.conclusion import MeasuredRun
 
         run = MeasuredRun(preparation.mission, preparation.environment, trace, metrics)
-        report.write_text(RunPage(preparation.mission.team, run, complete=True, seed=seed).write(), encoding="utf-8")
+        if report is not None:
+            from launcher.pages.run_page import RunPage
+
+            report.write_text(RunPage(run.mission.team, run, complete=True, seed=seed).write(), encoding="utf-8")
+        if picture is not None:
+            from launcher.pages.moving_picture import MovingPicture
+
+            MovingPicture(run).write(picture)
     return metrics

@@ -73,6 +73,10 @@ Tolerance = Annotated[
     ),
 ]
 Picture = Annotated[Path | None, typer.Option(help="Write a picture (.png, .svg or .pdf).")]
+GifOption = Annotated[
+    Path | None,
+    typer.Option("--picture", metavar="FILE.gif", help="Write a moving picture of the mission, with true positions."),
+]
 
 LARGEST_M = 100.0
 """Largest radius of a robot, as in scenario files."""
@@ -140,6 +144,19 @@ def check_picture(picture: Path | None, option: str = "--picture") -> None:
     if picture.suffix.lower() not in {".png", ".svg", ".pdf"}:
         raise ScenarioFault(f"{option} {picture}: cannot draw '{picture.suffix}'; use .png, .svg or .pdf")
     check_folder(picture, option)
+
+
+def check_moving_picture(picture: Path | None) -> None:
+    """Refuse a moving picture that cannot be written, before anything is computed for it.
+
+    Raises:
+        ScenarioFault: one sentence.
+    """
+    if picture is None:
+        return
+    if picture.suffix.lower() != ".gif":
+        raise ScenarioFault(f"--picture {picture}: the picture of a mission moves, so use .gif")
+    check_folder(picture, "--picture")
 
 
 def check_page(page: Path | None, option: str = "--report") -> None:

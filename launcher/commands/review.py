@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from launcher.commands.ending import conclude_with_report, print_failures, print_verdict
-from launcher.commands.options import AsJson, check_folder, check_page
+from launcher.commands.options import AsJson, GifOption, check_folder, check_moving_picture, check_page
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, out, plainly, print_json, tell
 
@@ -57,18 +57,20 @@ def review(
             help="Save what the team has learned of radio in the building, for the next mission; see docs/radio.md.",
         ),
     ] = None,
+    picture: GifOption = None,
 ) -> None:
     """Print all figures of a run, and open its recording or write a page about it."""
     from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
 
     with plainly():
         check_page(report)
+        check_moving_picture(picture)
         check_map_file(map_file)
         if learned_file is not None:
             check_folder(learned_file, "--learned")
         if run is not None and Path(run).suffix == ".rrd" and Path(run).is_file():
             if not RunFolder(Path(run).parent).owns(Path(run)):
-                needs_run = bool(others or as_json or report or map_file or learned_file)
+                needs_run = bool(others or as_json or report or picture or map_file or learned_file)
                 if console and not needs_run:
                     _play(Path(run), browser=show is not False)
                 else:
@@ -92,6 +94,11 @@ def review(
 
             page = RunPage(folder.path.resolve().name, reviewed, merged).write()
             report.write_text(page, encoding="utf-8")
+        if picture is not None:
+            from launcher.pages.moving_picture import MovingPicture
+
+            with busy("Drawing ..."):
+                MovingPicture(reviewed).write(picture)
         if map_file is not None:
             from launcher.review.corrected_map import save_corrected_map
             from protocol.messages import MapCorrections
@@ -100,7 +107,7 @@ def review(
             save_corrected_map(reviewed.environment, last, map_file, reviewed.mission.base_station.start)
         if learned_file is not None:
             _save_learned(reviewed.trace, learned_file)
-        asked = {"Report": report, "Map": map_file, "Learned": learned_file}
+        asked = {"Report": report, "Picture": picture, "Map": map_file, "Learned": learned_file}
         files = [(name, str(file)) for name, file in asked.items() if file is not None]
         recording = folder.recording if merged else folder.path / RECORDINGS
         if as_json:
@@ -159,7 +166,7 @@ def _open_alone(recording: Path, *, needs_run: bool) -> None:
     if needs_run:
         raise ScenarioFault(
             f"{recording} is a recording without a run folder, so it can only be shown: run `sightline review "
-            f"{recording}` without options, or with --console; `sightline simulate` has --json and --report"
+            f"{recording}` without options, or with --console; `sightline simulate` has --json, --report and --picture"
         )
     from launcher.review.recordings import open_viewer
 

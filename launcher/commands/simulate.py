@@ -15,10 +15,12 @@ from launcher.commands.options import (
     ClusterOption,
     DurationOption,
     FaultFile,
+    GifOption,
     Quick,
     ScenarioOrMap,
     Verbose,
     WithConsole,
+    check_moving_picture,
     check_page,
     check_recording,
     choose_teller,
@@ -54,6 +56,7 @@ def simulate(
     verbose: Verbose = False,
     quick: Quick = False,  # noqa: ARG001 - scripts pass it
     cluster: ClusterOption = None,
+    picture: GifOption = None,
 ) -> None:
     """Simulate a scenario in virtual time, with the same code as a live run, and print a verdict."""
     with plainly():
@@ -62,13 +65,14 @@ def simulate(
         check_option("--loss", loss, 0, 1)
         check_recording(record)
         check_page(report)
+        check_moving_picture(picture)
         if console and (seeds != 1 or as_json or cluster):
             raise ScenarioFault("--console shows a single mission; leave out --seeds, --json and --cluster")
         opened = open_and_tell(scenario, choose_teller(as_json))
         with machines_of(cluster) as machines:
             _simulate(
                 opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, machines, console=console,
-                verbose=verbose,
+                verbose=verbose, picture=picture,
             )  # fmt: skip
 
 
@@ -85,6 +89,7 @@ def _simulate(
     *,
     console: bool,
     verbose: bool,
+    picture: Path | None,
 ) -> None:
     from msgspec import to_builtins
     from rich.progress import MofNCompleteColumn, Progress
@@ -113,7 +118,8 @@ def _simulate(
         conduct = partial(show_simulation, mission, environment)
 
     run = partial(simulate_prepared, duration_s=length_s, more_faults=faults, loss=loss, conduct=conduct)
-    first = Job(partial(run, record=record, report=report), preparation, (mission.seed,), stays=bool(record or report))
+    writing = partial(run, record=record, report=report, picture=picture)
+    first = Job(writing, preparation, (mission.seed,), stays=bool(record or report or picture))
     begun_s = time.perf_counter()
     numbers = range(mission.seed, mission.seed + seeds)
     missions = machines.run_all([first, *(Job(run, preparation, (seed,)) for seed in numbers[1:])])
@@ -127,18 +133,19 @@ def _simulate(
     else:
         if verbose:
             _print_details(results, None if console else took_s)
-        print_verdict(results, _name_files(report, record, verbose=verbose))
+        print_verdict(results, _name_files(report, record, picture, verbose=verbose))
     failures = [f"failed with seed {seed}: {failure}" for seed, one in results.items() for failure in one.failures]
     print_failures(failures, verbose=verbose or as_json)
     if failures:
         raise typer.Exit(1)
 
 
-def _name_files(report: Path | None, record: Path | None, *, verbose: bool) -> list[tuple[str, str]]:
+def _name_files(
+    report: Path | None, record: Path | None, picture: Path | None, *, verbose: bool
+) -> list[tuple[str, str]]:
     """The last lines of the verdict: where more can be read."""
     files = [("Report", "add --report FILE.html for a page with pictures" if report is None else str(report))]
-    if record is not None:
-        files.append(("Recording", str(record)))
+    files += [(name, str(file)) for name, file in (("Recording", record), ("Picture", picture)) if file is not None]
     if not verbose:
         files.append(("Details", "add --verbose or --json for all figures"))
     return files
