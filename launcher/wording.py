@@ -56,8 +56,11 @@ def text_of(point: Point, building: Building | None = None) -> str:
     """A place as scenario files write it; in a building, with its storey."""
     if building is None:
         return f"[{text_of_metres(point[0])}, {text_of_metres(point[1])}]"
-    x, y = building.space.in_frame(point)
-    return f'[{text_of_metres(x)}, {text_of_metres(y)}, "{building.space.name_storey(point)}"]'
+    from planning.space import Space  # loads numpy
+
+    space = Space.of(building)
+    x, y = space.in_frame(point)
+    return f'[{text_of_metres(x)}, {text_of_metres(y)}, "{space.name_storey(point)}"]'
 
 
 def text_of_bounds(x0: float, y0: float, x1: float, y1: float) -> str:

@@ -24,7 +24,6 @@ from shapely.geometry.base import BaseGeometry
 from planning.arrays import Bools, Floats, Ints
 from planning.building_limits import FLIGHT_WIDTH_M, LiftKind
 from planning.plane import APART_M, PITCH_M, all_beside, step_m
-from planning.space import Space
 
 Position: TypeAlias = tuple[float, float]
 
@@ -192,11 +191,6 @@ class Building:
     flights: tuple[Flight, ...] = ()
     lifts: tuple[Lift, ...] = ()
     middle_x_m: float = 0.0
-
-    @property
-    def space(self) -> Space:
-        """Answers the questions of all who need not know of layers."""
-        return Space.of(self)
 
     @cached_property
     def layers(self) -> int:

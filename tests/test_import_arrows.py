@@ -22,7 +22,7 @@ MAY_USE = {
     "maps/compilation": "",
     # Functions of arrays. Beside its folders, planning has what all above it share: arrays, kernel, motion_plan.
     "planning": "maps planning",
-    "planning/environment": "planning planning/map_files",  # Environment.load and .save name the formats
+    "planning/environment": "planning",
     "planning/map_files": "planning planning/environment",
     "planning/cells": "planning planning/environment",
     "planning/paths": "planning planning/environment",
@@ -160,6 +160,9 @@ EXCEPT = {
     "planning/warm_up.py": "runs kernels of every room",
     "estimation/warm_up.py": "runs kernels of every room",
 }
+
+POINTS_UP = ("planning/environment/environment.py", "planning.map_files.map_file")
+"""The one import against the arrows: the promised ``Environment.load`` and ``save`` need the formats."""
 
 GUARD_MAY_USE = ("planning.guard.", "planning.arrays.", "planning.kernel.", "planning.segments.")
 
@@ -301,7 +304,7 @@ def test_folders_use_only_what_the_table_allows(package: str) -> None:
         if file in EXCEPT:
             continue
         for line, name, for_types in imports(file):
-            if name.partition(".")[0] in PACKAGES:
+            if name.partition(".")[0] in PACKAGES and (file, name) != POINTS_UP:
                 other = folder_of(name)
                 allowed = allows(folder, other) or (for_types and FOR_TYPES_ONLY.get(folder) == other)
                 assert allowed, f"{file}:{line}: {folder} may not use {other}"

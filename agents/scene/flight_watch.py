@@ -15,6 +15,7 @@ import shapely
 
 from planning.building import Building, Gate
 from planning.environment.sight_across import LANDING_M
+from planning.space import Space
 from planning.unfolding import Unfolding
 from protocol.messages import Point
 
@@ -49,7 +50,7 @@ def may_be_ranged_on(
         return False
     farthest_m = float(np.hypot(*(building.as_seen_from(position, shapely.get_coordinates(steps)) - position).T).max())
     nearest_m = min(own_m or (), default=math.inf)
-    is_near = building.space.from_above_m(position, gate.at(gate.storey)) <= LANDING_M
+    is_near = Space.of(building).from_above_m(position, gate.at(gate.storey)) <= LANDING_M
     elevations_m = building.elevations_m(on_steps)
     if heights_m[1] < elevations_m.min() or heights_m[0] > elevations_m.max():
         return is_near and nearest_m <= farthest_m - OVERRULES_M  # a stairwell under pressure misleads barometers

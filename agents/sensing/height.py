@@ -26,6 +26,7 @@ from agents.sensing.barometer_offset import LEAST_READINGS, LEVEL_M, WITHIN_M, B
 from agents.wording import PERSON
 from planning.arrays import Bools, Floats
 from planning.building import Building
+from planning.space import Space
 from protocol.messages import AirPressure, Point
 
 PA_PER_M: Final = 11.8
@@ -236,7 +237,7 @@ class HeightWatch:
         return self._reached[1]
 
     def _reach_of(self, rings: Sequence[Sequence[Point]]) -> Reach:
-        has_stairs = any(self.building.space.is_on_stairs(ring[0]) for ring in rings)
+        has_stairs = any(Space.of(self.building).is_on_stairs(ring[0]) for ring in rings)
         return Reach([self._span_m(ring) for ring in rings], has_stairs, any(map(self._is_in_lift, rings)))
 
     def _is_in_lift(self, ring: Sequence[Point]) -> bool:

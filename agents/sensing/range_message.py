@@ -24,6 +24,7 @@ from estimation.exact_sets.tight_set import TightSet
 from estimation.exact_sets.tight_snapshot import TightPiece, TightSnapshot
 from estimation.measurements.log_summaries import Digest, LogBase
 from estimation.measurements.range_log import KnownRanges, RangeKey, TimedRange
+from planning.space import Space
 from protocol.messages import ConvexPiece, HeardRanges, Point, RangeBase, RangeDigest, Ring, SharedRange
 
 MOST_RANGES: Final = 32
@@ -116,7 +117,9 @@ class Vetting:
         if (building := sight.environment.building) is not None:
             vertices = sight.environment.vertices
             rises_m = np.ptp([storey.elevation_m for storey in building.storeys])
-            self._longest_m = math.hypot(*np.ptp(building.space.project_all(vertices, vertices[0]), axis=0), rises_m)
+            self._longest_m = math.hypot(
+                *np.ptp(Space.of(building).project_all(vertices, vertices[0]), axis=0), rises_m
+            )
 
     def range(self, said: SharedRange, now_s: float) -> TimedRange | None:
         """The range of a message; None if it is impossible."""

@@ -26,6 +26,7 @@ from agents.radio import Radio
 from agents.sensing.shared_estimate import SharedEstimate
 from planning.building import Building
 from planning.environment.tiles import Tile, tile_around
+from planning.space import Space
 from planning.unfolding import Unfolding
 from protocol.messages import Point
 
@@ -115,7 +116,7 @@ class SilentRadio:
         if (building := self._building) is None or (target := self._estimate.target(now_s)) is None:
             return False
         around, position = Unfolding(building, anchor), self._estimate.position_in(target)
-        return not building.space.share_level(position, anchor) and bool(
+        return not Space.of(building).share_level(position, anchor) and bool(
             around.walks_m(np.array([position]))[0] > NEAR_M
         )
 

@@ -21,6 +21,7 @@ from planning.building import Gate
 from planning.environment.sight_across import LANDING_M
 from planning.guard.body import BodyState
 from planning.paths.geodesic_table import GeodesicTable
+from planning.space import Space
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT
 from planning.unfolding import Unfolding
 from protocol.messages import Point, RobotTask
@@ -109,7 +110,9 @@ class SnapshotMaker:
 
 def _flight_ahead_m(unfolding: Unfolding | None, task: RobotTask) -> float:
     """The length of the longest flight at whose end a robot is whose task may lead it off its storey; 0 if none."""
-    if unfolding is None or (not task.escorts and unfolding.building.space.share_level(task.goal, unfolding.position)):
+    if unfolding is None or (
+        not task.escorts and Space.of(unfolding.building).share_level(task.goal, unfolding.position)
+    ):
         return 0.0
     gates = (gate for gate in unfolding.gates_within(LANDING_M) if gate.storey == unfolding.layer)
     return max((one.length_m for gate in gates if (one := unfolding.building.flight_of(gate.flight))), default=0.0)

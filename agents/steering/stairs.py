@@ -17,6 +17,7 @@ from planning.arrays import Floats
 from planning.building import Building, Gate
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length
+from planning.space import Space
 from protocol.messages import Point
 
 BEYOND_M: Final = 0.7
@@ -75,12 +76,12 @@ def nearest_goal(routes: GeodesicMap, stairs: Stairs, position: Point, goal: Poi
     if layer == stairs.layer or routes.leads_into(position, goal):
         return goal
     gates = [gate for gate in stairs.building.gates_of[stairs.layer] if gate.flight == layer]
-    return gates[0].at(stairs.layer, -WAITS_M) if gates else stairs.building.space.project(goal, position)
+    return gates[0].at(stairs.layer, -WAITS_M) if gates else Space.of(stairs.building).project(goal, position)
 
 
 def localise(path: Floats, routes: GeodesicMap, stairs: Stairs) -> LocalPath:
     """The part of a robot's shortest path (m, 2), metres, up to just beyond its first gate, or to where it waits."""
-    if not (jumps := stairs.building.space.find_transitions(path)):
+    if not (jumps := Space.of(stairs.building).find_transitions(path)):
         return LocalPath(path)
     near, layer = path[: jumps[0] + 1], stairs.layer
     gate = min(stairs.building.gates_of[layer], key=lambda one: math.dist(one.at(layer), near[-1]))

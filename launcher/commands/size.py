@@ -166,8 +166,9 @@ def _open(
         return opened
     from launcher.sizing.bases import move_base
 
-    if (building := opened.ground.environment.building) is not None:
-        if not building.space.are_on_storey(base, 0):  # it would be taken for a position on another storey
+    floor = opened.ground.environment
+    if (building := floor.building) is not None:
+        if not floor.space.are_on_storey(base, 0):  # it would be taken for a position on another storey
             raise ScenarioFault(f"--base {base[0]:g},{base[1]:g} is off the map; name a position in the building")
         base = building.place(base, building.storey_of(opened.scenario.base.position))
     return move_base(opened, base)

@@ -17,7 +17,7 @@ from launcher.starter.map_origin import describe_origin
 from planning.environment import Environment
 from planning.environment.named_rooms import Room, plain_name, room_at
 from planning.environment.room_outlines import RoomOutlines
-from planning.map_files.space_parts import NoSpace, find_part
+from planning.environment.space_parts import NoSpace, find_part
 from protocol.messages import Point
 
 _LEAST_M2: Final = 0.5

@@ -21,6 +21,7 @@ from launcher.starter.map_origin import assumptions_of
 from launcher.wording import counted, text_of_size
 from planning.environment.plan_doubts import describe_doubts
 from planning.map_files.text_file import COMPARE_WITH_PLAN
+from planning.space import Space
 
 if TYPE_CHECKING:
     from launcher.scenario_file.scenario import Scenario
@@ -122,7 +123,7 @@ class FloorPart:
             building.in_frame(point)
             for point in points
             if building.storey_of(point) == self.storey
-            or building.space.are_on_storey(point, self.storey, with_stairs=whole_flights)
+            or Space.of(building).are_on_storey(point, self.storey, with_stairs=whole_flights)
         ]
 
 

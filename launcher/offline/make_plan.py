@@ -18,7 +18,6 @@ from launcher.scenario_file.scenario import ScenarioFault
 from planning.arrays import Floats
 from planning.cells.decomposition import Cells
 from planning.environment import Environment
-from planning.environment.plan_doubts import describe_all_doubts
 from planning.placements.edge_weights import NORMALISED_PENALTY
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.router_links import link_over_routers
@@ -51,7 +50,7 @@ def make_plan(request: Request, ground: Ground, announce: Callable[[str], None])
     """
     file = request.file
     check_places(request, ground)
-    for assumption in (*ground.environment.assumptions, *describe_all_doubts(ground.environment)):
+    for assumption in (*ground.environment.assumptions, *ground.environment.describe_doubts()):
         announce(f"{file.name}: {assumption}")
     plain, cells = place(file, ground.environment, request.placements, request.base, announce)
     usual = request.placements.weighting == Weighting() and request.placements.budget_db is None

@@ -32,7 +32,6 @@ from launcher.review.figures_in_words import (
 from launcher.review.verdict import counted_shares
 from launcher.trace.maydays import describe_mayday
 from launcher.wording import counted
-from planning.environment.plan_doubts import describe_all_doubts
 
 if TYPE_CHECKING:
     from launcher.review.conclusion import MeasuredRun
@@ -185,7 +184,7 @@ class RunPage:
         yield "<section class='map'><h2>Paths</h2>"
         if found is not None:
             yield f"<p>{found.describe()}</p>"
-        if doubts := describe_all_doubts(self._run.environment):
+        if doubts := self._run.environment.describe_doubts():
             yield f"<p><b>The map may differ from its plan:</b> {escape('; '.join(doubts))}.</p>"
         yield f"<figure>{picture.draw(self._breaks)}</figure>{found.key() if found else ''}"
         yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."

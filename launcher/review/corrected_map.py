@@ -13,8 +13,8 @@ from agents.situation.shown_floor import ShownFloor
 from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment
 from planning.environment.building_floor import LANDING_M, BuildingFloor
+from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.grid_writer import write_grid
-from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.drawn_building import BadBuilding
 from planning.map_files.storeys.stacking import stack, unstack
 from planning.world.corrected_floor import SEAM_M

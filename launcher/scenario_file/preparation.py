@@ -59,7 +59,6 @@ from launcher.scenario_file.true_floor import check_openings, check_same_buildin
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
 from planning.environment import Environment
-from planning.environment.plan_doubts import describe_all_doubts
 from planning.map_files.grid_file import TURNED
 from planning.placements.placement_points import UnfitSpacing
 from planning.world.world import World
@@ -125,7 +124,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
     sensors = sensors_of(file, scenario)
     warm_up(announce, _kernel_parts_of_scenario(scenario))
-    for assumption in (*ground.environment.assumptions, *describe_all_doubts(ground.environment)):
+    for assumption in (*ground.environment.assumptions, *ground.environment.describe_doubts()):
         announce(assumption if scenario.storeys else f"{Path(scenario.map or '').name}: {assumption}")
     truth = read_true_floor(file, scenario)
     check_same_building(ground, truth)

@@ -25,6 +25,7 @@ from launcher.starter.storey_starts import share_robots, with_starts
 from launcher.starter.storey_ways import on_wheels
 from planning.arrays import Bools, Floats, Ints
 from planning.placements.limited_links import limit_links
+from planning.space import Space
 from planning.trees.deployment import NO_CHAIN
 from planning.world.world import World
 
@@ -124,7 +125,7 @@ class ChainReach:
         if building is None or self.chains is None:
             return UNSET
         team = structs.replace(scenario, robots=structs.replace(scenario.robots, count=robots, starts=()))
-        wheeled, is_on = on_wheels(team), building.space.are_on_storey
+        wheeled, is_on = on_wheels(team), Space.of(building).are_on_storey
         try:
             starts = zip(team.by_robot, with_starts(team, self._ground, self.chains.wanted).robots.starts, strict=False)
             shared = [building.storey_of(start) for name, start in starts if name in wheeled]

@@ -16,6 +16,7 @@ from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import pulled_inside
 from planning.placements.limited_links import limit_links
 from planning.placements.router_links import link_over_routers
+from planning.space import Space
 from planning.trees.deployment import NO_CHAIN
 from planning.world.world import World
 
@@ -91,7 +92,7 @@ class StoreyChains:
     def by_stairs(self) -> set[int]:
         """The storeys that robots of this size get to from the base station if they climb."""
         reached = self._graph.positions[are_reached(self._graph, [self._base])]
-        return {storey for storey in self.storeys if self._building.space.are_on_storey(reached, storey).any()}
+        return {storey for storey in self.storeys if Space.of(self._building).are_on_storey(reached, storey).any()}
 
     @cached_property
     def most_needed(self) -> int:

@@ -20,6 +20,7 @@ from launcher.live.person_view import STATES, PersonStatus
 from launcher.wording import in_prose, is_named
 from planning.building import Building
 from planning.map_files.reference_systems import metres_per_radian
+from planning.space import Space
 from protocol.messages import Point
 
 STALE_S: Final = 5.0
@@ -96,7 +97,7 @@ def describe_status(
         elif building is not None:
             SubElement(
                 events[-1][-1], "remarks"
-            ).text = f"{name_of(mission, name)} is{building.space.describe_level(place)}."
+            ).text = f"{name_of(mission, name)} is{Space.of(building).describe_level(place)}."
     if status.deployment is not None:
         places |= {router.name: router.position for router in status.deployment.routers}
         for person in status.persons:  # a line in TAK cannot branch

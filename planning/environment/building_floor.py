@@ -5,18 +5,20 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import cached_property
 from itertools import combinations
-from pathlib import Path
 from typing import Final, cast
 
 import numpy as np
 import shapely
 from numpy.typing import ArrayLike
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.building import OVERLAP_M, Building, Position
 from planning.environment.environment import Environment
+from planning.environment.inflation import NothingLeft
 from planning.environment.named_rooms import Room
 from planning.environment.sight_across import tabulate
+from planning.environment.space_parts import NoSpace, find_part
 
 RIDE_M: Final = 20.0
 """A path counts a ride in a lift like a walk of this length."""
@@ -126,14 +128,37 @@ class BuildingFloor(Environment):
                 made.append(new)
         return BuildingFloor(made, building, self.name)
 
-    def with_margin(self, margin_m: float) -> BuildingFloor:
-        """The same floor, known to have walls that have grown by this length."""
-        return cast("BuildingFloor", self._with(margin_m=margin_m))
+    def inflate_layers(
+        self, containing: Floats | None, shrink: Callable[[Environment, Floats | None], Environment]
+    ) -> BuildingFloor:
+        """The same building with each layer inflated by a function that takes a map and a point (2,) of it.
+
+        A layer that has no room at its stairs keeps its largest part, and one that has no room at all is left out.
+
+        Raises:
+            NothingLeft: there is no room at ``containing`` (2,), metres; without it, on the first storey.
+        """
+        own = 0 if containing is None else self.building.layer_of((float(containing[0]), 0.0))
+
+        def make(layer: Environment, anchor: Position | None) -> Environment | None:
+            for at in (None,) if anchor is None else (np.array(anchor), None):
+                try:
+                    return shrink(layer, at)
+                except NothingLeft:
+                    if self.number_of(layer) == own and (containing is not None or at is None):
+                        raise
+            return None
+
+        return self.remade(make, containing)
+
+    def _inflate(
+        self, radius_m: float, containing: Floats | None, pieces: int, lanes: BaseGeometry | None
+    ) -> Environment:
+        floor = self.inflate_layers(containing, lambda layer, at: layer._inflate(radius_m, at, pieces, lanes))
+        return floor._with(margin_m=self.margin_m + radius_m)
 
     def without(self, areas: Sequence[shapely.Geometry], containing: ArrayLike | None = None) -> BuildingFloor:
         """The same building less some areas of the plane. A layer that they part keeps what :meth:`remade` says."""
-        from planning.map_files.space_parts import NoSpace, find_part
-
         cut = shapely.union_all(areas)
 
         def make(layer: Environment, anchor: Position | None) -> Environment | None:
@@ -161,12 +186,6 @@ class BuildingFloor(Environment):
             if self.building.has_steps[gate.flight]
         ]
         return BuildingFloor(storeys, self.building, self.name).without(steps)
-
-    def save(self, path: str | Path) -> None:
-        """Write a building that was read or stacked as the project's JSON, as any map is written."""
-        from planning.map_files.storeys.own_building import write_own_building
-
-        write_own_building(Path(path), self)
 
     @cached_property
     def _widened(self) -> Environment:

@@ -16,7 +16,6 @@ from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
-from planning.environment.inflation import inflate
 from planning.environment.triangulation import Triangulation, find_share, point_is_free
 from planning.kernel import kernel
 
@@ -35,7 +34,7 @@ def certain_sight(environment: Environment, margin_m: float, containing: ArrayLi
     Raises:
         NothingLeft: there is no such part.
     """
-    return inflate(environment, margin_m, np.array(containing, dtype=np.float64), PIECES_PER_QUARTER)
+    return environment.inflated(margin_m, containing, pieces_per_quarter=PIECES_PER_QUARTER)
 
 
 def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:

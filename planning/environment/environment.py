@@ -3,35 +3,34 @@
 from __future__ import annotations
 
 import copy
+import math
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cached_property, lru_cache, partial
 from pathlib import Path
-from typing import overload
+from typing import Protocol, overload
 
 import numpy as np
 import shapely
 from numpy.typing import ArrayLike, NDArray
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Ints
 from planning.building import Building
 from planning.environment import line_of_sight
+from planning.environment.inflation import choose_pieces, inflated_outlines
 from planning.environment.named_rooms import Room
 from planning.environment.original_plan import OriginalPlan
 from planning.environment.places_in_view import visible_pairs
-from planning.environment.plan_doubts import PlanDoubt
+from planning.environment.plan_doubts import PlanDoubt, describe_doubts, describe_storey_doubts
 from planning.environment.polygon_validation import (
     InvalidEnvironment,
-    check_rings,
-    clean_ring,
-    find_tolerance,
-    name_ring,
-    orient,
-    read_ring,
+    bound_rings,
     signed_area,
 )
 from planning.environment.sight_across import pairs_see_across
+from planning.environment.space_parts import find_part
 from planning.environment.tiles import KEPT_TILES, Tile, crop, tile_around
 from planning.environment.triangulation import Triangulation, points_are_free, triangulate
 from planning.environment.wall_grid import sort_walls
@@ -106,14 +105,8 @@ class Environment:
         cut_off: Sequence[shapely.Polygon] = (),
         validate: bool = True,
     ) -> None:
-        given = [read_ring(points, index) for index, points in enumerate([outer, *holes])]
-        tolerance = find_tolerance(given[0])
-        rings = []
-        for index, points in enumerate(given):
-            ring = clean_ring(points, tolerance)
-            if len(ring) < 3:
-                raise InvalidEnvironment(f"{name_ring(index)} encloses no area: its points lie on one line, delete it")
-            rings.append(_freeze(orient(ring, clockwise=index > 0)))
+        bounded, tolerance = bound_rings([outer, *holes], validate=validate)
+        rings = [*map(_freeze, bounded)]
         object.__setattr__(self, "outer", rings[0])
         object.__setattr__(self, "holes", tuple(rings[1:]))
         object.__setattr__(self, "name", name)
@@ -127,8 +120,6 @@ class Environment:
         object.__setattr__(self, "doubts", ())
         object.__setattr__(self, "see_through", ())
         object.__setattr__(self, "walkable", None)
-        if validate:
-            check_rings(self.walls, self.ring_starts, tolerance)
 
     def __repr__(self) -> str:
         return f"Environment({self.name!r}, {len(self.vertices)} vertices, {len(self.holes)} holes, {self.area:.6g} m²)"
@@ -157,6 +148,13 @@ class Environment:
         """The same map with this part of it as :attr:`walkable`."""
         return self._with(walkable=walkable)
 
+    def describe_doubts(self) -> list[str]:
+        """A line for people about each of the first :attr:`doubts`; in a building, about those of each storey."""
+        if self.building is None:
+            return describe_doubts(self.doubts)
+        storeys = zip(self.building.storeys, self.drawn, strict=False)  # a derived floor has none drawn
+        return describe_storey_doubts((storey.name, drawn.doubts) for storey, drawn in storeys)
+
     def _with(self, **fields: object) -> Environment:
         other = copy.copy(self)
         other.__dict__.update(fields)
@@ -170,8 +168,6 @@ class Environment:
 
     @cached_property
     def _widened(self) -> Environment:
-        from planning.map_files.space_parts import find_part
-
         inside = shapely.get_coordinates(self.polygon.representative_point())[0]
         areas = shapely.buffer(self.see_through, _SEAM_M, join_style="mitre")
 
@@ -397,7 +393,14 @@ class Environment:
         seen: Bools = visible_pairs(_read_points(points), self.triangles)
         return seen
 
-    def inflated(self, radius_m: float, containing: ArrayLike | None = None) -> Environment:
+    def inflated(
+        self,
+        radius_m: float,
+        containing: ArrayLike | None = None,
+        *,
+        pieces_per_quarter: int | None = None,
+        lanes: BaseGeometry | None = None,
+    ) -> Environment:
         """The environment with walls grown by ``radius_m``: where the centre of a disc of this radius can be.
 
         See `planning.environment.inflation` for how corners are rounded.
@@ -406,14 +409,31 @@ class Environment:
             radius_m: metres, at least 0.
             containing: (2,) metres: if several components remain, take the one that holds this point, else the nearest
                 one that the point sees. None: the largest.
+            pieces_per_quarter: straight pieces in a quarter circle around a reflex vertex; None: as suits the map.
+            lanes: polygons that remain however near to walls they are (:mod:`planning.world.door_lanes`).
 
         Raises:
             NothingLeft: the disc fits nowhere, or nowhere in sight of the point.
             ValueError: the radius is negative or not finite.
         """
-        from planning.environment.inflation import inflate
+        if not (math.isfinite(radius_m) and radius_m >= 0.0):
+            raise ValueError(f"the radius is {radius_m} m: give a finite length of at least 0")
+        if radius_m == 0.0:
+            return self
+        if pieces_per_quarter is None:
+            pieces_per_quarter = choose_pieces(int(np.count_nonzero(self.is_reflex)))
+        return self._inflate(radius_m, _read_point(containing), pieces_per_quarter, lanes)
 
-        return inflate(self, radius_m, None if containing is None else _read_points(containing)[0])
+    def _inflate(
+        self, radius_m: float, containing: Floats | None, pieces: int, lanes: BaseGeometry | None
+    ) -> Environment:
+        refusal = InvalidEnvironment()
+        for outer, holes in inflated_outlines(self, radius_m, containing, pieces, lanes):
+            try:
+                return Environment(outer, holes, self.name, source=self.source)
+            except InvalidEnvironment as error:
+                refusal = error
+        raise refusal
 
     @classmethod
     def load(cls, path: str | Path, containing: ArrayLike | None = None) -> Environment:
@@ -429,10 +449,7 @@ class Environment:
             InvalidEnvironment: its rings bound no free space.
             Both are ValueErrors; their text is one sentence with file, place and remedy.
         """
-        # The readers stand above the map that they make, and are named here alone.
-        from planning.map_files.map_file import read_map
-
-        return read_map(Path(path), None if containing is None else _read_points(containing)[0])
+        return _map_files().read_map(Path(path), _read_point(containing))
 
     def save(self, path: str | Path) -> None:
         """Write the map as the project's JSON. The write is atomic: readers see the old file or the new one.
@@ -442,9 +459,22 @@ class Environment:
         Raises:
             OSError: the folder is absent or cannot be written to.
         """
-        from planning.map_files.own_json import write_own_map
+        _map_files().write_map(Path(path), self)
 
-        write_own_map(Path(path), self)
+
+class _MapFiles(Protocol):
+    def read_map(self, path: Path, containing: Floats | None) -> Environment: ...
+    def write_map(self, path: Path, floor: Environment) -> None: ...
+
+
+def _map_files() -> _MapFiles:
+    """The readers and writers of files, which stand above the map that they make.
+
+    This is the one import that points up, because ``Environment.load`` and ``save`` are promised to programs.
+    """
+    from planning.map_files import map_file
+
+    return map_file
 
 
 def _freeze(array: Floats) -> Floats:
@@ -456,6 +486,10 @@ def _freeze(array: Floats) -> Floats:
 def _read_points(points: ArrayLike) -> Floats:
     """Points as a new (n, 2) array, as the kernels are compiled for writable arrays only."""
     return np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
+
+
+def _read_point(point: ArrayLike | None) -> Floats | None:
+    return None if point is None else _read_points(point)[0]
 
 
 def _read_pair(p: ArrayLike, q: ArrayLike) -> tuple[float, float, float, float] | None:

@@ -11,17 +11,16 @@ pieces: a robot then keeps up to 1.4 radii away from a corner.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable
+from collections.abc import Iterator
+from typing import Protocol
 
 import numpy as np
 import shapely
-from numpy.typing import NDArray
+from numpy.typing import ArrayLike, NDArray
 from shapely.geometry.base import BaseGeometry
 
-from planning.arrays import Floats
-from planning.environment.building_floor import BuildingFloor
-from planning.environment.environment import Environment
-from planning.environment.polygon_validation import InvalidEnvironment, name_place
+from planning.arrays import Bools, Floats, Ints
+from planning.environment.polygon_validation import name_place
 
 PIECES_PER_QUARTER = 8
 """Straight pieces in a quarter circle around a reflex vertex."""
@@ -39,90 +38,53 @@ class NothingLeft(ValueError):
     """No free space remains for a robot; the text is one sentence with radius, place and remedy."""
 
 
-def inflate(
-    environment: Environment,
-    radius_m: float,
-    containing: Floats | None = None,
-    pieces_per_quarter: int | None = None,
-    *,
-    lanes: BaseGeometry | None = None,
-) -> Environment:
-    """One component of the free space that is at least ``radius_m`` from every wall.
+class _Walled(Protocol):
+    """The part of a map that is used here; :class:`planning.environment.Environment` describes each member."""
 
-    If grown walls would meet in a single point, the radius is enlarged by up to a few millionths of the map's size, so
-    that simple rings bound the result.
+    @property
+    def name(self) -> str: ...
+    @property
+    def tolerance_m(self) -> float: ...
+    @property
+    def polygon(self) -> shapely.Polygon: ...
+    @property
+    def walls(self) -> Floats: ...
+    @property
+    def successors(self) -> Ints: ...
+    @property
+    def is_reflex(self) -> Bools: ...
+    def line_of_sight(self, p: ArrayLike, q: ArrayLike) -> bool | Bools: ...
 
-    Args:
-        environment: the space whose walls grow.
-        radius_m: metres, at least 0.
-        containing: (2,) metres: take the component that holds this point, else the nearest that the point sees; None:
-            the largest.
-        pieces_per_quarter: straight pieces in a quarter circle around a reflex vertex; None: as suits the map.
-        lanes: polygons that remain however near to walls they are (:mod:`planning.world.door_lanes`).
+
+def choose_pieces(reflex_vertices: int) -> int:
+    """The straight pieces in a quarter circle that suit a map with so many reflex vertices."""
+    return PIECES_PER_QUARTER if reflex_vertices <= _ROUND_UP_TO else max(1, _MOST_CORNERS // reflex_vertices)
+
+
+def inflated_outlines(
+    environment: _Walled, radius_m: float, containing: Floats | None, per_quarter: int, lanes: BaseGeometry | None
+) -> Iterator[tuple[ArrayLike, list[ArrayLike]]]:
+    """The outer ring and the holes of one component of the free space that is at least ``radius_m`` from every wall.
+
+    Grown walls may meet in a single point, and then the rings are not simple. So each further item has a larger radius,
+    by up to a few millionths of the map's size. The arguments are those of ``Environment.inflated``.
 
     Raises:
         NothingLeft: a disc of this radius fits nowhere, or nowhere in sight of the point.
-        ValueError: the radius is negative or not finite.
 
-    Complexity: one overlay of w convex pieces, O(w log w) when few of them overlap.
+    Complexity: for each item, one overlay of w convex pieces, O(w log w) when few of them overlap.
     """
-    if not (math.isfinite(radius_m) and radius_m >= 0.0):
-        raise ValueError(f"the radius is {radius_m} m: give a finite length of at least 0")
-    if radius_m == 0.0:
-        return environment
-    if pieces_per_quarter is None:
-        reflex = int(np.count_nonzero(environment.is_reflex))
-        pieces_per_quarter = PIECES_PER_QUARTER if reflex <= _ROUND_UP_TO else max(1, _MOST_CORNERS // reflex)
-    if isinstance(environment, BuildingFloor):
-        pieces = pieces_per_quarter
-        floor = inflate_layers(environment, containing, lambda one, at: inflate(one, radius_m, at, pieces, lanes=lanes))
-        return floor.with_margin(environment.margin_m + radius_m)
-    refusal = InvalidEnvironment()
     for margin in _MARGINS:
-        grown = shapely.union_all(
-            _grow_walls(environment, radius_m + margin * environment.tolerance_m, pieces_per_quarter)
-        )
+        grown = shapely.union_all(_grow_walls(environment, radius_m + margin * environment.tolerance_m, per_quarter))
         left = environment.polygon.difference(grown)
         if lanes is not None:
             left = left.union(lanes.intersection(environment.polygon))
         component = _choose_component(environment, left, radius_m, containing)
-        try:
-            return Environment(
-                component.exterior.coords,
-                [hole.coords for hole in component.interiors if not _is_sliver(shapely.Polygon(hole), environment)],
-                environment.name,
-                source=environment.source,
-            )
-        except InvalidEnvironment as error:
-            refusal = error
-    raise refusal
+        holes = (hole for hole in component.interiors if not _is_sliver(shapely.Polygon(hole), environment))
+        yield component.exterior.coords, [hole.coords for hole in holes]
 
 
-def inflate_layers(
-    floor: BuildingFloor, containing: Floats | None, shrink: Callable[[Environment, Floats | None], Environment]
-) -> BuildingFloor:
-    """A building whose layers have each been inflated by a function that takes a map and a point (2,) of it.
-
-    A layer that has no room at its stairs keeps its largest part, and one that has no room at all is left out.
-
-    Raises:
-        NothingLeft: there is no room at ``containing`` (2,), metres; without it, on the first storey.
-    """
-    own = 0 if containing is None else floor.building.layer_of((float(containing[0]), 0.0))
-
-    def make(layer: Environment, anchor: tuple[float, float] | None) -> Environment | None:
-        for at in (None,) if anchor is None else (np.array(anchor), None):
-            try:
-                return shrink(layer, at)
-            except NothingLeft:
-                if floor.number_of(layer) == own and (containing is not None or at is None):
-                    raise
-        return None
-
-    return floor.remade(make, containing)
-
-
-def _grow_walls(environment: Environment, radius: float, per_quarter: int) -> NDArray[np.object_]:
+def _grow_walls(environment: _Walled, radius: float, per_quarter: int) -> NDArray[np.object_]:
     """A convex piece for each wall: the strip at its left, and the arcs around its reflex ends.
 
     Neighbours share whole arcs, and strips reach behind their walls, so that rounding leaves no slivers between them.
@@ -133,9 +95,9 @@ def _grow_walls(environment: Environment, radius: float, per_quarter: int) -> ND
     normals = np.stack([-along[:, 1], along[:, 0]], axis=1) / np.hypot(along[:, 0], along[:, 1])[:, None]
     after = environment.successors
     before = np.argsort(after)
-    arcs = np.repeat(environment.vertices[:, None], 2 * per_quarter, axis=1)
+    arcs = np.repeat(walls[:, :1], 2 * per_quarter, axis=1)
     for i in np.flatnonzero(environment.is_reflex).tolist():
-        arc = _arc(environment.vertices[i].tolist(), normals[before[i]], normals[i], radius, per_quarter)
+        arc = _arc(walls[i, 0].tolist(), normals[before[i]], normals[i], radius, per_quarter)
         arcs[i] = arc + arc[-1:] * (2 * per_quarter - len(arc))
     beside = radius * normals[:, None]
     corners = np.concatenate([walls - 0.5 * beside, walls + beside, arcs, arcs[after]], axis=1)
@@ -153,7 +115,7 @@ def _arc(vertex: list[float], start: Floats, end: Floats, radius: float, per_qua
 
 
 def _choose_component(
-    environment: Environment, left: shapely.Geometry, radius_m: float, containing: Floats | None
+    environment: _Walled, left: shapely.Geometry, radius_m: float, containing: Floats | None
 ) -> shapely.Polygon:
     components = [
         part
@@ -177,6 +139,6 @@ def _choose_component(
     )
 
 
-def _is_sliver(part: shapely.Polygon, environment: Environment) -> bool:
+def _is_sliver(part: shapely.Polygon, environment: _Walled) -> bool:
     """Whether rounding alone explains the width of a part."""
     return bool(part.area <= environment.tolerance_m * part.length)

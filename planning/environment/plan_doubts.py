@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final, Literal, TypeAlias
+from typing import Final, Literal, TypeAlias
 
 import shapely
-
-if TYPE_CHECKING:
-    from planning.environment.environment import Environment
 
 DoubtKind: TypeAlias = Literal[
     "line", "stairs", "shade", "swing", "thin", "door", "area", "obstacle", "thing",
@@ -85,10 +82,7 @@ def describe_doubts(doubts: Sequence[PlanDoubt]) -> list[str]:
     return [*lines, _SETTLE] if doubts else []
 
 
-def describe_all_doubts(floor: Environment) -> list[str]:
-    """As :func:`describe_doubts` for a map. In a building, each line begins with the name of its storey."""
-    if floor.building is None:
-        return describe_doubts(floor.doubts)
-    storeys = zip(floor.building.storeys, floor.drawn, strict=False)  # a derived floor has none drawn
-    lines = [f"{storey.name}: {line}" for storey, drawn in storeys for line in describe_doubts(drawn.doubts)[:-1]]
+def describe_storey_doubts(storeys: Iterable[tuple[str, Sequence[PlanDoubt]]]) -> list[str]:
+    """As :func:`describe_doubts` for the named storeys of a building. Each line begins with the name of its storey."""
+    lines = [f"{name}: {line}" for name, doubts in storeys for line in describe_doubts(doubts)[:-1]]
     return [*lines, _SETTLE] if lines else []

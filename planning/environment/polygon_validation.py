@@ -134,6 +134,30 @@ def check_rings(walls: Floats, ring_starts: Ints, tolerance: float) -> None:
     _check_nesting(rings, tolerance)
 
 
+def bound_rings(given: Sequence[ArrayLike], *, validate: bool = True) -> tuple[list[Floats], float]:
+    """The rings of a free space, cleaned and with that space on their left, and its tolerance in metres.
+
+    Args:
+        given: (n, 2) points each, metres; the outer ring first.
+        validate: False only for rings known to be simple and disjoint.
+
+    Raises:
+        InvalidEnvironment: as :func:`read_ring` and :func:`check_rings`, or a ring encloses no area.
+    """
+    read = [read_ring(points, index) for index, points in enumerate(given)]
+    tolerance = find_tolerance(read[0])
+    rings = []
+    for index, points in enumerate(read):
+        ring = clean_ring(points, tolerance)
+        if len(ring) < 3:
+            raise InvalidEnvironment(f"{name_ring(index)} encloses no area: its points lie on one line, delete it")
+        rings.append(orient(ring, clockwise=index > 0))
+    if validate:
+        ends = np.concatenate([part for ring in rings for part in (ring[1:], ring[:1])])
+        check_rings(np.stack([np.concatenate(rings), ends], axis=1), np.cumsum([0, *map(len, rings)]), tolerance)
+    return rings, tolerance
+
+
 def read_simple_rings(rings: Sequence[ArrayLike]) -> list[Floats]:
     """The rings of one polygon, the outer one first, cleaned; each is simple, but they may meet each other.
 

@@ -21,10 +21,10 @@ import shapely
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
+from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.choices import Choices
 from planning.map_files.floor_polygon import Label
 from planning.map_files.names.naming import with_waypoint_rooms
-from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.level_choice import choose_levels, ground_first, may_be_several, tell_of_others
 from planning.map_files.text_file import UnreadableMap
 from planning.map_files.wall_lines import floor_between

@@ -15,8 +15,8 @@ from planning.environment.polygon_validation import (
     name_ring,
     read_simple_rings,
 )
+from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.floor_polygon import FloorPolygon
-from planning.map_files.space_parts import NoSpace, find_part
 
 
 def bound_free_space(polygon: FloorPolygon, containing: Floats | None) -> Environment:

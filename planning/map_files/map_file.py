@@ -1,4 +1,4 @@
-"""Chooses the reader of a map file.
+"""Chooses the reader or the writer of a map file.
 
 What takes long to import is imported once a file is known to need it. So one that is too large is refused at once.
 """
@@ -9,7 +9,7 @@ import json
 import re
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, cast
 
 import numpy as np
 
@@ -19,11 +19,13 @@ from planning.map_files.choices import Choices
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.grid_file import read_yaml
 from planning.map_files.other_kinds import kind_by_name
+from planning.map_files.own_json import write_own_map
 from planning.map_files.polygon_file import FORMATS, read_features, read_polygon_file
 from planning.map_files.storeys.level_choice import may_be_several
 from planning.map_files.text_file import UnreadableMap, check_corners, check_size, is_plan, read_text, split_level
 
 if TYPE_CHECKING:
+    from planning.environment.building_floor import BuildingFloor
     from planning.environment.environment import Environment
 
 MOST_YAML_BYTES: Final = 2_000_000
@@ -89,6 +91,16 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     from planning.map_files.storeys.building_doubts import with_parts_in_doubt
 
     return with_parts_in_doubt(floor)
+
+
+def write_map(path: Path, floor: Environment) -> None:
+    """Write a floor or a building as the project's JSON; see :meth:`planning.environment.Environment.save`."""
+    if floor.building is None:
+        write_own_map(path, floor)
+    else:
+        from planning.map_files.storeys.own_building import write_own_building
+
+        write_own_building(path, cast("BuildingFloor", floor))
 
 
 def _find_building(file: Path) -> dict[str, Any] | None:

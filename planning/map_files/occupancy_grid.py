@@ -34,11 +34,11 @@ import shapely
 from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats
+from planning.environment.space_parts import find_part
 from planning.map_files.choices import Choices
 from planning.map_files.grid_corners import count_cell_corners, count_sure_corners
 from planning.map_files.grid_file import SPECK_AREA_M2, BadGrid, GridFile
 from planning.map_files.grid_image import GridCells, count_values, read_cells
-from planning.map_files.space_parts import find_part
 
 if TYPE_CHECKING:
     from planning.environment import Environment

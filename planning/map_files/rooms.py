@@ -21,11 +21,11 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats
 from planning.environment.polygon_validation import InvalidEnvironment, read_simple_rings
+from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.choices import Choices
 from planning.map_files.feature_roles import FeatureRole
 from planning.map_files.floor_polygon import FloorPolygon
 from planning.map_files.geojson import FloorFeature
-from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.level_choice import ask_for_level
 from planning.map_files.wall_lines import close_gaps, thicken, widen
 

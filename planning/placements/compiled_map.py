@@ -26,7 +26,6 @@ from planning.cells.mutual_visibility import mutual_visibility
 from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import PIECES_PER_QUARTER
-from planning.environment.inflation import inflate, inflate_layers
 from planning.map_cache import Arrays, digest, fetch
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
@@ -124,11 +123,11 @@ class CompiledMap:
             return drawn
         containing = None if self.containing is None else np.array(self.containing, dtype=np.float64)
         if self.is_passing:
-            return inflate(drawn, self.radius_m, containing, PIECES_PER_QUARTER, lanes=self.lanes)
+            return drawn.inflated(self.radius_m, containing, pieces_per_quarter=PIECES_PER_QUARTER, lanes=self.lanes)
         if isinstance(drawn, BuildingFloor):
-            return inflate_layers(drawn, containing, self._free_of_layer)
+            return drawn.inflate_layers(containing, self._free_of_layer)
         arrays = self._fetch(
-            "free", self._free_key, lambda: _pack_rings(inflate(drawn, self.radius_m, containing, lanes=self.lanes))
+            "free", self._free_key, lambda: _pack_rings(drawn.inflated(self.radius_m, containing, lanes=self.lanes))
         )
         rings = np.split(arrays["vertices"], arrays["starts"][1:-1])
         return Environment(rings[0], rings[1:], drawn.name, source=drawn.source, validate=False)

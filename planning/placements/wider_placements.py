@@ -16,7 +16,6 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.building_floor import BuildingFloor
-from planning.environment.inflation import inflate
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
 from planning.placements.placement_graph import PlacementGraph
@@ -75,7 +74,7 @@ def widen(
 
     Complexity: one inflation, and O(N) lines of sight for each placement that moves.
     """
-    free = inflate(graph.free, more_m, graph.geodesics.nearest(containing), lanes=lanes)
+    free = graph.free.inflated(more_m, graph.geodesics.nearest(containing), lanes=lanes)
     if isinstance(free, BuildingFloor) and wheels_m is not None:
         free = free.without_flights(wheels_m)
     geodesics = GeodesicMap(free)

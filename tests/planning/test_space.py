@@ -5,7 +5,7 @@ import math
 import numpy as np
 import pytest
 
-from planning.space import ONE_FLOOR, Location
+from planning.space import ONE_FLOOR, Location, Space
 from tests.small_building import FAR, HOUSE
 
 
@@ -17,7 +17,7 @@ def truly(x, y, storey, left_m):
 
 @pytest.mark.parametrize(("building", "left_m"), [(HOUSE, 0.0), (FAR, 5000.0)])
 def test_distances_and_locations_in_a_building_are_those_in_space(building, left_m):
-    space, chance = building.space, np.random.default_rng(0)
+    space, chance = Space.of(building), np.random.default_rng(0)
     points = [(left_m + x, y, ("ground", "first")[int(up > 4)]) for x, y, up in chance.uniform(0, (10, 8, 8), (60, 3))]
     positions, truths = [space.position(*one) for one in points], [truly(*one, left_m) for one in points]
     assert 0 < space.are_on_stairs(positions).sum() < 30
@@ -36,13 +36,13 @@ def test_distances_and_locations_in_a_building_are_those_in_space(building, left
 
 
 def test_the_position_of_a_message_names_its_layer_by_number():
-    assert HOUSE.space.locate((3.0, 4.0, 1)) == Location(3.0, 4.0, 3.5, "first")
-    assert HOUSE.space.locate((8.0, 3.0, 2)) == Location(8.0, 3.0, 0.875, "ground", "stairs from ground to first")
+    assert Space.of(HOUSE).locate((3.0, 4.0, 1)) == Location(3.0, 4.0, 3.5, "first")
+    assert Space.of(HOUSE).locate((8.0, 3.0, 2)) == Location(8.0, 3.0, 0.875, "ground", "stairs from ground to first")
 
 
 def test_a_storey_that_is_not_there_is_refused():
     with pytest.raises(ValueError, match="no storey 'attic'; choose one of ground, first"):
-        HOUSE.space.position(1.0, 1.0, "attic")
+        Space.of(HOUSE).position(1.0, 1.0, "attic")
     with pytest.raises(ValueError, match="the map is one floor"):
         ONE_FLOOR.position(1.0, 1.0, "first")
 

@@ -22,6 +22,7 @@ from agents.records import Track
 from planning.arrays import Floats
 from planning.building import Building
 from planning.environment import Environment
+from planning.space import Space
 from protocol.messages import Point
 
 Place: TypeAlias = tuple[float, ...]
@@ -105,7 +106,7 @@ class BuildingSpace(FlatSpace):
     building: Building
 
     def __init__(self, building: Building) -> None:
-        self.building, self._space = building, building.space
+        self.building, self._space = building, Space.of(building)
 
     def point(self, position: Point) -> Place:
         """Above its floor or its step."""

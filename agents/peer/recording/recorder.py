@@ -87,6 +87,7 @@ from agents.records import (
 from agents.team.motion_level import certified_level
 from agents.team.self_report import silence_s
 from agents.wording import describe_cost
+from planning.space import Space
 from planning.world.start_floor import has_plan
 from protocol.carrying.channels import MAYDAY
 from protocol.messages import (
@@ -255,7 +256,7 @@ class RerunRecorder:
         now_ns = round(time_s * 1e9)
         self._file.set_time(now_ns)
         building = None if self._plan is None else self._plan.building
-        entry = record if building is None else with_locations(record, building.space)
+        entry = record if building is None else with_locations(record, Space.of(building))
         self._gather(now_ns, f"{JOURNAL}/{peer}", journal_columns, msgspec.json.encode(entry).decode())
         match record:
             case Track():
@@ -373,7 +374,7 @@ class RerunRecorder:
         if before is None or _body(before) != _body(track):
             self._gather(now_ns, f"{home}/body", space.body_columns, track)
             if track.role == "tracked_agent" and (building := space.building) is not None:
-                self._file.enter(f"{STOREY}/{self._label(peer)}", building.space.name_level(track.position))
+                self._file.enter(f"{STOREY}/{self._label(peer)}", Space.of(building).name_level(track.position))
         if before is None or before.mode != track.mode:
             self._log(f"mode/{peer}", rr.StateChange(state=track.mode))
         if before is not None and before.position != track.position:

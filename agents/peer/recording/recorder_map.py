@@ -20,6 +20,7 @@ from planning.arrays import Floats
 from planning.building import OVERLAP_M
 from planning.environment import Environment
 from planning.environment.room_labels import find_spaces
+from planning.space import Space
 from protocol.messages import CoverageReport, MapArea
 
 FOUND: Final = "world/map/found"
@@ -62,7 +63,7 @@ def place_walls(file: RecordingFile, floor: Environment, walls: Sequence[Floats]
     """
     if (building := floor.building) is None:
         return walls
-    own = [wall for wall in walls if not building.space.is_on_stairs((wall[0, 0], wall[0, 1]))]
+    own = [wall for wall in walls if not Space.of(building).is_on_stairs((wall[0, 0], wall[0, 1]))]
     ends = shapely.union_all([gate.strip(gate.storey, 0.0, OVERLAP_M + 0.01, -0.01) for gate in building.gates])
     lines = shapely.get_parts(shapely.difference([shapely.LineString(wall) for wall in own], ends))
     return file.space.shapes([shapely.get_coordinates(line) for line in lines if not line.is_empty])

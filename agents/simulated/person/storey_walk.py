@@ -8,6 +8,7 @@ from typing import Final
 from agents.hardware.path_follower import STANDING, Leg, PathFollower
 from planning.building import Building
 from planning.building_limits import STAIRS_M_S
+from planning.space import Space
 from protocol.messages import Point
 
 RIDE_S: Final = 12.0
@@ -27,7 +28,7 @@ class StoreyWalk:
         """A leg from a position, metres, at the pace that the person has there."""
         if leg == STANDING:
             return leg
-        on_stairs = self._building.space.are_on_steps(position)
+        on_stairs = Space.of(self._building).are_on_steps(position)
         pace = min(STAIRS_M_S / math.hypot(*leg.velocity), 1.0) if on_stairs else 1.0
         return Leg((pace * leg.velocity[0], pace * leg.velocity[1]), min(leg.lasts_s / pace, LONGEST_LEG_S))
 

@@ -20,6 +20,7 @@ from planning.building_limits import MOST_STOREYS, STOREY_HEIGHT_M
 from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor
 from planning.map_files.storeys.stacking import unstack
+from planning.space import Space
 
 _NAMES: Final = ("ground", "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth")
 """Suggested, from the lowest storey up."""
@@ -78,7 +79,7 @@ def _take_building(
         plans[0] = _alone(with_team_of(plans[0], scenario))
         base, start = scenario.base.position, scenario.agent.start
         own = building.storey_of(base)
-        beside = building.in_frame(start) if building.space.are_on_storey(start, own) else None
+        beside = building.in_frame(start) if Space.of(building).are_on_storey(start, own) else None
         plans[own] = replace(plans[own], base=building.in_frame(base), start=beside)
     storeys = tuple(
         StoreyDraft(name=one.name, elevation_m=one.elevation_m, plan=plan)

@@ -22,6 +22,7 @@ import shapely
 from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.environment.original_plan import OriginalPlan
+from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.cad.door_swings import without_swings
 from planning.map_files.cad.dxf_layers import (
     choose_layers,
@@ -36,7 +37,6 @@ from planning.map_files.choices import Choices
 from planning.map_files.names.dxf_labels import read_dxf_labels
 from planning.map_files.names.naming import with_lettered_rooms
 from planning.map_files.outer_walls import describe_openings, enclose
-from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.text_file import MOST_CORNERS, UnreadableMap, check_corners
 from planning.map_files.wall_lines import close_gaps, thicken
 

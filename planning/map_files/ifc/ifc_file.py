@@ -13,6 +13,7 @@ import shapely
 
 from planning.arrays import Floats
 from planning.environment.environment import Environment
+from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.choices import Choices
 from planning.map_files.ifc.effort import check_effort
 from planning.map_files.ifc.elements import Element
@@ -21,7 +22,6 @@ from planning.map_files.ifc.levels import STEP_M, Levels
 from planning.map_files.ifc.stair_runs import Run, StairRuns, find_stairs
 from planning.map_files.names.naming import with_named_polygons
 from planning.map_files.progress import DISPLAY, Advance, between
-from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.storeys.building_doubts import with_parts_in_doubt
 from planning.map_files.storeys.level_choice import choose_levels, ground_first, is_all, tell_of_others
 from planning.map_files.storeys.levels import Level, join_levels

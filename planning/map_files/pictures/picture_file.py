@@ -17,6 +17,7 @@ from PIL import Image
 
 from planning.arrays import Floats
 from planning.environment.original_plan import OriginalPlan
+from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.floor_polygon import Label
 from planning.map_files.names.naming import with_lettered_rooms
@@ -24,7 +25,6 @@ from planning.map_files.names.pdf_labels import read_pdf_labels
 from planning.map_files.outer_walls import describe_openings, enclose
 from planning.map_files.pictures.sheet import in_cells, open_page, open_picture
 from planning.map_files.pictures.svg_drawing import SvgDrawing
-from planning.map_files.space_parts import NoSpace, find_part
 from planning.map_files.text_file import COMPARE_WITH_PLAN, UnreadableMap, check_corners, is_page
 
 if TYPE_CHECKING:

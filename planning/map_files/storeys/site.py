@@ -14,7 +14,7 @@ from planning.arrays import Floats
 from planning.building_limits import MOST_FLIGHTS
 from planning.environment.environment import Environment
 from planning.environment.plan_doubts import DoubtKind, PlanDoubt
-from planning.map_files.space_parts import find_part
+from planning.environment.space_parts import find_part
 from planning.map_files.storeys.building_doubts import doubt_at, doubt_storey, with_parts_in_doubt
 from planning.map_files.storeys.drawn_building import (
     MOST_CABIN_CORNERS,

@@ -13,7 +13,7 @@ from planning.building import OVERLAP_M, Building, Flight, Gate
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.environment import Environment
 from planning.environment.named_rooms import Room
-from planning.map_files.space_parts import NoSpace, find_part
+from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.storeys.building_doubts import is_settled
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnLift, DrawnStorey
 from planning.map_files.storeys.joints import RAIL_M, SILL_M, draw_flight, number_building

@@ -12,6 +12,7 @@ from agents.plug_ins import DriverChoice
 from agents.scene.measured_motion import MotionWatch
 from planning.guard.stopping import track_velocities
 from planning.plane import PITCH_M
+from planning.space import Space
 from tests.missions import steered_body
 from tests.planning.guard.scenes import BODY, MISSION
 from tests.small_building import HOUSE
@@ -65,7 +66,7 @@ def test_a_sound_body_is_never_taken_for_one_that_slides(slip, jump_m):
 
 @pytest.mark.parametrize("velocity", [(0.8, 0.0), (-0.5, 0.0), (0.0, 0.6)])
 def test_a_body_that_rolls_untold_has_its_measured_velocity_also_across_a_gate(velocity):
-    watch = MotionWatch(BODY, HOUSE.space)
+    watch = MotionWatch(BODY, Space.of(HOUSE))
     for period in range(8):
         x, y = 0.1 * period * np.array(velocity)
         motion = watch.see((x + PITCH_M * (period > 5), y), 0.0, 0.1 * period)

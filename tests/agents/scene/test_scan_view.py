@@ -20,6 +20,7 @@ from planning.environment.ray_cast import cast_rays
 from planning.paths.corner_paths import list_corners
 from planning.plane import PITCH_M
 from planning.segments import NO_CAPSULES
+from planning.space import Space
 from tests.missions import hazard_finder
 from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
 from tests.small_building import HOUSE
@@ -31,7 +32,7 @@ ALONE = TeamBodies(NO_CAPSULES, np.zeros(0))
 
 @pytest.fixture
 def view():
-    return ScanView(brief(MISSION).team.robots["robot1"], HOUSE.space, needs_scans=True)
+    return ScanView(brief(MISSION).team.robots["robot1"], Space.of(HOUSE), needs_scans=True)
 
 
 def show(view, now_s, discs, team=ALONE, gap_rad=0.0):

@@ -10,7 +10,6 @@ import shapely
 from shapely import affinity
 
 from planning.environment import Environment
-from planning.environment.inflation import inflate
 from planning.paths.geodesic import GeodesicMap
 from planning.world.door_lanes import door_lanes
 from planning.world.door_radii import DoorRadii
@@ -54,7 +53,7 @@ def reached(floor, radius_m, middles):
 def test_lanes_lead_wherever_a_disc_of_the_door_radius_gets_and_keep_that_radius(seed):
     floor, middles = random_floor(seed)
     world = World(environment_of(floor), tuple(middles[4]))
-    free = inflate(world.sight(0.2), CLEAR_M - 0.2, middles[4], lanes=door_lanes(world.free, RADII))
+    free = world.sight(0.2).inflated(CLEAR_M - 0.2, middles[4], lanes=door_lanes(world.free, RADII))
     assert floor.boundary.distance(free.polygon) >= DOOR_M
     found = free.contains(middles)
     assert (reached(floor, DOOR_M + 0.006, middles) <= found).all()
@@ -63,7 +62,7 @@ def test_lanes_lead_wherever_a_disc_of_the_door_radius_gets_and_keep_that_radius
 
 def test_a_path_goes_straight_through_the_middle_of_the_door():
     floor = environment_of(two_rooms(1.0))
-    free = inflate(floor, CLEAR_M, np.array([1.0, 1.0]), lanes=door_lanes(floor, RADII))
+    free = floor.inflated(CLEAR_M, np.array([1.0, 1.0]), lanes=door_lanes(floor, RADII))
     path = shapely.LineString(GeodesicMap(free).path((5.0, 2.0), (5.0, 4.0)))
     in_door = shapely.get_coordinates(path.intersection(shapely.box(0.0, 2.85, 6.0, 3.35)))
     assert in_door[:, 0] == pytest.approx(2.5, abs=0.011)
@@ -81,7 +80,7 @@ def test_the_space_of_a_wider_robot_lies_within_that_of_each_narrower_one(door_m
     spaces = []
     for radius_m, margin_m, door_margin_m in fleet:
         lanes = world.lanes(radii, radius_m + margin_m)
-        spaces.append(inflate(world.free, radius_m + margin_m, np.array([1.0, 1.0]), lanes=lanes).polygon)
+        spaces.append(world.free.inflated(radius_m + margin_m, np.array([1.0, 1.0]), lanes=lanes).polygon)
         assert world.free.polygon.boundary.distance(spaces[-1]) >= radius_m + (door_margin_m or margin_m)
     assert [space.bounds[3] > 4.0 for space in spaces] == [door_m > least_m for least_m in (0.55, 0.96, 0.96, 1.0)]
     assert all(narrower.buffer(1e-9).covers(wider) for narrower, wider in combinations(spaces, 2))
@@ -91,7 +90,7 @@ def test_only_a_door_on_scanned_floor_is_tried_although_it_seems_a_little_too_na
     floor, radii = environment_of(two_rooms(0.8)), DoorRadii.of([(0.334, 0.2, 0.1)])
     for found, is_tried in ((shapely.box(0, 3, 6, 6), True), (shapely.box(20, 3, 26, 6), False)):
         lanes = World(floor, (1.0, 1.0), (1, 1), found=(found,)).lanes(radii, CLEAR_M)
-        assert inflate(floor, CLEAR_M, np.array([1.0, 1.0]), lanes=lanes).contains([(3.0, 5.0)])[0] == is_tried
+        assert floor.inflated(CLEAR_M, np.array([1.0, 1.0]), lanes=lanes).contains([(3.0, 5.0)])[0] == is_tried
 
 
 def test_a_door_margin_that_is_the_whole_margin_opens_no_door_on_scanned_floor_either():

@@ -10,7 +10,7 @@ import shapely
 from numpy.typing import ArrayLike
 
 from planning.arrays import Floats
-from planning.environment.polygon_validation import InvalidEnvironment
+from planning.environment.polygon_validation import InvalidEnvironment, bound_rings
 
 MARGINS_M: Final = (0.0, 0.001, 0.003, 0.01, 0.03)
 """Spaces shrink by these lengths, one after the other, until they do not touch themselves in single points."""
@@ -50,8 +50,6 @@ def find_part(
     Raises:
         NoSpace: there is none, or it is a few centimetres wide.
     """
-    from planning.environment.environment import Environment  # slow to import
-
     point = None if containing is None else shapely.Point(np.asarray(containing, dtype=np.float64))
     for margin_m in MARGINS_M:
         left = shapely.buffer(space, margin_m if widen else -margin_m, join_style="mitre") if margin_m else space
@@ -61,11 +59,11 @@ def find_part(
         part = max(parts, key=lambda part: (point is not None and part.covers(point), part.area))
         holes = [ring for ring in part.interiors if shapely.Polygon(ring).area > _THINNEST_M * ring.length]
         try:
-            environment = Environment(part.exterior.coords, [ring.coords for ring in holes])
+            (outer, *inner), _ = bound_rings([ring.coords for ring in (part.exterior, *holes)])
         except InvalidEnvironment:
             continue
         if shapely.is_empty(shapely.buffer(part, -least_width_m / 2)):
             break
         rest = tuple(other for other in parts if other is not part)
-        return SpacePart(environment.outer, environment.holes, part.area / sum(part.area for part in parts), rest)
+        return SpacePart(outer, tuple(inner), part.area / sum(part.area for part in parts), rest)
     raise NoSpace
