@@ -9,7 +9,7 @@ import math
 from typing import Final
 
 from agents.ros2.messages import Field, OwnType
-from agents.ros2.transport import Node
+from agents.ros2.middleware import Node
 
 _HEADER: Final = Field("header", "std_msgs/Header", None)
 _DETECTION: Final = OwnType("irobot_create_msgs/HazardDetection", [_HEADER, Field("type", "uint8", None)])

@@ -12,7 +12,7 @@ from agents.driver import Pose
 from agents.hardware.path_control import REST, Wheels, foresee, steer
 from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.messages import message
-from agents.ros2.transport import Node
+from agents.ros2.middleware import Node
 from agents.ros2.twists import CommandHeader
 from agents.ros2.velocity_outlet import VelocityOutlet
 from protocol.messages import Point

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple, Protocol
 
-from agents.ros2.transport import Node
+from agents.ros2.middleware import Node
 
 
 class Endpoint(NamedTuple):

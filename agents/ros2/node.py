@@ -17,7 +17,7 @@ from cyclonedds.util import duration
 
 from agents.ros2.graph import Endpoint
 from agents.ros2.messages import message_type, ros_name
-from agents.ros2.transport import LOOPBACK, NoRosDomain, Publisher, domain_number
+from agents.ros2.middleware import LOOPBACK, NoRosDomain, Publisher, domain_number
 
 TYPES_BY_NAME: Final = (
     "<Compatibility><IgnoreTypeInformation>1.15,1.16</IgnoreTypeInformation></Compatibility>"  # eProsima, Eclipse
@@ -66,7 +66,7 @@ class _Discovery:
 
 
 class Ros2Node:
-    """A :class:`agents.ros2.transport.Node` for robots whose middleware is DDS, the default of ROS 2.
+    """A :class:`agents.ros2.middleware.Node` for robots whose middleware is DDS, the default of ROS 2.
 
     Args:
         domain: ``ROS_DOMAIN_ID`` of the others; None: what that variable says here, or 0.

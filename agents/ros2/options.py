@@ -11,8 +11,8 @@ from typing import ClassVar, Final
 
 from agents.hardware.wheel_limits import WheelLimits
 from agents.plug_ins import EXTRAS
+from agents.ros2.middleware import LOOPBACK
 from agents.ros2.ranging.topics import range_topics
-from agents.ros2.transport import LOOPBACK
 
 LAST_DOMAIN: Final = 232
 """The ports of greater domains do not exist in DDS."""

@@ -19,10 +19,11 @@ from agents.ros2.laser import LaserReader
 from agents.ros2.locating import locator
 from agents.ros2.locating.locator import Locator
 from agents.ros2.messages import message
+from agents.ros2.middleware import Publisher
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.radio import RangeRadio
 from agents.ros2.ranging.topics import range_topics
-from agents.ros2.transport import Publisher, open_node
+from agents.ros2.transport import open_node
 from protocol.messages import Point
 
 SILENT_S: Final = locator.SILENT_S

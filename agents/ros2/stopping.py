@@ -14,8 +14,8 @@ from contextlib import contextmanager
 from typing import Final, NamedTuple
 
 from agents.ros2.commands import TICK_S
+from agents.ros2.middleware import Node
 from agents.ros2.options import Ros2Options
-from agents.ros2.transport import Node
 from agents.ros2.twists import CommandHeader, TwistPublisher
 
 SPEED_M_S: Final = 0.05

@@ -6,7 +6,7 @@ import time
 from typing import Any, Final
 
 from agents.ros2.messages import message
-from agents.ros2.transport import Node, Publisher
+from agents.ros2.middleware import Node, Publisher
 
 TWIST: Final = "geometry_msgs/Twist"
 TWIST_STAMPED: Final = "geometry_msgs/TwistStamped"

@@ -16,8 +16,8 @@ from typing import Final
 
 from agents.hardware.frames import Place
 from agents.hardware.path_control import REST, Wheels
+from agents.ros2.middleware import Node, Receiver
 from agents.ros2.takeover import TakeoverWatch
-from agents.ros2.transport import Node, Receiver
 from agents.ros2.twists import TWIST, TWIST_STAMPED, CommandHeader, TwistPublisher
 
 RESTS_S: Final = 1.0

@@ -18,6 +18,7 @@ import zenoh.ext
 
 from agents.ros2 import cdr
 from agents.ros2.graph import Endpoint
+from agents.ros2.middleware import NoRosDomain, Publisher, Receiver, domain_number
 from agents.ros2.rmw_zenoh import (
     ALL_TOKENS,
     NO_HASH,
@@ -33,7 +34,6 @@ from agents.ros2.rmw_zenoh import (
     type_hash,
     type_in,
 )
-from agents.ros2.transport import NoRosDomain, Publisher, Receiver, domain_number
 
 OPENS_WITHIN_MS: Final = 3000
 
@@ -51,7 +51,7 @@ MOST_CHANGES: Final = 1024
 
 
 class ZenohNode:
-    """A :class:`agents.ros2.transport.Node` in the graph of rmw_zenoh. It dials again when the router restarts.
+    """A :class:`agents.ros2.middleware.Node` in the graph of rmw_zenoh. It dials again when the router restarts.
 
     Args:
         router: endpoint of the router, such as ``tcp/127.0.0.1:7447``.

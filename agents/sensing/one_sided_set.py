@@ -19,7 +19,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, replace
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Final
+from typing import Final, Protocol
 
 import numpy as np
 import shapely
@@ -34,9 +34,6 @@ from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.visible_region import visible_region
 from protocol.messages import Point
-
-if TYPE_CHECKING:
-    from agents.sensing.sighted_set import AgentSight
 
 KEPT: Final = 1024
 """Cached steps and walks. A peer replays its last ranges when it folds them, and the peers of a simulation replay the
@@ -191,6 +188,15 @@ class OneSidedSteps:
         return areas(self._ground.walked(shapely.simplify(shape, SIMPLER_M), distance_m + SIMPLER_M))
 
 
+class _Sight(Protocol):
+    """The part of :class:`agents.sensing.sighted_set.AgentSight` that a set reads."""
+
+    since_s: float
+    room: Environment
+    stated: LearnedBounds
+    one_sided: OneSidedSteps
+
+
 class OneSidedSet:
     """The set of one peer. Its methods are those that shared ranges replay.
 
@@ -200,7 +206,7 @@ class OneSidedSet:
         walked_m: how far the person may have walked since.
     """
 
-    def __init__(self, sight: AgentSight, held: RangedRegion | None = None, walked_m: float = 0.0) -> None:
+    def __init__(self, sight: _Sight, held: RangedRegion | None = None, walked_m: float = 0.0) -> None:
         self._sight, self.held, self.walked_m = sight, held, walked_m
 
     def __deepcopy__(self, memo: object) -> OneSidedSet:
@@ -211,7 +217,7 @@ class OneSidedSet:
         """What is stated of the radios. Errors that belong to the place tell nothing of a radio."""
         return self._sight.stated
 
-    def doubt_walls(self, sight: AgentSight) -> None:
+    def doubt_walls(self, sight: _Sight) -> None:
         """Begin again with fewer walls, unless the set has these or later ones: a wrong wall may have made it false."""
         if sight.since_s > self._sight.since_s:
             self._sight, self.held, self.walked_m = sight, None, 0.0

@@ -10,9 +10,10 @@ from pathlib import Path
 from agents.hardware.own_layer import OwnLayer
 from agents.mission import Mission
 from agents.peer.peer_sensors import senses
+from agents.ros2.middleware import NoRosDomain
 from agents.ros2.options import Ros2Options
 from agents.ros2.stopping import SILENCE_S, SPEED_M_S, Inconclusive, try_stopping
-from agents.ros2.transport import NoRosDomain, open_node
+from agents.ros2.transport import open_node
 from launcher.hosts.finding import Finding
 from launcher.hosts.ros2.findings import judge
 from launcher.hosts.ros2.listening import survey_robots

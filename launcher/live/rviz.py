@@ -13,8 +13,9 @@ from agents.mission import Mission
 from agents.peer.team_identity import identity_of
 from agents.plug_ins import EXTRAS
 from agents.ros2.map_grid import map_grid
+from agents.ros2.middleware import NoRosDomain, Publisher
 from agents.ros2.mission_markers import MissionMarkers
-from agents.ros2.transport import NoRosDomain, Publisher, open_node
+from agents.ros2.transport import open_node
 from launcher.live.watching import watch_team
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import tell

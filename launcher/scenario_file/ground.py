@@ -11,9 +11,9 @@ import numpy as np
 import shapely
 from msgspec import structs
 
+from launcher.scenario_file.planning_table import Planning
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, find_map, read_scenario
 from launcher.scenario_file.storey_maps import join_storeys, read_storeys
-from launcher.scenario_file.storey_tables import misplanned_in_building
 from launcher.wording import text_of, text_of_bounds
 from planning.map_files.grid_file import BadGrid
 from planning.map_files.map_file import read_map
@@ -242,7 +242,7 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
         routers = tuple(map(building.step_on, scenario.radio.routers))
         scenario = structs.replace(scenario, radio=structs.replace(scenario.radio, routers=routers))
         ground.check_inside("base.position", scenario.base.position)
-        if fault := misplanned_in_building(scenario):
+        if fault := _misplanned_in_building(scenario):
             raise ScenarioFault(f"{file}: {fault}")
     for layer in ground.environment.layers:
         check_corners(f"{file}: map: ", layer)
@@ -295,3 +295,19 @@ def is_grid(map_file: Path) -> bool:
 def named(place: str, points: tuple[Point, ...]) -> dict[str, Point]:
     """Name each point of a list by its place in the file, such as ``agent.goals[2]``."""
     return {f"{place}[{index}]": point for index, point in enumerate(points)}
+
+
+def _misplanned_in_building(scenario: Scenario) -> str:
+    """What a scenario asks for that no building can have, in a sentence; empty if there is nothing."""
+    planning, usual = scenario.planning, Planning()
+    for key in ("motion", "placements", "search", "topology"):
+        if getattr(planning, key) != getattr(usual, key):
+            return (
+                f"planning.{key} is '{getattr(planning, key)}', which is a method of the thesis for one floor, and the "
+                f"map has storeys; remove planning.{key}"
+            )
+    if planning.policy == "thesis":
+        return "planning.policy is 'thesis', which plans on one floor, and the map has storeys; remove planning.policy"
+    if scenario.world.simulator is not None:
+        return "world.simulator is given, which simulates one floor, and the map has storeys; remove world.simulator"
+    return ""

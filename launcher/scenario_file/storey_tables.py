@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 import msgspec
 from msgspec import Meta
 
-from launcher.scenario_file.planning_table import Planning
 from planning.map_files.storeys.drawn_building import BadBuilding
-
-if TYPE_CHECKING:
-    from launcher.scenario_file.scenario import Scenario
 
 _WITHOUT_POSITIONS = frozenset({"storeys", "stairs", "lifts", "options", "channels"})
 """Stairs name their storeys themselves, and the options of a driver are its own."""
@@ -70,19 +66,3 @@ def with_storeys(raw: dict[str, Any], names_in_map: Callable[[], Sequence[str]])
         return value
 
     return dict(moved(raw, ""))
-
-
-def misplanned_in_building(scenario: Scenario) -> str:
-    """What a scenario asks for that no building can have, in a sentence; empty if there is nothing."""
-    planning, usual = scenario.planning, Planning()
-    for key in ("motion", "placements", "search", "topology"):
-        if getattr(planning, key) != getattr(usual, key):
-            return (
-                f"planning.{key} is '{getattr(planning, key)}', which is a method of the thesis for one floor, and the "
-                f"map has storeys; remove planning.{key}"
-            )
-    if planning.policy == "thesis":
-        return "planning.policy is 'thesis', which plans on one floor, and the map has storeys; remove planning.policy"
-    if scenario.world.simulator is not None:
-        return "world.simulator is given, which simulates one floor, and the map has storeys; remove world.simulator"
-    return ""

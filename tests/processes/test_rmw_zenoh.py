@@ -23,8 +23,9 @@ from rosbags.typesys import Stores, get_typestore
 
 from agents.driver import Battery, Pose
 from agents.ros2.messages import message
+from agents.ros2.middleware import NoRosDomain
 from agents.ros2.ros2_driver import Ros2Driver
-from agents.ros2.transport import NoRosDomain, open_node
+from agents.ros2.transport import open_node
 from protocol.buses.zenoh_settings import free_endpoints
 from tests.places import ROOT
 

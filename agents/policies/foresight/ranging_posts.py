@@ -9,21 +9,18 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from itertools import combinations
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import numpy as np
 
+from agents.policies.foresight.choice import ChosenMove
+from agents.policies.foresight.moves import RobotMoves
+from agents.policies.foresight.scene import MoveScene, RangingPosts
 from agents.tracking.ambiguity import Ambiguity
 from planning.arrays import Bools, Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.trees.relays import count_links
-
-if TYPE_CHECKING:
-    from agents.policies.foresight.choice import ChosenMove
-    from agents.policies.foresight.moves import RobotMoves
-    from agents.policies.foresight.scene import MoveScene
 
 GUESSES: Final = 6
 """Number of positions that represent where the person may stand."""
@@ -46,18 +43,6 @@ FOLLOWS_M: Final = 2.5
 
 RETRY_S: Final = 8.0
 """If the set is still wide after so long, the posts are chosen anew: a robot may not get to its post."""
-
-
-@dataclass(frozen=True, eq=False)
-class RangingPosts:
-    """The posts for one person who stands. One plan hands them on to the next."""
-
-    of_row: Mapping[int, Floats]
-    """The row of each robot that has a post → that post (2,), metres."""
-    names: Sequence[str]
-    """The names of the robots, by row."""
-    since_s: float
-    """When they were chosen, or the set was last small; mission time."""
 
 
 def choose_posts(scene: MoveScene, before: RangingPosts | None) -> RangingPosts | None:

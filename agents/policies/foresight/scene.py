@@ -14,7 +14,6 @@ from agents.policies.foresight.constants import FORESIGHT_COSTS, PRESSED, RELAXE
 from agents.policies.foresight.moves import Lineup, MoveModel, RobotMoves
 from agents.policies.foresight.network import StopNetwork
 from agents.policies.foresight.outlook import Outlook
-from agents.policies.foresight.ranging_posts import RangingPosts
 from agents.tracking.forecast import PathForecast
 from agents.tracking.target import Target
 from planning.arrays import Bools, Floats, Ints
@@ -25,6 +24,18 @@ from protocol.messages import Point
 
 if TYPE_CHECKING:
     from agents.policies.foresight.itinerary import Draft
+
+
+@dataclass(frozen=True, eq=False)
+class RangingPosts:
+    """The posts for one person who stands. One plan hands them on to the next."""
+
+    of_row: Mapping[int, Floats]
+    """The row of each robot that has a post → that post (2,), metres."""
+    names: Sequence[str]
+    """The names of the robots, by row."""
+    since_s: float
+    """When they were chosen, or the set was last small; mission time."""
 
 
 @dataclass(eq=False, kw_only=True)

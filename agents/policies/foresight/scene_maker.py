@@ -15,8 +15,8 @@ from agents.policies.foresight.constants import FORESIGHT_COSTS
 from agents.policies.foresight.itinerary import Itinerary, ItineraryMaker
 from agents.policies.foresight.moves import Lineup, MoveModel, RobotMoves, Stops
 from agents.policies.foresight.network import StopNetwork
-from agents.policies.foresight.ranging_posts import RangingPosts, aim_at_posts, choose_posts
-from agents.policies.foresight.scene import MoveScene
+from agents.policies.foresight.ranging_posts import aim_at_posts, choose_posts
+from agents.policies.foresight.scene import MoveScene, RangingPosts
 from agents.policies.policy import Situation
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site

@@ -24,8 +24,8 @@ from agents.ros2.graph import GraphNode
 from agents.ros2.locating import robot_clock
 from agents.ros2.locating.robot_clock import RobotClock
 from agents.ros2.locating.tf_place import TfPlace
+from agents.ros2.middleware import Node, Receiver
 from agents.ros2.options import ESTIMATES, Ros2Options
-from agents.ros2.transport import Node, Receiver
 from agents.ros2.twists import CommandHeader
 
 SILENT_S: Final = 0.5

@@ -8,9 +8,9 @@ from typing import Any, Final, TypeAlias
 
 from agents.driver import Pose, Ranged
 from agents.ros2.messages import message
+from agents.ros2.middleware import Node
 from agents.ros2.ranging.readings import NewRanges
 from agents.ros2.ranging.topics import RangeTopic
-from agents.ros2.transport import Node
 
 KEPT: Final = 64
 """Messages of one topic between two calls. A radio may publish one for each tag in a burst."""

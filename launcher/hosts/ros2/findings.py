@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from agents.ros2.transport import LOOPBACK
+from agents.ros2.middleware import LOOPBACK
 from launcher.hosts.finding import Finding
 from launcher.hosts.ros2.map_findings import judge_grid, judge_scan_fit, judge_scan_reach
 from launcher.hosts.ros2.pose_findings import judge_clock, judge_pose

@@ -16,10 +16,11 @@ from agents.ros2.commands import TICK_S
 from agents.ros2.graph import Endpoint, GraphNode
 from agents.ros2.laser import LaserReader
 from agents.ros2.locating.locator import Locator
+from agents.ros2.middleware import NoRosDomain, Receiver, domain_number
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.readings import NewRanges
 from agents.ros2.ranging.topics import RangeTopic, range_topics
-from agents.ros2.transport import NoRosDomain, Receiver, domain_number, open_node
+from agents.ros2.transport import open_node
 from agents.ros2.twists import TWIST, TWIST_STAMPED
 from launcher.hosts.ros2.survey import BATTERY, GRID, ODOMETRY, SCAN, RobotSurvey, Traffic
 

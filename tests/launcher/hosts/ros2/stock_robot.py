@@ -11,8 +11,8 @@ from typing import Any
 import numpy as np
 
 from agents.ros2.messages import message
+from agents.ros2.middleware import Node
 from agents.ros2.ranging.topics import RANGE
-from agents.ros2.transport import Node
 from planning.environment import Environment
 from tests.places import ROOT
 
