@@ -22,6 +22,7 @@ from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import AgentEstimate, OwnBody
 from agents.thesis.auction import Auctioneer
+from agents.thesis.stages.leader_term import LeaderTerm
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from protocol.messages import MapRevision, Point
@@ -164,4 +165,5 @@ class Leadership(leadership.Leadership):
             body,
             now_s,
             relief,
+            motion=LeaderTerm,
         )

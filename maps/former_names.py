@@ -167,12 +167,12 @@ FORMER_NAMES: Final = {
     "agents.planner.reachable_ways": "agents.policies.reachable_ways",
     "agents.planner.result": "agents.leading.planner.result",
     "agents.planner.rollout": "agents.thesis.deployments.rollout",
-    "agents.planner.routed_chain": "agents.thesis.deployments.routed_chain",
+    "agents.planner.routed_chain": "agents.policies.routed_chain",
     "agents.planner.search_map": "agents.tracking.search_map",
     "agents.planner.search_party": "agents.policies.search_party",
     "agents.planner.spares": "agents.thesis.deployments.spares",
     "agents.planner.tasks": "agents.leading.planner.tasks",
-    "agents.planner.team_planner": "agents.leading.planner.team_planner",
+    "agents.planner.team_planner": "agents.peer.planners",
     "agents.planner.whereabouts": "agents.policies.whereabouts",
     "agents.policies.deployments.assignment": "agents.thesis.deployments.assignment",
     "agents.policies.deployments.auction_lot": "agents.thesis.deployments.auction_lot",
@@ -183,7 +183,7 @@ FORMER_NAMES: Final = {
     "agents.policies.deployments.proposals": "agents.thesis.deployments.proposals",
     "agents.policies.deployments.ranging_places": "agents.thesis.deployments.ranging_places",
     "agents.policies.deployments.rollout": "agents.thesis.deployments.rollout",
-    "agents.policies.deployments.routed_chain": "agents.thesis.deployments.routed_chain",
+    "agents.policies.deployments.routed_chain": "agents.policies.routed_chain",
     "agents.policies.deployments.spares": "agents.thesis.deployments.spares",
     "agents.policies.thesis": "agents.thesis.policy",
     "agents.proposals": "agents.thesis.deployments.proposals",
@@ -230,6 +230,7 @@ FORMER_NAMES: Final = {
     "agents.targets.track": "agents.tracking.track",
     "agents.targets.tracker": "agents.tracking.tracker",
     "agents.team_identity": "agents.peer.team_identity",
+    "agents.thesis.deployments.routed_chain": "agents.policies.routed_chain",
     "agents.topology": "agents.former_classes",
     "agents.tree.auction": "agents.thesis.auction",
     "agents.tree.link_sight": "agents.team.link_sight",
@@ -287,8 +288,8 @@ FORMER_NAMES: Final = {
 """Former name of a module → its name today."""
 
 FORMER_FOLDERS: Final = {former.rpartition(".")[0] for former in FORMER_NAMES} - {
-    "agents", "agents.hardware", "agents.leading", "agents.policies", "estimation", "launcher",
-    "planning", "planning.map_files", "protocol",
+    "agents", "agents.hardware", "agents.leading", "agents.policies", "agents.thesis.deployments",
+    "estimation", "launcher", "planning", "planning.map_files", "protocol",
 }  # fmt: skip
 """Packages that are gone. They import as empty ones, so that the former names in them do."""
 

@@ -8,6 +8,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from functools import cache
+from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
 import pytest
@@ -79,10 +80,10 @@ MAY_USE = {
     " planning/paths planning/radio planning/scheduling protocol protocol/buses protocol/carrying"
     " protocol/election protocol/messages protocol/orders protocol/tree",
     "agents/leading": "agents agents/hardware agents/policies agents/situation agents/steering agents/team"
-    " agents/thesis agents/tracking planning/environment planning/links planning/paths"
+    " agents/tracking planning/environment planning/links planning/paths"
     " planning/placements planning/radio planning/trees planning/world protocol/election protocol/messages"
     " protocol/orders",
-    "agents/policies": "agents agents/sensing agents/team agents/thesis agents/tracking planning/environment"
+    "agents/policies": "agents agents/sensing agents/team agents/tracking planning/environment"
     " planning/links planning/paths planning/placements planning/radio planning/readiness"
     " planning/trees planning/world protocol/messages",
     "agents/scene": "agents agents/hardware agents/sensing planning/environment planning/guard planning/mapping"
@@ -112,7 +113,7 @@ MAY_USE = {
     " launcher/pages planning/map_files protocol protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
     "launcher/uwb": "launcher/scenario_file agents agents/uwb protocol",
-    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware agents/policies planning/*"
+    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware agents/peer agents/policies planning/*"
     " protocol/messages",
     "launcher/hosts": "agents/peer agents/simulated"
     " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
@@ -128,7 +129,7 @@ MAY_USE = {
     " protocol protocol/credentials protocol/messages",
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
     " planning planning/environment planning/map_files protocol/messages",
-    "launcher/sizing": "launcher launcher/* agents agents/policies planning/* protocol/messages",
+    "launcher/sizing": "launcher launcher/* agents agents/peer agents/policies planning/* protocol/messages",
     "launcher/tak": "agents/peer"
     " launcher launcher/console launcher/live launcher/scenario_file agents agents/situation"
     " planning/map_files protocol protocol/*",
@@ -309,6 +310,30 @@ def test_folders_use_only_what_the_table_allows(package: str) -> None:
                 allowed = allows(folder, other) or (for_types and FOR_TYPES_ONLY.get(folder) == other)
                 assert allowed, f"{file}:{line}: {folder} may not use {other}"
             assert not name.startswith("tests"), f"{file}:{line}: the product does not import its tests"
+
+
+def module_file(name: str) -> str:
+    """The file of a module, or of a name in one."""
+    path = ROOT.joinpath(*name.split("."))
+    files = (file for one in (path, path.parent) for file in (one / "__init__.py", one.with_suffix(".py")))
+    return next(file for file in files if file.is_file()).relative_to(ROOT).as_posix()
+
+
+def test_no_files_import_each_other_in_a_circle() -> None:
+    """Imports for types and within functions count too."""
+    needs = {
+        file: {
+            module_file(name)
+            for _, name, _ in imports(file)
+            if name.partition(".")[0] in PACKAGES and (file, name) != POINTS_UP
+        }
+        - {file}
+        for file in sources(*PACKAGES)
+    }
+    try:
+        TopologicalSorter(needs).prepare()
+    except CycleError as found:
+        pytest.fail(f"each imports the next: {', '.join(reversed(found.args[1]))}; move what they share below them")
 
 
 def test_the_guard_knows_no_pilot_planner_election_or_storey() -> None:

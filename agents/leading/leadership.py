@@ -14,7 +14,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
+from typing import Final, NamedTuple, Protocol
 
 from agents.briefing import Briefing
 from agents.leading.acting_term import ActingTerm
@@ -23,7 +23,8 @@ from agents.leading.operator_desk import OperatorDesk
 from agents.leading.planner.result import PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.leading.steered_term import SteeredTerm
-from agents.policies.request import PlanRequest
+from agents.leading.term_of_office import TermOfOffice
+from agents.policies.request import Bids, PlanRequest
 from agents.role import Compute, Effect, Event, JobDone
 from agents.situation.alarm_book import Concern
 from agents.steering.held_ground import HeldGround
@@ -35,10 +36,6 @@ from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
 from agents.team.topology import TeamTree
 from protocol.messages import Mayday, Point, Term
-
-if TYPE_CHECKING:
-    from agents.thesis.auction import Auctioneer
-    from agents.thesis.stages.leader_term import LeaderTerm
 
 PREPARING: Final = "preparing to plan"
 PLANNING: Final = "planning"
@@ -59,6 +56,20 @@ class Planner(Protocol):
 
     def plan(self, request: PlanRequest) -> PlanResult:
         """Where everybody should stand, and how everybody gets there."""
+
+
+class Auctions(Protocol):
+    """The part of an auctioneer that is used here."""
+
+    @property
+    def busy(self) -> bool:
+        """Whether an auction of this peer is open."""
+
+    def hold(self, request: PlanRequest, /) -> Iterable[Effect]:
+        """Open an auction for a request."""
+
+    def take(self) -> Bids | None:
+        """The outcome of the auction that has just closed, once; else None."""
 
 
 class Steering(NamedTuple):
@@ -84,7 +95,7 @@ class Leadership:
         body: this peer's own body, if it is a robot.
         now_s: the present time.
         relief: says which robots are to charge; None: none ever is.
-        steering: what the terms need if robots steer themselves; None: they drive in stages.
+        motion: what the terms need if robots steer themselves; else the class of the terms, as for stages.
     """
 
     hears = frozenset({"state", "intent"})
@@ -98,25 +109,26 @@ class Leadership:
         reports: LatestReports,
         requests: RequestMaker,
         planner: Callable[[], Planner],
-        auctioneer: Auctioneer | None,
+        auctioneer: Auctions | None,
         body: OwnBody | None,
         now_s: float,
         relief: ReliefDesk | None = None,
-        steering: Steering | None = None,
+        *,
+        motion: Steering | type[TermOfOffice],
     ) -> None:
         self._briefing, self._allegiance, self._tree, self._orders = briefing, allegiance, tree, orders
         self._reports, self._requests, self._planner, self._body = reports, requests, planner, body
         self._complete_by_s = now_s + GRACE_S
         self._auctioneer, self._relief = auctioneer, relief
-        self._steering, self._desk = steering, OperatorDesk(briefing.team, briefing.planning, orders)
+        self._motion, self._desk = motion, OperatorDesk(briefing.team, briefing.planning, orders)
         self._prepared = False
-        self._leading: LeaderTerm | SteeredTerm | None = None
-        self._asked: LeaderTerm | SteeredTerm | None = None
+        self._leading: TermOfOffice | None = None
+        self._asked: TermOfOffice | None = None
         """The term whose request the planning job answers."""
 
     @property
     def _term(self) -> Term | None:
-        return self._allegiance.term if self._steering is None else self._steering.direction.term
+        return self._motion.direction.term if isinstance(self._motion, Steering) else self._allegiance.term
 
     @property
     def next_s(self) -> float:
@@ -173,15 +185,15 @@ class Leadership:
             effects += leading.collect()
         return effects
 
-    def _begin(self, term: Term, now_s: float) -> LeaderTerm | SteeredTerm:
+    def _begin(self, term: Term, now_s: float) -> TermOfOffice:
         arguments = (
             self._briefing, term, self._allegiance, self._tree, self._orders, self._reports, self._requests,
             self._body, self._desk,
         )  # fmt: skip
-        if self._steering is None:
-            return _staged_term()(*arguments, now_s=now_s, complete_by_s=self._complete_by_s)
-        kind = ActingTerm if self._steering.direction.acts else SteeredTerm
-        begun = kind(*arguments, **self._steering._asdict(), now_s=now_s, complete_by_s=self._complete_by_s)
+        if not isinstance(self._motion, Steering):
+            return self._motion(*arguments, now_s=now_s, complete_by_s=self._complete_by_s)
+        kind = ActingTerm if self._motion.direction.acts else SteeredTerm
+        begun = kind(*arguments, **self._motion._asdict(), now_s=now_s, complete_by_s=self._complete_by_s)
         if isinstance(self._leading, SteeredTerm):
             begun.inherit(self._leading)
         return begun
@@ -190,7 +202,7 @@ class Leadership:
         """The request with the robots that are to charge."""
         return request if request is None or self._relief is None else self._relief.direct(request)
 
-    def _ask(self, leading: LeaderTerm | SteeredTerm, now_s: float, effects: list[Effect]) -> PlanRequest | None:
+    def _ask(self, leading: TermOfOffice, now_s: float, effects: list[Effect]) -> PlanRequest | None:
         """The request to plan now. With auctions, one has to close first."""
         busy = self._asked is not None
         if self._auctioneer is None or isinstance(leading, ActingTerm):
@@ -203,9 +215,3 @@ class Leadership:
         if draft is not None:
             effects += self._auctioneer.hold(draft)
         return None
-
-
-def _staged_term() -> type[LeaderTerm]:
-    from agents.thesis.stages.leader_term import LeaderTerm
-
-    return LeaderTerm

@@ -9,6 +9,7 @@ negotiate its tree (:mod:`agents.team.topology`).
 from __future__ import annotations
 
 import math
+from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping
 from typing import Final, Literal, NamedTuple
 
@@ -22,7 +23,7 @@ from agents.leading.plan_timer import PlanTimer
 from agents.leading.planner.result import PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.policies.loading import abilities_of
-from agents.policies.request import PlanMemory
+from agents.policies.request import PlanMemory, PlanRequest
 from agents.records import Decision, LogLine, Planned
 from agents.role import Effect, JobDone, Record
 from agents.team.allegiance import Allegiance
@@ -51,7 +52,7 @@ class PendingPlan(NamedTuple):
     """Whether the base station could answer when the tree was proposed; then its answer is needed."""
 
 
-class TermOfOffice:
+class TermOfOffice(ABC):
     """The base of the terms of both kinds of motion.
 
     Args:
@@ -104,6 +105,36 @@ class TermOfOffice:
         """Subject → last complaint about it, so that the log has each complaint once."""
         self._left_out: dict[str, Point] = {}
         self._effects: list[Effect] = []
+
+    @property
+    @abstractmethod
+    def next_s(self) -> float:
+        """When the term needs attention next."""
+
+    @property
+    @abstractmethod
+    def aside(self) -> Mapping[str, Point]:
+        """Robots that take no part in the plan as they do not get on, and where they stand."""
+
+    @abstractmethod
+    def lead(self, now_s: float) -> None:
+        """Take in what is new, and give the order that is due."""
+
+    @abstractmethod
+    def ask(self, now_s: float, *, busy: bool) -> PlanRequest | None:
+        """The request to plan now; None if none is due. ``busy``: a planning job is under way."""
+
+    @abstractmethod
+    def draft(self, now_s: float, *, busy: bool) -> PlanRequest | None:
+        """The request to prepare an auction with, as :meth:`ask` would give it."""
+
+    @abstractmethod
+    def ask_now(self, now_s: float) -> PlanRequest | None:
+        """The request to plan, with the positions of now."""
+
+    @abstractmethod
+    def take(self, done: JobDone, now_s: float) -> None:
+        """Take the result of this term's planning job."""
 
     @property
     def left_out(self) -> Mapping[str, Point]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cached_property, lru_cache, partial
 from typing import Final
 
@@ -10,7 +11,7 @@ import shapely
 from numpy.typing import NDArray
 
 from agents.driver import CLEARANCE_M
-from agents.leading.planner.team_planner import TeamPlanner, planner_for
+from agents.leading.planner.team_planner import TeamPlanner
 from agents.mapping.areas import corrected_floor, shape_of, shapes_of
 from agents.mapping.patches import PLAN
 from agents.policies.roadmap import Roadmap
@@ -46,10 +47,11 @@ class Atlas:
 
     Args:
         roadmap: of the mission's plan.
+        planner_for: builds the planner of a revision.
     """
 
-    def __init__(self, roadmap: Roadmap) -> None:
-        self.roadmap, self.briefing = roadmap, roadmap.briefing
+    def __init__(self, roadmap: Roadmap, planner_for: Callable[[Roadmap], TeamPlanner] = TeamPlanner) -> None:
+        self.roadmap, self.briefing, self.planner_for = roadmap, roadmap.briefing, planner_for
         self.plan = MapTables(self, PLAN)
         self._revised = lru_cache(KEPT)(lambda corrections: MapTables(self, corrections))
         self.possible = lru_cache(KEPT)(self._find_possible)
@@ -136,12 +138,12 @@ class MapTables:
     @cached_property
     def roadmap(self) -> Roadmap:
         """The tables for planning."""
-        return self._atlas.roadmap if self.corrections is PLAN else Roadmap(self._atlas.briefing, self.world)
+        return self._atlas.roadmap if self.corrections is PLAN else self._atlas.roadmap.on(self.world)
 
     @cached_property
     def planner(self) -> TeamPlanner:
         """Answers the plan requests for this world."""
-        return planner_for(self.roadmap)
+        return self._atlas.planner_for(self.roadmap)
 
     @property
     def destinations(self) -> GeodesicTable:

@@ -25,8 +25,8 @@ from agents.mission import Mission, brief
 from agents.peer.equipment import Equipment
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.peer_sensors import PeerSensors, needs_pressure, senses
+from agents.peer.planners import roadmap_for
 from agents.peer.voter_factory import VoterFactory, VoterParts
-from agents.policies.roadmap import Roadmap
 from agents.role import Role
 from agents.sensing.height import Barometer, HeightWatch
 from agents.sensing.sighted_set import AgentSight
@@ -80,7 +80,7 @@ class Casting:
         self.true_floor = environment if true_floor is None and scenery else true_floor
         """The true floor without things; None if the team's map is the whole truth."""
         world = World(environment, mission.base_station.start)
-        self.roadmap = Roadmap(brief(mission), world, planner)
+        self.roadmap = roadmap_for(brief(mission), world, planner)
         self.voters = VoterFactory(self.roadmap)
         self.truth = GroundTruth(world if true_floor is None else World(true_floor, world.anchor), scenery)
 
@@ -268,7 +268,9 @@ class Casting:
         Raises:
             ValueError: the map cannot be planned on.
         """
-        return self.roadmap.deployments
+        from agents.thesis.deployments.of_roadmap import deployments_of
+
+        return deployments_of(self.roadmap)
 
     def team_planner(self) -> TeamPlanner:
         """The planner that answers the leader's requests on the plan. Raises like :meth:`planner`."""

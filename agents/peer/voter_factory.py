@@ -17,6 +17,7 @@ from agents.leading.part_desk import PartDesk
 from agents.leading.radio_choice import RadioChoice
 from agents.leading.radio_survey import RadioSurvey
 from agents.leading.request_maker import RequestMaker
+from agents.leading.term_of_office import TermOfOffice
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_maker import MapMaker
 from agents.mapping.map_tables import Atlas, MapTables
@@ -27,6 +28,7 @@ from agents.mind import Part
 from agents.orders.ledger_keeper import LedgerKeeper
 from agents.orders.order_clerk import OrderClerk
 from agents.peer.person_senses import PersonSenses
+from agents.peer.planners import planner_for
 from agents.policies.roadmap import Roadmap
 from agents.sensing.ranging import Ranger
 from agents.situation.advice.advisor import Advisor
@@ -84,7 +86,7 @@ class VoterFactory:
     """
 
     def __init__(self, roadmap: Roadmap) -> None:
-        self.atlas = Atlas(roadmap)
+        self.atlas = Atlas(roadmap, planner_for)
 
     @cached_property
     def staged_robots(self) -> StagedRobots:
@@ -284,7 +286,7 @@ class VoterBuilder:
         )
         leadership = Leadership(
             briefing, allegiance, tree, orders, reports, requests, lambda: tables().planner, auctioneer, self.robot,
-            self.now_s, relief, None if self.held is None else Steering(self.held, self.direction, self.silences),
+            self.now_s, relief, motion=self._motion(),
         )  # fmt: skip
         parts += [self.map_maker, batteries, relief] if self.steers else []
         if radio.links_by_radio:
@@ -305,6 +307,13 @@ class VoterBuilder:
         elif self.held is not None:
             parts.append(GroundDesk(team, briefing.rates, allegiance, orders, self.held, self.own_ground, building))
         return parts
+
+    def _motion(self) -> Steering | type[TermOfOffice]:
+        if self.held is not None:
+            return Steering(self.held, self.direction, self.silences)
+        from agents.thesis.stages.leader_term import LeaderTerm
+
+        return LeaderTerm
 
     def taking_orders(self, notary: Notary) -> list[Part]:
         """The components that take the operators' orders and pass them on, whoever leads."""

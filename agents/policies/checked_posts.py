@@ -10,8 +10,9 @@ from itertools import chain, islice, pairwise, takewhile
 import numpy as np
 
 from agents.policies.blame import FailedPolicy, locate, name_policy
-from agents.policies.policy import PlannedPosts, Policy, Posts, Situation
+from agents.policies.policy import Policy
 from agents.policies.site import Site
+from agents.policies.situation import PlannedPosts, Posts, Situation
 from agents.wording import describe_place
 from planning.trees.deployment import NO_CHAIN
 from protocol.messages import ChainReason, Placement, Plan, Point

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from agents.policies.policy import Posts, Situation
 from agents.policies.site import Site
+from agents.policies.situation import Posts, Situation
 from protocol.messages import Point
 
 

@@ -1,15 +1,14 @@
-"""Finds the policy that a mission names, and builds it."""
+"""Finds the policy that a mission names, and checks it."""
 
 from __future__ import annotations
 
 import difflib
 import inspect
-from typing import Final
+from typing import Any, Final
 
 from agents.briefing import PlanningChoices
 from agents.plug_ins import FORESIGHT, PolicyChoice, Socket, UnfitPlugIn
-from agents.policies.policy import Abilities, Policy
-from agents.policies.site import Site
+from agents.policies.abilities import Abilities
 
 SOCKET: Final = Socket(
     {"convoy": "agents.policies.convoy:Convoy", "thesis": "agents.thesis.policy:ThesisPolicy"},
@@ -41,13 +40,13 @@ def abilities_of(planning: PlanningChoices) -> Abilities:
         return Abilities()
 
 
-def stated_abilities(policy: type[Policy]) -> Abilities:
+def stated_abilities(policy: type[Any]) -> Abilities:
     """The class attribute ``abilities`` of a policy, or the defaults."""
     stated = getattr(policy, "abilities", None)
     return stated if isinstance(stated, Abilities) else Abilities()
 
 
-def check_policy(choice: PolicyChoice) -> type[Policy]:
+def check_policy(choice: PolicyChoice) -> type[Any]:
     """Return the class of a policy if it can be built from a site.
 
     Raises:
@@ -63,8 +62,3 @@ def check_policy(choice: PolicyChoice) -> type[Policy]:
     except TypeError as problem:
         raise UnfitPlugIn(f"cannot be built from a site alone: {problem}; {SOCKET.page}") from problem
     return found
-
-
-def build_policy(choice: PolicyChoice, site: Site) -> Policy:
-    """Build a policy, which may raise anything."""
-    return check_policy(choice)(site)

@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from agents.briefing import RobotTraits
 from agents.policies.onset import Onset
+from agents.policies.whereabouts import Aim
 from agents.team.silences import Unheard
 from agents.tracking.search_map import SearchMap
 from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
-from protocol.messages import Capsule, Gap, Plan, Point, RobotTask
-
-if TYPE_CHECKING:
-    from agents.thesis.deployments.auction_lot import Bids
+from protocol.messages import Capsule, Gap, Offer, Plan, Point, RobotTask
 
 
 @dataclass(frozen=True, eq=False)
@@ -29,7 +27,7 @@ class PlanMemory:
     of_policy: object = None
     """What the policy returned last time, such as an itinerary."""
     notes: dict[Any, Any] = field(default_factory=dict)
-    """The dictionary that a policy may write to (:attr:`agents.policies.policy.Situation.notes`)."""
+    """The dictionary that a policy may write to (:attr:`agents.policies.situation.Situation.notes`)."""
     search_maps: Mapping[str, SearchMap] = field(default_factory=dict)
     """Person → what the team knows from silence. A person who is ranged, or announces a path, has no entry."""
     closing: Mapping[str, tuple[Mapping[str, Point], Point]] = field(default_factory=dict)
@@ -39,6 +37,16 @@ class PlanMemory:
     def on_another_map(self) -> PlanMemory:
         """What still holds when the map has been revised. The rest refers to other tables."""
         return PlanMemory(self.search_map, search_maps=self.search_maps, closing=self.closing)
+
+
+@dataclass(frozen=True, eq=False)
+class Bids:
+    """The outcome of an auction."""
+
+    aims: tuple[Aim, ...]
+    """Aims of the auction lot, to whose places in this order the offers refer."""
+    offers: Mapping[str, Sequence[Offer]]
+    """Bidder → its offers."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)

@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 from functools import cached_property
-from typing import TYPE_CHECKING, Final, Literal
+from typing import Final, Literal
 
 import numpy as np
 from numpy.typing import ArrayLike
 
 from agents.briefing import Briefing
+from agents.policies.abilities import Abilities
+from agents.policies.chain_planner import ChainPlanner
 from agents.policies.constants import DEPLOYMENTS
 from agents.policies.fleet import Fleet, alike, each_its_own
+from agents.policies.loading import abilities_of
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
 from agents.tracking.samples import spread
@@ -28,10 +32,6 @@ from planning.placements.placement_points import HEXAGON, choose_spacing
 from planning.placements.router_links import link_over_routers
 from planning.trees.deployment import NO_CHAIN
 from planning.world.world import World
-
-if TYPE_CHECKING:
-    from agents.policies.policy import Abilities
-    from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
 PLACEMENTS_PER_LINK: Final = 4.0
 """Where links are short, placements are so close together that this many lie along the longest link."""
@@ -51,20 +51,30 @@ class Roadmap:
     Args:
         briefing: has the team, the radio, and the kind of placements.
         world: the floor.
-        deployments: the planner of whole deployments for the same team and floor, if there is one already.
+        plan_chains: builds the planner of whole deployments for a roadmap, when one is first needed.
+        deployments: that planner for this team and floor, if there is one already.
     """
 
-    def __init__(self, briefing: Briefing, world: World, deployments: DeploymentPlanner | None = None) -> None:
+    def __init__(
+        self,
+        briefing: Briefing,
+        world: World,
+        plan_chains: Callable[[Roadmap], ChainPlanner],
+        deployments: ChainPlanner | None = None,
+    ) -> None:
+        self._plan_chains = plan_chains
         self.briefing, self.team, self.world, self._deployments = briefing, briefing.team, world, deployments
         self._robots, self._radio, self._planning = briefing.team.envelope, briefing.radio, briefing.planning
         self.apart_m = 2.0 * self._robots.clear_radius_m + DEPLOYMENTS.apart_m
         """Least distance between the positions of two robots."""
 
+    def on(self, world: World) -> Roadmap:
+        """The roadmap of the same team in another world."""
+        return Roadmap(self.briefing, world, self._plan_chains)
+
     @cached_property
     def abilities(self) -> Abilities:
         """What the mission's policy does itself."""
-        from agents.policies.loading import abilities_of  # which builds policies on this class
-
         return abilities_of(self._planning)
 
     @cached_property
@@ -78,9 +88,9 @@ class Roadmap:
 
         A policy that plans for fleets gets the placements of the smallest robots, and any other those of the largest.
         """
-        if self._placements == "cells":
+        if self.placement_kind == "cells":
             return self.deployments.graph
-        return self._compiled.point_placements(self._spacing_m)
+        return self._compiled.point_placements(self.spacing_m)
 
     @cached_property
     def fleet(self) -> Fleet:
@@ -91,7 +101,7 @@ class Roadmap:
 
     def routes(self, robot: str) -> GeodesicMap:
         """The shortest paths of one robot's centre. Unless the robots differ, they need no placements."""
-        if self._tells_apart or self._placements == "cells" or self.world.free.building is not None:
+        if self._tells_apart or self.placement_kind == "cells" or self.world.free.building is not None:
             return self.fleet[robot].graph.geodesics
         return self._compiled.geodesics
 
@@ -120,10 +130,10 @@ class Roadmap:
         return ReachableWays(table.geodesics, team.person_speed_m_s, self.links.in_sight, team.base_position, table)
 
     @property
-    def deployments(self) -> DeploymentPlanner:
+    def deployments(self) -> ChainPlanner:
         """The planner of whole deployments, which the reference policies use."""
         if self._deployments is None:
-            self._deployments = self._build_deployments()
+            self._deployments = self._plan_chains(self)
         return self._deployments
 
     def relays_needed(self, points: ArrayLike) -> Ints:
@@ -177,42 +187,15 @@ class Roadmap:
         return len(kinds) > 1 and self.abilities.fleets
 
     @property
-    def _placements(self) -> Literal["cells", "points"]:
-        """Cells take too long to be made anew for each revision."""
+    def placement_kind(self) -> Literal["cells", "points"]:
+        """That of the briefing, but points on a revised map: cells take too long to be made for each revision."""
         return "points" if self.world.is_revised else self._planning.placements
 
     @cached_property
-    def _spacing_m(self) -> float | None:
+    def spacing_m(self) -> float | None:
         """The spacing of the grid of placements; None: the spacing that suits the map."""
         if self._planning.spacing_m is not None or not self.links.is_limited:
             return self._planning.spacing_m
         free = self._compiled.free
         wanted_m = max(self._radio.planned_reach_m / PLACEMENTS_PER_LINK, math.sqrt(free.area / (HEXAGON * MOST_GRID)))
         return wanted_m if wanted_m < choose_spacing(self.links.sight, free) else None
-
-    def _build_deployments(self) -> DeploymentPlanner:
-        from agents.thesis.deployments.deployment_planner import DeploymentPlanner
-
-        return DeploymentPlanner(
-            self.world.sight(self._robots.margin_m, drivable=True),
-            self.team.base_position,
-            self._robots.radius_m,
-            self._planning.decomposition,
-            placements=self._placements,
-            search="one-edge" if self._planning.topology == "auction" else self._planning.search,
-            spacing_m=self._spacing_m,
-            base_name=self.team.base,
-            agent_name=self.team.first_person.name,
-            robot_speed_m_s=self.team.least_robot_speed_m_s,
-            agent_speed_m_s=self.team.person_speed_m_s,
-            range_bound_m=self.briefing.ranging.bound_m + self._robots.pose_error_m,
-            margin_m=self._robots.margin_m,
-            radio=self._radio.model if self._radio.weighs_links else None,
-            routers=self._radio.routers,
-            may_end_at_router=self.team.all_announce,
-            redundancy=self._planning.redundancy,
-            spares_joined=self._radio.ends_at_walls,
-            max_link_m=self.links.max_length_m,
-            radio_links=self.links.radio,
-            lanes=self.world.lanes(self.team.door_radii, self._robots.clear_radius_m),
-        )

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec import structs
 
-from agents.policies.policy import Situation
 from agents.policies.roadmap import Roadmap
+from agents.policies.situation import Situation
 from protocol.messages import Branch, ChainReason, Placement, Plan
 
 

@@ -2,24 +2,20 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 from numpy.typing import ArrayLike
 
-from agents.policies.policy import PlannedPosts, Posts, Situation
+from agents.policies.chain_planner import ChainPlanner
 from agents.policies.roadmap import Roadmap
+from agents.policies.routed_chain import RoutedChain
 from agents.policies.search import plan_search
+from agents.policies.situation import PlannedPosts, Posts, Situation
 from agents.policies.whereabouts import Whereabouts, announce
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
 from planning.space import Space
 from protocol.messages import Point
-
-if TYPE_CHECKING:
-    from agents.thesis.deployments.deployment_planner import DeploymentPlanner
-    from agents.thesis.deployments.routed_chain import RoutedChain
 
 
 class Site:
@@ -38,7 +34,7 @@ class Site:
         self,
         environment: Environment,
         base: Point,
-        planner: DeploymentPlanner | Roadmap,
+        planner: ChainPlanner | Roadmap,
         *,
         robot_speed_m_s: float,
         agent_speed_m_s: float,
@@ -74,7 +70,7 @@ class Site:
         return self.environment.space
 
     @property
-    def _planner(self) -> DeploymentPlanner:
+    def _planner(self) -> ChainPlanner:
         return self._source.deployments if isinstance(self._source, Roadmap) else self._source
 
     @property
@@ -117,8 +113,7 @@ class Site:
         """
         robots = {name: self.inside(where) for name, where in situation.robots.items()}
         standing = [name for name in situation.relays if name in robots]
-        found = self._planner.proposer.chains(announce([place]), robots, standing, situation.obstacles)
-        return None if not found else {relay.robot: relay.position for relay in found[0].relays}
+        return self._planner.cheapest_relays(announce([place]), robots, standing, situation.obstacles)
 
     def foresight(self, situation: Situation) -> Posts:
         """The whole deployment that the reference planner would choose, for policies that change only a part of it."""
@@ -132,7 +127,7 @@ class Site:
 
     def relays_needed(self, whereabouts: Whereabouts) -> int:
         """Least number of relays for a person who may be there; :data:`NO_CHAIN` if no chain reaches them."""
-        return self._planner.proposer.relays_for(whereabouts.aims[0])
+        return self._planner.relays_for(whereabouts.aims[0])
 
     def may_be_floor(self, place: Point) -> bool:
         """Whether the person can be at a position that the map lacks: in unexplored space, or among things."""

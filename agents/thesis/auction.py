@@ -21,11 +21,12 @@ from dataclasses import dataclass, field
 from typing import Final, Protocol
 
 from agents.leading.planner.team_planner import TeamPlanner
-from agents.policies.request import PlanRequest
+from agents.policies.request import Bids, PlanRequest
 from agents.records import LogLine
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
 from agents.team.allegiance import AT_ONCE_S, Allegiance
-from agents.thesis.deployments.auction_lot import AuctionLot, Bids, from_auction, to_auction
+from agents.thesis.deployments.auction_lot import AuctionLot, from_auction, to_auction
+from agents.thesis.deployments.of_roadmap import deployments_of
 from protocol.messages import Auction, Authority, Bid, Offer
 
 DESCRIBING: Final = "describing what is auctioned"
@@ -76,11 +77,12 @@ class PresentLots:
         """What to auction before the leader plans for the same request."""
         planner = self._planner()
         told = planner.situation_of(request)
-        return planner.roadmap.deployments.auction_lot(told.whereabouts, told.robots, told.previous, told.obstacles)
+        deployments = deployments_of(planner.roadmap)
+        return deployments.auction_lot(told.whereabouts, told.robots, told.previous, told.obstacles)
 
     def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
         """The offers of one bidder."""
-        return self._planner().roadmap.deployments.bid(auction_lot, bidder)
+        return deployments_of(self._planner().roadmap).bid(auction_lot, bidder)
 
 
 class Auctioneer:

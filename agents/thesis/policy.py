@@ -13,8 +13,8 @@ from typing import Final
 import numpy as np
 
 from agents.policies.constants import DEPLOYMENTS
-from agents.policies.policy import Posts, Situation
 from agents.policies.site import Site
+from agents.policies.situation import Posts, Situation
 from agents.thesis.deployments.proposals import path_between
 from planning.arrays import Floats, Ints
 from planning.trees.redeployment import redeploy

@@ -16,7 +16,6 @@ from msgspec import structs
 
 from agents.plug_ins import FORESIGHT, PolicyChoice, UnfitPlugIn
 from agents.policies.loading import check_policy, stated_abilities
-from agents.policies.roadmap import Roadmap
 from launcher.evaluation.head_start import share_at_most
 from launcher.evaluation.hidden_agent import hide_agent
 from launcher.evaluation.hindsight import Hindsight
@@ -73,7 +72,7 @@ class Cell:
         if ready.environment.building is not None:
             return None
         if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
-            roadmap = Roadmap(roadmap.briefing, World(ready.true_floor, roadmap.world.anchor))
+            roadmap = roadmap.on(World(ready.true_floor, roadmap.world.anchor))
         slowest_m_s = min(one.robots.speed_m_s for one in ready.scenario.by_robot.values())
         true_radio = ready.casting.truth.scenery.true_radio(ready.mission.radio)
         by_radio = RadioLinks(true_radio, true_radio.known, KEPT) if true_radio.links == "radio" else None

@@ -29,12 +29,12 @@ from agents.mission import (
     brief,
 )
 from agents.peer.composition import Casting
+from agents.peer.planners import roadmap_for
 from agents.plug_ins import DriverChoice, PolicyChoice
 from agents.policies import constants
 from agents.policies.loading import DEFAULT, policy_of
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
-from agents.policies.roadmap import Roadmap
 from agents.sensing.rehearsal import rehearse
 from agents.tracking.target import Target
 from launcher.kernels import parts_for, warm_up
@@ -319,7 +319,7 @@ def count_relays(scenario: Scenario, environment: Environment) -> int:
     mission = make_mission(
         structs.replace(scenario, radio=structs.replace(scenario.radio, routers=())), (), None, {}, None
     )
-    return Roadmap(brief(mission), World(environment, scenario.base.position)).most_relays_needed()
+    return roadmap_for(brief(mission), World(environment, scenario.base.position)).most_relays_needed()
 
 
 def _fleet_of(scenario: Scenario) -> dict[str, RobotBuild]:

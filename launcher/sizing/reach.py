@@ -12,7 +12,7 @@ import shapely
 from msgspec import UNSET, UnsetType, structs
 
 from agents.mission import brief
-from agents.policies.roadmap import Roadmap
+from agents.peer.planners import roadmap_for
 from launcher.scenario_file.enough_robots import check_reach
 from launcher.scenario_file.preparation import make_mission
 from launcher.scenario_file.robot_tables import MOST_ROBOTS
@@ -91,7 +91,7 @@ class ChainReach:
         """(n, 2) float, metres, map frame."""
         if truth is not None and scenario.map is not None and not explores(scenario, ground):
             world = World(ground.environment, scenario.base.position)
-        roadmap = Roadmap(brief(mission), world)
+        roadmap = roadmap_for(brief(mission), world)
         self.graph = limit_links(roadmap.graph, roadmap.links)
         """Where relays can stand, and their links without routers."""
         relays = (self.chains or roadmap).relays_needed(self.spots)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from agents.mission import brief
-from agents.policies.roadmap import Roadmap
+from agents.peer.planners import roadmap_for
 from launcher.scenario_file.preparation import make_mission
 from launcher.scenario_file.storey_reach import are_reached
 from launcher.starter.storey_ways import find_arrivals, on_wheels
@@ -49,7 +49,7 @@ class StoreyChains:
         self.climbs = len(on_wheels(scenario)) < scenario.robot_count
         self.storeys = [*find_arrivals(floor.building, scenario.base.position)]
         self._nodes = scenario.robots.nodes
-        roadmap = Roadmap(brief(make_mission(scenario, (), None, {}, None)), World(floor, scenario.base.position))
+        roadmap = roadmap_for(brief(make_mission(scenario, (), None, {}, None)), World(floor, scenario.base.position))
         self._graph = roadmap.graph
         self._sight, graph = roadmap.links.sight, limit_links(roadmap.graph, roadmap.links)
         if routers := scenario.radio.routers:

@@ -14,7 +14,7 @@ from agents.mapping.areas import area_of
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.patches import PLAN
 from agents.mission import RobotBuild, brief
-from agents.policies.roadmap import Roadmap
+from agents.peer.planners import roadmap_for
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.scenery import Thing
 from planning.arrays import Floats
@@ -56,7 +56,7 @@ class Floor:
         mission = make_mission(self.anchor, self.anchor, [self.anchor] * 2).with_fleet(fleet)
         areas = tuple(area_of("closed", one) for one in self.closed)
         corrections = MapCorrections(revision=(1, 1), areas=areas) if areas else PLAN
-        return Atlas(Roadmap(brief(mission), self.world)).tables(corrections)
+        return Atlas(roadmap_for(brief(mission), self.world)).tables(corrections)
 
     @cached_property
     def scanned(self) -> Floats:

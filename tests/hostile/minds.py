@@ -16,7 +16,7 @@ from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import Atlas
 from agents.mapping.surveyor import Surveyor
 from agents.peer.person_senses import PersonSenses
-from agents.policies.roadmap import Roadmap
+from agents.peer.planners import roadmap_for
 from agents.role import Event, Heard, Publish, Scanned, Woken
 from agents.steering.driver_seat import DriverSeat
 from agents.steering.held_ground import HeldGround
@@ -37,7 +37,7 @@ class SceneTables:
 
     def __init__(self, floor: Floor, briefing: Briefing) -> None:
         self._shared, self._robots = floor.tables, briefing.team.robots
-        self._own = Atlas(Roadmap(briefing, floor.world)).plan
+        self._own = Atlas(roadmap_for(briefing, floor.world)).plan
 
     def steered_floor(self, robot: str):
         return self._shared.steered_floor("robot2" if self._robots[robot].climb_m_s is None else "robot1")

@@ -2,17 +2,39 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from msgspec import structs
 
 from agents.policies.request import PlanMemory
-from protocol.messages import Gap, Placement, Plan, Point, RobotTask
+from protocol.messages import Gap, OrderedMotion, Placement, Plan, Point, RobotTask
 
-if TYPE_CHECKING:
-    from agents.thesis.stages.motion_planner import PlannedMotion
+
+@dataclass(frozen=True, eq=False)
+class Option:
+    """Goals to which the robots could go."""
+
+    goals: Mapping[str, Point]
+    """The goal of each robot that takes part."""
+    ends: Sequence[str]
+    """Last relays of the deployments before and after; fewer where there are none."""
+
+
+@dataclass(frozen=True, eq=False)
+class PlannedMotion:
+    """A motion in stages that can be ordered."""
+
+    motion: OrderedMotion
+    """From its onset on, behind the released stages of the motion under way."""
+    option: Option
+    """The goals to which it leads."""
+    arrives: bool
+    """Whether all robots reach them."""
+    reason: str = ""
+    """A sentence that says why some do not arrive, or lose sight of each other."""
+    barred: tuple[str, str] | None = None
+    """Two members that cannot get past each other, if that is why some do not arrive."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -24,11 +24,12 @@ from agents.leading.planner.tasks import make_tasks
 from agents.leading.planner.unblocking import hand_over_posts
 from agents.policies.checked_posts import ask_policy
 from agents.policies.expectation import expect_whereabouts
-from agents.policies.loading import build_policy, policy_of
-from agents.policies.policy import PlannedPosts, Policy, Situation
+from agents.policies.loading import policy_of
+from agents.policies.policy import Policy, build_policy
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.site import Site
+from agents.policies.situation import PlannedPosts, Situation
 from agents.tracking.constants import SEARCH
 from agents.tracking.search_map import SearchMap
 from agents.tracking.target import Target
@@ -41,15 +42,6 @@ LONGEST_SIGHT_S: Final = 60.0
 """Longest time in sight that the leader reports."""
 
 NO_PLAN: Final = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
-
-
-def planner_for(roadmap: Roadmap) -> TeamPlanner:
-    """The planner of one world, for the mission's kind of motion."""
-    if roadmap.briefing.planning.motion == "stages":
-        from agents.thesis.stages.staged_plan import StagedPlanner
-
-        return StagedPlanner(roadmap)
-    return TeamPlanner(roadmap)
 
 
 class TeamPlanner:

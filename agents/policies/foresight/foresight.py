@@ -30,6 +30,7 @@ from typing import Final
 
 import numpy as np
 
+from agents.policies.abilities import Abilities
 from agents.policies.foresight.branches import Allotment
 from agents.policies.foresight.chain import ChainReader, join_chains
 from agents.policies.foresight.constants import FORESIGHT_COSTS
@@ -38,9 +39,9 @@ from agents.policies.foresight.lineup import line_up
 from agents.policies.foresight.moves import Lineup, RobotMoves
 from agents.policies.foresight.scene import MoveScene
 from agents.policies.foresight.scene_maker import DURING, Expected, SceneMaker, goals_of, keep
-from agents.policies.policy import Abilities, PlannedPosts, Situation
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site
+from agents.policies.situation import PlannedPosts, Situation
 from agents.tracking.constants import SEARCH
 from agents.tracking.forecast import PathForecast
 from planning.environment.certain_sight import pulled_inside

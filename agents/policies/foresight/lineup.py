@@ -8,8 +8,8 @@ import numpy as np
 
 from agents.policies.foresight.constants import FORESIGHT_COSTS
 from agents.policies.foresight.moves import Lineup
-from agents.policies.policy import Situation
 from agents.policies.request import PlanRequest
+from agents.policies.situation import Situation
 from agents.tracking.target import Target
 from planning.paths.polyline import length, walk
 from protocol.messages import Point

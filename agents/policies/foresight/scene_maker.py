@@ -17,9 +17,9 @@ from agents.policies.foresight.moves import Lineup, MoveModel, RobotMoves, Stops
 from agents.policies.foresight.network import StopNetwork
 from agents.policies.foresight.ranging_posts import aim_at_posts, choose_posts
 from agents.policies.foresight.scene import MoveScene, RangingPosts
-from agents.policies.policy import Situation
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site
+from agents.policies.situation import Situation
 from agents.tracking.forecast import Forecaster, PathForecast
 from agents.tracking.target import Target
 from planning.arrays import Bools

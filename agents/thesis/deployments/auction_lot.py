@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final
 
 import numpy as np
 
+from agents.policies.request import Bids as Bids
 from agents.policies.whereabouts import Aim
 from protocol import messages
-from protocol.messages import Auction, Authority, ChainReason, Offer, Placement, Point, Warrant
+from protocol.messages import Auction, Authority, ChainReason, Placement, Point, Warrant
 
 ROUNDING: Final = 1e-6
 """Tolerance of the sum of an aim's shares, which is 1."""
@@ -29,16 +30,6 @@ class AuctionLot:
     """Relays of the present chain, from the base station outward."""
     obstacles: tuple[Point, ...] = ()
     """Places of lost robots, where nobody else can stand."""
-
-
-@dataclass(frozen=True, eq=False)
-class Bids:
-    """The outcome of an auction."""
-
-    aims: tuple[Aim, ...]
-    """Aims of the auction lot, to whose places in this order the offers refer."""
-    offers: Mapping[str, Sequence[Offer]]
-    """Bidder → its offers."""
 
 
 def to_auction(auction_lot: AuctionLot, number: int, authority: Authority, warrant: Warrant) -> Auction:

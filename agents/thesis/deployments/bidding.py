@@ -14,8 +14,9 @@ from itertools import pairwise
 import numpy as np
 from msgspec import structs
 
+from agents.policies.request import Bids
 from agents.policies.whereabouts import Aim
-from agents.thesis.deployments.auction_lot import AuctionLot, Bids
+from agents.thesis.deployments.auction_lot import AuctionLot
 from agents.thesis.deployments.proposals import (
     AGENT,
     BASE,

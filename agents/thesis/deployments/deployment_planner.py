@@ -29,13 +29,14 @@ from msgspec import structs
 from shapely.geometry.base import BaseGeometry
 
 from agents.policies import constants
-from agents.policies.whereabouts import Whereabouts
-from agents.thesis.deployments.auction_lot import AuctionLot, Bids
+from agents.policies.request import Bids
+from agents.policies.routed_chain import RoutedChain, Stop
+from agents.policies.whereabouts import Aim, Whereabouts
+from agents.thesis.deployments.auction_lot import AuctionLot
 from agents.thesis.deployments.bidding import Bidder
 from agents.thesis.deployments.proposals import Proposal
 from agents.thesis.deployments.ranging_places import RangingPlaces
 from agents.thesis.deployments.rollout import Rollout
-from agents.thesis.deployments.routed_chain import RoutedChain, Stop
 from agents.thesis.deployments.spares import Waiting
 from agents.wording import describe_place
 from planning.arrays import Floats
@@ -185,6 +186,17 @@ class DeploymentPlanner:
             self._others[key] = other = copy(self)
             other._count_with(routers, dead_links)
         return self._others[key]
+
+    def cheapest_relays(
+        self, agent: Whereabouts, robots: Mapping[str, Point], standing: Sequence[str], obstacles: Sequence[Point]
+    ) -> dict[str, Point] | None:
+        """The relays of the cheapest proposal, from the base station outward; None if these robots make no chain."""
+        found = self.proposer.chains(agent, robots, standing, obstacles)
+        return {relay.robot: relay.position for relay in found[0].relays} if found else None
+
+    def relays_for(self, aim: Aim) -> int:
+        """Least number of relays that reach an aim; :data:`NO_CHAIN` if no chain does."""
+        return self.proposer.relays_for(aim)
 
     def relays_needed(self, point: Point) -> int:
         """Least number of relays that joins the base station to a person at this point.

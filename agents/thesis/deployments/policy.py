@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from agents.policies.policy import PlannedPosts, Situation
 from agents.policies.site import Site
+from agents.policies.situation import PlannedPosts, Situation
+from agents.thesis.deployments.of_roadmap import deployments_of
 
 
 class WholeDeployments:
     """Sends relays to the cheapest chain that holds longest (:mod:`agents.thesis.deployments.deployment_planner`)."""
 
     def __init__(self, site: Site) -> None:
-        self._site, self._planner = site, site.roadmap.deployments
+        self._site, self._planner = site, deployments_of(site.roadmap)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """A deployment without dead links and silent routers, or with them if no other chain reaches the person.

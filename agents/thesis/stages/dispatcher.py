@@ -30,7 +30,7 @@ from planning.arrays import Floats
 from protocol.messages import Authority, OrderedMotion, Point, State
 
 if TYPE_CHECKING:
-    from agents.thesis.stages.motion_planner import PlannedMotion
+    from agents.leading.planner.result import PlannedMotion
 
 
 FIRST: Final = Authority(epoch=0, leader="", sequence=0)

@@ -24,13 +24,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 import numpy as np
 from msgspec import structs
 
 from agents.briefing import Briefing
+from agents.leading.planner.result import Option, PlannedMotion
 from agents.mission import Mission, brief
 from agents.policies.fleet import Fleet, alike
 from agents.policies.whereabouts import Whereabouts
@@ -58,32 +59,6 @@ if TYPE_CHECKING:
 
 ARRIVED_M: Final = 1e-6
 """Distance to a goal within which a robot stands there: its steps add up with rounding."""
-
-
-@dataclass(frozen=True, eq=False)
-class Option:
-    """Goals to which the robots could go."""
-
-    goals: Mapping[str, Point]
-    """The goal of each robot that takes part."""
-    ends: Sequence[str]
-    """Last relays of the deployments before and after; fewer where there are none."""
-
-
-@dataclass(frozen=True, eq=False)
-class PlannedMotion:
-    """A motion that can be ordered."""
-
-    motion: OrderedMotion
-    """From its onset on, behind the released stages of the motion under way."""
-    option: Option
-    """The goals to which it leads."""
-    arrives: bool
-    """Whether all robots reach them."""
-    reason: str = ""
-    """A sentence that says why some do not arrive, or lose sight of each other."""
-    barred: tuple[str, str] | None = None
-    """Two members that cannot get past each other, if that is why some do not arrive."""
 
 
 class Candidate(NamedTuple):

@@ -6,13 +6,13 @@ from collections.abc import Collection, Mapping
 from functools import cached_property
 
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible
-from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
+from agents.leading.planner.result import Option, PlanResult, last_relay, with_sent_robots
 from agents.leading.planner.team_planner import TeamPlanner
-from agents.policies.policy import PlannedPosts, Situation
 from agents.policies.request import PlanRequest
+from agents.policies.situation import PlannedPosts, Situation
 from agents.thesis.stages.certificate_judge import certificate_judge
 from agents.thesis.stages.exchange import exchange_goals, rename_robots
-from agents.thesis.stages.motion_planner import MotionPlanner, Option
+from agents.thesis.stages.motion_planner import MotionPlanner
 from planning.links.link_model import LinkModel
 from protocol.messages import Plan, Point
 

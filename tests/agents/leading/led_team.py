@@ -9,7 +9,7 @@ from msgspec import structs
 
 from agents.former_classes import BaseStation, Leadership
 from agents.leading.leadership import PLANNING, PREPARING
-from agents.leading.planner.result import PlanResult
+from agents.leading.planner.result import Option, PlannedMotion, PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.mind import Mind
 from agents.mission import Mission, brief
@@ -18,7 +18,6 @@ from agents.records import Connectivity, Decision
 from agents.role import Compute, Effect, Heard, JobDone
 from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
-from agents.thesis.stages.motion_planner import Option, PlannedMotion
 from agents.tracking.attendance import Attendance
 from agents.tracking.crew_tracker import CrewTracker
 from agents.tracking.tracker import AnnouncedTracker

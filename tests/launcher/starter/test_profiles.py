@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from agents.mission import brief
-from agents.policies.roadmap import Roadmap
+from agents.peer.planners import roadmap_for
 from launcher.scenario_file.ground import Ground
 from launcher.scenario_file.preparation import make_mission, prepare
 from launcher.scenario_file.scenario import Scenario, ScenarioFault, parse_scenario
@@ -74,7 +74,7 @@ def test_robots_pass_the_doors_that_the_manual_names_and_no_narrower_ones() -> N
             assert scenario.door_width_m == pytest.approx(door_m, abs=0.005)
             mission = make_mission(scenario, ((2.0, -1.0), (3.0, -1.0), (4.0, -1.0)), None, {}, None)
             for more_m in (-0.01, 0.01):
-                free = Roadmap(brief(mission), World(offices(door_m + more_m, rooms=1), (1.0, -1.0))).graph.free
+                free = roadmap_for(brief(mission), World(offices(door_m + more_m, rooms=1), (1.0, -1.0))).graph.free
                 assert free.contains([(3.0, 3.0)])[0] == (more_m > 0.0)
 
 

@@ -7,10 +7,9 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.leading.planner.team_planner import planner_for
 from agents.peer.composition import Casting
+from agents.peer.planners import planner_for
 from agents.plug_ins import PolicyChoice
-from agents.policies.roadmap import Roadmap
 from agents.sensing.target_set import TargetSet
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
@@ -123,7 +122,7 @@ def test_the_planner_of_a_revised_world_plans_on_that_one(team):
     outline = [(0, 0), (20, 0), (20, 4), (12, 4), (12, 12), (8, 12), (8, 4.2), (11, 4.2), (11, 4), (0, 4)]
     world = World(Environment(outline), BASE, revision=(1, 1))
     request = make_request(team, stand(BASE, robot1=(10.0, 1.0)), ROOM, links={"sight": world.free})
-    result = planner_for(Roadmap(team.roadmap.briefing, world)).plan(replace(request, world=world))
+    result = planner_for(team.roadmap.on(world)).plan(replace(request, world=world))
     (relay,) = result.plan.relays
     assert result.plan.serves and world.free.line_of_sight(relay.position, ROOM[0])
     assert not world.free.line_of_sight((10.0, 1.0), ROOM[0])

@@ -1,0 +1,39 @@
+"""What a site needs of a planner of whole chains. :mod:`agents.peer.planners` hands in that of the thesis."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Protocol
+
+from agents.policies.routed_chain import RoutedChain
+from agents.policies.whereabouts import Aim, Whereabouts
+from planning.links.link_model import LinkModel
+from planning.placements.placement_graph import PlacementGraph
+from protocol.messages import Plan, Point
+
+
+class ChainPlanner(Protocol):
+    """Plans chains between the base station and one person. Positions are metres in the map frame."""
+
+    graph: PlacementGraph
+    """Where relays can stand, with the links that need no router."""
+    links: LinkModel
+    """Says which positions are linked without a router."""
+    routing: RoutedChain
+    """Finds the routers that a chain runs over."""
+
+    def cheapest_relays(
+        self, agent: Whereabouts, robots: Mapping[str, Point], standing: Sequence[str], obstacles: Sequence[Point], /
+    ) -> dict[str, Point] | None:
+        """The relays of the cheapest chain, from the base station outward; None if these robots make none.
+
+        ``standing`` names the present relays in that order, and no relay is posted at one of the ``obstacles``.
+        """
+
+    def relays_for(self, aim: Aim, /) -> int:
+        """Least number of relays that reach an aim; ``NO_CHAIN`` if no chain does."""
+
+    def plan(
+        self, agent: Whereabouts, robots: Mapping[str, Point], previous: Plan | None, obstacles: Sequence[Point], /
+    ) -> Plan:
+        """The whole deployment: the chain that holds longest, and the spares."""

@@ -1,0 +1,42 @@
+"""The deployment planner for the team and the world of a roadmap."""
+
+from __future__ import annotations
+
+from agents.policies.roadmap import Roadmap
+from agents.thesis.deployments.deployment_planner import DeploymentPlanner
+
+
+def build_deployments(roadmap: Roadmap) -> DeploymentPlanner:
+    """A new planner. Raises as :class:`DeploymentPlanner` does."""
+    team, world, radio, planning = roadmap.team, roadmap.world, roadmap.briefing.radio, roadmap.briefing.planning
+    robots = team.envelope
+    return DeploymentPlanner(
+        world.sight(robots.margin_m, drivable=True),
+        team.base_position,
+        robots.radius_m,
+        planning.decomposition,
+        placements=roadmap.placement_kind,
+        search="one-edge" if planning.topology == "auction" else planning.search,
+        spacing_m=roadmap.spacing_m,
+        base_name=team.base,
+        agent_name=team.first_person.name,
+        robot_speed_m_s=team.least_robot_speed_m_s,
+        agent_speed_m_s=team.person_speed_m_s,
+        range_bound_m=roadmap.briefing.ranging.bound_m + robots.pose_error_m,
+        margin_m=robots.margin_m,
+        radio=radio.model if radio.weighs_links else None,
+        routers=radio.routers,
+        may_end_at_router=team.all_announce,
+        redundancy=planning.redundancy,
+        spares_joined=radio.ends_at_walls,
+        max_link_m=roadmap.links.max_length_m,
+        radio_links=roadmap.links.radio,
+        lanes=world.lanes(team.door_radii, robots.clear_radius_m),
+    )
+
+
+def deployments_of(roadmap: Roadmap) -> DeploymentPlanner:
+    """The planner that a roadmap keeps, for those who need more of it than a site does."""
+    planner = roadmap.deployments
+    assert isinstance(planner, DeploymentPlanner)
+    return planner
