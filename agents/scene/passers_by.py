@@ -293,10 +293,10 @@ class MoverWatch:
     @staticmethod
     def _may_be_hidden(mover: Mover, team: TeamBodies, now_s: float) -> bool:
         """Whether somebody who is missing from a scan may be beside a teammate, or behind a few failed rays."""
-        if not mover.has_walked or now_s > mover.seen_s + COASTS_S:
+        if (mover.stands and not mover.has_walked) or now_s > mover.seen_s + COASTS_S:
             return False
         is_at_team = not find_clear(np.array([mover.expected(now_s)]), team.discs, DEPTH_M)[0]
-        return is_at_team or now_s < mover.seen_s + AGES_S[1]
+        return is_at_team or (mover.has_walked and now_s < mover.seen_s + AGES_S[1])
 
 
 def is_one_body(hits: Floats, radius_m: float) -> bool:

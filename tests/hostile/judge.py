@@ -246,15 +246,7 @@ class _Conduct:
 
     def _excuse(self, row: int, tick: int) -> str:
         """Which exception for passers-by covers a touch; empty if none does."""
-        track, notice = self.played.walkers[row], math.ceil((self.stopping_s + 2.0 * PERIOD_S) / TICK_S)
-        if excuse := self._excuse_body(track, WALKER_M, self._view(row), tick):
-            return excuse
-        ticks = slice(max(tick - notice, 0), tick + 1)
-        for other, its in zip(self.scene.robots, self.played.robots, strict=True):
-            apart_m = np.hypot(*arms_between(its[ticks], track[ticks], self.building, 1.5).T)
-            if other is not self.robot and apart_m.min() < other.build.robot_radius_m + WALKER_M:
-                return "was one with a teammate"
-        return ""
+        return self._excuse_body(self.played.walkers[row], WALKER_M, self._view(row), tick)
 
     def _excuse_body(self, track: Floats, radius_m: float, view: ScannerView, tick: int) -> str:
         since = tick

@@ -62,3 +62,14 @@ def test_somebody_who_stops_is_remembered_and_a_teammate_is_nobody():
     assert mover.stands and mover.has_walked and mover.velocity == (0.0, 0.0)
     lane = np.array([(1.0, -2.5, 1.0, -1.0, 0.4)])
     assert not any(one.has_walked for _, movers in follow(walker, speed_m_s=0.0, team=lane) for one in movers)
+
+
+def test_somebody_who_has_only_just_set_off_is_not_forgotten_at_the_place_of_a_hidden_teammate():
+    """The scanner shows one body there, and takes it for the teammate. Hostile scene 1073 has that on a landing."""
+
+    def walker(time_s):
+        return 1.0, 1.5 - 0.7 * max(time_s - 2.0, 0.0)
+
+    hidden = np.array([(1.0, 0.6, 1.0, 0.6, 0.4)])
+    followed = {round(now_s, 1): len(movers) for now_s, movers in follow(walker, speed_m_s=0.0, team=hidden)}
+    assert {count for now_s, count in followed.items() if 2.4 <= now_s <= 3.5} == {1}, followed
