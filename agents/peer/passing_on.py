@@ -11,6 +11,7 @@ from agents.team.close_peers import ClosePeers
 from protocol.buses.bus import Deliver
 from protocol.relaying.frames import Checksums
 from protocol.relaying.members import Members
+from protocol.relaying.parcels import Opened
 from protocol.relaying.relay import Relay, Seals
 from protocol.relaying.relaying_bus import HEARD_KINDS, Neighbours, RelayingBus
 
@@ -31,7 +32,7 @@ def pass_on(
     now: Callable[[], float],
     record: Callable[[float, Hearing], None],
     seals: Seals | None = None,
-    decode: Callable[[bytes], bytes | None] | None = None,
+    decode: Callable[[bytes], Opened | None] | None = None,
     role: Role | None = None,
 ) -> RelayingBus | None:
     """The bus of a peer's role over the one that reaches its neighbours; None if that one reaches everybody.

@@ -113,6 +113,8 @@ class HeldGround:
 
     def follow_into(self, position: Point, space: Space) -> None:
         """Hold all ground on the level of a position. The robot may have crossed a gate."""
+        if space.building is None:
+            return
         project = space.project_capsules
         self._kept, self._ahead = project(self._kept, position), project(self._ahead, position)
         self._granted = None if self._granted is None else project(self._granted, position)

@@ -30,6 +30,7 @@ from protocol.buses.inbox import Inbox
 from protocol.election.promises import decode_promise, read_instructions
 from protocol.keys import CARRY, route
 from protocol.relaying.packing import Packer
+from protocol.relaying.parcels import Opened, open_packed
 
 if TYPE_CHECKING:
     from agents.mission import Mission
@@ -49,9 +50,9 @@ _packer: Final = cache(Packer)
 
 
 @lru_cache(maxsize=256)
-def unpack_shared(packed: bytes) -> bytes | None:
+def unpack_shared(packed: bytes) -> Opened | None:
     """The same for the compact form in which peers pass messages on."""
-    return _packer().unpack(packed)
+    return open_packed(_packer(), packed)
 
 
 class SimulatedPeer:

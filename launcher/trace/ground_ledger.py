@@ -101,8 +101,9 @@ class GroundLedger:
             return
         entry = self._entries[robot]
         disc, *kept = self._as_held(report.holds, entry.position)
-        for capsule in {*kept} - {*entry.kept}:
-            if not any(_contains(one, capsule) for one in entry.ground):
+        ground = entry.ground
+        for capsule in {*kept}.difference(ground):
+            if not any(_contains(one, capsule) for one in reversed(ground)):
                 self._note(robot, "robots hold only what was granted", "holds ground that it was not granted", now_s)
         if (heard := report.heard) is not None:
             entry.unanswered = {one: grant for one, grant in entry.unanswered.items() if self._may_come(one, heard)}
@@ -166,16 +167,21 @@ class GroundLedger:
 
     def _as_held(self, ground: tuple[Capsule, ...], position: Point | None) -> tuple[Capsule, ...]:
         """Ground on the level of a robot, as far as it is on a level that a gate near the robot leads to."""
-        if position is None or all(self._space.share_level(one[:2], position) for one in ground):
+        if (
+            position is None
+            or self._building is None
+            or all(self._space.share_level(one[:2], position) for one in ground)
+        ):
             return ground
         return tuple(self._moved(one, position) if self._is_at_gate(position, one[:2]) else one for one in ground)
 
     def _overlap(self, some: Iterable[Capsule], others: Iterable[Capsule], holders: tuple[Point, Point]) -> float:
         """The greatest depth by which one robot's ground reaches into another's, given their positions; 0 if none."""
         building, project, deepest_m = self._building, self._space.project, 0.0
-        spans = [(two, self._moved(two, holders[0]), math.dist(two[:2], two[2:4]) + two[4]) for two in others]
+        moved = self._moved if building is not None else lambda capsule, _: capsule
+        spans = [(two, moved(two, holders[0]), math.dist(two[:2], two[2:4]) + two[4]) for two in others]
         for held in some:
-            one = self._moved(held, holders[0])
+            one = moved(held, holders[0])
             start, span_m = one[:2], math.dist(one[:2], one[2:4]) + one[4]
             for other, two, other_m in spans:
                 if math.dist(start, two[:2]) >= span_m + other_m:
@@ -203,10 +209,12 @@ class GroundLedger:
 
 def _on_axis(position: Point, capsule: Capsule) -> Point:
     """The point of a capsule's axis that is nearest to a position."""
-    start = complex(capsule[0], capsule[1])
-    axis, offset = complex(capsule[2], capsule[3]) - start, complex(*position) - start
-    nearest = start + axis * min(max((offset / axis).real, 0.0), 1.0) if abs(axis) > 1e-9 else start
-    return nearest.real, nearest.imag
+    (x, y), (ax, ay, bx, by, _) = position, capsule
+    dx, dy = bx - ax, by - ay
+    along, squared = (x - ax) * dx + (y - ay) * dy, dx * dx + dy * dy
+    if along <= 0.0:
+        return ax, ay
+    return (bx, by) if along >= squared else (ax + dx * along / squared, ay + dy * along / squared)
 
 
 def _off_axis(position: Point, capsule: Capsule) -> float:
@@ -215,7 +223,8 @@ def _off_axis(position: Point, capsule: Capsule) -> float:
 
 
 def _contains(outer: Capsule, inner: Capsule) -> bool:
-    return max(_off_axis(inner[:2], outer), _off_axis(inner[2:4], outer)) + inner[4] <= outer[4] + ROUNDING_M
+    room_m = outer[4] + ROUNDING_M - inner[4]
+    return _off_axis(inner[:2], outer) <= room_m and _off_axis(inner[2:4], outer) <= room_m
 
 
 def _nearest_pairs(one: Capsule, two: Capsule) -> Iterator[tuple[Point, Point]]:

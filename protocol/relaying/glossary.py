@@ -58,25 +58,31 @@ class Glossary:
         self._confirmed: set[int] = set()
         """Those of our terms that the neighbour has."""
         self._theirs: dict[int, bytes] = {}
+        self._short: dict[str, list[_Term]] = {}
+        """Key → the terms of a parcel without papers, once the neighbour has them. Most parcels are such."""
 
     def write(self, one: Consignment, now_s: float) -> tuple[bytes, list[int]]:
         """The bytes of a consignment, and the terms that the neighbour will have once these arrive."""
-        parcel, terms, taught = one.parcel, list[_Term](), []
-        for term in (parcel.handling.key.encode(), *parcel.papers):
-            number = self._ours.get(term)
-            if number is None:
-                if len(self._ours) >= MOST_TERMS:
-                    self._ours, self._confirmed = {}, set()
-                number = self._ours[term] = self._count
-                self._count += 1
-            if number in self._confirmed:
-                terms.append(number)
-            else:
-                terms.append((number, term))
-                taught.append(number)
+        parcel, taught = one.parcel, list[int]()
+        if parcel.papers or (terms := self._short.get(parcel.handling.key)) is None:
+            terms = [self._name(term, taught) for term in (parcel.handling.key.encode(), *parcel.papers)]
+            if not (taught or parcel.papers):
+                self._short[parcel.handling.key] = terms
         to = one.to.to_bytes((one.to.bit_length() + 7) >> 3, "big")
         age_ms = int(1e3 * (now_s - one.said_s + LINK_S))
         return _encode(_Written(terms, to, age_ms, one.trail, parcel.packed, parcel.proof)), taught
+
+    def _name(self, term: bytes, taught: list[int]) -> _Term:
+        """How to write a term. Its number is added to ``taught`` if the neighbour may lack it."""
+        if (number := self._ours.get(term)) is None:
+            if len(self._ours) >= MOST_TERMS:
+                self._ours, self._confirmed, self._short = {}, set(), {}
+            number = self._ours[term] = self._count
+            self._count += 1
+        if number in self._confirmed:
+            return number
+        taught.append(number)
+        return number, term
 
     def confirm(self, taught: Iterable[int]) -> None:
         """Note that the neighbour has these terms."""

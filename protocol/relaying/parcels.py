@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Final
+from typing import Final, TypeAlias
 
 import msgspec
 
@@ -14,6 +14,7 @@ from protocol.carrying.channels import VOICE_LATE_S, Lane
 from protocol.messages import LASTING_KINDS, PERIODIC_KINDS, STANDING_KINDS, Count
 from protocol.messages.traffic import TRAFFIC, Audience, Urgency
 from protocol.relaying.members import Peers
+from protocol.relaying.packing import Packer
 
 NEIGHBOURS: Final = "neighbours"
 """The kind in which a peer tells the others its links (:mod:`protocol.relaying.routes`). No program gets it."""
@@ -85,6 +86,9 @@ class Consignment(msgspec.Struct, gc=False):
     """Whether a later one has replaced it, or it goes another way now."""
 
 
+Opened: TypeAlias = tuple[bytes, tuple[int, int]]
+"""The payload of a message, with its incarnation and its sequence."""
+
 _identify = msgspec.json.Decoder(Identification).decode
 
 
@@ -95,6 +99,12 @@ def identify(payload: bytes) -> tuple[int, int] | None:
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
         return None
     return name.incarnation, name.sequence
+
+
+def open_packed(packer: Packer, packed: bytes) -> Opened | None:
+    """The message in an untrusted compact form; None if it holds none."""
+    payload = packer.unpack(packed)
+    return None if payload is None or (order := identify(payload)) is None else (payload, order)
 
 
 @lru_cache(maxsize=4096)  # the same few keys recur

@@ -16,6 +16,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Collection, Iterable
+from functools import partial
 from typing import Final, NamedTuple, Protocol, TypeAlias
 
 from protocol import keys
@@ -32,7 +33,16 @@ from protocol.relaying.members import Members, Peers, numbers_in
 from protocol.relaying.memory import SeenParcels
 from protocol.relaying.neighbourhood import DOUBTED, Neighbourhood
 from protocol.relaying.packing import Packer
-from protocol.relaying.parcels import NEIGHBOURS, Consignment, Handling, Parcel, handling_of, identify
+from protocol.relaying.parcels import (
+    NEIGHBOURS,
+    Consignment,
+    Handling,
+    Opened,
+    Parcel,
+    handling_of,
+    identify,
+    open_packed,
+)
 from protocol.relaying.reporting import Reporting
 from protocol.relaying.routes import Routes
 
@@ -91,7 +101,7 @@ class Relay:
         close: returns the peers that need all of this one's states; None: everybody does.
         seals: of a team with keys.
         relays: whether a route may lead over other peers. It need not in a network that routes by itself.
-        unpack: as :meth:`Packer.unpack`; a simulation shares the results among its peers.
+        unpack: as :func:`open_packed`; a simulation shares the results among its peers.
     """
 
     def __init__(
@@ -104,7 +114,7 @@ class Relay:
         close: Callable[[], Iterable[str]] | None = None,
         seals: Seals | None = None,
         relays: bool = True,
-        unpack: Callable[[bytes], bytes | None] | None = None,
+        unpack: Callable[[bytes], Opened | None] | None = None,
     ) -> None:
         self.members, self.neighbourhood = members, Neighbourhood(members, link_keys)
         self.routes = routes = Routes(members, relays=relays)
@@ -114,7 +124,8 @@ class Relay:
         self.next_s = self._beat_s = now_s
         """When to :meth:`send`. Any other call can make that earlier."""
         self._close, self._seals, self._packer = close or (lambda: members.names), seals, Packer()
-        self._audiences, self._unpack = Audiences(members, routes, self._close), unpack or self._packer.unpack
+        self._audiences = Audiences(members, routes, self._close)
+        self._unpack = unpack or partial(open_packed, self._packer)
         self._seen, self._own = SeenParcels(), bytes((members.own,))
         self._reports: dict[int, tuple[Parcel, float]] = {}
         """The latest report of each peer on its neighbours, and when these have last changed."""
@@ -305,9 +316,9 @@ class Relay:
                 over = tuple([names[peer] for peer in one.trail[1:] if peer < len(names)])
                 self.news.append(DataArrived(one.packed, over))
         else:
-            payload = self._unpack(one.packed)
-            if payload is None or (order := identify(payload)) is None or address.team != members.team:
+            if (opened := self._unpack(one.packed)) is None or address.team != members.team:
                 return
+            payload, order = opened
             seal = one.proof if address.operator or not one.proof else join_seal(one.proof, one.papers)
             key, seals = handling.key, self._seals
             if seals is not None and (doubt := seals.judge(key, payload, seal, asked=True, brought_by=names[sender])):
