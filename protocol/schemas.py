@@ -54,9 +54,10 @@ from protocol.messages import (
     VoteRequest,
     body_key,
 )
+from protocol.messages.envelope import TRAFFIC
 from protocol.messages.examples import BODY_EXAMPLES, EXAMPLES
 from protocol.messages.layers import marks_of
-from protocol.messages.traffic import PROGRAMS_S, TRAFFIC
+from protocol.messages.traffic import PROGRAMS_S
 from protocol.messages.wire_types import InLayers
 
 DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
@@ -235,8 +236,9 @@ def _schema(struct: type[msgspec.Struct]) -> str:
     schema = {"$schema": DIALECT, **msgspec.json.schema(struct)}
     for name, definition in schema["$defs"].items():
         definition["description"] = as_markdown(definition["description"])
-        meanings = {field: meaning for field, _, meaning in _fields(getattr(messages, name))}
-        hints = get_type_hints(getattr(messages, name), include_extras=True)
+        part = _definitions()[name].value
+        meanings = {field: meaning for field, _, meaning in _fields(part)}
+        hints = get_type_hints(part, include_extras=True)
         for field, content in definition["properties"].items():
             _allow_layers(content, hints.get(field), Layer | str if name in ("OperatorOrder", "Goal") else Layer)
             if meanings.get(field):
@@ -275,6 +277,8 @@ def _audiences() -> str:
 
 def _page() -> str:
     payloads = example_payloads()
+    if lacking := sorted(BODIES.keys() - payloads.keys()):
+        raise SystemExit(f"'{lacking[0]}' has no example; add one to EXAMPLES in protocol/messages/examples.py")
     kinds = {kind: BODIES[kind] for kind in (*USUAL, *BODIES)}
     rows: list[tuple[str, ...]] = []
     for kind, body in kinds.items():
@@ -346,7 +350,8 @@ def _fields(struct: type[msgspec.Struct]) -> Iterator[tuple[str, str, str]]:
     """Name, type and meaning of each field, own ones first."""
     for part in struct.__mro__[: struct.__mro__.index(msgspec.Struct)]:
         for name, statement, docstring in declared_fields(part):
-            yield name, _type(statement.annotation) + _default(statement.value), as_markdown(docstring)
+            if name in struct.__struct_fields__:
+                yield name, _type(statement.annotation) + _default(statement.value), as_markdown(docstring)
 
 
 def _default(value: ast.expr | None) -> str:
@@ -449,7 +454,7 @@ def _on_one_line(found: re.Match[str]) -> str:
 
 
 def _json(value: ast.expr) -> str:
-    default: Any = getattr(messages, value.id) if isinstance(value, ast.Name) else ast.literal_eval(value)
+    default: Any = _definitions()[value.id].value if isinstance(value, ast.Name) else ast.literal_eval(value)
     return json.dumps(default)
 
 

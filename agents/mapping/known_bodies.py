@@ -24,7 +24,7 @@ from planning.mapping.scan_grid import REACH_M
 from planning.segments import find_clear
 from planning.unfolding import Unfolding
 from protocol.messages import Point
-from protocol.messages.traffic import TRAFFIC
+from protocol.messages.envelope import TRAFFIC
 
 SCATTER_M: Final = 0.2
 """Error of a hit, and what a robot rolls on when it says that it stands."""

@@ -1,7 +1,7 @@
 """The messages that peers exchange.
 
 Start with :mod:`protocol.messages.envelope`, which defines what all messages share. Each other file holds the message
-bodies of one subject. This package exports everything.
+bodies of one subject. This package exports what programs may rely on.
 """
 
 from protocol.messages.acting import MOST_PART_AREAS, ActingGrants, ActingTasks

@@ -11,6 +11,7 @@ from protocol.messages.ground import Holding
 from protocol.messages.leading import Authority
 from protocol.messages.mapping import MapArea
 from protocol.messages.moving import RobotTask
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Count, MessageBody, Name
 
 MOST_PART_AREAS: Final = 24
@@ -22,6 +23,11 @@ class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
     They never override a ``deployment`` that is in force, nor an operator's order. Only a team whose robots all have
     scanners takes them.
     """
+
+    traffic = Traffic(
+        Urgency.LEADING, Audience.VOTERS, "an acting leader", "with every plan, and at least every 0.4 s",
+        is_periodic=True,
+    )  # fmt: skip
 
     sequence: Count
     """Increases with every message of the sender's process."""
@@ -36,6 +42,8 @@ class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
 
 class ActingGrants(MessageBody, frozen=True, kw_only=True, tag="acting_grants"):
     """An acting leader's answer to the claims of its members. Robots of other parts may hold the same ground."""
+
+    traffic = Traffic(Urgency.DRIVING, Audience.VOTERS, "an acting leader", "as `grants`", is_periodic=True)
 
     authority: Authority
     """Its ``leader`` is the sender, and its ``epoch`` is 0. Its ``sequence`` increases with every message of the sender

@@ -9,6 +9,7 @@ from typing import Annotated, Literal, TypeAlias
 
 import msgspec
 
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Count, Extent, MessageBody, Name, Point, Seconds, Share, Text
 
 Duty: TypeAlias = Literal["in_use", "being_relieved", "going_home", "charging", "ready", "empty"]
@@ -17,6 +18,11 @@ Duty: TypeAlias = Literal["in_use", "being_relieved", "going_home", "charging", 
 
 class BatteryReport(MessageBody, frozen=True, kw_only=True, tag="battery"):
     """The sender's battery. A robot whose driver does not say its charge sends no such message."""
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.VOTERS, "robots that know their charge", "once a second", others_s=1.0,
+        is_periodic=True, stands=True,
+    )  # fmt: skip
 
     charge: Share
     """0: empty; 1: full."""
@@ -46,6 +52,11 @@ class RobotDuty(msgspec.Struct, frozen=True, kw_only=True):
 
 class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
     """Which robots charge, and how long the team can keep up its present work."""
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.VOTERS, "the leader or an acting leader, if a robot knows its charge",
+        "once a second", others_s=1.0, is_periodic=True, stands=True,
+    )  # fmt: skip
 
     epoch: Count
     """Epoch of the leader."""

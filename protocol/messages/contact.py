@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 
 import msgspec
 
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Count, Evidence, MessageBody, Name, Point, Seconds, Share, Signal, Text
 
 
@@ -25,6 +26,11 @@ class MeasuredLink(msgspec.Struct, frozen=True, kw_only=True):
 class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):
     """The links that the sender measures. Links that it cannot measure are left out."""
 
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.VOTERS, "base station, robots",
+        "with every change and every 1.5 s, if it measures any link", others_s=1.0, is_periodic=True, stands=True,
+    )  # fmt: skip
+
     links: Annotated[tuple[MeasuredLink, ...], msgspec.Meta(max_length=64)]
 
 
@@ -40,6 +46,11 @@ class SensorAddress(msgspec.Struct, frozen=True, kw_only=True):
 class SensorAddresses(MessageBody, frozen=True, kw_only=True, tag="addresses"):
     """The addresses by which the other peers' sensors know the sender, such as the MAC address of its Wi-Fi card."""
 
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.EVERYBODY, "peers with a sensor that has an address",
+        "at the start, when another peer lacks them, and once a minute", is_periodic=True,
+    )  # fmt: skip
+
     addresses: Annotated[tuple[SensorAddress, ...], msgspec.Meta(max_length=128)]
     lacks: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """The peers whose addresses the sender does not know. They answer with theirs."""
@@ -47,6 +58,12 @@ class SensorAddresses(MessageBody, frozen=True, kw_only=True, tag="addresses"):
 
 class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     """What the person should do to stay in contact."""
+
+    traffic = Traffic(
+        Urgency.LEADING, Audience.PERSON,
+        "the leader or an acting leader; the person's peer repeats it, or gives its own",
+        "with every change; four times a second while anybody moves, else once", is_periodic=True,
+    )  # fmt: skip
 
     epoch: Count
     """Epoch of the leader that gives the advice; 0 if the person's peer gives it because it hears no leader."""
@@ -70,12 +87,21 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
 class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):
     """Says that persons of a crew have called for help. The call itself is on the channel ``mayday``."""
 
+    traffic = Traffic(
+        Urgency.EMERGENCY, Audience.VOTERS, "base station", "when a crew member calls for help", is_periodic=True
+    )
+
     agents: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=8)]
     """The persons whose calls have reached the base station. The team now keeps them first."""
 
 
 class LyingReport(MessageBody, frozen=True, kw_only=True, tag="lying"):
     """Says that a person may be lying on the floor. Robots keep a body's length until they see the person walk."""
+
+    traffic = Traffic(
+        Urgency.EMERGENCY, Audience.VOTERS, "base station, robots, a person who announces a route",
+        "once a second, while a person may be lying", is_periodic=True,
+    )  # fmt: skip
 
     agent: Name
     why: Literal["mayday", "low_tag"]
@@ -95,12 +121,22 @@ class ProbedPeer(msgspec.Struct, frozen=True, kw_only=True):
 class ContactProbe(MessageBody, frozen=True, kw_only=True, tag="probe"):
     """Asks the far ends of the chain for a reply, and says which of them have replied within the last second."""
 
+    traffic = Traffic(
+        Urgency.VOICE, Audience.EVERYBODY, "base station", "five times a second, if peers relay messages",
+        is_periodic=True,
+    )  # fmt: skip
+
     number: Count
     answered: Annotated[tuple[ProbedPeer, ...], msgspec.Meta(max_length=72)] = ()
 
 
 class ProbeReply(MessageBody, frozen=True, kw_only=True, tag="probe_reply"):
     """The reply to a ``probe``."""
+
+    traffic = Traffic(
+        Urgency.VOICE, Audience.BASE, "a person's peer; robots, if a person has no peer", "for each probe",
+        is_periodic=True,
+    )  # fmt: skip
 
     number: Count
     """That of the probe."""

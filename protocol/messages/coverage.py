@@ -6,6 +6,7 @@ from typing import Annotated, TypeAlias
 
 import msgspec
 
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Coordinate, Count, Extent, InLayers, MessageBody
 
 Decibels: TypeAlias = Annotated[float, msgspec.Meta(ge=-100.0, le=100.0)]
@@ -48,6 +49,11 @@ class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
     """What the team knows of radio in its building, and where the team reaches a person. Only with links by radio."""
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.VOTERS, "the leader; any voter that knows more", "every 2 s, if links are by radio",
+        is_periodic=True,
+    )  # fmt: skip
 
     epoch: Count
     """Epoch of the leader that gives it; 0 if another voter passes on what the leader lacks."""

@@ -13,33 +13,40 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from decimal import Decimal
-from typing import Any, Final, Literal, TypeAlias
+from functools import reduce
+from operator import or_
+from typing import TYPE_CHECKING, Any, Final, Literal, TypeAlias
 
 import msgspec
 
 from protocol.keys import AGENT
-from protocol.messages.acting import ActingGrants, ActingTasks
-from protocol.messages.batteries import BatteryReport, ReliefReport
-from protocol.messages.contact import Advice, ContactProbe, LinkReport, LyingReport, Mayday, ProbeReply, SensorAddresses
-from protocol.messages.coverage import CoverageReport
-from protocol.messages.ground import Grants
+from protocol.messages import (
+    acting,
+    batteries,
+    contact,
+    coverage,
+    ground,
+    leading,
+    mapping,
+    moving,
+    operating,
+    ranging,
+    situation,
+    tree,
+)
+from protocol.messages.contact import Advice, LyingReport
 from protocol.messages.layers import NeedsDigits, NoLayer, in_layers, to_plane
-from protocol.messages.leading import Vote, VoteRequest
-from protocol.messages.mapping import MapCorrections, MapObservation, MapPatch
-from protocol.messages.moving import DeploymentOrder, Goal, GoalReply, Heartbeat, Intent, State
-from protocol.messages.operating import LedgerReport, OperatorOrder, OrderReply, UnreadableOrder
+from protocol.messages.leading import Vote
+from protocol.messages.operating import UnreadableOrder
 from protocol.messages.ranging import (
-    AirPressure,
     RangeBase,
     RangeDigest,
     RangeReply,
     RangeRequest,
     Ranges,
     TagRadios,
-    TagRanges,
 )
-from protocol.messages.situation import AlarmReport, ChainReport, EstimateReport, MapReport
-from protocol.messages.tree import Auction, Bid, Confirmation, Topology
+from protocol.messages.situation import EstimateReport
 from protocol.messages.wire_types import Correlation, Count, MessageBody, Name
 
 SCHEMA_VERSION: Final = 1
@@ -48,125 +55,32 @@ SCHEMA_VERSION: Final = 1
 MAXIMUM_PAYLOAD_BYTES = 1 << 20
 """Longer payloads are refused before they are parsed."""
 
-AnyBody: TypeAlias = (
-    Heartbeat
-    | State
-    | Intent
-    | Goal
-    | GoalReply
-    | DeploymentOrder
-    | Grants
-    | ActingTasks
-    | ActingGrants
-    | VoteRequest
-    | Vote
-    | Topology
-    | Confirmation
-    | Auction
-    | Bid
-    | RangeRequest
-    | RangeReply
-    | Ranges
-    | RangeDigest
-    | RangeBase
-    | TagRanges
-    | TagRadios
-    | AirPressure
-    | EstimateReport
-    | ChainReport
-    | AlarmReport
-    | MapReport
-    | OperatorOrder
-    | OrderReply
-    | LedgerReport
-    | LinkReport
-    | SensorAddresses
-    | CoverageReport
-    | Advice
-    | Mayday
-    | LyingReport
-    | ContactProbe
-    | ProbeReply
-    | BatteryReport
-    | ReliefReport
-    | MapObservation
-    | MapPatch
-    | MapCorrections
-)
 
-BODIES: dict[str, type[MessageBody]] = {
-    body.__struct_config__.tag: body  # type: ignore[misc]
-    for body in (
-        Heartbeat,
-        State,
-        Intent,
-        Goal,
-        GoalReply,
-        DeploymentOrder,
-        Grants,
-        ActingTasks,
-        ActingGrants,
-        VoteRequest,
-        Vote,
-        Topology,
-        Confirmation,
-        Auction,
-        Bid,
-        RangeRequest,
-        RangeReply,
-        Ranges,
-        RangeDigest,
-        RangeBase,
-        TagRanges,
-        TagRadios,
-        AirPressure,
-        EstimateReport,
-        ChainReport,
-        AlarmReport,
-        MapReport,
-        OperatorOrder,
-        OrderReply,
-        LedgerReport,
-        LinkReport,
-        SensorAddresses,
-        CoverageReport,
-        Advice,
-        Mayday,
-        LyingReport,
-        ContactProbe,
-        ProbeReply,
-        BatteryReport,
-        ReliefReport,
-        MapObservation,
-        MapPatch,
-        MapCorrections,
-    )
+SUBJECTS: Final = (
+    moving, ground, acting, leading, tree, ranging, situation, operating, contact, coverage, batteries, mapping,
+)  # fmt: skip
+"""The files that define bodies, in the order of the manual."""
+
+BODIES: Final[dict[str, type[MessageBody]]] = {
+    str(body.__struct_config__.tag): body
+    for subject in SUBJECTS
+    for body in vars(subject).values()
+    if isinstance(body, type) and MessageBody in body.__bases__ and body.__module__ == subject.__name__
 }
-"""Kind → body."""
+"""Kind → body: each direct subclass of :class:`MessageBody` in these files."""
 
-OPERATORS_KINDS: Final = frozenset({"goal", "order"})
-"""Kinds that only operators publish."""
+if TYPE_CHECKING:  # a type checker cannot follow the union that the decoder gets
+    AnyBody: TypeAlias = MessageBody
+else:
+    AnyBody: TypeAlias = reduce(or_, BODIES.values())
 
-PERIODIC_KINDS: Final = frozenset(
-    {
-        "heartbeat", "state", "intent", "vote_request", "topology", "confirmation", "auction", "bid", "range_request",
-        "range_digest", "range_base", "estimate", "chain", "alarm", "links", "advice", "mayday", "battery", "relief",
-        "grants", "coverage", "tag_radios", "pressure", "acting_tasks", "acting_grants", "probe", "probe_reply",
-        "lying", "addresses",
-    }
-)  # fmt: skip
-"""Kinds of which only the latest message matters: it replaces all earlier ones."""
+TRAFFIC: Final = {kind: body.traffic for kind, body in BODIES.items()}
 
-STANDING_KINDS: Final = frozenset(
-    {
-        "heartbeat", "state", "intent", "deployment", "topology", "confirmation", "range_digest", "estimate", "chain",
-        "alarm", "links", "battery", "relief",
-    }
-)  # fmt: skip
-"""Kinds that are repeated, so that late joiners hear them soon. A query for them is answered at once."""
-
-LASTING_KINDS: Final = frozenset({"map", "map_corrections"})
-"""Kinds that are not repeated, because each stays true until the next. Their senders answer queries for them."""
+OPERATORS_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.is_operators)
+PERIODIC_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.is_periodic)
+STANDING_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.stands)
+LASTING_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.lasts)
+""":class:`~protocol.messages.traffic.Traffic` says what these mean."""
 
 STANDS_FOR_S: Final = 2.0
 """A standing message that has not been repeated for so long is void. Each standing kind is repeated at least once a

@@ -7,6 +7,7 @@ from typing import Annotated, TypeAlias
 import msgspec
 
 from protocol.messages.leading import Authority
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Coordinate, Count, Extent, InLayers, MessageBody, Name, Point
 
 Capsule: TypeAlias = Annotated[tuple[Coordinate, Coordinate, Coordinate, Coordinate, Extent], InLayers(5, ((0,), (2,)))]
@@ -37,6 +38,11 @@ class Grants(MessageBody, frozen=True, kw_only=True, tag="grants"):
 
     A robot takes a grant only while it obeys this leader. It keeps the ground until it reports that it has left.
     """
+
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.VOTERS, "the leader",
+        "at `control_hz` while a robot claims ground, else twice a second", is_periodic=True,
+    )  # fmt: skip
 
     authority: Authority
     """Its ``sequence`` numbers the ``grants`` messages of one epoch."""

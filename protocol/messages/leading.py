@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 
 import msgspec
 
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Correlation, Count, MessageBody, Name, Point, Seconds
 
 
@@ -55,6 +56,11 @@ class Warrant(msgspec.Struct, frozen=True, kw_only=True):
 class VoteRequest(MessageBody, frozen=True, kw_only=True, tag="vote_request"):
     """Asks the voters to grant or renew the leader lease for an epoch. Leaders and candidates send it in rounds."""
 
+    traffic = Traffic(
+        Urgency.LEADING, Audience.VOTERS, "candidates, and the leader",
+        "eight times per lease; the leader sends four if all voters reply, and sixteen if too few do", is_periodic=True,
+    )  # fmt: skip
+
     epoch: Count
     correlation: Correlation
     """Identifies this round."""
@@ -100,6 +106,8 @@ class Instructed(msgspec.Struct, frozen=True, kw_only=True):
 
 class Vote(MessageBody, frozen=True, kw_only=True, tag="vote"):
     """The reply to a ``vote_request``. Peers without a vote reply too, so that warrants contain their marks."""
+
+    traffic = Traffic(Urgency.LEADING, Audience.ADDRESSEE, "every peer, to the requester", "for each vote request")
 
     candidate: Name
     correlation: Correlation

@@ -6,6 +6,7 @@ from typing import Annotated, Final, Literal, TypeAlias
 
 import msgspec
 
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Count, MapRevision, MessageBody, Point, Seconds, Vector
 
 MOST_AREAS: Final = 1500
@@ -49,6 +50,11 @@ class MapCorrections(MessageBody, frozen=True, kw_only=True, tag="map_correction
     the higher revision.
     """
 
+    traffic = Traffic(
+        Urgency.MAPS, Audience.PROGRAMS, "base station, the leader",
+        "with each revision; later they answer queries for this key", lasts=True,
+    )  # fmt: skip
+
     revision: MapRevision = (0, 0)
     areas: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
 
@@ -58,6 +64,11 @@ class MapPatch(MessageBody, frozen=True, kw_only=True, tag="map_patch"):
 
     A peer whose ``state`` names an earlier revision gets a patch with the base [0, 0], which holds all areas.
     """
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.VOTERS, "the leader; any voter that has a later revision",
+        "at most once a second, and when a peer lacks it",
+    )  # fmt: skip
 
     base: MapRevision
     revision: MapRevision
@@ -80,6 +91,10 @@ class ScannedTile(msgspec.Struct, frozen=True, kw_only=True):
 
 class MapObservation(MessageBody, frozen=True, kw_only=True, omit_defaults=True, tag="map_observation"):
     """Where a robot's senses contradict the map. The robot repeats it until a revision agrees with them."""
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.VOTERS, "robots", "while their senses contradict the map, at most 2.5 times a second"
+    )
 
     revision: MapRevision
     """The revision that is contradicted."""

@@ -10,6 +10,7 @@ from msgspec import structs
 from protocol.messages.gaps import Gap, Sighting
 from protocol.messages.ground import GroundReport
 from protocol.messages.leading import Authority, Instruction, Warrant
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import (
     Connection,
     Correlation,
@@ -32,6 +33,12 @@ class Heartbeat(MessageBody, frozen=True, kw_only=True, tag="heartbeat"):
 
     It is sent at ``heartbeat_hz``, unless the sender has published ``state`` or ``intent`` meanwhile.
     """
+
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.EVERYBODY, "every peer",
+        "at `heartbeat_hz`, unless it has sent `state` or `intent` since the last one was due", is_periodic=True,
+        stands=True,
+    )  # fmt: skip
 
     role: RoleName
     mode: Mode
@@ -61,6 +68,11 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
 
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """State of a robot or the base station. Sent at ``control_hz``, and when its progress changes."""
+
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.CLOSE, "base station, robots", "at `control_hz`, and with every change of progress",
+        others_s=0.4, is_periodic=True, stands=True,
+    )  # fmt: skip
 
     position: Point
     velocity: Vector
@@ -108,6 +120,11 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
     """State and route of a person who announces them. Sent at ``control_hz``."""
 
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.VOTERS, "a person who announces a route", "at `control_hz`", others_s=1.0,
+        is_periodic=True, stands=True,
+    )  # fmt: skip
+
     position: Point
     velocity: Vector
     mode: Mode
@@ -119,6 +136,11 @@ class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
 class Goal(MessageBody, frozen=True, kw_only=True, tag="goal"):
     """Sends a simulated person to a position. The operator repeats it until the person's peer replies."""
 
+    traffic = Traffic(
+        Urgency.LEADING, Audience.EVERYBODY, "an operator", "once, then repeated until the person replies",
+        is_operators=True,
+    )  # fmt: skip
+
     goal: Point
     correlation: Correlation
     agent: Name | None = None
@@ -127,6 +149,8 @@ class Goal(MessageBody, frozen=True, kw_only=True, tag="goal"):
 
 class GoalReply(MessageBody, frozen=True, kw_only=True, tag="goal_reply"):
     """The reply of the person's peer to a ``goal``. A repeated goal gets the same reply."""
+
+    traffic = Traffic(Urgency.LEADING, Audience.EVERYBODY, "a person", "for each goal")
 
     correlation: Correlation
     accepted: bool
@@ -380,6 +404,11 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
 
     The leader repeats it while it is in force.
     """
+
+    traffic = Traffic(
+        Urgency.LEADING, Audience.VOTERS, "the leader", "with every decision; repeated while it is in force",
+        others_s=1.0, stands=True,
+    )  # fmt: skip
 
     authority: Authority
     warrant: Warrant

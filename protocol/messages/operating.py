@@ -7,6 +7,7 @@ from typing import Annotated, Final, TypeAlias
 import msgspec
 
 from protocol.messages.leading import Instruction
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Correlation, Count, MessageBody, Name, Point, Text
 
 MOST_ENDED: Final = 1024
@@ -36,6 +37,11 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
 
     The order binds each robot that it reaches, also without a leader. Its ``correlation`` is its id.
     """
+
+    traffic = Traffic(
+        Urgency.EMERGENCY, Audience.EVERYBODY, "an operator", "once, then repeated until the team replies",
+        is_operators=True,
+    )  # fmt: skip
 
     correlation: Correlation
     area: OrderArea | None = None
@@ -73,6 +79,11 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
     An order is refused if ``accepted`` is false and ``reason`` is not empty. Only an order with ``progress`` gets
     replies that neither accept nor refuse it. Each part of a split team replies for itself.
     """
+
+    traffic = Traffic(
+        Urgency.LEADING, Audience.EVERYBODY, "the leader; without one, any voter",
+        "for each order, and with each further confirmation",
+    )  # fmt: skip
 
     correlation: Correlation
     accepted: bool
@@ -126,6 +137,11 @@ class LedgerEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
 
 class LedgerReport(MessageBody, frozen=True, kw_only=True, omit_defaults=True, tag="ledger"):
     """Says which orders a voter has, and passes on those that others lack. Voters that agree send only ``digest``."""
+
+    traffic = Traffic(
+        Urgency.EMERGENCY, Audience.VOTERS, "base station, robots",
+        "once there is an order: with every change, and every 2 s",
+    )  # fmt: skip
 
     digest: Checksum
     """The checksum of all entries of the sender."""

@@ -6,6 +6,7 @@ from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import (
     Coordinate,
     Correlation,
@@ -29,6 +30,11 @@ class RangeRequest(MessageBody, frozen=True, kw_only=True, tag="range_request"):
     The person's peer simulates the radio. With real ranging radios, neither this message nor its reply is sent.
     """
 
+    traffic = Traffic(
+        Urgency.LEADING, Audience.PERSON, "base station, robots",
+        "in a live run at `ranging.rate_hz`, if the person announces no route", is_periodic=True,
+    )  # fmt: skip
+
     position: Point
     """The sender's position. The radio replies only if it has line of sight to this position, and is within reach."""
     correlation: Correlation
@@ -38,6 +44,11 @@ class RangeRequest(MessageBody, frozen=True, kw_only=True, tag="range_request"):
 
 class RangeReply(MessageBody, frozen=True, kw_only=True, tag="range_reply"):
     """The reply to a ``range_request``: the distance at the time of the reply."""
+
+    traffic = Traffic(
+        Urgency.LEADING, Audience.ADDRESSEE, "a person, to the requester",
+        "for each request from a position with line of sight",
+    )  # fmt: skip
 
     asker: Name
     """The peer that sent the request."""
@@ -71,6 +82,10 @@ class TagRange(msgspec.Struct, frozen=True, kw_only=True):
 class TagRanges(MessageBody, frozen=True, kw_only=True, tag="tag_ranges"):
     """The newest ranges of the sender's tag, with ``ranging.at_tag``. Each peer shares its own in ``ranges``."""
 
+    traffic = Traffic(
+        Urgency.RANGING, Audience.VOTERS, "a person", "at `ranging.rate_hz`, if the tag measures the ranges"
+    )
+
     time_s: float
     """Mission time at which the ranges and their bounds hold, by the sender's clock."""
     ranges: Annotated[tuple[TagRange, ...], msgspec.Meta(min_length=1, max_length=MOST_TAG_RANGES)]
@@ -78,6 +93,11 @@ class TagRanges(MessageBody, frozen=True, kw_only=True, tag="tag_ranges"):
 
 class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
     """The radios that a person's tag is to range, with ``ranging.radios_at_once``."""
+
+    traffic = Traffic(
+        Urgency.RANGING, Audience.PERSON, "the leader or an acting leader",
+        "twice a second, if the tag cannot range all radios at a time", is_periodic=True,
+    )  # fmt: skip
 
     epoch: Count
     """Epoch of the leader that has chosen them."""
@@ -91,6 +111,11 @@ class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
 
 class AirPressure(MessageBody, frozen=True, kw_only=True, tag="pressure"):
     """What the barometer of a person or of the base station reads. Their difference tells the person's storey."""
+
+    traffic = Traffic(
+        Urgency.RANGING, Audience.VOTERS, "a person with a barometer, and the base station",
+        "twice a second, in a building", is_periodic=True,
+    )  # fmt: skip
 
     pressure_pa: Annotated[float, msgspec.Meta(ge=3e4, le=1.2e5)]
     """Pascals. The two barometers need not agree: the team finds their difference where it knows the storey."""
@@ -138,6 +163,11 @@ class SharedRange(msgspec.Struct, frozen=True, kw_only=True):
 class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):
     """Ranges that other peers may lack: the sender's new ones, and any that are missing from another peer's digest."""
 
+    traffic = Traffic(
+        Urgency.RANGING, Audience.VOTERS, "base station, robots",
+        "with each range measured, and when another peer lacks some",
+    )  # fmt: skip
+
     ranges: Annotated[tuple[SharedRange, ...], msgspec.Meta(min_length=1, max_length=64)]
     agent: Name = "agent"
     """The person to whom the ranges were measured."""
@@ -156,6 +186,11 @@ class HeardRanges(msgspec.Struct, frozen=True, kw_only=True):
 
 class RangeDigest(MessageBody, frozen=True, kw_only=True, tag="range_digest"):
     """Lists the ranges that the sender has, so that other peers send the missing ones. Sent once a second."""
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.VOTERS, "base station, robots", "once a second", others_s=1.0, is_periodic=True,
+        stands=True,
+    )  # fmt: skip
 
     clock_s: float
     """Mission time by the sender's clock. None of its future ranges will have an earlier time stamp."""
@@ -271,6 +306,11 @@ class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
 
     It is sent to peers that join late or were out of contact for long.
     """
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.VOTERS, "base station, robots",
+        "when another peer lacks ranges that no peer stores any more", is_periodic=True,
+    )  # fmt: skip
 
     time_s: float
     """Time of the last range in the set. The next three fields identify that range."""

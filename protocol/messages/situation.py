@@ -13,6 +13,7 @@ import msgspec
 from protocol.messages.gaps import Gap
 from protocol.messages.leading import Instruction
 from protocol.messages.operating import OrderInForce
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import (
     Coordinate,
     Count,
@@ -46,6 +47,11 @@ class LikelyRoom(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     """Where the person is: the region in which they may be, and the rooms in which they probably are."""
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.BASE, "the leader; without one, the base station or the acting leader of its part",
+        "twice a second", others_s=1.0, is_periodic=True, stands=True,
+    )  # fmt: skip
 
     epoch: Count
     """The latest leader epoch that the sender knows. If two peers publish this message, use the one with the higher
@@ -130,6 +136,11 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     the person whose contact is worst, and ``persons`` has each of them.
     """
 
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.BASE, "as for `estimate`", "twice a second, and with every change", others_s=1.0,
+        is_periodic=True, stands=True,
+    )  # fmt: skip
+
     epoch: Count
     """As in ``estimate``."""
     leader: Name | None
@@ -205,6 +216,11 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
 
 class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):
     """All current alarms. Announce an alarm when it first appears here, and not again while it stays."""
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.BASE, "as for `estimate`", "twice a second", others_s=1.0, is_periodic=True,
+        stands=True,
+    )  # fmt: skip
 
     epoch: Count
     """As in ``estimate``."""
@@ -288,6 +304,10 @@ class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
 
     In a building, ``outer`` to ``unexplored_holes`` are the floor of layer 0, and ``rooms`` are those of all storeys.
     """
+
+    traffic = Traffic(
+        Urgency.MAPS, Audience.EVERYBODY, "base station", "once; later it answers queries for this key", lasts=True
+    )
 
     name: Text
     outer: Outline

@@ -8,6 +8,7 @@ import msgspec
 
 from protocol.messages.leading import Authority, Warrant
 from protocol.messages.moving import Placement
+from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import (
     Count,
     Extent,
@@ -72,6 +73,11 @@ class Topology(MessageBody, frozen=True, kw_only=True, tag="topology"):
     The leader repeats this message. While a proposal is open, members keep the links of the tree in force.
     """
 
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.VOTERS, "the leader", "four times a second, and with every change", others_s=1.0,
+        is_periodic=True, stands=True,
+    )  # fmt: skip
+
     authority: Authority
     warrant: Warrant
     committed: MemberTree | None = None
@@ -95,6 +101,12 @@ class Confirmation(MessageBody, frozen=True, kw_only=True, tag="confirmation"):
 
     It is repeated, and omits new links that the peer has not checked yet.
     """
+
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.VOTERS, "base station, robots",
+        "once a second, with each repetition of an open proposal, and with every change", others_s=1.0,
+        is_periodic=True, stands=True,
+    )  # fmt: skip
 
     proposal: TreeNumber | None = None
     """The proposal that ``views`` refer to."""
@@ -120,6 +132,11 @@ class Auction(MessageBody, frozen=True, kw_only=True, tag="auction"):
     Every robot evaluates all replacements for its own link towards the base station. The last relay also evaluates
     those for the link to the person. The leader repeats the message until the auction closes.
     """
+
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.VOTERS, "the leader", "before a plan by auction; repeated until it closes",
+        is_periodic=True,
+    )  # fmt: skip
 
     authority: Authority
     warrant: Warrant
@@ -158,6 +175,8 @@ class Offer(msgspec.Struct, frozen=True, kw_only=True):
 
 class Bid(MessageBody, frozen=True, kw_only=True, tag="bid"):
     """The reply to an ``auction``. It is repeated whenever the auction is repeated."""
+
+    traffic = Traffic(Urgency.DRIVING, Audience.VOTERS, "base station, robots", "for each auction", is_periodic=True)
 
     epoch: Count
     auction: Count

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Final, Literal, NamedTuple, TypeAlias
+from typing import Annotated, ClassVar, Final, Literal, NamedTuple, TypeAlias
 
 import msgspec
+
+from protocol.messages.traffic import Traffic
 
 MOST_LAYERS: Final = 50
 """Storeys and flights of a building."""
@@ -102,3 +104,5 @@ certified."""
 
 class MessageBody(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind"):
     """Base class of all bodies."""
+
+    traffic: ClassVar[Traffic]

@@ -12,7 +12,8 @@ import msgspec
 from protocol import keys
 from protocol.carrying.channels import VOICE_LATE_S, Lane
 from protocol.messages import LASTING_KINDS, PERIODIC_KINDS, STANDING_KINDS, Count
-from protocol.messages.traffic import TRAFFIC, Audience, Urgency
+from protocol.messages.envelope import TRAFFIC
+from protocol.messages.traffic import Audience, Urgency
 from protocol.relaying.members import Peers
 from protocol.relaying.packing import Packer
 

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from importlib import import_module
+from pkgutil import iter_modules
+
 import msgspec
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from protocol import keys
+from protocol import keys, messages
 from protocol.keys import Address
-from protocol.messages import BODIES, PERIODIC_KINDS, Name, addressee_of, kind_of
+from protocol.messages import BODIES, MessageBody, Name, addressee_of, kind_of
 from protocol.messages.examples import EXAMPLES
 
 names = st.builds(str.__add__, st.sampled_from("aoz"), st.text("az09_", max_size=31))
@@ -59,8 +62,11 @@ def test_messages_and_keys_agree_on_names(text: str) -> None:
         assert keys.is_name(text)
 
 
-def test_periodic_kinds_are_kinds() -> None:
-    assert set(BODIES) >= PERIODIC_KINDS
+def test_every_body_is_a_kind_of_its_own() -> None:
+    """A body is left out if another has its tag, or if its file is not among the ``SUBJECTS`` of the envelope."""
+    files = (import_module(file.name) for file in iter_modules(messages.__path__, "protocol.messages."))
+    classes = {one for file in files for one in vars(file).values() if isinstance(one, type)}
+    assert {one for one in classes if MessageBody in one.__bases__} == {*BODIES.values()}
 
 
 def test_kinds_that_have_an_addressee_are_those_that_are_said_under_one() -> None:

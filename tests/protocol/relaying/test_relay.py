@@ -13,8 +13,9 @@ import pytest
 
 from protocol.buses.bus import PeerVanished, Received
 from protocol.keys import Address
-from protocol.messages import BODIES, STANDING_KINDS, STANDS_FOR_S
-from protocol.messages.traffic import TRAFFIC, Audience
+from protocol.messages import STANDING_KINDS, STANDS_FOR_S
+from protocol.messages.envelope import TRAFFIC
+from protocol.messages.traffic import Audience
 from protocol.relaying import glossary
 from protocol.relaying.members import Members, numbers_in
 from protocol.relaying.routes import NeighbourReport, Routes
@@ -88,8 +89,7 @@ def test_a_link_that_only_one_end_claims_draws_no_route():
     assert numbers_in(routes.reached) == (1, 2)
 
 
-def test_the_table_has_every_kind_and_lets_any_peer_answer_for_those_that_stand():
-    assert TRAFFIC.keys() == BODIES.keys()
+def test_any_peer_can_answer_for_the_kinds_that_stand():
     for kind in STANDING_KINDS:
         assert TRAFFIC[kind].audience is Audience.EVERYBODY or TRAFFIC[kind].others_s <= 0.5 * STANDS_FOR_S
 
