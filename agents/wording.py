@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from typing import Final
 
+from agents.hold_ups import HOLD_UPS, HoldUp
 from planning.arrays import Floats
 from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
@@ -220,20 +220,6 @@ def describe_area(area_m2: float) -> str:
     return f"{area_m2:.2f} m²" if area_m2 < 1.0 else f"{area_m2:.1f} m²" if area_m2 < 100.0 else f"{area_m2:.0f} m²"
 
 
-_HOLD_UPS: Final = {
-    "lease": "a leader",
-    "operator": "a task",
-    "walls": "room beside a wall",
-    "scan": "a free scan",
-    "passer_by": "a passer-by",
-    "person": PERSON,
-    "ground": "the leader's grant",
-    "stairs": f"{PERSON} on the stairs",
-    "choice": "a link or for room",
-}
-"""The cause of a hold-up → what the robot waits for if it names nobody. The console's ``driving.js`` has the same."""
-
-
 def hold_up_of(driving: DrivingReport) -> str:
     """What keeps a robot that steers itself from getting on; empty if nothing does.
 
@@ -277,12 +263,12 @@ def describe_hold_up(robot: str, driving: DrivingReport, room: str = "", *, past
     """
     if not (cause := hold_up_of(driving)):
         return ""
+    words = HOLD_UPS.get(cause) or HoldUp(f"its limit {cause!r}")
     if cause == "stuck":
         does = "was stuck" if past else "is stuck"
     else:
         verbs = ("waits", "waited") if is_standing(driving) else ("slows down", "slowed down")
         named = None if driving.waits_for == AGENT else driving.waits_for
-        named = f"{named} on the stairs" if named and cause == "stairs" else named
-        does = f"{verbs[past]} for {named or _HOLD_UPS.get(cause, f'its limit {cause!r}')}"
-    where = "" if cause in ("lease", "operator", "stairs") else "the door" if driving.in_door else room
+        does = f"{verbs[past]} for {named + words.after_name if named else words.one}"
+    where = "" if not words.has_place else "the door" if driving.in_door else room
     return f"{robot} {does}{f' in {where}' if where else ''}".lstrip()

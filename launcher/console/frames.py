@@ -11,6 +11,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
+from agents.hold_ups import HOLD_UPS
 from agents.mission import Mission
 from launcher.live.fault_order import Action
 from launcher.live.person_view import Contact
@@ -307,6 +308,7 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told["routers"], told["links"] = mission.routers, mission.radio.links
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]
+    told["hold_ups"] = {cause: words._asdict() for cause, words in HOLD_UPS.items()}
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {
         name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import msgspec
 from msgspec import structs
 
+from agents.hold_ups import HOLD_UPS
 from agents.wording import describe_hold_up, hold_up_of, is_standing, space_of
 from launcher.trace.intervals import SILENT_S
 from launcher.trace.shown_positions import on_storey
@@ -27,21 +28,6 @@ HEADWAY_M, AGAIN_S = 0.3, 1.0
 
 LEAST_S: Final = 0.25
 """A robot that was held up for less in all is not said to have been held up."""
-
-_CAUSES: Final = {
-    "teammate": "teammates",
-    "person": "a person",
-    "stairs": "stairs",
-    "ground": "the leader's grants",
-    "lease": "a leader",
-    "operator": "a task",
-    "walls": "room beside walls",
-    "scan": "a free scan",
-    "passer_by": "passers-by",
-    "choice": "links or room",
-    "stuck": "stuck wheels",
-}
-"""The cause of a hold-up → what a robot then waits for."""
 
 
 class RobotWait(msgspec.Struct, frozen=True, kw_only=True):
@@ -139,13 +125,14 @@ def describe_shares(shares: Sequence[Mapping[str, float]], most: int | None = No
     """The mean of some missions' ``waiting`` or ``slowed``, with at most so many of its causes."""
     causes = dict.fromkeys(cause for one in shares for cause in one)
     means = _shares({cause: fmean(one.get(cause, 0.0) for one in shares) for cause in causes}, 1.0)
-    parts = [
-        f"{100.0 * share:.1f} % for {_CAUSES.get(cause, repr(cause))}"
-        for cause, share in means.items()
-        if share >= 5e-4
-    ]
+    parts = [f"{100.0 * share:.1f} % for {_name_cause(cause)}" for cause, share in means.items() if share >= 5e-4]
     whole = f"{100.0 * sum(means.values()):.1f} % of the robots' time"
     return f"{whole}: {', '.join(parts[:most])}" if parts else whole
+
+
+def _name_cause(cause: str) -> str:
+    words = HOLD_UPS.get(cause)
+    return repr(cause) if words is None else words.many or words.one
 
 
 def _periods(trace: MissionTrace, robot: str) -> Iterator[_Period]:

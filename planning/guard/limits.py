@@ -1,6 +1,7 @@
 """The rules that a command has to keep. Each is a function of one scene, and judges some stopping tracks.
 
-The limit that allows the lowest speed wins, and the robot's ``state`` names it. A new one goes into :data:`LIMITS`.
+The limit that allows the lowest speed wins, and the robot's ``state`` names it. A new one goes into :data:`LIMITS`,
+and its words into :mod:`agents.hold_ups`.
 """
 
 from __future__ import annotations

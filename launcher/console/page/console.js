@@ -304,7 +304,7 @@ export class OperatorConsole {
       this.tap(null, peer, [box.left, box.bottom - 10]);
     };
     showPersons(part("persons"), shown, calling, this.chart.selected, pick);
-    showPeers(part("peers"), shown, rooms, this.chart.selected, pick);
+    showPeers(part("peers"), shown, rooms, this.mission?.hold_ups ?? {}, this.chart.selected, pick);
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }
       : { from_s: Math.max(this.history.span?.from_s ?? 0, latest.time_s - STRIP_S), to_s: latest.time_s };

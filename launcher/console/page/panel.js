@@ -9,7 +9,7 @@ import { whereIs } from "./whereabouts.js";
 import { ADVICE, isWithheld, lasting, MODES, shortened } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
-/** @import {Moment, Peer, Person} from "./types.js" */
+/** @import {Mission, Moment, Peer, Person} from "./types.js" */
 
 /**
  * Let a long name go on in the next line after `_`.
@@ -112,10 +112,11 @@ export function showFacts(list, moment, led_s, calling) {
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {Rooms} rooms
+ * @param {Mission["hold_ups"]} holdUps
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPeers(list, { peers, relays, chain, alarms }, rooms, selected, choose) {
+export function showPeers(list, { peers, relays, chain, alarms }, rooms, holdUps, selected, choose) {
   const rank = (/** @type {Peer} */ { name, role }) => (role === "base_station" ? 0 : relays.has(name) ? 1 : 2);
   const team = [...peers.values()].filter((peer) => peer.role !== "tracked_agent");
   team.sort((one, other) => rank(one) - rank(other));
@@ -134,7 +135,7 @@ export function showPeers(list, { peers, relays, chain, alarms }, rooms, selecte
         : dutyOf(peer) || escortOf(peer) || (peer.mode ? MODES[peer.mode] : "starting");
       const state = out.has(name) ? "taken out" : isThere(peer) ? closingOf(chain, name) || mode : absenceOf(peer);
       const isOffFloor = alarms.some(({ cause, who }) => cause === "robot_off_floor" && who === name);
-      const why = isOffFloor ? "stands where the map is closed" : describeDriving(peer, rooms);
+      const why = isOffFloor ? "stands where the map is closed" : describeDriving(peer, rooms, holdUps);
       const storey = rooms.building.hasStoreys && peer.place ? rooms.building.nameLayer(peer.place) : "";
       const office = chain?.leader === name ? "leader" : chain?.acting === name ? "acting leader" : "";
       const last = peer.absence === "silent" && peer.place ? `last heard at ${rooms.describe(peer.place)}` : "";

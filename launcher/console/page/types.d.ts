@@ -20,6 +20,8 @@ export interface Mission {
   epoch_unix_s: number;
   /** The robots whose bodies Sightline simulates. */
   built_in: string[];
+  /** The cause of a hold-up → its words; agents/hold_ups.py describes them. */
+  hold_ups: { [cause: string]: { one: string; after_name: string; has_place: boolean } };
 }
 
 export interface FloorRings {

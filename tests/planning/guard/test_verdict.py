@@ -6,6 +6,7 @@ from dataclasses import replace
 import numpy as np
 import pytest
 
+from agents.hold_ups import HOLD_UPS
 from planning.guard.body import BodyState
 from planning.guard.limits import LIMITS
 from planning.guard.scene import Commands, FlightEntry, Motion, ScanScene, Scene
@@ -33,8 +34,14 @@ BINDING = [
 
 
 def test_the_names_of_the_limits_stay():
-    assert [one.__name__ for one in LIMITS] == ["lease", "operator", "walls", "scan", "person", "stairs", "ground"]
-    assert {name for name, _ in BINDING} == {one.__name__ for one in LIMITS}
+    promised = ["lease", "operator", "walls", "scan", "person", "stairs", "ground"]
+    assert [one.__name__ for one in LIMITS if one.__name__ in promised] == promised
+
+
+def test_each_limit_has_words_and_a_case():
+    names = {one.__name__ for one in LIMITS}
+    assert HOLD_UPS.keys() - {"teammate", "passer_by", "choice", "stuck"} == names, "see agents/hold_ups.py"
+    assert {name for name, _ in BINDING} == names, "add a scene in which the limit binds to BINDING"
 
 
 @pytest.mark.parametrize(("name", "part"), BINDING)

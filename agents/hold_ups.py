@@ -1,0 +1,38 @@
+"""The words for all that can hold up a robot. Logs, reports and the console's page take them from here.
+
+They stand apart from the rules (:mod:`planning.guard.limits`), so that the judges of missions need no guard.
+"""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+
+class HoldUp(NamedTuple):
+    """The words after "waits for" or "slows down for"."""
+
+    one: str
+    """In a sentence about one robot that names nobody."""
+    many: str = ""
+    """In the sums of a whole mission; empty: the same."""
+    after_name: str = ""
+    """Follows the name of the person or teammate that the robot waits for."""
+    has_place: bool = True
+    """Whether the sentence goes on with the door or the room."""
+
+
+HOLD_UPS: Final = {
+    # One for each limit of the guard, by the name of its function.
+    "lease": HoldUp("a leader", has_place=False),
+    "operator": HoldUp("a task", has_place=False),
+    "walls": HoldUp("room beside a wall", "room beside walls"),
+    "scan": HoldUp("a free scan"),
+    "person": HoldUp("the person", "a person"),
+    "stairs": HoldUp("the person on the stairs", "stairs", after_name=" on the stairs", has_place=False),
+    "ground": HoldUp("the leader's grant", "the leader's grants"),
+    # The other causes that agents.wording.hold_up_of tells apart.
+    "teammate": HoldUp("a teammate", "teammates"),
+    "passer_by": HoldUp("a passer-by", "passers-by"),
+    "choice": HoldUp("a link or for room", "links or room"),
+    "stuck": HoldUp("stuck wheels"),
+}
