@@ -36,7 +36,7 @@ class DriverChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class SensorChoice(DriverChoice, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Whose code reads one sensor of a peer (:mod:`agents.hardware.sensor_loading`)."""
+    """Whose code reads one sensor of a peer (:mod:`agents.peer.sensor_loading`)."""
 
     height_m: float | None = None
     """Of a ranging radio's antenna above the floor; None for a sensor that measures no ranges."""

@@ -18,9 +18,9 @@ from agents.driver import Ranged
 from agents.hardware.address_book import AddressBook
 from agents.hardware.checked_answers import RangeCheckpoint
 from agents.hardware.checked_sensor import CheckedSensor, Readings
-from agents.hardware.sensor_loading import build_sensor, load_sensor, offers
 from agents.hardware.troubles import Troubles
 from agents.mission import Mission, brief
+from agents.peer.sensor_loading import build_sensor, load_sensor, offers
 from agents.plug_ins import SensorChoice
 from agents.records import LogLine, Mishap
 from agents.role import Woken

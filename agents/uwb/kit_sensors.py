@@ -5,12 +5,13 @@ from __future__ import annotations
 import contextlib
 import math
 import threading
+from functools import cache
 from time import monotonic
 from typing import Any, ClassVar, Final
 
 from agents.sensor import Sensor, SensorTeam, SlantRange
 from agents.uwb.kit import Kit, KitRange
-from agents.uwb.kits import KITS, role_of
+from agents.uwb.kits import role_of
 from agents.uwb.serial_kit import POLLS_EVERY_S, SerialKit
 
 FIRST_RANGE_S: Final = 4.0
@@ -131,25 +132,7 @@ class KitSensor(Sensor):
         return "" if self.kit.repeats and before_m == measured.range_m else self._owners[far]
 
 
-class Dwm3001Sensor(KitSensor):
-    """Qorvo's DWM3001CDK."""
-
-    kit = KITS["dwm3001"]
-
-
-class Dwm1001Sensor(KitSensor):
-    """Qorvo's DWM1001."""
-
-    kit = KITS["dwm1001"]
-
-
-class LinkTrackSensor(KitSensor):
-    """Nooploop's LinkTrack."""
-
-    kit = KITS["linktrack"]
-
-
-class MaUwbSensor(KitSensor):
-    """Makerfabs' MaUWB."""
-
-    kit = KITS["mauwb"]
+@cache
+def sensor_of(kit: type[Kit]) -> type[KitSensor]:
+    """The sensor's class for a kind of kit."""
+    return type(f"{kit.__name__}Sensor", (KitSensor,), {"kit": kit, "__module__": __name__})

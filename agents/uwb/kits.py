@@ -13,6 +13,7 @@ from agents.uwb.linktrack import LinkTrack
 from agents.uwb.mauwb import MaUwb
 
 KITS: Final[Mapping[str, type[Kit]]] = {kit.name: kit for kit in (Dwm3001, Dwm1001, LinkTrack, MaUwb)}
+"""By their names in scenarios. Each is a sensor, and the command ``uwb`` reads it."""
 
 
 def role_of(kit: type[Kit], peer: str, team: SensorTeam) -> Role:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from agents.uwb.kits import KITS
 from launcher.scenario_file.scenario import ScenarioFault
 from launcher.terminal import LONGEST_S, check_option, complain, err, plainly, print_json, tell
 
@@ -22,7 +23,7 @@ MEASURES_S = 10.0
 
 
 def uwb(
-    kit: Annotated[str, typer.Argument(help="dwm3001, dwm1001, linktrack or mauwb.")],
+    kit: Annotated[str, typer.Argument(help=f"{', '.join([*KITS][:-1])} or {[*KITS][-1]}.")],
     port: Annotated[Path, typer.Argument(readable=False, help="Such as /dev/ttyACM0, or a file of the kit's bytes.")],
     as_json: Annotated[bool, typer.Option("--json", help="Print one JSON object for each range.")] = False,
     set_up: Annotated[

@@ -14,10 +14,10 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from agents.hardware.loading import BUILT_IN, load
-from agents.hardware.sensor_loading import BUILT_IN as BUILT_IN_SENSORS
-from agents.hardware.sensor_loading import load_sensor
 from agents.mission import RULES, Mission, read_mission, write_mission
 from agents.peer.floor_files import save_floors
+from agents.peer.sensor_loading import BUILT_IN as BUILT_IN_SENSORS
+from agents.peer.sensor_loading import load_sensor
 from agents.policies.loading import SOCKET, check_policy
 from agents.simulated.scenery import NO_SCENERY, Scenery
 from launcher.hosts.driver_files import driver_files, installed_package

@@ -23,12 +23,12 @@ import msgspec
 from rich.console import Console
 
 from agents.hardware.loading import NEEDED, RANGES, check
-from agents.hardware.sensor_loading import check_sensor
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.peer.floor_files import load_floors
 from agents.peer.mission_clock import since_start_s
 from agents.peer.peer_sensors import sensor_team
+from agents.peer.sensor_loading import check_sensor
 from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
 from launcher.hosts.clock_match import ClockMatch

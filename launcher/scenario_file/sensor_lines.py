@@ -12,9 +12,9 @@ from msgspec import Meta, json
 
 from agents.driver import Driver
 from agents.hardware.loading import load
-from agents.hardware.sensor_loading import BUILT_IN, check_sensor, load_sensor, offers
 from agents.mission import Mission, brief
 from agents.peer.peer_sensors import sensor_team
+from agents.peer.sensor_loading import BUILT_IN, check_sensor, load_sensor, offers
 from agents.plug_ins import SensorChoice, UnfitPlugIn
 from agents.sensor import Sensor
 from agents.uwb.kits import KITS

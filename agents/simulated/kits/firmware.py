@@ -1,4 +1,4 @@
-"""What the four kits write, and how they answer commands. These models share no code with the parsers.
+"""What the kits write, and how they answer commands. These models share no code with the parsers.
 
 Each begins as it comes from the factory, and ranges only after the right commands. The far ends count as set up.
 """
@@ -21,6 +21,8 @@ class Firmware(ABC):
         role: that the rest of the team expects of this kit.
     """
 
+    kit: ClassVar[str]
+    """The name of the kit."""
     period_s: ClassVar[float]
     """Between two reports."""
 
@@ -45,6 +47,7 @@ class Firmware(ABC):
 class Dwm3001Firmware(Firmware):
     """Reports RX_TIMEOUT for a peer that does not answer, and refuses a second session."""
 
+    kit = "dwm3001"
     period_s = 0.2
     _peers: tuple[str, ...] = ()
     _is_known = False
@@ -78,6 +81,7 @@ class Dwm3001Firmware(Firmware):
 class Dwm1001Firmware(Firmware):
     """Needs Enter twice, repeats its last command on Enter, and keeps four anchors for as long as they answer."""
 
+    kit = "dwm1001"
     period_s = 0.1
     _enters, _last = 0, ""
     _is_tag, _reports = True, False
@@ -107,6 +111,7 @@ class Dwm1001Firmware(Firmware):
 class MaUwbFirmware(Firmware):
     """Takes a role only when it is saved and the module restarts. A silent anchor has a clear bit, and reads 0."""
 
+    kit = "mauwb"
     period_s = 0.1
     _chosen = _saved = _running = ""
 
@@ -141,6 +146,7 @@ class MaUwbFirmware(Firmware):
 class LinkTrackFirmware(Firmware):
     """Takes no commands. It repeats the last range of a lost node for a second, and then leaves the node out."""
 
+    kit = "linktrack"
     period_s = 0.02
 
     def __init__(self, role: Role) -> None:
@@ -169,10 +175,5 @@ def _node(address: str) -> bytes:
     return bytes(["NATC".index(address[0]), int(address[1:]) % 256])
 
 
-FIRMWARE: Final[Mapping[str, type[Firmware]]] = {
-    "dwm3001": Dwm3001Firmware,
-    "dwm1001": Dwm1001Firmware,
-    "linktrack": LinkTrackFirmware,
-    "mauwb": MaUwbFirmware,
-}
+FIRMWARE: Final[Mapping[str, type[Firmware]]] = {one.kit: one for one in Firmware.__subclasses__()}
 """By the name of the kit."""

@@ -9,9 +9,9 @@ from typing import Any, cast
 from agents.driver import Driver
 from agents.hardware.checked_answers import AGENT
 from agents.hardware.loading import BUILT_IN, load, range_targets
-from agents.hardware.sensor_loading import load_sensor, offers
 from agents.mission import Mission, brief
 from agents.peer.peer_sensors import needs_pressure
+from agents.peer.sensor_loading import load_sensor, offers
 from agents.uwb.kits import KITS
 from launcher.hosts.kit.survey import DRIVER
 from launcher.wording import in_prose

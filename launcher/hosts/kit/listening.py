@@ -19,9 +19,9 @@ from typing import Any, BinaryIO, Final
 import msgspec
 
 from agents.hardware.checked_sensor import CheckedSensor
-from agents.hardware.sensor_loading import build_sensor
 from agents.mission import Mission
 from agents.peer.peer_sensors import sensor_team
+from agents.peer.sensor_loading import build_sensor
 from agents.runtime import tie_to
 from launcher.hosts.kit.devices import Device, devices_of, stated_owners
 from launcher.hosts.kit.driver_sensor import DriverSensor

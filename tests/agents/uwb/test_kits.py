@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner
 
-from agents.hardware.sensor_loading import load_sensor
+from agents.peer.sensor_loading import load_sensor
 from agents.peer.stand_in import StandIn
 from agents.plug_ins import SensorChoice
 from agents.sensor import SensorTeam

@@ -9,19 +9,18 @@ from typing import Any, Final
 from agents.hardware.loading import check_arguments
 from agents.plug_ins import SensorChoice, Socket, UnfitPlugIn
 from agents.sensor import Sensor, SensorTeam
+from agents.uwb.kits import KITS
 
-BUILT_IN: Final[Mapping[str, str]] = {
-    "dwm3001": "agents.uwb.kit_sensors:Dwm3001Sensor",
-    "dwm1001": "agents.uwb.kit_sensors:Dwm1001Sensor",
-    "linktrack": "agents.uwb.kit_sensors:LinkTrackSensor",
-    "mauwb": "agents.uwb.kit_sensors:MaUwbSensor",
+SENSORS: Final[Mapping[str, str]] = {
     "wifi": "agents.linux.wifi:WifiSignals",
     "batman": "agents.linux.batman:BatmanNeighbours",
     "barometer": "agents.linux.barometer:IioBarometer",
 }
-"""Sensors that come with Sightline, by their short names."""
+"""The sensors that come with Sightline, by their short names. Each ranging kit is one more."""
 
-SOCKET: Final = Socket(BUILT_IN, "docs/sensors.md says what a sensor does")
+BUILT_IN: Final = (*KITS, *SENSORS)
+
+SOCKET: Final = Socket(SENSORS, "docs/sensors.md says what a sensor does", (*KITS,))
 
 MEASURES: Final = ("ranges", "signal_strengths", "neighbours", "air_pressure")
 """A sensor has at least one of these methods."""
@@ -29,6 +28,10 @@ MEASURES: Final = ("ranges", "signal_strengths", "neighbours", "air_pressure")
 
 def load_sensor(choice: SensorChoice) -> type[Any]:
     """Import the class of a sensor. Raises UnfitPlugIn if that fails, or if the class measures nothing."""
+    if choice.driver in KITS:
+        from agents.uwb.kit_sensors import sensor_of  # loads the library for serial ports
+
+        return sensor_of(KITS[choice.driver])
     made = SOCKET.load(choice.driver, choice.folder, ())
     if not any(offers(made, method) for method in MEASURES):
         raise UnfitPlugIn(f"has none of the methods {', '.join(MEASURES)}; {SOCKET.page}")
