@@ -10,16 +10,15 @@ from typing import Final
 
 from launcher.editor.draft import EditRefused
 from launcher.starter.storey_files import has_storeys
+from planning.map_files.map_file import MAP_ENDINGS, format_of
 from planning.map_files.other_kinds import BY_SUFFIX
 from planning.map_files.pictures.sheet import MOST_FILE_BYTES
-from planning.map_files.text_file import MOST_BYTES, MOST_IFC_BYTES, is_plan
+from planning.map_files.text_file import MOST_BYTES, is_plan
 
 MOST_FILES: Final = 40
 """A venue in IMDF has up to 17."""
 
 _GRID_IMAGES: Final = (".pgm", ".ppm", ".pbm", ".pnm")
-_LEADING: Final = (".yaml", ".yml", "unit.geojson", ".ifc", ".osm", ".dxf", ".zip", ".json", ".geojson", ".wkt")
-"""Of several files, the one whose name ends in the earliest of these is the map, and refers to the others."""
 
 
 def file_name(suggested: str) -> str:
@@ -48,8 +47,8 @@ class Upload:
         for name, (_, size) in zip(names, files, strict=True):
             if kind := BY_SUFFIX.get(Path(name).suffix.lower()):
                 raise EditRefused(f"{name} is {kind}.")
-            most = MOST_FILE_BYTES if is_plan(Path(name)) or name.lower().endswith(_GRID_IMAGES) else MOST_BYTES
-            most = MOST_IFC_BYTES if name.lower().endswith(".ifc") else most
+            is_picture = is_plan(Path(name)) or name.lower().endswith(_GRID_IMAGES)
+            most = MOST_FILE_BYTES if is_picture else format_of(Path(name)).most_bytes
             if size > most:
                 raise EditRefused(
                     f"{name} has {size / 1e6:,.0f} MB, and at most {most / 1e6:g} MB are read. Cut out the floor that "
@@ -75,5 +74,5 @@ class Upload:
         """The file to read. Raises EditRefused if a piece is missing."""
         if any(self._missing.values()):
             raise EditRefused("A file has not arrived whole. Drop it again.")
-        leading = (file for ending in _LEADING for file in self._missing if file.name.lower().endswith(ending))
+        leading = (file for ending in MAP_ENDINGS for file in self._missing if file.name.lower().endswith(ending))
         return next(filter(has_storeys, self._missing), None) or next(leading, None) or max(self._missing, key=is_plan)

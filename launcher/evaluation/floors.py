@@ -24,15 +24,16 @@ from launcher.scenario_file.scenario import (
 )
 from launcher.scenario_file.starts import explores
 from launcher.scenario_file.true_floor import read_true_floor
-from launcher.starter.first_scenario import MAP_SUFFIXES, place_team, read_bare_map
+from launcher.starter.first_scenario import place_team, read_bare_map
 from launcher.starter.storey_chains import StoreyChains
+from planning.map_files.map_file import MAP_ENDINGS
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
 
 if TYPE_CHECKING:
     from planning.environment import Environment
 
-SUFFIXES: Final = (".toml", *MAP_SUFFIXES)
+SUFFIXES: Final = (".toml", *(ending for ending in MAP_ENDINGS if ending.startswith(".")))
 """Of the files in a folder that are scenarios or maps. Pictures belong to a ``.yaml``."""
 
 OTHERS: Final = "others"

@@ -18,6 +18,7 @@ from launcher.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKin
 from launcher.starter.radios import BY_SIGHT, OfferedRadio
 from launcher.starter.scenario_text import write_scenario
 from launcher.wording import counted
+from planning.map_files.map_file import MAP_ENDINGS
 from planning.map_files.other_kinds import BY_SUFFIX
 from planning.map_files.text_file import is_plan, split_level
 
@@ -26,8 +27,6 @@ if TYPE_CHECKING:
     from planning.environment import Environment
     from protocol.messages import Point
 
-MAP_SUFFIXES: Final = (".json", ".geojson", ".wkt", ".yaml", ".yml", ".dxf", ".zip", ".ifc", ".osm")
-"""Of map files, besides pictures."""
 
 _MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".gpkg", ".kml", *BY_SUFFIX)
 """Of files that are meant as maps. The reader of maps says what to do with them."""
@@ -89,7 +88,7 @@ def is_bare_map(named: str) -> bool:
         file = split_level(Path(named))[0]
         if file.is_dir():
             return bool(find_map(named, Path()))
-        is_named_so = is_plan(file) or file.suffix.lower() in (*MAP_SUFFIXES, *_MISTAKEN_SUFFIXES)
+        is_named_so = is_plan(file) or file.suffix.lower() in (*MAP_ENDINGS, *_MISTAKEN_SUFFIXES)
         return is_named_so or (named in maps.names() and not file.exists())
     return False
 

@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, cast
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, cast
 
 import numpy as np
 
@@ -22,7 +23,16 @@ from planning.map_files.other_kinds import kind_by_name
 from planning.map_files.own_json import write_own_map
 from planning.map_files.polygon_file import FORMATS, read_features, read_polygon_file
 from planning.map_files.storeys.level_choice import may_be_several
-from planning.map_files.text_file import UnreadableMap, check_corners, check_size, is_plan, read_text, split_level
+from planning.map_files.text_file import (
+    MOST_BYTES,
+    MOST_IFC_BYTES,
+    UnreadableMap,
+    check_corners,
+    check_size,
+    is_plan,
+    read_text,
+    split_level,
+)
 
 if TYPE_CHECKING:
     from planning.environment.building_floor import BuildingFloor
@@ -35,6 +45,25 @@ _LEVELS: Final = re.compile(r"^levels\s*:", re.MULTILINE)
 """What tells buildings from grids."""
 
 
+class MapRequest(NamedTuple):
+    """What a reader is asked for; see :func:`read_map`."""
+
+    file: Path
+    level: str | None
+    containing: Floats | None
+    tolerance_m: float | None
+
+
+class MapFormat(NamedTuple):
+    """A kind of map file. The commands and the editor take each of :data:`MAP_FORMATS`."""
+
+    endings: tuple[str, ...]
+    """Of the names of its files, in lower case."""
+    read: Callable[[MapRequest], Environment]
+    """Raises UnreadableMap with one sentence that names file, place and remedy."""
+    most_bytes: int = MOST_BYTES
+
+
 def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | None = None) -> Environment:
     """Read a map file of any format; see :meth:`planning.environment.Environment.load`.
 
@@ -45,35 +74,54 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
         tolerance_m: of the outline of an occupancy grid; None: the reader's own.
 
     Raises:
-        UnreadableMap: also if a tolerance is given for another kind of file.
+        UnreadableMap: the file is absent, too large, or no map.
     """
     file, level = split_level(path)
-    if file.suffix.lower() == ".ifc":
-        from planning.map_files.ifc.ifc_file import read_ifc
-
-        return read_ifc(file, level, containing)
+    asked = MapRequest(file, level, containing, tolerance_m)
     if kind := kind_by_name(file):
         raise UnreadableMap(f"{file}: this is {kind}")
     if is_plan(file):
         from planning.map_files.pictures.picture_file import read_plan
 
         return read_plan(file, level, containing)
-    check_size(file)
-    if file.suffix.lower() in {".yaml", ".yml"}:
-        check_size(file, MOST_YAML_BYTES)
-        text = read_text(file, FORMATS).content
-        if not _LEVELS.search(text):
-            from planning.map_files.occupancy_grid import load_occupancy_grid
+    chosen = format_of(file)
+    check_size(file, chosen.most_bytes)
+    return chosen.read(asked)
 
-            return load_occupancy_grid(file, containing, tolerance_m, Choices(file, level))
-        from planning.map_files.building_file import check_items, read_building
 
-        check_items(file, text)
-        return read_building(file, read_yaml(file), level, containing)
-    if file.suffix.lower() == ".dxf":
-        from planning.map_files.cad.dxf_file import read_dxf
+def format_of(file: Path) -> MapFormat:
+    """The format that the name of a file tells. In any other file, polygons are looked for."""
+    return next((one for one in MAP_FORMATS if file.suffix.lower() in one.endings), MAP_FORMATS[-1])
 
-        return read_dxf(file, level, containing)
+
+def _read_yaml(asked: MapRequest) -> Environment:
+    file, level, containing, tolerance_m = asked
+    check_size(file, MOST_YAML_BYTES)
+    text = read_text(file, FORMATS).content
+    if not _LEVELS.search(text):
+        from planning.map_files.occupancy_grid import load_occupancy_grid
+
+        return load_occupancy_grid(file, containing, tolerance_m, Choices(file, level))
+    from planning.map_files.building_file import check_items, read_building
+
+    check_items(file, text)
+    return read_building(file, read_yaml(file), level, containing)
+
+
+def _read_ifc(asked: MapRequest) -> Environment:
+    from planning.map_files.ifc.ifc_file import read_ifc
+
+    return read_ifc(asked.file, asked.level, asked.containing)
+
+
+def _read_dxf(asked: MapRequest) -> Environment:
+    from planning.map_files.cad.dxf_file import read_dxf
+
+    return read_dxf(asked.file, asked.level, asked.containing)
+
+
+def _read_polygons(asked: MapRequest) -> Environment:
+    file, level, containing, _ = asked
     if file.suffix.lower() == ".json" and (content := _find_building(file)) is not None:
         from planning.map_files.storeys.own_building import read_own_building
 
@@ -91,6 +139,19 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     from planning.map_files.storeys.building_doubts import with_parts_in_doubt
 
     return with_parts_in_doubt(floor)
+
+
+MAP_FORMATS: Final = (
+    MapFormat((".yaml", ".yml"), _read_yaml),
+    MapFormat(("unit.geojson",), _read_polygons),
+    MapFormat((".ifc",), _read_ifc, MOST_IFC_BYTES),
+    MapFormat((".osm",), _read_polygons),
+    MapFormat((".dxf",), _read_dxf),
+    MapFormat((".zip", ".json", ".geojson", ".wkt"), _read_polygons),
+)
+"""All formats but pictures. Of several files that belong together, the one with the earliest ending is the map."""
+
+MAP_ENDINGS: Final = tuple(ending for one in MAP_FORMATS for ending in one.endings)
 
 
 def write_map(path: Path, floor: Environment) -> None:
