@@ -65,7 +65,7 @@ BODIES: Final[dict[str, type[MessageBody]]] = {
     str(body.__struct_config__.tag): body
     for subject in SUBJECTS
     for body in vars(subject).values()
-    if isinstance(body, type) and MessageBody in body.__bases__ and body.__module__ == subject.__name__
+    if MessageBody in getattr(body, "__bases__", ()) and body.__module__ == subject.__name__
 }
 """Kind → body: each direct subclass of :class:`MessageBody` in these files."""
 
