@@ -48,17 +48,21 @@ MOST_FRAMES: Final = 400
 SLOWER: Final = 3
 """A break is shown so many times more slowly, so that a viewer can read its cause."""
 
+STARTING_S: Final = 1.0
+"""Peers start one after the other. The first frame has all that start within this time."""
+
 TRAIL_S: Final = 5.0
 """So much of a person's path is drawn behind them."""
 
 _GREEN, _RED, _GREY, _BLUE, _PERSON, _INK = "#00775a", "#c0272d", "#5d6772", "#1f5fa8", "#a1217c", "#1d2329"
+_THING = "#96642a"
 
 _STYLE: Final = f"""
 text {{ font-family: 'DejaVu Sans'; fill: {_INK} }}
 .floor {{ fill: #fff }} .wall {{ fill: none; stroke: #56616c; stroke-width: 1.5; stroke-linejoin: round }}
 .steps {{ fill: #e9edf1; stroke: #8b95a0; stroke-width: .7 }}
 .rooms text {{ fill: #8b95a0; text-anchor: middle; dominant-baseline: central }}
-.thing {{ fill: #96642a; stroke: #96642a; stroke-width: 3 }}
+.thing {{ fill: {_THING}; stroke: {_THING}; stroke-width: 3 }}
 .chain {{ fill: none; stroke: {_GREEN}; stroke-width: 5; stroke-linecap: round }}
 .trail {{ fill: none; stroke: {_PERSON}; stroke-width: 3; stroke-opacity: .3; stroke-linecap: round }}
 .label {{ font-size: 14px; font-weight: bold; stroke: #fff; stroke-width: 4; stroke-linejoin: round;
@@ -92,8 +96,10 @@ class MovingPicture:
                 "a moving picture shows true positions, and those of a real person are not known; "
                 "play the run with --console instead"
             )
-        self._moments = [Moment(*one) for one in follow_team(run.trace, run.environment)]
-        if not self._moments or not self._trails:
+        firsts_s = [float(one.times_s[0]) for one in run.trace.trails if len(one.times_s)]
+        begun_s = max((one for one in firsts_s if one <= min(firsts_s) + STARTING_S), default=math.inf)
+        self._moments = [Moment(*one) for one in follow_team(run.trace, run.environment) if one[0] >= begun_s]
+        if not self._moments:
             raise ValueError("the run has recorded no positions, so there is nothing to draw")
         floor, places = run.true_floor, np.concatenate([one.positions for one in self._trails])
         self._columns = 1 if floor.building is None else math.ceil(math.sqrt(len(floor.building.storeys)))
@@ -123,6 +129,7 @@ class MovingPicture:
 
         # All frames share one palette, so that the file holds only what changes.
         samples = [draw(one) for one in {self._headline(one)[0]: one for one in moments}.values()]
+        samples += [Image.new("RGB", (WIDTH, STRIP), colour) for colour in (_GREEN, _RED, _BLUE, _PERSON, _THING)]
         palette = Image.fromarray(np.concatenate(samples)).quantize(128, Image.Quantize.MAXCOVERAGE, kmeans=1)
         first, *others = (draw(one).quantize(palette=palette, dither=Image.Dither.NONE) for one in moments)
         durations = [FRAME_MS] * len(others) + [LAST_FRAME_MS]
@@ -156,10 +163,11 @@ class MovingPicture:
 
     def _headline(self, moment: Moment) -> tuple[str, str, str]:
         """The colour of the band, and its two lines."""
-        inside = [name for name in self._trace.persons if name in moment.conditions]
+        now_s = np.array([moment.time_s])
+        inside = [name for name, person in self._trace.persons.items() if person.is_inside(now_s)[0]]
         if not inside:
             return _GREY, "Nobody is inside", ""
-        lost = [name for name in inside if moment.conditions[name] != "linked"]
+        lost = [name for name in inside if moment.conditions.get(name) != "linked"]
         if not lost and len(inside) > 1:
             return _GREEN, "All persons are in contact with the base station", ""
         if not lost:

@@ -50,6 +50,13 @@ def test_the_file_has_the_colours_of_contact_and_the_person_where_they_walk(tmp_
     assert (np.median(columns), rows.max() - 11) == pytest.approx((1.3 * per_m, BAND + 9.3 * per_m), abs=3)
 
 
+def test_the_first_frame_has_all_peers_although_they_start_one_after_the_other() -> None:
+    records = [*tracks("robot1", (2.0, 9.0)), *tracks("base", (3.0, 9.0), 0.2), *tracks("agent", (1.0, 1.0), 0.4)]
+    picture = MovingPicture(a_run(records))
+    first = picture.draw(picture.shown_moments()[0])
+    assert all(text in first for text in (">1<", ">base station<", ">person<"))
+
+
 def test_in_a_building_everybody_is_drawn_on_their_own_storey() -> None:
     mission = make_mission((2.5, 2.0), way(0.0), [(10.0, 6.0)], announces=False)
     records = [*tracks("base", (2.5, 2.0)), *tracks("agent", way), *tracks("robot1", (10.0, 6.0))]
