@@ -52,8 +52,8 @@ bench: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m $(if $(ONLY),tests.figures --print $(FIGURES),tests.benchmarks)
 
-# Measures and writes the tables of docs/measurements.md: about two and a half hours on two cores that have nothing else to do.
-# `make figures ONLY=takeover SCALE=3` makes one table, with three times as many trials.
+# Measures and writes the tables of docs/measurements.md: about an hour on two cores that have nothing else to do.
+# `make figures ONLY=contact SCALE=3` makes one table, with three times as many missions.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m tests.figures $(FIGURES)

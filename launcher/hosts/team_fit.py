@@ -12,7 +12,7 @@ from launcher.hosts.places import address_of
 from launcher.hosts.team_reach import cut_off
 
 PAIR_BIT_S: Final = 52_000
-"""What a team sends for each ordered pair of peers, rounded up from the figures in docs/measurements.md."""
+"""What a team sends for each ordered pair of peers, rounded up from the figures of `make air`."""
 
 VOICE_BIT_S: Final = 70_000
 """What one voice takes on each hop, with all heads."""

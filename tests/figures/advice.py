@@ -29,7 +29,7 @@ TITLES = (
 ROWS = ((1.5, False), (1.5, True), (0.4, False), (0.4, True))
 """Speed of the robots, and whether the person heeds."""
 
-MISSIONS = 10
+MISSIONS = 3
 
 
 def measure(size: Size, folder: Path) -> Table:

@@ -1,4 +1,4 @@
-"""Teams with scanners in buildings that differ from their plans."""
+"""Teams with scanners in buildings that differ from their plans, beside teams that are given the true map."""
 
 from __future__ import annotations
 
@@ -31,8 +31,6 @@ TITLES = (
     "aims",
 )
 
-OF_PAIRS = ("beside the true map, points", "processor time, times")
-
 USUAL_S = 60.0
 
 IN_HOSPITAL_S = 30.0
@@ -52,14 +50,8 @@ class Row(NamedTuple):
 
 
 def measure(size: Size, folder: Path) -> Table:
-    """The rows that have enough missions for an interval, without the teams that are given the true map."""
     scenarios.check_inputs()
-    rows = [
-        row._replace(cases=[case._replace(knowing=None) for case in row.cases])
-        for row in make_rows(size, folder)
-        if len(row.cases) > 1
-    ]
-    return measure_rows(rows, size).without_columns(*OF_PAIRS)
+    return measure_rows(make_rows(size, folder), size)
 
 
 def measure_rows(rows: Sequence[Row], size: Size, first_seed: int = FIRST_SEED) -> Table:

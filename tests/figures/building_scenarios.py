@@ -8,10 +8,9 @@ from typing import NamedTuple
 from launcher.scenario_file.preparation import Preparation, prepare
 from planning.environment import Environment
 from tests.benchmarks.simulation_benchmarks import HOSPITAL
-from tests.figures.evidence import AS_IT_IS
 from tests.figures.furnishing import furnish
 from tests.figures.laser_map import read_laser_map
-from tests.figures.scenarios import FLOOR12, Point, field_conditions
+from tests.figures.scenarios import AS_IT_IS, FLOOR12, Point, field_conditions
 from tests.figures.table import MissingInput
 from tests.places import SHARED
 
@@ -54,7 +53,7 @@ class Case(NamedTuple):
 
 
 def check_inputs() -> None:
-    for file in (*FLOORS, AS_IT_IS, OFFICE, OFFICE.with_name("office_scan.png"), HOSPITAL):
+    for file in (OFFICE, OFFICE.with_name("office_scan.png"), HOSPITAL):
         if not file.exists():
             raise MissingInput(f"SIGHTLINE_DATA has no {file.relative_to(SHARED)}")
 

@@ -1,4 +1,4 @@
-"""Time in contact on tours from a far room of the packaged maps, beside ideal conditions."""
+"""Time in contact on tours from a far room of the packaged maps, beside the offline optimum."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from launcher.evaluation.axes import Walk, read_size
 from launcher.evaluation.floors import read_floor
 from launcher.evaluation.missions import prepare_cell
 from launcher.evaluation.outcomes import Outcome
-from launcher.evaluation.summary import describe_optimum
+from launcher.evaluation.summary import describe_optimum, known_way
 from launcher.wording import counted
 from tests.figures.evaluated import FIRST_SEED, failures_of, run_cells
 from tests.figures.scenarios import Point, field_conditions
@@ -36,7 +36,7 @@ class Row(NamedTuple):
 
 
 ROWS = {
-    FIELD: Row(16),
+    FIELD: Row(5),
     IDEAL: Row(4, ideal=True),
     "field conditions without scanners, in stages": Row(2, motion="stages"),
     "field conditions, policy `convoy`": Row(1, policy="convoy"),
@@ -53,7 +53,7 @@ def tour_from_far_room(name: str, row: Row) -> str:
 
 def measure(size: Size, folder: Path) -> Table:
     duration_s = size.seconds(90.0)
-    return tabulate(run_missions(list(FAR_ROOMS), [FIELD, IDEAL], size, duration_s, folder), duration_s)
+    return tabulate(run_missions(list(FAR_ROOMS), [FIELD], size, duration_s, folder), duration_s)
 
 
 def run_missions(
@@ -75,7 +75,7 @@ def run_missions(
 
 
 def tabulate(found: Mapping[str, list[Outcome]], duration_s: float) -> Table:
-    field, ideal = found[FIELD], found[IDEAL]
+    field = found[FIELD]
     maps = list(dict.fromkeys(one.map for one in field))
     rows = [
         (
@@ -111,6 +111,6 @@ def tabulate(found: Mapping[str, list[Outcome]], duration_s: float) -> Table:
         f"by sight, {min(sizes)} to {max(sizes)} robots",
         [one.chain for one in field],
         len(maps),
-        f"{percent(mean(one.chain for one in ideal))} % with ideal robots",
+        f"{percent(known_way(field).value)} % for a team that knows the route",
     )
-    return Table(titles, rows, notes, headline, failures_of(field + ideal))
+    return Table(titles, rows, notes, headline, failures_of([one for outcomes in found.values() for one in outcomes]))

@@ -9,11 +9,8 @@ from launcher.simulation import simulate
 from launcher.simulation.mission_pool import run_seeds
 from tests.figures.claims import Claims, Listener, judge_claims, true_contact
 from tests.figures.evaluated import FIRST_SEED
-from tests.figures.scenarios import on_floor12
-from tests.figures.table import MissingInput, Size, Table, judged
-from tests.places import SHARED
-
-AS_IT_IS = SHARED / "inputs" / "missions" / "floor12_as_it_is.json"
+from tests.figures.scenarios import AS_IT_IS, on_floor12
+from tests.figures.table import Size, Table, judged
 
 TITLES = (
     "evidence",
@@ -26,8 +23,6 @@ TITLES = (
 
 
 def measure(size: Size, folder: Path) -> Table:
-    if not AS_IT_IS.exists():
-        raise MissingInput("SIGHTLINE_DATA has no inputs/missions/floor12_as_it_is.json")
     # Without scanners the plan stays wrong, so only what the peers measure can tell of a break.
     heard = f"{on_floor12(scanners=False)}[world]\nmap = '{AS_IT_IS}'\n"
     ranged = heard.replace('[radio]\nmodel = "sight"', "[ranging]\nneeds_sight = true")

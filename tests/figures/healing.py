@@ -1,4 +1,4 @@
-"""What one death costs: the shared tours, with a robot that dies for good."""
+"""What one death costs: the tours, with a robot that dies for good."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from planning.paths.geodesic import GeodesicMap
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.radio import by_radio
 from tests.figures.scenarios import TOURS, read_tour
-from tests.figures.table import MissingInput, Size, Table, headline_of, judged, percent, with_interval
+from tests.figures.table import Size, Table, headline_of, judged, percent, with_interval
 
 DIES_S, TOUR_S = 35.0, 90.0
 
@@ -32,6 +32,8 @@ SETTLES_S = 25.0
 
 CAUSES_S = 1.0
 """A break that is under way so soon after a death is caused by it."""
+
+DYING, FEWER = "**the relay dies**", "one robot fewer from the start"
 
 TITLES = (
     "the tours", "missions", "in contact, %", "worst mission", "longest break, s",
@@ -90,27 +92,25 @@ def run_tour(file: Path, duration_s: float) -> Toured:
 
 
 def list_rows(tours: list[Path], at_s: float) -> list[Row]:
-    """The first two rows have all tours, and the others every third."""
+    """The first two rows have all tours, and the others every third. The manual shows the first three."""
     texts = [read_tour(tour) for tour in tours]
     dying = [with_death(text, "relay", at_s) for text in texts]
     fewer = [re.sub(r"count = (\d+)", lambda found: f"count = {int(found[1]) - 1}", text) for text in texts[::3]]
     heeding = [text.replace("[agent]", "[agent]\nheeds = true") for text in dying[::3]]
     return [
         Row("nobody dies", texts, 0.97),
-        Row("**the relay dies**", dying, 0.88, 20.0),
-        Row("one robot fewer from the start", fewer),
+        Row(DYING, dying, 0.88, 20.0),
+        Row("by radio, the relay dies", [with_death(by_radio(tour), "relay", at_s) for tour in tours[::3]], 0.98, 8.0),
+        Row(FEWER, fewer),
         Row("the relay dies, no scanners", [text.replace("scanner = true", "") for text in dying[::3]], 0.8),
         Row("the relay dies, the person heeds", heeding, 0.9),
         Row("the escort dies", [with_death(text, "escort", at_s) for text in texts[::3]], longest_s=25.0),
-        Row("by radio, the relay dies", [with_death(by_radio(tour), "relay", at_s) for tour in tours[::3]], 0.98, 8.0),
     ]  # fmt: skip
 
 
-def measure(size: Size, folder: Path) -> Table:
-    if not (tours := sorted(TOURS.glob("*.toml"))):
-        raise MissingInput("SIGHTLINE_DATA has no inputs/tours")
-    duration_s = size.seconds(TOUR_S)
-    rows = list_rows(tours := tours[: size.count(len(tours))], at_s := duration_s * DIES_S / TOUR_S)
+def measure(size: Size, folder: Path, most_rows: int | None = 3) -> Table:
+    tours, duration_s = TOURS[: size.count(len(TOURS))], size.seconds(TOUR_S)
+    rows = list_rows(tours, at_s := duration_s * DIES_S / TOUR_S)[:most_rows]
     work = [(row.name, text) for row in rows for text in row.texts]
 
     def run(number: int) -> Toured:
@@ -120,23 +120,27 @@ def measure(size: Size, folder: Path) -> Table:
         return toured
 
     found = list(zip((name for name, _ in work), run_seeds(run, range(len(work))), strict=True))
-    results = [[one for name, one in found if name == row.name] for row in rows]
+    results = {row.name: [one for name, one in found if name == row.name] for row in rows}
     failures = [f"{name}: {failure}" for name, one in found for failure in one.failures]
-    beyond_s = median([one.caused_s - one.drive_s for one in results[1] if one.caused_s is not None] or [0.0])
-    behind = mean(one.late_contact for one in results[2]) - mean(one.late_contact for one in results[1][::3])
-    aims = [
-        judged(f"A relay's death breaks contact for {beyond_s:.1f} s beyond the drive, of 4", met=beyond_s <= 4.0)
-        + ".",
-        judged(f"The last third is {percent(behind)} points behind the smaller team, of 2", met=behind <= 0.02) + ".",
-    ]
     notes = [f"Missions last {duration_s:g} s. The robot dies after {at_s:g} s, or as soon as one has that role."]
     headline = headline_of(
         "by sight, and a relay dies for good",
-        [one.contact for one in results[1]],
+        [one.contact for one in results[DYING]],
         len({tour.stem.rpartition("_")[0] for tour in tours}),
-        f"{percent(mean(one.contact for one in results[0]))} % without that death",
+        f"{percent(mean(one.contact for one in results[rows[0].name]))} % without that death",
     )
-    return Table(TITLES, list(map(_sum_up, rows, results)), notes, headline, failures, aims)
+    return Table(TITLES, list(map(_sum_up, rows, results.values())), notes, headline, failures, _judge(results))
+
+
+def _judge(results: dict[str, list[Toured]]) -> list[str]:
+    """The aims that compare rows or columns."""
+    beyond_s = median([one.caused_s - one.drive_s for one in results[DYING] if one.caused_s is not None] or [0.0])
+    aims = {f"A relay's death breaks contact for {beyond_s:.1f} s beyond the drive, of 4": beyond_s <= 4.0}
+    if FEWER in results:
+        smaller, bereft = results[FEWER], results[DYING][::3]
+        behind = mean(one.late_contact for one in smaller) - mean(one.late_contact for one in bereft)
+        aims[f"The last third is {percent(behind)} points behind the smaller team, of 2"] = behind <= 0.02
+    return [f"{judged(aim, met=met)}." for aim, met in aims.items()]
 
 
 def _sum_up(row: Row, tours: list[Toured]) -> tuple[str, ...]:

@@ -14,29 +14,15 @@ from pathlib import Path
 from tests.figures.page import describe_commit, describe_machine, write_block, write_row
 from tests.figures.table import MissingInput, Size, Table
 
-TABLES = (
-    "contact",
-    "radio",
-    "air",
-    "healing",
-    "advice",
-    "building",
-    "crews",
-    "demo",
-    "takeover",
-    "ranges",
-    "tags",
-    "signals",
-    "storeys",
-)
+TABLES = ("contact", "radio", "healing", "advice", "tags", "ranges", "signals")
 """The tables of the manual. They are printed with their aims, and written without them."""
 
 RATIOS = ("simulation-cost", "live-cost", "growth", "start")
 """The tables that compare costs: with an earlier commit, or with a smaller mission."""
 
 ONLY_PRINTED = (
-    "references", "thesis", "evidence", "building-pairs", "fleet", "doors", "batteries", "faults", "data", "speed",
-    *RATIOS,
+    "references", "thesis", "deaths", "evidence", "building", "crews", "storeys", "fleet", "doors", "batteries",
+    "faults", "data", "air", "demo", "speed", *RATIOS,
 )  # fmt: skip
 """The tables for developers, which `make bench` prints."""
 

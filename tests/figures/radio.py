@@ -1,4 +1,4 @@
-"""Contact with links by radio: four robots on the shared tours, beside four that stay at the base station."""
+"""Contact with links by radio: four robots on the tours, beside four that stay at the base station."""
 
 from __future__ import annotations
 
@@ -17,15 +17,11 @@ from launcher.simulation import simulate
 from launcher.simulation.mission_pool import run_seeds
 from launcher.trace.mission_trace import MissionTrace
 from planning.environment import Environment
-from tests.benchmarks.simulation_benchmarks import HOSPITAL
-from tests.figures.building_scenarios import IN_HOSPITAL
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.scenarios import TOURS, read_tour
-from tests.figures.table import MissingInput, Size, Table, headline_of, judged, percent, with_interval
+from tests.figures.table import Size, Table, headline_of, judged, percent, with_interval
 
 ROBOTS = 4
-
-BY_RADIO = 'model = "path-loss"\nlinks = "radio"\n[ranging]\ntag = "helmet"\nsimulated = { model = "building" }'
 
 TITLES = (
     "the true radio", "missions", "in contact, %", "worst mission", "longest break, s", "voice, %",
@@ -52,21 +48,14 @@ class Toured(NamedTuple):
     failures: tuple[str, ...]
 
 
-def by_radio(tour: Path) -> str:
-    text = read_tour(tour)
-    return re.sub(r"count = \d+", f"count = {ROBOTS}", text).replace('model = "sight"', BY_RADIO) + "\n"
+def by_radio(tour: Path, tag: str = "helmet") -> str:
+    """The scenario of a tour with four robots, links by radio, and a worn tag."""
+    radio = f'model = "path-loss"\nlinks = "radio"\n[ranging]\ntag = "{tag}"\nsimulated = {{ model = "building" }}'
+    return re.sub(r"count = \d+", f"count = {ROBOTS}", read_tour(tour)).replace('model = "sight"', radio) + "\n"
 
 
 def talking(text: str) -> str:
     return text.replace("[agent]\n", "[agent]\ntalks = true\n")
-
-
-def in_hospital(tour: Path, seed: int) -> str:
-    """The team of a tour, with a person who tours the hospital."""
-    base, start = map(list, IN_HOSPITAL)
-    person = f'start = {start}\nbehaviour = "tour"\npause_s = 1.0\nannounces = false\nspeed_m_s = 1.3\nradius_m = 0.17'
-    team = by_radio(tour).partition("[robots]")[2]
-    return f'map = "{HOSPITAL}"\nseed = {seed}\n[base]\nposition = {base}\n[agent]\n{person}\n[robots]{team}'
 
 
 def keep_staying(trace: MissionTrace, floor: Environment) -> float:
@@ -90,16 +79,11 @@ def run_tour(file: Path, duration_s: float) -> Toured:
 
 
 def measure(size: Size, folder: Path) -> Table:
-    if not (tours := sorted(TOURS.glob("*.toml"))) or not HOSPITAL.is_file():
-        raise MissingInput("SIGHTLINE_DATA has no inputs/tours, or no hospital")
-    texts, thick = [by_radio(tour) for tour in tours[: size.count(len(tours))]], "[world.radio]\nwall_db = 12\n"
-    hospital = [in_hospital(tours[0], seed) for seed in range(size.count(2))]
-    blind = [f"{text}{thick}gives_signal = false" for text in texts[1::3]]
+    texts = [by_radio(tour) for tour in TOURS[: size.count(len(TOURS))]]
+    surprising = [f"{text}[world.radio]\nwall_db = 12\ngives_signal = false" for text in texts[::3]]
     rows = [
         Row("as believed, with walls of 7 dB", texts, 0.995, 2.0),
-        Row("walls of 12 dB", [text + thick for text in texts[::3]], 0.98),
-        Row("walls of 12 dB, no signal strengths", blind, 0.98),
-        Row("as believed, in the hospital", hospital, 0.995, 2.0),
+        Row("walls of 12 dB, no signal strengths", surprising, 0.98),
     ]
     work, duration_s = [(row, text) for row in rows for text in row.texts], size.seconds(90.0)
 

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.figures.table import MissingInput
-from tests.places import SHARED
-
 Point = tuple[float, float]
 
 STARTS: dict[str, tuple[Point, Point]] = {"office": ((1.5, 11.0), (4.5, 10.5))}
 """Packaged map → where the base station stands and where the person starts."""
 
-FLOOR12 = SHARED / "maps" / "floors" / "floor12.json"
-"""An office floor with a corridor around a core; no part of the project."""
+FLOOR12 = Path(__file__).resolve().parent / "floors" / "floor12.json"
+"""An office floor with a corridor around a core. It and the floors beside it were generated for Sightline."""
 
-TOURS = SHARED / "inputs" / "tours"
-"""Scenarios of twelve tours on six floors; no part of the project."""
+AS_IT_IS = FLOOR12.with_stem("floor12_as_it_is")
+"""The same with boxes and a closed corridor."""
+
+TOURS = sorted(FLOOR12.parent.with_name("tours").glob("*.toml"))
+"""Two scenarios under field conditions on each of five floors, with one robot more than the longest chain needs."""
 
 
 def field_conditions(
@@ -50,13 +50,10 @@ radius_m = 0.17
 
 
 def read_tour(file: Path) -> str:
-    """The scenario of one of the `TOURS` under field conditions, for any folder. Its file lacks the scanners."""
-    text = file.read_text(encoding="utf-8").replace('map = "', f'map = "{file.parent}/')
-    return text.replace("[robots]", "[robots]\nscanner = true")
+    """The scenario of one of the `TOURS`, for any folder."""
+    return file.read_text(encoding="utf-8").replace('map = "', f'map = "{file.parent}/')
 
 
 def on_floor12(*, scanners: bool = True) -> str:
     """Field conditions on `FLOOR12`."""
-    if not FLOOR12.exists():
-        raise MissingInput("SIGHTLINE_DATA has no maps/floors/floor12.json")
     return field_conditions(FLOOR12, (2.0, 6.0), (5.0, 6.0), scanners=scanners)

@@ -9,7 +9,7 @@ from pathlib import Path
 from statistics import mean
 
 from tests.benchmarks.simulation_benchmarks import HOSPITAL, ON_HOSPITAL_FLOOR
-from tests.figures.scenarios import FLOOR12, STARTS, field_conditions
+from tests.figures.scenarios import on_floor12
 from tests.figures.table import Size, Table, contact_of, judged, percent, with_interval
 from tests.figures.timed_missions import TimedMission, simulator
 from tests.figures.trees import BASELINE, export
@@ -30,10 +30,7 @@ Pair = tuple[TimedMission, TimedMission]
 def measure(size: Size, folder: Path) -> Table:
     baseline = export(BASELINE, folder / "baseline")
     office = (baseline / "launcher" / "scenarios" / "office.toml").read_text(encoding="utf-8")
-    if FLOOR12.exists():
-        field = "field conditions on `floor12`", field_conditions(FLOOR12, (2.0, 6.0), (5.0, 6.0))
-    else:
-        field = "field conditions on `office`", field_conditions("office", *STARTS["office"])
+    field = "field conditions on `floor12`", on_floor12()
     cases, notes = [(*field, 4, 90.0), (f"the scenario `office` of `{BASELINE}`", office, 2, 75.0)], []
     if HOSPITAL.exists():
         cases.append(("a hospital floor, seven discs", ON_HOSPITAL_FLOOR, 2, 60.0))

@@ -42,14 +42,11 @@ class Table:
     aims: Sequence[str] = ()
     """Sentences on the aims that hold for all rows. The aims of single rows stand in the column "aim" or "aims"."""
 
-    def without_columns(self, *unwanted: str) -> Table:
-        kept = [column for column, title in enumerate(self.titles) if title not in unwanted]
-        titles, *rows = ([row[column] for column in kept] for row in (self.titles, *self.rows))
-        return replace(self, titles=titles, rows=rows)
-
     def without_aims(self) -> Table:
         """The table as the manual shows it."""
-        return replace(self.without_columns("aim", "aims"), aims=())
+        kept = [column for column, title in enumerate(self.titles) if title != "aim"]
+        titles, *rows = ([row[column] for column in kept] for row in (self.titles, *self.rows))
+        return replace(self, titles=titles, rows=rows, aims=())
 
     def markdown(self) -> str:
         lines = [_row(self.titles), "|---" * len(self.titles) + "|", *map(_row, self.rows)]

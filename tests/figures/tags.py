@@ -1,8 +1,7 @@
-"""The set and the position of a person with a worn tag, on the shared tours with four robots and links by radio."""
+"""The set and the position of a person with a worn tag, on the tours with four robots and links by radio."""
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 from statistics import mean, median
 
@@ -13,16 +12,12 @@ from launcher.scenario_file.preparation import prepare
 from launcher.simulation import simulate
 from launcher.simulation.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED
-from tests.figures.scenarios import TOURS, read_tour
-from tests.figures.table import MissingInput, Size, Table, judged, percent
-from tests.places import SHARED
+from tests.figures.radio import by_radio
+from tests.figures.scenarios import TOURS
+from tests.figures.table import Size, Table, judged, percent
 
-ROWS = {
-    "helmet": ('tag = "helmet"', 1, 5.0),
-    "body": ('tag = "body"', 1, 15.0),
-    "helmet, ranging four radios at a time": ('tag = "helmet"\nat_tag = true\nradios_at_once = 4', 2, None),
-}
-"""Row → its keys of [ranging], the step through the tours, and the median area that it aims at."""
+ROWS = {"helmet": 5.0, "body": 15.0}
+"""Where the tag is worn → the median area that it aims at, m²."""
 
 TITLES = (
     "tag", "missions", "inside the set, %", "longest miss, s", "median area, m²", "in the worst mission",
@@ -30,13 +25,9 @@ TITLES = (
 )  # fmt: skip
 
 
-def run_tour(tour: Path, ranging: str, duration_s: float, folder: Path) -> Metrics:
+def run_tour(tour: Path, tag: str, duration_s: float, folder: Path) -> Metrics:
     """A tour with four robots, links by radio, and the building's ranges."""
-    text = re.sub(r"count = \d+", "count = 4", read_tour(tour))
-    text = text.replace('model = "sight"', 'model = "path-loss"\nlinks = "radio"')
-    (file := folder / f"{tour.stem}_{len(ranging)}.toml").write_text(
-        f'{text}\n[ranging]\n{ranging}\nsimulated = {{ model = "building" }}\n'
-    )
+    (file := folder / f"{tour.stem}_{tag}.toml").write_text(by_radio(tour, tag), encoding="utf-8")
     ready = prepare(file, lambda _: None)
     seed, floor = FIRST_SEED + ready.mission.seed, ready.environment
     trace = simulate(ready.mission, floor, seed=seed, duration_s=duration_s, casting=ready.casting)
@@ -44,11 +35,9 @@ def run_tour(tour: Path, ranging: str, duration_s: float, folder: Path) -> Metri
 
 
 def measure(size: Size, folder: Path) -> Table:
-    if not (tours := sorted(TOURS.glob("*.toml"))):
-        raise MissingInput(f"there is no inputs/tours in {SHARED}; set SIGHTLINE_DATA to the folder that has it")
-    duration_s = size.seconds(90.0)
-    work = [(row, tour) for row, (_, step, _) in ROWS.items() for tour in tours[: size.count(len(tours)) : step]]
-    found = [*run_seeds(lambda at: run_tour(work[at][1], ROWS[work[at][0]][0], duration_s, folder), range(len(work)))]
+    duration_s, tours = size.seconds(90.0), (TOURS[::2] + TOURS[1::2])[: size.count(5)]  # one on each floor first
+    work = [(tag, tour) for tag in ROWS for tour in tours]
+    found = [*run_seeds(lambda at: run_tour(work[at][1], work[at][0], duration_s, folder), range(len(work)))]
     rows = [_sum_up(row, [one for (its, _), one in zip(work, found, strict=True) if its == row]) for row in ROWS]
     failures = [
         f"{row}, {tour.stem}: {failure}"
@@ -60,10 +49,10 @@ def measure(size: Size, folder: Path) -> Table:
 
 
 def _sum_up(row: str, missions: list[Metrics]) -> tuple[str, ...]:
-    sets, most_m2 = [one.estimate for one in missions], ROWS[row][2]
+    sets, most_m2 = [one.estimate for one in missions], ROWS[row]
     inside, room = mean(one.contained for one in sets), mean(one.right_room for one in sets)
     areas_m2, error_m = [one.area_median_m2 for one in sets], median(one.error_median_m for one in sets)
-    aims = [judged(f"99.5 % on {most_m2:g} m²", met=inside >= 0.995 and median(areas_m2) <= most_m2)] if most_m2 else []
+    aims = [judged(f"99.5 % on {most_m2:g} m²", met=inside >= 0.995 and median(areas_m2) <= most_m2)]
     aims += [judged("1 m; 90 %", met=error_m <= 1.0 and room >= 0.9)] if row == "helmet" else []
     return (
         row, str(len(missions)), f"{100.0 * inside:.2f}", f"{max(one.longest_miss_s for one in sets):.1f}",

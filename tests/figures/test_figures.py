@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import re
 from importlib import import_module
+from pathlib import Path
 
 import pytest
 
 from launcher.api import simulate_scenario
+from launcher.scenario_file.ground import read_with_map
 from tests.figures import contact
 from tests.figures.demo import leaders_lost
 from tests.figures.making import MODULES, TABLES, make_tables
 from tests.figures.page import blocks
+from tests.figures.scenarios import TOURS, read_tour
 from tests.figures.simulation_cost import compare
 from tests.figures.table import MissingInput, Size, Table, contact_of
 from tests.figures.timed_missions import TimedMission, simulator
@@ -74,6 +77,14 @@ def test_the_figures_of_the_readme_stand_in_the_tables_that_they_come_from():
     for tours, contact_and_worst, comparison, name in rows:
         assert f"| {tours} | {contact_and_worst} |" in written[name]
         assert f"| {comparison} " in written[name]
+
+
+@pytest.mark.parametrize("tour", TOURS, ids=lambda tour: tour.stem)
+def test_the_tours_of_the_readme_need_only_the_repository(tour, tmp_path):
+    (file := tmp_path / "tour.toml").write_text(read_tour(tour), encoding="utf-8")
+    scenario, _ = read_with_map(file)
+    assert Path(scenario.map).resolve().is_relative_to(ROOT)
+    assert scenario.robots.scanner and scenario.radio.model == "sight" and not scenario.agent.announces
 
 
 def test_aims_are_printed_but_stay_out_of_the_manual():

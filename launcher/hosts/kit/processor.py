@@ -13,7 +13,7 @@ from typing import Final
 from launcher.hosts.kit.survey import ProcessorSurvey
 
 REFERENCE_S: Final = 0.00106
-"""What :func:`_time_work` takes with Python 3.11 on the reference: the Xeon of 2 GHz in docs/measurements.md."""
+"""What :func:`_time_work` takes with Python 3.11 on the reference: a Xeon of 2 GHz."""
 
 WATCHES_S: Final = 1.0
 TRIALS: Final = 200

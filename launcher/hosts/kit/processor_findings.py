@@ -13,7 +13,7 @@ from launcher.wording import counted, in_prose
 WHAT: Final = "processor"
 
 PEER_CORES: Final = 0.23
-"""What a peer takes of the reference's core. Six peers take 1.6 cores (docs/measurements.md), and the leader twice."""
+"""What a peer takes of the reference's core. Six peers take 1.6 cores (`make air`), and the leader twice."""
 
 FULL: Final = 0.7
 """A host that is busier than this makes its peers late at times."""

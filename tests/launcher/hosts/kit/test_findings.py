@@ -199,7 +199,7 @@ def test_each_fault_of_a_barometer_has_its_remedy(look: Look, said: str) -> None
         (1, 4, 3.8, 1.0, "note"),
         (1, 4, 0.0, 0.4, "note"),
         (1, 4, 0.0, 0.2, "wrong"),
-        (8, 2, 0.0, 1.0, "note"),  # the demo, as docs/measurements.md has it
+        (8, 2, 0.0, 1.0, "note"),  # the demo on two cores
         (8, 1, 0.0, 1.0, "wrong"),
     ],
 )
