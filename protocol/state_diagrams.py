@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import Any, Final
 
 from protocol.election import election_states
-from protocol.tree import negotiation_states as topology_states
 
 _DOCS: Final = Path(__file__).resolve().parent.parent / "docs"
 
@@ -46,12 +45,6 @@ PAGES: Final = (
         "protocol/election/election_states.py",
         election_states.TRANSITIONS,
         (election_states.Standing.RESTING, election_states.Standing.OBSERVING),
-    ),
-    Page(
-        "election.md",
-        "protocol/tree/negotiation_states.py",
-        topology_states.TRANSITIONS,
-        (topology_states.Phase.IDLE,),
     ),
 )
 

@@ -1,8 +1,7 @@
 """The states of a leader's negotiation of the tree, and the complete table of transitions between them.
 
 :mod:`protocol.tree.negotiation` detects the occurrences and changes its state through :data:`TRANSITIONS` only; an
-occurrence that the table does not list for a state cannot happen in it. The diagram in ``docs/election.md`` is made
-from this table.
+occurrence that the table does not list for a state cannot happen in it.
 """
 
 from __future__ import annotations
