@@ -130,7 +130,9 @@ class MovingPicture:
         # All frames share one palette, so that the file holds only what changes.
         samples = [draw(one) for one in {self._headline(one)[0]: one for one in moments}.values()]
         samples += [Image.new("RGB", (WIDTH, STRIP), colour) for colour in (_GREEN, _RED, _BLUE, _PERSON, _THING)]
-        palette = Image.fromarray(np.concatenate(samples)).quantize(128, Image.Quantize.MAXCOVERAGE, kmeans=1)
+        palette = Image.fromarray(np.concatenate([*map(np.asarray, samples)])).quantize(
+            128, Image.Quantize.MAXCOVERAGE, kmeans=1
+        )
         first, *others = (draw(one).quantize(palette=palette, dither=Image.Dither.NONE) for one in moments)
         durations = [FRAME_MS] * len(others) + [LAST_FRAME_MS]
         first.save(file, "GIF", save_all=True, append_images=others, duration=durations, loop=0)
