@@ -39,6 +39,9 @@ from launcher.scenario_file.world_table import ThingTable, TrueRadio, TrueWorld
 from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from protocol.docstrings import as_markdown, declared_fields, markdown_table
 
+ROOT: Final = Path(__file__).parents[2]
+"""Of the repository. A link to a section of the manual bears that section's heading."""
+
 OPENING: Final = """\
 # Scenario keys
 
@@ -128,8 +131,10 @@ def _published(docstring: str) -> str:
 def _link(path: re.Match[str]) -> str:
     folder, name, anchor = path.groups()
     target = path[0].removeprefix("docs/") if folder == "docs" else f"../{path[0]}"
-    title = name if folder == "docs" else folder
-    return f"see [{(anchor or title).replace('-', ' ')}]({target})"
+    lines = (ROOT / folder / f"{name}.md").read_text(encoding="utf-8").splitlines()
+    headings = (line.lstrip("# ") for line in lines if line.startswith("#"))
+    title = next((one for one in headings if re.sub(r"[^\w\- ]", "", one.lower()).replace(" ", "-") == anchor), None)
+    return f"see [{title or (name if folder == 'docs' else folder)}]({target})"
 
 
 def _has_section(kind: types.Type) -> bool:

@@ -9,7 +9,7 @@ import { called, sentence, shortened } from "./words.js";
 /** @typedef {"sees" | "gap" | "changing" | "unsure"} LinkKind */
 
 /** @type {Record<Evidence, string>} */
-const EVIDENCE = { heard: "by radio", ranged: "by ranges", driver: "by its driver", map: "by the map" };
+const EVIDENCE = { heard: "by messages", ranged: "by ranges", driver: "by its driver", map: "by the map" };
 
 /**
  * Whether a link holds; null: unknown. A recording may have `sees` alone.

@@ -326,7 +326,7 @@ def test_a_measured_link_counts_by_its_measurement_and_not_by_the_map(page: Page
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
         through_a_wall, behind_a_door, unknown = page.evaluate(MEASURED)
-    assert through_a_wall[::2] == ["The person is in contact", "98 %, by radio"]
+    assert through_a_wall[::2] == ["The person is in contact", "98 %, by messages"]
     assert "directly" in through_a_wall[1]
     assert behind_a_door[1:] == ["No ranges between base and the person, for 7 s.", "broken, by ranges"]
     assert unknown[::2] == ["Contact is uncertain", "unknown"]

@@ -383,4 +383,4 @@ def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
         console.locator("#confirmation").get_by_role("button", name="End the mayday").click()
         expect(console.locator("#mayday")).to_be_hidden()
         expect(phone.locator("#call")).to_contain_text("An operator has ended")
-        expect(console.locator("#links")).to_contain_text("%, by radio")
+        expect(console.locator("#links")).to_contain_text("%, by messages")
