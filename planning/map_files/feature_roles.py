@@ -48,14 +48,20 @@ _NO_FLOOR: Final = frozenset(
 )
 """Categories of units in IMDF that robots cannot drive on."""
 
+_STAIRS: Final = frozenset({"stairs", "staircase", "stairway", "steps", "flight_of_stairs"})
+
 _SOLID: Final = frozenset(
     {"wall", "walls", "column", "pillar", "obstacle", "void", "opentobelow", "shaft", "railing", "handrail"}
     | {"window", "windows", "glass"}
-    | {"elevator", "lift", "escalator", "stairs", "staircase", "stairway", "steps"}
+    | {"elevator", "lift", "escalator"}
+    | _STAIRS
 )
 """Words for the same in other files."""
 
-_KINDS: Final = ("indoor", "room", "barrier", "highway", "buildingpart", "type", "category", "kind", "class", "layer")
+_KINDS: Final = (
+    *("indoor", "room", "barrier", "highway", "buildingpart", "building:part", "stairwell"),
+    *("type", "category", "kind", "class", "layer"),
+)
 """Properties that say what a feature is."""
 
 _OF_IMDF: Final = {
@@ -133,7 +139,7 @@ def find_climb(feature_type: str, properties: dict[str, Any]) -> Climb | None:
         return None
     if kinds & {"elevator", "lift"}:
         return Climb.LIFT
-    if kinds & {"stairs", "staircase", "stairway", "steps", "escalator"} or words.get("stairs", "no") != "no":
+    if kinds & _STAIRS or "escalator" in kinds or words.get("stairs", "no") != "no":
         if "escalator" in kinds or is_moving:
             return Climb.ESCALATOR
         is_spiral = any(value == "spiral" or (key.endswith("spiral") and value != "no") for key, value in words.items())

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import chain
-from typing import Final
 
 import numpy as np
 import shapely
@@ -18,16 +17,15 @@ from planning.environment.environment import Environment
 from planning.environment.named_rooms import plain_name
 from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding, DrawnStorey
+from planning.map_files.storeys.fitting import add_joints
 from planning.map_files.storeys.joints import LONGEST_NAME
 from planning.map_files.storeys.level_choice import is_all
 from planning.map_files.storeys.shown_joints import Cabin, Stairway
-from planning.map_files.storeys.site import Site, add_joints, point_in
-from planning.map_files.storeys.stacking import LANDING_M, stack
+from planning.map_files.storeys.site import Site, point_in
+from planning.map_files.storeys.stacking import stack
+from planning.map_files.storeys.wings import ROOMY_M2, measure_width
 from planning.map_files.text_file import UnreadableMap
 from planning.plane import PITCH_M
-
-_ROOMY_M2: Final = 20.0
-"""A part of a level to which stairs lead is more than a shut stairwell if it is so large."""
 
 
 @dataclass(frozen=True)
@@ -64,7 +62,7 @@ def join_levels(
     Args:
         choices: what stands behind the name of the file.
         name: of the building.
-        levels: in the order of the storeys.
+        levels: in the order of the storeys. Their wings (:mod:`planning.map_files.storeys.wings`) follow.
         stairways: those that lead to other levels of the file are passed over.
         cabins: of the lifts.
         said: what the reader has assumed about the whole building.
@@ -79,42 +77,38 @@ def join_levels(
     names = [level.name for level in levels]
     stairways = [it for it in stairways if set(it.levels) <= set(names)]
     floors = _choose_parts(levels, stairways, cabins, containing)
-    if (width_m := _measure_width([floor.polygon for floor in floors])) > WIDEST_M:
+    if (width_m := measure_width([floor.polygon for floor in floors])) > WIDEST_M:
         raise UnreadableMap(
             f"{choices.path}: its levels {', '.join(names)} reach over {width_m:,.0f} m along x, and a building "
             f"has at most {WIDEST_M:g} m: name the levels of one building, or cut it out of the file"
         )
-    drawn_m2 = sum(part.area for part in levels[0].parts)
-    choices.question_part(floors[0].area, drawn_m2, containing, f"add the doors that level {names[0]} lacks")
     storeys = (
         DrawnStorey(plain_name(level.name)[:LONGEST_NAME], float(level.elevation_m), floor)
         for level, floor in zip(levels, floors, strict=True)
     )
     try:
-        site = Site(DrawnBuilding(name, tuple(storeys)), names)
+        site = Site(DrawnBuilding(name, tuple(storeys)), {level.name: level.read for level in levels})
         said = [*said, *add_joints(site, stairways, cabins)]
+        taken_m2 = sum(site.storey(key).floor.area for key in site.keys_of(names[0]))
+        drawn_m2 = sum(part.area for part in levels[0].parts)
+        choices.question_part(taken_m2, drawn_m2, containing, f"add the doors that level {names[0]} lacks")
         return stack(replace(site.with_doubts(), assumptions=tuple(said)))
     except BadBuilding as error:
         raise UnreadableMap(f"{choices.path}: {error}") from None
 
 
-def _measure_width(shapes: Sequence[shapely.Geometry]) -> float:
-    west, _, east, _ = shapely.total_bounds(shapes).tolist()
-    return float(east - west)
-
-
 def _find_far_levels(levels: Sequence[Level], stairways: Sequence[Stairway], cabins: Sequence[Cabin]) -> list[str]:
     """The names of the levels that lie too far from the first one to be in one building with it."""
-    if _measure_width([part for level in levels for part in level.parts]) <= WIDEST_M:
+    if measure_width([part for level in levels for part in level.parts]) <= WIDEST_M:
         return []
     first, *others = (floor.polygon for floor in _choose_parts(levels, stairways, cabins, None))
     kept, far = [first], []
     for level, part in zip(levels[1:], others, strict=True):
-        if shapely.intersects(kept, part).any() or _measure_width([*kept, part]) <= WIDEST_M:
+        if shapely.intersects(kept, part).any() or measure_width([*kept, part]) <= WIDEST_M:
             kept.append(part)
         else:
             far.append(level.name)
-    return far if _measure_width(kept) <= WIDEST_M else []
+    return far if measure_width(kept) <= WIDEST_M else []
 
 
 def _choose_parts(
@@ -124,13 +118,7 @@ def _choose_parts(
 
     A small one counts only if other stairs go on from it.
     """
-    joints: list[Mapping[str, shapely.Geometry]] = [cabin.doorways for cabin in cabins]
-    for stairway in stairways:
-        joints += [stairway.closed.doorways] if stairway.closed and not stairway.fits else []
-        for flight, added, _ in stairway.fits[:1]:
-            ends = (shapely.Point(end).buffer(LANDING_M / 2) for end in (flight.path[0], flight.path[-1]))
-            reach = (shapely.union_all([end, *more]) for end, more in zip(ends, added, strict=True))
-            joints.append(dict(zip(stairway.levels, reach, strict=True)))
+    joints = [it.doorways for it in cabins] + [it.reach for it in stairways]
     chosen: dict[str, shapely.Polygon] = {}
     for number, level in enumerate(levels if containing is not None else ()):
         point = shapely.Point(np.subtract(np.asarray(containing), (number * PITCH_M, 0.0)))
@@ -145,7 +133,7 @@ def _choose_parts(
             if any(level.name in it and part.intersects(it[level.name]) for it in open_joints)
         ]
         onward = [it for it in joints if it.keys().isdisjoint(chosen)]
-        roomy = (it for it in reached if it[1].area >= min(LEAST_SHARE * it[0].parts[0].area, _ROOMY_M2))
+        roomy = (it for it in reached if it[1].area >= min(LEAST_SHARE * it[0].parts[0].area, ROOMY_M2))
         passed = (
             (level, part)
             for level, part in reached
@@ -164,6 +152,6 @@ def _choose_parts(
 
 def _choose_unreached(level: Level, chosen: Sequence[shapely.Polygon]) -> shapely.Polygon:
     """The largest part of a level. If that is in another building, the largest above or below some chosen parts."""
-    if _measure_width([*chosen, level.parts[0]]) <= WIDEST_M:
+    if measure_width([*chosen, level.parts[0]]) <= WIDEST_M:
         return level.parts[0]
     return next((part for part in level.parts if shapely.intersects(chosen, part).any()), level.parts[0])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import NamedTuple, TypeAlias
 
 import shapely
 from shapely.geometry.base import BaseGeometry
@@ -12,6 +12,9 @@ from shapely.geometry.base import BaseGeometry
 from planning.building import Flight
 from planning.building_limits import LiftKind
 from planning.map_files.storeys.stacking import LANDING_M
+
+Reach: TypeAlias = Mapping[str, shapely.Geometry]
+"""Where one steps off stairs or a lift, by level."""
 
 
 class Fit(NamedTuple):
@@ -44,13 +47,23 @@ class Stairway:
     closed: Cabin | None = None
     """What they are if none fits: a way that only persons take."""
 
+    @property
+    def reach(self) -> Reach:
+        """That of their likeliest flight, or else of the way for persons. It is empty if they are neither."""
+        if not self.fits:
+            return self.closed.doorways if self.closed else {}
+        flight, added, _ = self.fits[0]
+        ends = (shapely.Point(end).buffer(LANDING_M / 2) for end in (flight.path[0], flight.path[-1]))
+        reach = (shapely.union_all([end, *more]) for end, more in zip(ends, added, strict=True))
+        return dict(zip(self.levels, reach, strict=True))
+
 
 @dataclass(frozen=True)
 class Cabin:
     """A lift as a file shows it, or another way that only persons take. Metres, building's frame."""
 
     shape: BaseGeometry
-    doorways: Mapping[str, shapely.Geometry] = field(default_factory=dict)
+    doorways: Reach = field(default_factory=dict)
     """By level: what leads from the floor into the cabin."""
     fault: str = "no door joins the cabin to the floor of two storeys"
     """Why it is left out if it does not fit."""

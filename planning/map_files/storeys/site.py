@@ -1,31 +1,30 @@
-"""Adds the stairs and lifts of a file to its storeys as far as they fit, and names the others."""
+"""A building while it is put together: its storeys and their wings, with what fits so far and what is in doubt."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from typing import Final, NamedTuple
+from itertools import count
+from typing import Final
 
 import numpy as np
 import shapely
 
 from planning.arrays import Floats
-from planning.building_limits import MOST_FLIGHTS
 from planning.environment.environment import Environment
 from planning.environment.plan_doubts import DoubtKind, PlanDoubt
 from planning.environment.space_parts import find_part
 from planning.map_files.storeys.building_doubts import doubt_at, doubt_storey, with_parts_in_doubt
 from planning.map_files.storeys.drawn_building import (
-    MOST_CABIN_CORNERS,
     BadBuilding,
     DrawnBuilding,
-    DrawnLift,
     DrawnStorey,
 )
-from planning.map_files.storeys.joints import RAIL_M, SILL_M, draw_flight, number_building
-from planning.map_files.storeys.shown_joints import Cabin, Fit, Stairway
-from planning.map_files.storeys.stacking import LANDING_M, lay_storey
+from planning.map_files.storeys.joints import LONGEST_NAME, number_building
+from planning.map_files.storeys.shown_joints import Cabin, Reach, Stairway
+from planning.map_files.storeys.stacking import lay_storey
+from planning.map_files.storeys.wings import FloorPart, choose_wings
 
 _MOST_LOST: Final = 0.25
 """Stairs that would cut off a greater share of a storey are not as they were derived."""
@@ -33,51 +32,122 @@ _MOST_LOST: Final = 0.25
 _BESIDE_M: Final = 1.5
 """What is left out is a doubt of a storey if it lies so near to its floor."""
 
-_MOST_LISTED: Final = 4
-"""Stairs or lifts that one sentence names."""
-
-
-class _Place(NamedTuple):
-    what: str
-    fault: str
-    where: str
-
 
 class Site:
-    """A building to which stairs and lifts are added one by one. ``levels`` are the file's names of its storeys."""
+    """A building to which stairs and lifts are added one by one.
 
-    def __init__(self, drawn: DrawnBuilding, levels: Sequence[str]) -> None:
+    Each storey has a *key*: the file's name of its level, or for a wing its own name.
+
+    Args:
+        drawn: has a storey for each level.
+        readers: for each level in that order, what gives the part of its floor that holds a point (2,).
+    """
+
+    def __init__(self, drawn: DrawnBuilding, readers: Mapping[str, Callable[[Floats], Environment]]) -> None:
         number_building(drawn)
-        self.drawn = drawn
-        self.numbers = {name: number for number, name in enumerate(levels)}
+        self.drawn, self._readers = drawn, readers
+        self._levels = {level: level for level in readers}
+        """By key, in the order of the storeys."""
         self._doubts: defaultdict[str, list[PlanDoubt]] = defaultdict(list)
 
-    def doubt(self, kind: DoubtKind, shape: shapely.Geometry, levels: Sequence[str], detail: str = "") -> None:
-        """Note a doubt on the first of some levels, or else of all, whose floor lies beside a shape."""
-        for level in levels or self.numbers:
-            if self.storey(level).floor.polygon.dwithin(shape, _BESIDE_M):
-                self._doubts[level].append(doubt_at(kind, shape, detail))
+    @property
+    def numbers(self) -> dict[str, int]:
+        """Of the storeys, by key."""
+        return {key: number for number, key in enumerate(self._levels)}
+
+    @property
+    def wings(self) -> list[str]:
+        """Their keys."""
+        return [*self._levels][len(self._readers) :]
+
+    def keys_of(self, level: str) -> list[str]:
+        """Those of the storey of a level, and of its wings."""
+        return [key for key, own in self._levels.items() if own == level]
+
+    def open_wings(self, joints: Sequence[Reach]) -> None:
+        """Make storeys of the other parts to which some stairs and lifts lead."""
+        floors = {level: self.storey(level).floor for level in self._readers}
+        storeys = [FloorPart(level, floor.polygon) for level, floor in floors.items()]
+        others = [FloorPart(level, part) for level, floor in floors.items() for part in floor.cut_off]
+        first, *said = (floor.assumptions for floor in floors.values())
+        common = tuple(it for it in first if all(it in other for other in said))
+        for level, shape in sorted(choose_wings(storeys, others, joints), key=lambda it: self.numbers[it.level]):
+            storey, known = self.storey(level), {*self._levels, *(it.name for it in self.drawn.storeys)}
+            names = (f"{storey.name[: LONGEST_NAME - 8]} part {number}" for number in count(2))
+            name = next(it for it in names if it not in known)
+            floor = _with_parts(self._readers[level](point_in(shape)).with_assumptions(common), (), ())
+            self.drawn = replace(self.drawn, storeys=(*self.drawn.storeys, storey._replace(name=name, floor=floor)))
+            self._levels[name] = level
+            self._share_out(level, [it for it in self._parts_of(level) if it is not shape])
+
+    def close_wings(self) -> None:
+        """Give up the wings to which no stairs and no lift have been added."""
+        joined = {end[2] for it in self.drawn.stairs for end in it.ends}.union(*(it.storeys for it in self.drawn.lifts))
+        for key in (it for it in self.wings if it not in joined):
+            wing, level = self.storey(key), self._levels.pop(key)
+            self.drawn = replace(self.drawn, storeys=tuple(it for it in self.drawn.storeys if it is not wing))
+            self._share_out(level, [wing.floor.polygon, *wing.floor.cut_off, *self._parts_of(level)], wing.floor.doubts)
+
+    def place_stairway(self, stairway: Stairway) -> Stairway:
+        """Stairs of the file, with the keys of the storeys that they lead to in place of their levels."""
+        keys = {level: self._find_key(level, stairway.reach.get(level), stairway.shape) for level in stairway.levels}
+        if closed := stairway.closed:
+            closed = replace(closed, doorways={keys[level]: shape for level, shape in closed.doorways.items()})
+        return replace(stairway, levels=tuple(keys.values()), closed=closed)
+
+    def place_cabin(self, cabin: Cabin) -> Cabin:
+        """The same for a lift."""
+        doorways = {self._find_key(level, shape, cabin.shape): shape for level, shape in cabin.doorways.items()}
+        return replace(cabin, doorways=doorways)
+
+    def _find_key(self, level: str, reach: shapely.Geometry | None, whole: shapely.Geometry) -> str:
+        near = whole if reach is None or reach.is_empty else reach
+        return min(self.keys_of(level), key=lambda key: self.storey(key).floor.polygon.distance(near), default=level)
+
+    def _parts_of(self, level: str) -> list[shapely.Polygon]:
+        """The floor of a level that is no storey."""
+        return [part for key in self.keys_of(level) for part in self.storey(key).floor.cut_off]
+
+    def _share_out(self, level: str, parts: Sequence[shapely.Polygon], more: Sequence[PlanDoubt] = ()) -> None:
+        """Give each of some parts, and each doubt of a level, to its nearest storey. A doubt may lie on several."""
+        floors = {self.numbers[key]: self.storey(key).floor for key in self.keys_of(level)}
+        doubts = [*dict.fromkeys([*more, *(it for floor in floors.values() for it in floor.doubts)])]
+        shapes, storeys = [floor.polygon for floor in floors.values()], [*self.drawn.storeys]
+        to_parts, to_doubts = (
+            [shapely.distance(shapes, it) for it in these] for these in (parts, [it.shape for it in doubts])
+        )
+        for index, (number, floor) in enumerate(floors.items()):
+            own = [it for it, apart_m in zip(parts, to_parts, strict=True) if apart_m.argmin() == index]
+            asked = [it for it, apart_m in zip(doubts, to_doubts, strict=True) if apart_m.min() == apart_m[index]]
+            storeys[number] = storeys[number]._replace(floor=_with_parts(floor, own, asked))
+        self.drawn = replace(self.drawn, storeys=tuple(storeys))
+
+    def doubt(self, kind: DoubtKind, shape: shapely.Geometry, keys: Sequence[str], detail: str = "") -> None:
+        """Note a doubt on the first of some storeys, or else of all, whose floor lies beside a shape."""
+        for key in keys or self.numbers:
+            if self.storey(key).floor.polygon.dwithin(shape, _BESIDE_M):
+                self._doubts[key].append(doubt_at(kind, shape, detail))
                 return
 
     def with_doubts(self) -> DrawnBuilding:
         """The building with the doubts of each storey. Stacking settles those of the storeys that are reached."""
         storeys = []
-        for level, storey in zip(self.numbers, self.drawn.storeys, strict=True):
-            doubts = (*storey.floor.doubts, *self._doubts[level], doubt_storey(storey.floor))
+        for key, storey in zip(self.numbers, self.drawn.storeys, strict=True):
+            doubts = (*storey.floor.doubts, *self._doubts[key], doubt_storey(storey.floor))
             storeys.append(storey._replace(floor=with_parts_in_doubt(storey.floor.with_doubts(doubts))))
         return replace(self.drawn, storeys=tuple(storeys))
 
-    def storey(self, level: str) -> DrawnStorey:
-        """The storey that a level of the file has become."""
-        return self.drawn.storeys[self.numbers[level]]
+    def storey(self, key: str) -> DrawnStorey:
+        """The storey that has a key."""
+        return self.drawn.storeys[self.numbers[key]]
 
     def take(self, drawn: DrawnBuilding, added: Mapping[str, Sequence[shapely.Geometry]]) -> bool:
-        """Go on with this building, and with more floor on the levels at which it has changed, if all of that fits."""
+        """Go on with this building, and with more floor on the storeys at which it has changed, if all of it fits."""
         storeys = [*drawn.storeys]
         try:
             building = number_building(drawn)
-            for level, shapes in added.items():
-                number = self.numbers[level]
+            for key, shapes in added.items():
+                number = self.numbers[key]
                 floor = _extend(storeys[number].floor, shapes)
                 if lay_storey(building, number, floor)[1] > _MOST_LOST * floor.area:
                     return False
@@ -93,6 +163,13 @@ def point_in(shape: shapely.Polygon) -> Floats:
     return np.asarray(shapely.get_coordinates(shape.representative_point())[0])
 
 
+def _with_parts(floor: Environment, cut_off: Sequence[shapely.Polygon], doubts: Sequence[PlanDoubt]) -> Environment:
+    same = Environment(
+        floor.outer, floor.holes, floor.name, source=floor.source, assumptions=floor.assumptions, cut_off=tuple(cut_off)
+    )
+    return same.with_rooms(floor.rooms).with_doubts(doubts)
+
+
 def _extend(floor: Environment, shapes: Sequence[shapely.Geometry]) -> Environment:
     if not shapes:
         return floor
@@ -105,145 +182,3 @@ def _extend(floor: Environment, shapes: Sequence[shapely.Geometry]) -> Environme
         cut_off=(*others, *part.rest),
     )  # fmt: skip
     return wider.with_rooms(floor.rooms).with_doubts(floor.doubts)
-
-
-def add_joints(site: Site, stairways: Sequence[Stairway], cabins: Sequence[Cabin]) -> list[str]:
-    """Add the flights, then the lifts, and then the stairs that only persons take. Returns what to say about them."""
-    guesses, failed = _add_flights(site, stairways)
-    of_lifts = _add_lifts(site, cabins)
-    left_out: list[_Place] = []
-    closed: list[_Place] = []
-    for stairway in failed:
-        cabin, fault = stairway.closed, stairway.fault
-        if cabin is not None and _is_closed_already(site, cabin):
-            continue
-        is_kept = cabin is not None and _add_closed(site, cabin)
-        if cabin is not None and cabin.kind != "closed stairs":
-            if is_kept:  # no robot would take them, so nothing is in doubt
-                continue
-            fault = f"{'an escalator' if cabin.kind == 'escalator' else 'a spiral'} needs floor on both levels"
-        shape = stairway.fits[0].flight.outline() if stairway.fits else stairway.shape
-        site.doubt("flight", shape, stairway.levels, fault)
-        place = _Place("ramp" if stairway.is_ramp else "stairs", fault, _name_place(stairway.shape, stairway.levels))
-        (closed if is_kept else left_out).append(place)
-    return [
-        *guesses,
-        *_list_places("left out", left_out, "add [[stairs]] to a scenario"),
-        *_list_places("for persons only", closed, "draw the flight with `sightline new`"),
-        *of_lifts,
-    ]
-
-
-def _add_flights(site: Site, stairways: Sequence[Stairway]) -> tuple[list[str], list[Stairway]]:
-    """Add the first fit of each stairway. Returns what was guessed, and the stairways without a flight."""
-    laid: defaultdict[tuple[str, ...], list[shapely.Geometry]] = defaultdict(list)
-    guesses: list[str] = []
-    failed = []
-
-    def is_laid(stairway: Stairway) -> bool:  # files show some stairs both as a way and as a room
-        return any(shapely.intersects(flight, stairway.shape) for flight in laid[stairway.levels])
-
-    for stairway in stairways:
-        if is_laid(stairway):
-            continue
-        if stairway.fits and len(site.drawn.stairs) == MOST_FLIGHTS:
-            failed.append(replace(stairway, fault=f"a building has at most {MOST_FLIGHTS} flights"))
-            continue
-        for flight, added, _ in (fit for fit in stairway.fits if _stays_on_floor(site, fit, stairway.levels)):
-            foot, head = stairway.levels
-            stairs = draw_flight(flight, site.storey(foot).name, site.storey(head).name)
-            if site.take(replace(site.drawn, stairs=(*site.drawn.stairs, stairs)), {foot: added[0], head: added[1]}):
-                laid[stairway.levels].append(flight.outline(-0.1))
-                guesses += stairway.guesses
-                if stairway.is_open_by_guess:
-                    site.doubt("entrance", stairway.shape, stairway.levels)
-                break
-        else:
-            apart = [
-                it for it in stairway.levels if not site.storey(it).floor.polygon.dwithin(stairway.shape, LANDING_M)
-            ]
-            fault = "they lie apart from the part of the floor that is taken"
-            failed.append(replace(stairway, fault=fault) if apart and stairway.fits else stairway)
-    return [*filter(None, dict.fromkeys(guesses))], [it for it in failed if not is_laid(it)]
-
-
-def _stays_on_floor(site: Site, fit: Fit, levels: Sequence[str]) -> bool:
-    """Whether a flight that was made longer than its steps runs through no wall and over no hole."""
-    path = np.array(fit.flight.path)
-    for level, added, longer_m, (end, onward) in zip(
-        levels, fit.added, fit.longer_m, (path[:2], path[:-3:-1]), strict=True
-    ):
-        if longer_m:
-            inward = (onward - end) / np.hypot(*(onward - end))
-            line = shapely.LineString([end - 1.1 * SILL_M * inward, end + (longer_m - SILL_M) * inward])
-            floor = shapely.union_all([site.storey(level).floor.polygon, *added])
-            if not floor.covers(line.buffer(0.35 * fit.flight.width_m, cap_style="flat")):
-                return False
-    return True
-
-
-def _is_closed_already(site: Site, cabin: Cabin) -> bool:
-    names = {site.storey(level).name for level in cabin.doorways}
-    others = (shapely.Polygon(it.outline) for it in site.drawn.lifts if {*it.storeys} == names)
-    return any(it.intersection(cabin.shape).area > 0.5 * min(it.area, cabin.shape.area) for it in others)
-
-
-def _add_closed(site: Site, cabin: Cabin) -> bool:
-    """Add stairs that only persons take, without what the flights beside them need. Returns whether they fit."""
-    building, numbers = number_building(site.drawn), {site.numbers[level] for level in cabin.doorways}
-    taken = [it.outline(2.0 * RAIL_M) for it in building.flights if numbers & {it.foot, it.head}]
-    taken += [it.strip(0, -LANDING_M, 2.0 * RAIL_M, RAIL_M) for it in building.gates if it.storey in numbers]
-    parts = shapely.get_parts(cabin.shape.difference(shapely.union_all(taken)))
-    largest = max(parts, key=lambda it: it.area, default=shapely.Polygon())
-    return bool(largest.area) and len(_add_cabin(site, replace(cabin, shape=largest))) > 1
-
-
-def _add_cabin(site: Site, cabin: Cabin) -> list[str]:
-    """Add a cabin with the levels whose floor its doorways reach. Returns these, or none if it does not fit."""
-    stops = {}
-    for level in (it for it in site.numbers if it in cabin.doorways):
-        floor, doorways = site.storey(level).floor.polygon, shapely.get_parts(cabin.doorways[level])
-        if reaching := [it for it in doorways if it.area and it.intersects(cabin.shape) and it.intersects(floor)]:
-            stops[level] = reaching
-    if len(stops) < 2:
-        return []
-    corners = shapely.get_coordinates(shapely.get_rings(cabin.shape)[0].simplify(0.02))[:-1].round(3).tolist()
-    names = tuple(site.storey(it).name for it in stops)
-    lift = DrawnLift(outline=tuple(map(tuple, corners)), storeys=names, kind=cabin.kind)
-    is_taken = 3 <= len(corners) <= MOST_CABIN_CORNERS and site.take(
-        replace(site.drawn, lifts=(*site.drawn.lifts, lift)), stops
-    )
-    return [*stops] if is_taken else []
-
-
-def _add_lifts(site: Site, cabins: Sequence[Cabin]) -> list[str]:
-    """Add each lift with the storeys whose floor its doors reach, and say what is left out."""
-    places = []
-    for cabin in cabins:
-        shown = [level for level in site.numbers if level in cabin.doorways]
-        if len(shown) < 2 <= len(cabin.doorways):  # it serves other levels of the file
-            continue
-        if not (stops := _add_cabin(site, cabin)):
-            places.append(_Place("lift", cabin.fault, _name_place(cabin.shape, ())))
-            site.doubt("lift", cabin.shape, shown, cabin.fault)
-        elif missed := [level for level in shown if level not in stops]:
-            fault = "no door joins the cabin to the floor there"
-            places.append(_Place("lift", fault, _name_place(cabin.shape, missed)))
-            site.doubt("lift", cabin.shape, missed, fault)
-    return _list_places("left out", places, "add [[lifts]] to a scenario")
-
-
-def _name_place(shape: shapely.Geometry, levels: Sequence[str]) -> str:
-    x, y = shapely.get_coordinates(shapely.centroid(shape))[0].tolist()
-    return f"[{x:.1f}, {y:.1f}]" + (f" ({', '.join(levels)})" if levels else "")
-
-
-def _list_places(heading: str, places: Sequence[_Place], remedy: str) -> list[str]:
-    """One sentence for each reason."""
-    lines = []
-    for what, fault in dict.fromkeys((it.what, it.fault) for it in places):
-        these = [it.where for it in places if (it.what, it.fault) == (what, fault)]
-        more = f" and at {len(these) - _MOST_LISTED} more places" if len(these) > _MOST_LISTED else ""
-        listed = ", ".join(these[:_MOST_LISTED])
-        lines.append(f"{heading}: the {what} at {listed}{more}, as {fault}; correct the file, or {remedy}")
-    return lines
