@@ -36,7 +36,7 @@ from launcher.commands.options import (
     choose_teller,
 )
 from launcher.offline.placements import PlacementOptions, place, price
-from launcher.scenario_file.scenario import ScenarioFault, find_map, packaged
+from launcher.scenario_file.scenario import ScenarioFault, find_map, find_scenario, packaged
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_json, read_point, tell
 from launcher.wording import text_of, text_of_size
 from planning.map_files.text_file import is_plan, split_level
@@ -72,7 +72,7 @@ class TeamQuestion:
 def show(
     name: Annotated[
         str | None,
-        typer.Argument(metavar="MAP", help="A packaged map, a map file, or a picture of a floor plan."),
+        typer.Argument(metavar="MAP", help="A packaged map, a map file, a picture of a floor plan, or a scenario."),
     ] = None,
     decomposition: Decomposition = "inflection",
     max_bitangent_m: MaxBitangent = None,
@@ -126,18 +126,20 @@ def show(
             raise ScenarioFault("speeds matter only with --base X,Y, the position of the base station: give it, too")
         options = PlacementOptions("cells", radius_m, decomposition, max_bitangent_m)
         options.check()
-        file = Path(at_resolution(str(find_map(name, Path())), resolution_m))
+        file = Path(at_resolution(str(_find_file(name)), resolution_m))
         sources = [context.get_parameter_source(option) for option in ABOUT_DETAILS]
         details = details or any(source is not None and source.name != "DEFAULT" for source in sources)
         # For other commands, the name of a packaged scenario means that scenario, and not its bare map.
-        named = str(file) if name in packaged() else at_resolution(name, resolution_m)
+        named = str(file) if name in packaged() and not _is_scenario(file) else at_resolution(name, resolution_m)
         check_picture(picture)
         _check_saving(save, file)
         environment = _load(file, question, tolerance_m)
         if environment.building is not None and details:
+            example = f"{split_level(file)[0].name}#{environment.building.storeys[0].name}"
+            remedy = "name the map of one" if _is_scenario(file) else f"name one, as in {example}"
             raise ScenarioFault(
-                f"{file}: cells and proofs are for one floor, and this map has storeys; name one, as in "
-                f"{split_level(file)[0].name}#{environment.building.storeys[0].name}, or leave out the options for them"
+                f"{file}: cells and proofs are for one floor, and this map has storeys; {remedy}, or leave out the "
+                "options for them"
             )
         if save is not None:
             environment.save(save)
@@ -151,6 +153,18 @@ def show(
             tell(f"  saved      {save}")
 
 
+def _find_file(name: str) -> Path:
+    """A map, or else a packaged scenario."""
+    import maps
+
+    is_packaged = name in packaged() and name not in maps.names() and not Path(name).is_file()
+    return find_scenario(name) if is_packaged else find_map(name, Path())
+
+
+def _is_scenario(file: Path) -> bool:
+    return file.suffix.lower() == ".toml"
+
+
 def _check_saving(save: Path | None, file: Path) -> None:
     if save is None:
         return
@@ -162,8 +176,17 @@ def _check_saving(save: Path | None, file: Path) -> None:
 
 
 def _load(file: Path, question: TeamQuestion | None, tolerance_m: float | None) -> Environment:
-    from launcher.scenario_file.ground import Ground, load_map
+    from launcher.scenario_file.ground import Ground, load_map, read_with_map
 
+    if _is_scenario(file):
+        if tolerance_m is not None:
+            raise ScenarioFault(f"{file}: --tolerance is for maps; give a scenario the key map_tolerance_m")
+        scenario, ground = read_with_map(file)
+        if scenario.map is None:
+            raise ScenarioFault(f"{file}: this scenario has no map, as its team explores; name a map file")
+        if question is not None:
+            ground.check_inside("--base", question.base)
+        return ground.environment
     if question is None:
         return load_map(file, file, None, tolerance_m)
     return Ground.around(file, file, "--base", question.base, tolerance_m).environment

@@ -25,7 +25,7 @@ _SENTENCES: Final[dict[DoubtKind, str]] = {
     "thing": "an obstacle of {:.1f} m² may be lettering or furniture, and was taken for a pillar",
     "unsupported": "{:.0f} m² of rooms have no slab under them, and were taken for floor",
     "element": "{detail} may stand in the way, and was taken for floor",
-    "storey": "no stairs and no lift lead to this storey of {:.0f} m²",
+    "storey": "no stairs and no lift lead to this storey of {:.0f} m² from the first one",
     "flight": "stairs were left out, as {detail}",
     "entrance": "these stairs have no door, and were taken to be open towards the corridor",
     "lift": "a lift was left out, as {detail}",

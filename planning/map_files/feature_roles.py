@@ -58,11 +58,11 @@ _SOLID: Final = frozenset(
 )
 """Words for the same in other files."""
 
-_KINDS: Final = (
-    *("indoor", "room", "barrier", "highway", "buildingpart", "building:part", "stairwell"),
-    *("type", "category", "kind", "class", "layer"),
-)
+_KINDS: Final = ("indoor", "room", "barrier", "highway", "buildingpart", "type", "category", "kind", "class", "layer")
 """Properties that say what a feature is."""
+
+_KINDS_ON_LEVEL: Final = ("building:part", "stairwell")
+"""The same for a feature with a level. Without one, they describe the outside of a building."""
 
 _OF_IMDF: Final = {
     "opening": FeatureRole.OPENING,
@@ -110,7 +110,7 @@ def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
         return _OF_IMDF[feature_type]
     if feature_type in _OTHERS_OF_IMDF:
         return FeatureRole.OTHER
-    kinds = {words[key] for key in _KINDS if key in words}
+    kinds = _find_kinds(words, properties)
     if kinds & _SOLID or words.get("stairs", "no") != "no":
         return FeatureRole.SOLID
     if words.get("indoor") in _INDOOR:
@@ -133,7 +133,7 @@ def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
 def find_climb(feature_type: str, properties: dict[str, Any]) -> Climb | None:
     """How a feature leads to another level; None if it does not. The arguments are those of :func:`find_role`."""
     words = {key: value.strip().lower() for key, value in properties.items() if isinstance(value, str) and value}
-    kinds = {words[key] for key in _KINDS if key in words}
+    kinds = _find_kinds(words, properties)
     is_moving = words.get("conveying", "no") != "no"
     if feature_type not in ("", "unit") or (feature_type and "steps" in kinds):  # IMDF's steps stay on their level
         return None
@@ -149,6 +149,10 @@ def find_climb(feature_type: str, properties: dict[str, Any]) -> Climb | None:
     if "ramp" in kinds or (joins_levels and is_sloped):
         return Climb.ESCALATOR if is_moving else Climb.RAMP
     return None
+
+
+def _find_kinds(words: dict[str, str], properties: dict[str, Any]) -> set[str]:
+    return {words[key] for key in (*_KINDS, *(_KINDS_ON_LEVEL if "level" in properties else ())) if key in words}
 
 
 def find_incline(properties: dict[str, Any]) -> int:

@@ -115,7 +115,8 @@ export class Storeys {
     // The storey next above is the likeliest, and then the one next below.
     const rise = (/** @type {number} */ number) => storeys[number].elevation_m - elevation_m;
     const others = [...storeys.keys()].filter((number) => number !== shown);
-    others.sort((a, b) => Number(rise(a) <= 0) - Number(rise(b) <= 0) || Math.abs(rise(a)) - Math.abs(rise(b)));
+    const rank = (/** @type {number} */ number) => [1, -1, 0].indexOf(Math.sign(rise(number)));
+    others.sort((a, b) => rank(a) - rank(b) || Math.abs(rise(a)) - Math.abs(rise(b)));
     part("stairs-to").replaceChildren(...others.map((number) => new Option(storeys[number].name, String(number))));
   }
 

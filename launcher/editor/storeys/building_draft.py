@@ -64,9 +64,9 @@ class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
 
     @property
     def beneath(self) -> StoreyDraft | None:
-        """The storey that the shown one is laid on: of those before it, the nearest in height."""
-        before = self.storeys[: self.shown]
-        return min(before, key=lambda other: abs(other.elevation_m - self.storey.elevation_m), default=None)
+        """The storey that the shown one is laid on: of those before it, the nearest at another height."""
+        before, own_m = self.storeys[: self.shown], self.storey.elevation_m
+        return min(before, key=lambda other: abs(other.elevation_m - own_m) or math.inf, default=None)
 
     def with_storey(self, storey: StoreyDraft, number: int | None = None) -> BuildingDraft:
         """The draft with another storey instead of the one with a number, or else of the shown one."""

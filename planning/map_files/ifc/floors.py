@@ -92,6 +92,11 @@ class StoreyFloor:
         doors = [_across(door) for door in self._doors]
         return [find_shaft(self._name, shape, doors, self.space, is_walled=True) for shape in self._lifts]
 
+    @cached_property
+    def ground(self) -> BaseGeometry:
+        """Its floor, and the slabs without walls that it lacks only as stairs pass over them."""
+        return _merge([self.space, self._slabs.intersection(self._stairs).difference(self._solid)])
+
     def walls_within(self, shape: BaseGeometry) -> BaseGeometry:
         """What its walls and columns fill of an area."""
         return self._solid.intersection(shape)

@@ -23,10 +23,11 @@ from planning.map_files.ifc.stair_runs import Run, StairRuns, find_stairs
 from planning.map_files.names.naming import with_named_polygons
 from planning.map_files.progress import DISPLAY, Advance, between
 from planning.map_files.storeys.building_doubts import with_parts_in_doubt
+from planning.map_files.storeys.flight_lines import reach_floors
 from planning.map_files.storeys.level_choice import choose_levels, ground_first, is_all, tell_of_others
 from planning.map_files.storeys.levels import Level, join_levels
 from planning.map_files.storeys.shafts import WALL_M, find_cabins
-from planning.map_files.storeys.shown_joints import Cabin
+from planning.map_files.storeys.shown_joints import Cabin, Stairway
 from planning.map_files.text_file import MOST_IFC_BYTES, UnreadableMap, check_corners, check_size
 from planning.map_files.wall_lines import close_gaps, widen
 
@@ -91,20 +92,20 @@ def _read_model(choices: Choices, containing: Floats | None, advance: Advance) -
         return floor.with_assumptions((*floor.assumptions, *said, *tell_of_others(choices, len(elevations_m))))
     storeys = [Level(name, elevations_m[name], partial(_bound, path, name, floors[name])) for name in names]
     cabins = find_cabins([shaft for name in names for shaft in floors[name].find_shafts()], elevations_m)
-    stairways = [replace(it.stairway, closed=_find_closed(it, floors)) for it in runs.runs]
+    stairways = [_fit_to_floors(it, floors) for it in runs.runs]
     return join_levels(choices, path.stem, storeys, stairways, [*cabins], said, containing)
 
 
-def _find_closed(run: Run, floors: Mapping[str, StoreyFloor]) -> Cabin | None:
-    """Stairs as a way that only persons take, without the walls that stand on them; None unless they join floors."""
+def _fit_to_floors(run: Run, floors: Mapping[str, StoreyFloor]) -> Stairway:
+    """Stairs with the flights that reach their floors, and as a way for persons, without the walls on them."""
     levels = run.stairway.levels
     if not run.ends or not floors.keys() >= set(levels):
-        return None
+        return run.stairway
+    own = [floors[name] for name in levels]
     doorways = {name: floors[name].find_doorway(end, run.shape) for name, end in zip(levels, run.ends, strict=True)}
-    walls = [floors[name].walls_within(run.shape) for name in levels]
-    return Cabin(
-        widen(close_gaps(run.shape, STEP_M).difference(shapely.union_all(walls)), -WALL_M), doorways, kind=run.kind
-    )
+    walls = shapely.union_all([it.walls_within(run.shape) for it in own])
+    closed = Cabin(widen(close_gaps(run.shape, STEP_M).difference(walls), -WALL_M), doorways, kind=run.kind)
+    return reach_floors(replace(run.stairway, closed=closed), [it.space for it in own], [it.ground for it in own])
 
 
 def _choose(choices: Choices, levels: Levels) -> list[str]:

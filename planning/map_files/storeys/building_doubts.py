@@ -66,20 +66,23 @@ def _find_door(room: shapely.Polygon, floor: shapely.Polygon, beside: shapely.Ge
 
 
 def is_settled(doubt: PlanDoubt, building: Building, storey: int) -> bool:
-    """Whether a building has the stairs or the lift that a doubt of a storey misses; building's frame."""
+    """Whether a building has the stairs or the lift that a doubt of a storey misses; building's frame.
+
+    Of the storeys of a flat or a house that nothing joins to the rest, only the first stays in doubt.
+    """
     if doubt.kind == "flight":
         return any(storey in (it.foot, it.head) and doubt.shape.intersects(it.outline(-0.1)) for it in building.flights)
     if doubt.kind == "lift":
         return any(
             storey in it.storeys and doubt.shape.intersects(shapely.Polygon(it.outline)) for it in building.lifts
         )
-    return doubt.kind == "storey" and storey in _find_reached(building)
+    return doubt.kind == "storey" and (storey == 0 or min(_find_reached(building, storey)) < storey)
 
 
-def _find_reached(building: Building) -> set[int]:
-    """The storeys to which stairs and lifts lead from the first one."""
+def _find_reached(building: Building, start: int) -> set[int]:
+    """The storeys to which stairs and lifts lead from one."""
     joints = [*({it.foot, it.head} for it in building.flights), *(set(it.storeys) for it in building.lifts)]
-    reached = {0}
+    reached = {start}
     for _ in building.storeys:
         reached = reached.union(*(joint for joint in joints if joint & reached))
     return reached

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
@@ -9,12 +10,14 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.building import Flight, Position
 from planning.building_limits import FLIGHT_WIDTH_M, MOST_LANDINGS, MOST_TURNS
-from planning.map_files.storeys.joints import RAIL_M, ROUNDING_M, SHORTEST_M, STRAIGHT_M
+from planning.map_files.storeys.joints import RAIL_M, ROUNDING_M, SHORTEST_M, SILL_M, STRAIGHT_M
 from planning.map_files.storeys.shown_joints import Fit, Stairway
+from planning.map_files.storeys.stacking import LANDING_M
 
 LEAST_WIDTH_M: Final = 0.6
 MOST_WIDTH_M: Final = 10.0
@@ -25,12 +28,16 @@ BETWEEN_LEGS_M: Final = 2.0 * RAIL_M + 0.02
 STRAY_M: Final = 0.25
 """A line that strays less from a straight one has no turn."""
 
+_FARTHEST_M: Final = 2.5
+"""Floor that lies farther from the end of a flight is not the one that it leads to."""
+
 _SHARES: Final = (0.5, 1.0, 0.0, 0.75, 0.25)
 """How much of the length that a short flight lacks is added at its foot, in the order in which that is tried."""
 
 _LONGER: Final = (
     "stairs that are short, or that turn near an end, were made longer by some of the floor in front of them"
 )
+_ONWARD: Final = f"stairs that end up to {_FARTHEST_M:g} m short of their floor were given a landing"
 
 
 def make_flight(path: Sequence[Position] | Floats, width_m: float) -> Flight:
@@ -65,6 +72,52 @@ def follow_line(
     widths_m = dict.fromkeys(max(it, LEAST_WIDTH_M) for it in (width_m, width_m - BETWEEN_LEGS_M, 0.7 * width_m))
     fits = [fit for it in widths_m for fit in _lengthen(path, it, level_m)]
     return Stairway(shape, levels, fits, guesses=(guess, _LONGER if any(fits[0].longer_m) else ""))
+
+
+def reach_floors(stairway: Stairway, floors: Sequence[BaseGeometry], grounds: Sequence[BaseGeometry]) -> Stairway:
+    """The same stairs with further fits, which go on level from their ends until they meet the floor.
+
+    A flight is cut out of both its storeys. So a longer flight overhead parts the end of a shorter one from its floor.
+
+    Args:
+        stairway: between two levels.
+        floors: of the lower and of the upper one.
+        grounds: where a flight may go on, on each of them.
+    """
+    fits = []
+    for fit in stairway.fits:
+        flight, path = fit.flight, np.array(fit.flight.path)
+        outward = path[[0, -1]] - path[[1, -2]]
+        outward /= np.hypot(*outward.T)[:, None]
+        steps = path[[0, -1]] - outward * np.array(fit.longer_m)[:, None]
+        ends = zip(steps, outward, fit.longer_m, floors, grounds, strict=True)
+        gaps_m = np.array([_measure_gap(*end, flight.width_m) for end in ends])
+        if np.isfinite(gaps_m).all() and gaps_m.any():
+            path[[0, -1]] += outward * gaps_m[:, None]
+            before_m, after_m = gaps_m.tolist()
+            stretches = (-before_m, 0.0), *flight.landings_m, (flight.length_m, flight.length_m + after_m)
+            landings_m = tuple((a + before_m, b + before_m) for a, b in stretches if b > a)
+            longer = replace(flight, path=make_flight(path, flight.width_m).path, landings_m=landings_m)
+            fits.append(Fit(longer, fit.added, (fit.longer_m[0] * (not before_m), fit.longer_m[1] * (not after_m))))
+    return replace(stairway, fits=[*stairway.fits, *fits], guesses=(*stairway.guesses, _ONWARD if fits else ""))
+
+
+def _measure_gap(
+    step: Floats, outward: Floats, longer_m: float, floor: BaseGeometry, ground: BaseGeometry, width_m: float
+) -> float:
+    """By how much a flight has to go on that reaches so far beyond its last step (2,); infinite if it cannot."""
+
+    def strip(from_m: float, to_m: float, share: float) -> shapely.Polygon:
+        line = shapely.LineString([step + from_m * outward, step + to_m * outward])
+        return line.buffer(0.5 * share * width_m, cap_style="flat")
+
+    if floor.covers(strip(longer_m + SILL_M, longer_m + LANDING_M, 0.2)):
+        return 0.0
+    for gap_m in np.arange(0.1, _FARTHEST_M, 0.1).tolist():
+        end_m = longer_m + gap_m
+        if floor.covers(strip(end_m, end_m + LANDING_M, 0.2)):
+            return float(gap_m) if ground.covers(strip(SILL_M, end_m + SILL_M, 0.7)) else math.inf
+    return math.inf
 
 
 def as_ramp(stairway: Stairway) -> Stairway:

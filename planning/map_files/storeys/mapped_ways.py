@@ -21,7 +21,8 @@ from planning.building import Flight, Position
 from planning.building_limits import FLIGHT_WIDTH_M
 from planning.map_files.feature_roles import Climb
 from planning.map_files.geojson import FloorFeature
-from planning.map_files.storeys.flight_lines import as_ramp, follow_line
+from planning.map_files.level_spellings import read_level_number
+from planning.map_files.storeys.flight_lines import as_ramp, follow_line, reach_floors
 from planning.map_files.storeys.joints import SILL_M
 from planning.map_files.storeys.shafts import CLOSED_KINDS, WALL_M, Shaft
 from planning.map_files.storeys.shown_joints import Cabin, Fit, Stairway
@@ -32,6 +33,8 @@ _DEEPEST_LANDING_M: Final = 3.0
 """So much of a stairwell in front of a way is floor."""
 _MOST_RUNS: Final = 6
 """Of one flight."""
+
+_TURNED: Final = "stairs whose incline contradicts the floors at both their ends were taken to lead the other way"
 
 
 @dataclass(frozen=True, eq=False)
@@ -89,7 +92,8 @@ class MappedWays:
             named = (self._called[id_] for id_ in feature.levels if id_ in self._called)
             levels = sorted(named, key=self._elevations_m.__getitem__)
             if len(levels) < 2 and feature.climb is not Climb.RAMP:
-                fault = "the way does not name two levels with floor"
+                bare = [id_ for id_ in feature.levels if id_ not in self._called] if len(feature.levels) > 1 else []
+                fault = f"the file has no floor on level {bare[0]}" if bare else "the way does not name two levels"
                 yield Stairway(shapely.LineString(way.line), tuple(levels), fault=fault)
             elif len(levels) > 1:
                 pairs = pairwise(levels) if feature.is_repeated else [(levels[0], levels[-1])]
@@ -106,6 +110,10 @@ class MappedWays:
             for landing in (run.line[-1:], *self._footways[run.ends[1]]) if run.feature.incline else ():
                 others = starting[MappedWay(run.feature, landing).ends[1]]
                 yield from ((landing, it) for it in others if it is not run and self._go_together(run, it))
+            if run.feature.incline and not starting[run.ends[1]] and not self._footways[run.ends[1]]:
+                others = [it for it in runs if it.feature.incline and self._share_landing(run, it)]
+                if (near := min(others, key=lambda it: math.dist(run.ends[1], it.ends[0]), default=None)) is not None:
+                    yield np.array([run.line[-1], near.line[0]]), near
 
         def extend(whole: MappedWay, taken: list[MappedWay]) -> Iterator[MappedWay]:
             onward = [it for it in find_onward(taken[-1]) if it[1] not in taken and len(taken) < _MOST_RUNS]
@@ -130,14 +138,28 @@ class MappedWays:
         is_same = len(levels) <= 2 or run.feature.levels == other.feature.levels
         return is_same and run.feature.climb is other.feature.climb
 
+    def _share_landing(self, run: MappedWay, other: MappedWay) -> bool:
+        """Whether a run ends on a level without floor, and another one goes on from there across a gap."""
+        own, others = ([read_level_number(id_) or 0.0 for id_ in it.feature.levels] for it in (run, other))
+        is_bare = not self._called.keys() >= {*run.feature.levels} & {*other.feature.levels}
+        is_between = is_bare and min(own) < max(own) == min(others) < max(others)
+        is_near = math.dist(run.ends[1], other.ends[0]) <= _DEEPEST_LANDING_M
+        return is_between and is_near and self._go_together(run, other)
+
     def _follow(self, way: MappedWay, levels: tuple[str, str]) -> Stairway:
         feature, shape = way.feature, shapely.LineString(way.line)
         if feature.climb in (Climb.STAIRS, Climb.RAMP):
-            lines = [way.line] if feature.incline else self._find_directions(way, levels)
+            lines = [way.line, way.line[::-1]] if feature.incline else self._find_directions(way, levels)
             found = [self._with_landings(follow_line(it, levels, feature.width_m, way.landings)) for it in lines]
-            possible = [it for it in found if it.fits and self._has_floor(it.fits[0], levels)] or found[:1]
+            possible = [it for it in found if it.fits and self._has_floor(it.fits[0], levels)]
+            if not possible:  # mappers end a way at the last step, and may not draw the landing behind it
+                floors, around = [self._spaces[it] for it in levels], shape.buffer(2.0 * _DEEPEST_LANDING_M)
+                found = [reach_floors(it, floors, [around, around]) for it in found]
+                possible = [it for it in found if any(self._has_floor(fit, levels) for fit in it.fits)] or found[:1]
+            if feature.incline and possible[0] is not found[0]:
+                possible = [replace(possible[0], guesses=(*possible[0].guesses, _TURNED))]
             unknown = Stairway(shape, levels, fault="the way has no incline=up or incline=down")
-            stairway = possible[0] if len(possible) == 1 else unknown
+            stairway = possible[0] if len(possible) == 1 or feature.incline else unknown
         else:
             stairway = Stairway(shape, levels, fault="robots do not take them")
         assert feature.climb is not None

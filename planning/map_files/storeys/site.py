@@ -123,9 +123,10 @@ class Site:
         self.drawn = replace(self.drawn, storeys=tuple(storeys))
 
     def doubt(self, kind: DoubtKind, shape: shapely.Geometry, keys: Sequence[str], detail: str = "") -> None:
-        """Note a doubt on the first of some storeys, or else of all, whose floor lies beside a shape."""
+        """Note a doubt on the first of some storeys, or else of all, whose floor lies beside or around a shape."""
         for key in keys or self.numbers:
-            if self.storey(key).floor.polygon.dwithin(shape, _BESIDE_M):
+            floor = self.storey(key).floor.polygon
+            if floor.dwithin(shape, _BESIDE_M) or (keys and floor.convex_hull.intersects(shape)):
                 self._doubts[key].append(doubt_at(kind, shape, detail))
                 return
 

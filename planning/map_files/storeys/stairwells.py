@@ -36,6 +36,11 @@ _AROUND_M: Final = 0.5
 _RECTANGLE: Final = 0.8
 """A well that fills less of the box around it may be an L."""
 
+_ASKEW_M: Final = 0.6
+"""The far wall of a well may lie so much nearer on one side."""
+_ROUND: Final = 0.9
+"""A well that fills more of the circle around it holds a spiral."""
+
 _STEEP_M: Final = 4.0
 """A shorter flight between two doors is tried last, as it is too steep for a storey."""
 
@@ -64,6 +69,12 @@ class _End:
         low, high = -wider_m, self.width_m + wider_m
         return shapely.Polygon([self.at(from_m, low), self.at(to_m, low), self.at(to_m, high), self.at(from_m, high)])
 
+    def reach_m(self, well: BaseGeometry) -> float:
+        """How far from this end a well has its whole width. The far wall of a well that is drawn by hand is askew."""
+        beyond = self.box(self.length_m - _ASKEW_M, self.length_m, -SIDE_M).difference(well.buffer(WALL_M))
+        along_m = (shapely.get_coordinates(beyond) - self.corner) @ self.along
+        return float(along_m.min(initial=self.length_m))
+
     def is_open(self, shaft: Shaft) -> bool:
         """Whether one walks straight onto the steps at this end."""
         entrance = shapely.intersection(shaft.entrances, self.box(-_AROUND_M, 0.2, -SIDE_M / 2))
@@ -91,11 +102,13 @@ def find_stairways(
             yield Stairway(stack[0].shape, (stack[0].level,), fault="no other level has stairs there")
         for lower, upper in pairwise(stack):
             levels, whole = (lower.level, upper.level), shapely.union(lower.shape, upper.shape)
-            stairway = _find_flights(lower, upper, climb)
+            is_round = climb is Climb.STAIRS and whole.area > _ROUND * shapely.minimum_bounding_circle(whole).area
+            kind = Climb.SPIRAL if is_round else climb
+            stairway = _find_flights(lower, upper, kind)
             floors = shapely.union_all([shapely.intersection(spaces.get(it), whole.envelope) for it in levels])
             cabin = whole.difference(floors).buffer(-WALL_M, join_style="mitre")
             doorways = {it.level: shapely.union_all(it.doorways()) for it in (lower, upper)}
-            closed = Cabin(cabin, doorways, kind=CLOSED_KINDS[climb])
+            closed = Cabin(cabin, doorways, kind=CLOSED_KINDS[kind])
             yield as_ramp(stairway) if climb is Climb.RAMP else replace(stairway, closed=closed)
 
 
@@ -133,7 +146,7 @@ def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> list[Fit] | None:
         fits += [
             fit for foot in feet for head in heads if foot is not head for fit in _straight(foot, head, lower, upper)
         ]
-        fits += [fit for foot in feet for head in heads if foot is head for fit in _turning(foot, lower, upper)]
+        fits += [fit for foot in feet for head in heads if foot is head for fit in _turning(foot, well, lower, upper)]
         if fits := [fit for fit in fits if room.covers(fit.flight.outline())]:
             break
     return fits
@@ -163,11 +176,11 @@ def _straight(foot: _End, head: _End, lower: Shaft, upper: Shaft) -> Iterator[Fi
             yield Fit(make_flight(path, width_m), (below, above))
 
 
-def _turning(end: _End, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
+def _turning(end: _End, well: BaseGeometry, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
     """Flights that go up one side of a well and come back on the other; first those that turn left."""
     width_m = min(0.5 * (end.width_m - BETWEEN_LEGS_M) - SIDE_M, 0.25 * end.length_m)
     sides = SIDE_M + 0.5 * width_m, end.width_m - SIDE_M - 0.5 * width_m
-    turn_m = end.length_m - SIDE_M - 0.5 * width_m
+    turn_m = end.reach_m(well) - SIDE_M - 0.5 * width_m
     for up, back in (sides, sides[::-1]) if LEAST_WIDTH_M <= width_m <= MOST_WIDTH_M else ():
         for first_m, below in end.landings(lower).items():
             for last_m, above in end.landings(upper).items():

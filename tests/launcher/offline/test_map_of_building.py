@@ -35,6 +35,16 @@ def test_a_building_is_described_in_its_own_frame_and_saved(tmp_path: Path) -> N
     assert facts["area_m2"] == pytest.approx(3 * 200, rel=0.05)
 
 
+def test_a_scenario_is_described_with_the_stairs_that_it_adds(tmp_path: Path) -> None:
+    write(tmp_path, corridor("0;1"))
+    (file := tmp_path / "tour.toml").write_text(
+        'map = "house.geojson#all"\nstairs = [{ ends = [[5, 5, "0"], [10, 5, "1"]] }]\n'
+        "[base]\nposition = [2, 2]\n[agent]\nstart = [3, 2]\n[robots]\ncount = 1\n"
+    )
+    assert [it["ends"] for it in json.loads(run(file, "--json")[1])["stairs"]] == [[[5, 5, "0"], [10, 5, "1"]]]
+    assert len(json.loads(run("storeys", "--json")[1])["stairs"]) == 2
+
+
 def test_positions_far_from_the_origin_keep_their_centimetres(tmp_path: Path) -> None:
     hall = corridor("0-2", shapely.box(512340, 5412340, 512360, 5412360))
     way = steps((512348.26, 5412349.2), (512352.25, 5412351.23), incline="up")

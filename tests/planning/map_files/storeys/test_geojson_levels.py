@@ -171,7 +171,7 @@ def test_a_repeated_way_is_a_flight_between_each_two_levels(tmp_path: Path) -> N
     ("feature", "words"),
     [
         (steps((5, 5), (5, 5), incline="up"), "they end where they begin"),
-        (steps((15, 5), (25, 5), incline="up", level="0;2"), "does not name two levels"),
+        (steps((15, 5), (25, 5), incline="up", level="0;2"), "the file has no floor on level 2"),
         (steps((5, 5), (10, 5), incline="up", level="0"), "does not name two levels"),
         ((translate(WELL, 1), {"indoor": "room", "stairs": "yes", "level": "0;1"}), "no door leads into the stairwell"),
         ((WELL, {"indoor": "room", "stairs": "yes", "level": "1"}), "no other level has stairs there"),
@@ -302,6 +302,51 @@ def test_of_two_wings_each_storey_is_the_one_that_the_stairs_reach(tmp_path: Pat
     assert [it.bounds[0] for it in read_building(file).drawn] == pytest.approx([0, 0])
     other = read_map(Path(f"{file}#all"), np.array([35.0 + PITCH_M, 5.0]))
     assert other.drawn[1].bounds[0] == pytest.approx(30)
+
+
+def test_runs_with_a_gap_on_a_half_level_are_one_flight_that_goes_on_to_the_floors(tmp_path: Path) -> None:
+    runs = steps((21.5, 5), (25, 5), incline="up", level="0;0.5"), steps((27, 5), (30, 5), incline="up", level="0.5;1")
+    floor = read_building(write(tmp_path, corridor("0"), corridor("1", translate(HALL, 32)), *runs))
+    (flight,) = floor.building.flights
+    assert np.array(flight.path) == pytest.approx(np.array([[20, 5], [32, 5]]), abs=0.11)
+    assert flight.run_m == pytest.approx(3.5 + 3)
+    assert can_climb(floor, (2, 2), (40, 2))
+    assert "short of their floor" in said(floor)
+
+
+def test_stairs_far_from_the_floor_around_them_are_a_doubt(tmp_path: Path) -> None:
+    ring = shapely.box(0, 0, 30, 30).difference(shapely.box(3, 3, 27, 27))
+    floor = read_building(write(tmp_path, corridor("0;1", ring), steps((12, 15), (18, 15), incline="up")))
+    assert [(it.kind, it.shape.covers(shapely.Point(15, 15))) for it in floor.drawn[0].doubts] == [("flight", True)]
+
+
+def test_the_floors_overrule_an_incline_that_leads_from_nothing_to_nothing(tmp_path: Path) -> None:
+    halls = corridor("0"), corridor("1", translate(HALL, 26))
+    floor = read_building(write(tmp_path, *halls, steps((20, 5), (26, 5), incline="down")))
+    assert can_climb(floor, (2, 2), (40, 2))
+    assert "incline contradicts" in said(floor)
+
+
+@pytest.mark.parametrize("tags", [{"building:part": "elevator"}, {"stairwell": "flight_of_stairs"}])
+def test_lifts_and_stairs_with_rarer_tags_are_no_floor(tmp_path: Path, tags: dict[str, str]) -> None:
+    shaft = shapely.box(4, 4, 8, 6), {"indoor": "yes", "level": "0"} | tags
+    assert not is_floor(read_building(write(tmp_path, corridor("0;1"), shaft)), 6, 5, 0)
+
+
+def test_a_well_whose_far_wall_is_askew_has_a_dog_leg_and_a_round_one_a_spiral(tmp_path: Path) -> None:
+    askew = shapely.Polygon([(20, 2), (26, 2), (26.4, 5), (20, 5)])
+    wells = [(it, {"indoor": "room", "stairs": "yes", "level": "0;1"}) for it in (askew, shapely.Point(9, 5).buffer(2))]
+    floor = read_building(write(tmp_path, corridor("0;1"), *wells, door(20, 2.8, "0;1"), door(7, 5, "0;1")))
+    (flight,) = floor.building.flights
+    assert (len(flight.path), flight.width_m > 1.2, askew.covers(flight.outline())) == (4, True, True)
+    assert [it.kind for it in floor.building.lifts] == ["spiral stairs"]
+
+
+def test_a_flight_does_not_bar_the_next_one_in_its_well(tmp_path: Path) -> None:
+    well = shapely.box(20, 2, 26.3, 5.35), {"indoor": "room", "stairs": "yes", "level": "0-2"}
+    doors = door(25.3, 2, "0"), door(20, 4.2, "1;2")
+    floor = read_building(write(tmp_path, corridor("0-2"), corridor("0", shapely.box(20, 0, 27, 2)), well, *doors))
+    assert [can_climb(floor, (2, 2), (2, 2), number) for number in range(2)] == [True, True]
 
 
 def test_the_order_of_levels_comes_from_their_names_or_from_the_user(tmp_path: Path) -> None:

@@ -91,6 +91,6 @@ def test_a_spiral_is_for_persons_only() -> None:
 
 
 def test_no_room_is_lost_where_neighbours_draw_their_wall_twice() -> None:
-    floor = read_building(shared("APBorig.osm", "maps/storeys/kept"), "2,3")
+    floor = read_building(shared("APBorig.osm", "maps/storeys/developed"), "2,3")
     assert is_floor(floor, -21.5, 1.7, 0)
     assert is_floor(floor, -6, -25.1, 1)

@@ -94,6 +94,20 @@ def test_one_element_of_stairs_over_three_storeys_is_two_flights(tmp_path: Path,
     assert not any(it.doubts for it in floor.drawn)
 
 
+def test_a_flight_under_a_longer_one_goes_on_over_the_slab_to_its_floor(tmp_path: Path) -> None:
+    model = ModelFile()
+    for name, z in (("V", 6), ("U", 3), ("G", 0)):
+        model.hall(name, z)
+    longer = [(x0 - 0.9 * (x0 < 4.05), y0, z0, x1 - 0.9 * (x1 < 4.15), y1, z1) for x0, y0, z0, x1, y1, z1 in U]
+    longer[len(UP)] = (LANDING[0] - 0.9, *LANDING[1:])
+    model.add("IfcStair", *U)
+    model.add("IfcStair", *raised(longer, 3))
+    floor = read(model, tmp_path)
+    assert [(it.foot, it.head) for it in floor.building.flights] == [(0, 1), (1, 2)]
+    assert floor.building.flights[0].path[-1] == pytest.approx((1.1, 2.7), abs=0.11)
+    assert all(can_climb(floor, (9, 6), (9, 6), number) for number in range(2))
+
+
 def test_two_flights_and_a_slab_between_them_are_one_flight(tmp_path: Path) -> None:
     model = ModelFile()
     model.hall("U", 3)
