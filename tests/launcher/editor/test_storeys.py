@@ -35,6 +35,7 @@ from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.editor.storeys.opening import open_file
 from launcher.scenario_file.preparation import prepare
 from tests.planning.map_files.storeys.test_geojson_levels import corridor, steps, write
+from tests.planning.map_files.storeys.test_wings import towers
 
 STAIRS = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0)), width_m=1.2)
 
@@ -151,6 +152,21 @@ def test_a_storey_stays_the_part_that_its_stairs_reach_and_a_door_joins_the_rest
         answered = edited(draft, ShowStorey(number=1), SettleDoubts(numbers=(1,), answer=answer))
         assert stack_draft(answered).drawn[1].bounds[2] == pytest.approx(east_m, abs=0.1)
         assert doubts_of(answered) == [[], []]
+
+
+@pytest.mark.long
+def test_a_wing_is_corrected_and_saved_as_a_storey_of_its_own(tmp_path: Path) -> None:
+    store = shapely.box(16, -4, 20, 0), {"indoor": "room", "level": "1"}
+    draft = opened_whole(write(tmp_path, *towers(2), store))
+    assert doubts_of(draft) == [[], [], ["door"]]
+    draft = edited(draft, ShowStorey(number=2), SettleDoubts(numbers=(1,), answer="floor"))
+    assert draft.beneath.name == "0"
+    for name, content in make_building_files(draft, "saved").items():
+        (tmp_path / name).write_bytes(content)
+    floor = prepare(tmp_path / "saved.toml", lambda _: None).environment
+    assert [(it.name, it.elevation_m) for it in floor.building.storeys] == [("0", 0), ("1", 3.5), ("1 part 2", 3.5)]
+    assert floor.drawn[2].bounds == pytest.approx((15, -4, 27, 9.85), abs=0.1)
+    assert len(floor.building.flights) == 2
 
 
 def test_a_building_has_at_most_ten_storeys(apart: BuildingDraft, tmp_path: Path) -> None:
