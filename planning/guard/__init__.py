@@ -6,7 +6,7 @@ The guard is one pure function, :func:`planning.guard.verdict.judge`. Read the f
 ``body``      what a body can do, and how it moves
 ``scene``     all that the guard knows, in true metres
 ``stopping``  where a body goes that obeys one command and then brakes: its *stopping track*
-``limits``    the seven rules that a stopping track has to keep
+``limits``    the rules that a stopping track has to keep
 ``tracks``    their geometry
 ``verdict``   the fastest speed of each command that keeps all rules
 ============  ==============================================================================
