@@ -16,7 +16,6 @@ from agents.ros2.battery_state import battery_of
 from agents.ros2.bumpers import Bumpers
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
 from agents.ros2.laser import LaserReader
-from agents.ros2.locating import locator
 from agents.ros2.locating.locator import Locator
 from agents.ros2.messages import message
 from agents.ros2.middleware import Publisher
@@ -25,9 +24,6 @@ from agents.ros2.ranging.radio import RangeRadio
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.transport import open_node
 from protocol.messages import Point
-
-SILENT_S: Final = locator.SILENT_S
-"""Older poses say nothing about where the body is now."""
 
 DISCOVERY_S: Final = 3.0
 """Time for discovery, before it counts as a fault that no node subscribes to the commands."""
@@ -39,9 +35,6 @@ STRAYS_M: Final = 0.05
 """A robot that moves farther than this while it turns on the spot stops."""
 
 TAKEN: Final = "a joystick or another node drives the robot, and Sightline sends no velocities meanwhile"
-
-TOPICS: Final = Ros2Options.TOPICS
-"""Kinds of commands, and their default topics."""
 
 
 class Ros2Driver(Driver):

@@ -45,11 +45,6 @@ class MeasuredRun:
         return self.environment if floor is None else floor.with_rooms(self.environment.rooms)
 
 
-def conclude(folder: RunFolder) -> Metrics:
-    """The figures that :func:`conclude_run` finds and writes."""
-    return conclude_run(folder).metrics
-
-
 def conclude_run(folder: RunFolder) -> MeasuredRun:
     """Merge the recordings of a run, measure them, and write ``metrics.json``.
 
@@ -65,11 +60,6 @@ def conclude_run(folder: RunFolder) -> MeasuredRun:
     merge(folder.path, folder.recording)
     folder.metrics_file.write_bytes(json.format(json.encode(run.metrics), indent=1) + b"\n")
     return run
-
-
-def measure_run(folder: RunFolder) -> Metrics:
-    """The figures that :func:`review_run` finds."""
-    return review_run(folder).metrics
 
 
 def review_run(folder: RunFolder) -> MeasuredRun:

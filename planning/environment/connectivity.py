@@ -43,12 +43,6 @@ def connected(adjacency: ArrayLike) -> bool:
     return bool(np.all(component_labels(adjacency) == 0))
 
 
-def chain_connected(adjacency: ArrayLike, i: int, j: int) -> bool:
-    """Whether a chain of links joins nodes i and j of an adjacency (n, n). O(n²)."""
-    labels = component_labels(adjacency)
-    return bool(labels[i] == labels[j])
-
-
 def _read_adjacency(adjacency: ArrayLike) -> Bools:
     links = np.array(adjacency, dtype=np.bool_, order="C")
     if links.ndim != 2 or links.shape[0] != links.shape[1]:

@@ -16,7 +16,6 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 OURS, BEYOND, THESIS = "#0b6b74", "#f0a11c", "#c227b9"
-SECOND = "#2f4bd6"
 
 LARGE = 190
 """On smaller maps the calls themselves take longer than the work. Fits leave those maps out."""

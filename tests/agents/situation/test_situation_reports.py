@@ -20,7 +20,7 @@ from launcher.live.observer import TeamView
 from launcher.scenario_file.fault_timetable import LEADER, Kill, Pause, Stuck, Timetable
 from launcher.simulation.simulation import SimulatedTeam
 from planning.environment import Environment
-from planning.environment.connectivity import chain_connected
+from planning.environment.connectivity import component_labels
 from protocol.buses.bus import BusEvent, Received
 from protocol.keys import Address
 from protocol.messages import (
@@ -60,7 +60,8 @@ class Listener:
             envelope = decode(event.payload)
             places = [peer.place for peer in self.team.peers.values()]
             names = list(self.team.peers)
-            holds = chain_connected(TURNS.visibility_matrix(places), names.index("base"), names.index("agent"))
+            labels = component_labels(TURNS.visibility_matrix(places))
+            holds = bool(labels[names.index("base")] == labels[names.index("agent")])
             self.said.append((self.team.time.now_s, envelope.sender, envelope.body, holds))
 
     def all_said(self, kind: type[Kind]) -> list[tuple[float, str, Kind, bool]]:

@@ -16,7 +16,7 @@ from agents.mission import Mission
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Connectivity
 from launcher.cli import app
-from launcher.review.conclusion import conclude, files_to_view, measure_run, review_run
+from launcher.review.conclusion import conclude_run, files_to_view, review_run
 from launcher.review.recordings import merge, read_records
 from launcher.scenario_file.run_folder import RunFolder
 from tests.agents.peer.recording import synthetic_mission as synthetic
@@ -68,7 +68,7 @@ def review(folder: Path) -> dict[str, Any]:
 def test_a_review_changes_nothing_and_knows_all(tmp_path: Path, silent: Mission, merged: bool) -> None:
     run = leave_run(tmp_path / "run", silent)
     if merged:
-        conclude(run)
+        conclude_run(run)
     renamed = run.path.rename(tmp_path / "renamed")
     before = contents(renamed)
     first, second = review(renamed), review(renamed)
@@ -76,13 +76,13 @@ def test_a_review_changes_nothing_and_knows_all(tmp_path: Path, silent: Mission,
     assert first == second
     assert Path(first["recording"]).exists()
     assert first["distance_m"]["robot_1"] > 1.0
-    assert first["whole_run"] == msgspec.to_builtins(conclude(RunFolder(renamed)).whole_run)
+    assert first["whole_run"] == msgspec.to_builtins(conclude_run(RunFolder(renamed)).metrics.whole_run)
 
 
 def test_verdicts_of_the_referee_join_the_recording_of_the_peers(tmp_path: Path, silent: Mission) -> None:
     run = leave_run(tmp_path / "run", silent)
     renamed = RunFolder(run.path.rename(tmp_path / "renamed"))
-    conclude(renamed)
+    conclude_run(renamed)
     assert len(RrdReader(renamed.recording).recordings()) == 1
     assert any(isinstance(record, Connectivity) for _, _, record in read_records(renamed.recording))
 
@@ -101,11 +101,11 @@ def test_a_killed_run_is_shown_with_its_account_and_its_folder_stays_as_it_is(
 
 def test_a_file_with_several_recordings_is_read_whole(tmp_path: Path, silent: Mission) -> None:
     """Runs were left so that were reviewed under another name, or had a peer on another machine."""
-    whole = measure_run(leave_run(tmp_path / "run", silent))
+    whole = review_run(leave_run(tmp_path / "run", silent)).metrics
     run = leave_run(tmp_path / "other", silent, stranger="agent")
     merge(run.path)
     assert len(RrdReader(run.recording).recordings()) == 2
-    assert measure_run(run) == whole
+    assert review_run(run).metrics == whole
 
 
 def test_the_latest_run_was_renamed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -19,7 +19,7 @@ from rerun.chunk import RrdReader
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import AnyRecord, Connectivity, Decision, Ordered, Track
 from launcher.review import recordings
-from launcher.review.conclusion import conclude, measure_run
+from launcher.review.conclusion import conclude_run, review_run
 from launcher.review.recordings import RecordingFault, merge, open_viewer, read_records
 from launcher.review.report import MissionTrace
 from launcher.scenario_file.run_folder import RunFolder
@@ -101,7 +101,7 @@ def test_the_trace_is_the_truth_about_every_peer(run_folder: Path) -> None:
 
 def test_metrics_follow_from_the_formulas_of_the_mission(run_folder: Path) -> None:
     """Oracle: the same shares from a fine sampling of the formulas, with robot_1 gone while its process was."""
-    metrics = measure_run(RunFolder(run_folder))
+    metrics = review_run(RunFolder(run_folder)).metrics
     room = synthetic.environment()
     times = np.arange(0.0, metrics.duration_s, 0.02)
     visible = connected = 0
@@ -157,8 +157,8 @@ def test_merging_twice_changes_nothing(run_folder: Path, tmp_path: Path) -> None
     for name in ("mission.json", "map.json"):
         (tmp_path / name).write_bytes((run_folder / name).read_bytes())
     shutil.copytree(run_folder / "recordings", tmp_path / "recordings")
-    first, second = conclude(RunFolder(tmp_path)), conclude(RunFolder(tmp_path))
-    assert first == second == measure_run(RunFolder(run_folder))
+    first, second = conclude_run(RunFolder(tmp_path)).metrics, conclude_run(RunFolder(tmp_path)).metrics
+    assert first == second == review_run(RunFolder(run_folder)).metrics
 
 
 @pytest.mark.parametrize("collides", [False, True])
@@ -177,7 +177,7 @@ def test_motions_are_certified_once_more_from_the_recording(run_folder: Path, tm
     recorder = RerunRecorder(tmp_path / "recordings" / "base.0.rrd", team="demo", recording_id="run", peer="base")
     recorder.record(1.5, "base", Ordered(epoch=1, motion=motion))
     recorder.close()
-    failures = conclude(RunFolder(tmp_path)).failures
+    failures = conclude_run(RunFolder(tmp_path)).metrics.failures
     assert len(failures) == collides
     for failure in failures:
         assert failure.startswith(

@@ -10,7 +10,6 @@ from hypothesis import strategies as st
 
 from planning.environment.connectivity import (
     algebraic_connectivity,
-    chain_connected,
     component_labels,
     connected,
     laplacian,
@@ -32,8 +31,6 @@ def test_random_graph_agrees_with_networkx(seed: int, n: int, share: float) -> N
     labels = component_labels(adjacency)
     for number, members in enumerate(sorted(networkx.connected_components(graph), key=min)):
         assert set(np.flatnonzero(labels == number)) == members
-    for i in range(n):
-        assert chain_connected(adjacency, 0, i) is networkx.has_path(graph, 0, i)
 
 
 def test_known_spectra() -> None:
