@@ -22,7 +22,7 @@ MAY_USE = {
     "maps": "",
     "maps/compilation": "",
     # Functions of arrays. Beside its folders, planning has what all above it share: arrays, kernel, motion_plan.
-    "planning": "maps planning",
+    "planning": "maps",
     "planning/environment": "planning",
     "planning/map_files": "planning planning/environment",
     "planning/cells": "planning planning/environment",
@@ -37,18 +37,18 @@ MAY_USE = {
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
     "planning/readiness": "planning planning/environment planning/links planning/paths planning/placements",
     "planning/guard": "planning",  # and of that only what GUARD_MAY_USE lists
-    "planning/steering": "planning planning/environment planning/guard planning/links planning/paths",
+    "planning/steering": "planning planning/guard planning/links",
     "planning/scheduling": "planning planning/environment planning/links planning/cells planning/placements",
     "planning/certificate": "planning",  # an independent judge: it shares nothing with those whom it judges
     "planning/motion": "planning planning/environment planning/certificate planning/paths planning/placements"
     " planning/links planning/scheduling",
-    "estimation": "maps estimation",
+    "estimation": "maps",
     "estimation/measurements": "estimation",
     "estimation/exact_sets": "estimation estimation/measurements",
     "estimation/ellipsoids": "estimation estimation/measurements",
     "estimation/control": "estimation estimation/exact_sets estimation/ellipsoids",
     # Beside its folders, protocol has keys, the seam of its cores, and what publishes the messages.
-    "protocol": "maps protocol protocol/messages protocol/election protocol/tree",
+    "protocol": "maps protocol/messages protocol/election",
     "protocol/messages": "protocol",
     "protocol/credentials": "protocol protocol/messages protocol/election",  # the roster says who is a majority
     "protocol/carrying": "protocol protocol/messages",
@@ -66,7 +66,7 @@ MAY_USE = {
     " protocol/messages",
     "agents/ros2": "agents agents/hardware agents/situation planning/environment planning/map_files protocol/messages",
     "agents/uwb": "agents agents/hardware",
-    "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment planning/radio"
+    "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment"
     " protocol protocol/messages",
     "agents/tracking": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/readiness planning/world protocol/messages",
@@ -88,7 +88,7 @@ MAY_USE = {
     " planning/trees planning/world protocol/messages",
     "agents/scene": "agents agents/hardware agents/sensing planning/environment planning/guard planning/mapping"
     " planning/paths planning/world protocol/messages",
-    "agents/steering": "agents agents/hardware agents/scene agents/sensing agents/team agents/tracking"
+    "agents/steering": "agents agents/hardware agents/scene agents/team agents/tracking"
     " planning/environment planning/guard planning/links planning/paths planning/steering planning/world"
     " protocol/election protocol/messages",
     "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
@@ -97,7 +97,7 @@ MAY_USE = {
     "agents/peer": "agents/uwb"
     " agents agents/hardware agents/leading agents/mapping agents/orders agents/policies"
     " agents/sensing agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis"
-    " agents/tracking estimation/measurements planning/environment planning/links planning/world protocol"
+    " agents/tracking planning/environment planning/links planning/world protocol"
     " protocol/buses protocol/carrying protocol/credentials protocol/election protocol/messages protocol/orders"
     " protocol/relaying",
     "agents/simulated": "agents/uwb"
@@ -106,21 +106,21 @@ MAY_USE = {
     "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"
     " agents/scene planning/guard estimation/exact_sets planning/cells planning/certificate planning/environment"
     " planning/links planning/motion planning/paths planning/placements planning/radio"
-    " planning/scheduling planning/steering planning/trees planning/world protocol"
+    " planning/scheduling planning/trees planning/world protocol"
     " protocol/election protocol/messages protocol/tree",
     # Beside its folders, launcher has the command line, the Python API, and how it words things.
-    "launcher": "maps launcher launcher/commands launcher/scenario_file launcher/review launcher/simulation"
+    "launcher": "maps launcher/commands launcher/scenario_file launcher/review launcher/simulation"
     " launcher/pages planning/map_files protocol protocol/messages",
     "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
     "launcher/uwb": "launcher/scenario_file agents agents/uwb protocol",
-    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware agents/peer agents/policies planning/*"
+    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware agents/peer planning/*"
     " protocol/messages",
     "launcher/hosts": "agents/peer agents/simulated"
     " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
     " agents/sensing agents/uwb planning/radio planning/map_files"
     " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",
     "launcher/live": "launcher launcher/faults launcher/scenario_file launcher/hosts agents agents/*"
-    " planning/environment planning/radio protocol protocol/*",
+    " planning/environment protocol protocol/*",
     "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
     " agents/mapping agents/peer agents/situation"
     " planning/environment planning/map_files protocol protocol/*",
@@ -129,7 +129,7 @@ MAY_USE = {
     " protocol protocol/credentials protocol/messages",
     "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
     " planning planning/environment planning/map_files protocol/messages",
-    "launcher/sizing": "launcher launcher/* agents agents/peer agents/policies planning/* protocol/messages",
+    "launcher/sizing": "launcher launcher/* agents agents/peer planning/* protocol/messages",
     "launcher/tak": "agents/peer"
     " launcher launcher/console launcher/live launcher/scenario_file agents agents/situation"
     " planning/map_files protocol protocol/*",
@@ -147,11 +147,10 @@ MAY_USE = {
     "launcher/pages": "launcher launcher/trace launcher/review agents agents/peer agents/team planning/environment"
     " agents/mapping agents/situation planning/map_files planning/world protocol/messages",
     "launcher/offline": "launcher launcher/scenario_file planning/* protocol/messages",
-    "launcher/studies": "maps launcher launcher/* agents agents/* planning/* estimation estimation/* protocol"
+    "launcher/studies": "maps launcher launcher/* agents agents/* planning/* estimation/* protocol protocol/messages",
+    "launcher/evaluation": "maps launcher launcher/* agents agents/simulated agents/policies planning/*"
     " protocol/messages",
-    "launcher/evaluation": "maps launcher launcher/* agents agents/simulated agents/leading agents/policies planning/*"
-    " protocol/messages",
-    "launcher/commands": "maps launcher launcher/* agents agents/peer agents/uwb planning/* protocol/credentials"
+    "launcher/commands": "maps launcher launcher/* agents/peer agents/uwb planning/* protocol/credentials"
     " protocol/messages",
 }
 """Folder → folders that all files below it may import from besides their own. ``x/*``: any in x."""
