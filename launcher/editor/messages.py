@@ -86,7 +86,10 @@ class ChooseRobots(PageRequest, frozen=True, tag="robots"):
 
 
 class TakeAnswer(PageRequest, frozen=True, tag="answer"):
-    """Take the number of robots that the search recommends, with the positions that it has chosen."""
+    """Take the number of robots that the search recommends, with the positions that it has chosen.
+
+    In a building, they are in the building's frame, whichever storey is shown.
+    """
 
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)]
     base: Point

@@ -113,7 +113,7 @@ export interface Sizing {
   headline: string;
   remarks: string[];
   weak_places: { number: number; position: Point; storey: string }[];
-  places: { position: Point; start: Point; suggested: boolean; chosen: boolean }[];
+  places: { position: Point; start: Point; suggested: boolean; chosen: boolean; storey?: string }[];
   remedies: Remedy[];
 }
 

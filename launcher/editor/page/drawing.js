@@ -52,6 +52,8 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
   if (draft.building && !["plan", "scale"].includes(step)) drawBuilding(context, sheet, draft.building, step, flight);
   /** @type {Label[]} */
   const labels = [];
+  const shown = draft.building?.storeys[draft.building.shown];
+  const onPlan = (/** @type {Point} */ position) => (shown ? toPlan(shown.pose, position) : position);
   if (showsTeam(step) && draft.team) {
     const { base, start } = draft.team;
     if (base) drawBase(context, view.toScreen(base), colours);
@@ -60,15 +62,14 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
     if (base) labels.push({ ...common, text: "base station", at: view.toScreen(base), colour: colours.ink });
     if (start) labels.push({ ...common, text: "person", at: view.toScreen(start), colour: colours.person });
     const better = step === "run" && sizing?.places.find(({ chosen, suggested }) => chosen && !suggested);
-    if (better && String(better.position) !== String(base)) {
-      const at = view.toScreen(better.position);
+    if (better && better.storey === shown?.name && String(onPlan(better.position)) !== String(base)) {
+      const at = view.toScreen(onPlan(better.position));
       drawBase(context, at, colours);
       labels.push({ ...common, text: "recommended base station", at, colour: colours.ink });
     }
   }
-  const shown = draft.building?.storeys[draft.building.shown];
   for (const { number, position, storey } of (step === "run" && sizing?.weak_places) || []) {
-    const at = view.toScreen(shown ? toPlan(shown.pose, position) : position);
+    const at = view.toScreen(onPlan(position));
     if (storey === (shown?.name ?? "")) drawTag(context, String(number), at, colours.broken, colours["on-solid"]);
   }
   drawLabels(context, labels, colours);

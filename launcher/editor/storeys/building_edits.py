@@ -77,9 +77,10 @@ def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:
         return replace(draft, lifts=draft.lifts[:number] + draft.lifts[number + 1 :])
     if isinstance(edit, PlaceSomebody):
         return _place(draft, edit)
-    if isinstance(edit, ChooseRobots | TakeAnswer):  # the search moves no base station in a building
-        first, choice = draft.storeys[0], ChooseRobots(count=edit.count) if isinstance(edit, TakeAnswer) else edit
-        return draft.with_storey(replace(first, plan=edit_draft(first.plan, choice)), 0)
+    if isinstance(edit, ChooseRobots):
+        return _choose_robots(draft, edit)
+    if isinstance(edit, TakeAnswer):
+        return _take_answer(draft, edit)
     return _edit_plan(draft, edit)
 
 
@@ -200,6 +201,23 @@ def _add_lift(draft: BuildingDraft, edit: AddLift) -> BuildingDraft:
     joined = replace(draft, lifts=(*draft.lifts, DrawnLift(outline=outline, storeys=stops, kind=edit.form)))
     stack_draft(joined)
     return joined
+
+
+def _choose_robots(draft: BuildingDraft, edit: ChooseRobots) -> BuildingDraft:
+    first = draft.storeys[0]
+    return draft.with_storey(replace(first, plan=edit_draft(first.plan, edit)), 0)
+
+
+def _take_answer(draft: BuildingDraft, edit: TakeAnswer) -> BuildingDraft:
+    """The search leaves the base station on its storey."""
+    if (number := (chosen := choose_team(draft)).storey) is None:
+        raise EditRefused(chosen.team.fault)
+    own = draft.storeys[number]
+    plan = replace(own.plan, base=own.pose.to_plan(edit.base), start=own.pose.to_plan(edit.start))
+    taken = _choose_robots(draft.with_storey(replace(own, plan=plan), number), ChooseRobots(count=edit.count))
+    if fault := choose_team(taken).team.fault:
+        raise EditRefused(fault)
+    return taken
 
 
 def _place(draft: BuildingDraft, edit: PlaceSomebody) -> BuildingDraft:

@@ -80,7 +80,8 @@ def _take_building(
         base, start = scenario.base.position, scenario.agent.start
         own = building.storey_of(base)
         beside = building.in_frame(start) if Space.of(building).are_on_storey(start, own) else None
-        plans[own] = replace(plans[own], base=building.in_frame(base), start=beside)
+        placed = None if scenario.base.is_suggested else building.in_frame(base)
+        plans[own] = replace(plans[own], base=placed, start=beside)
     storeys = tuple(
         StoreyDraft(name=one.name, elevation_m=one.elevation_m, plan=plan)
         for one, plan in zip(drawn.storeys, plans, strict=True)

@@ -26,6 +26,7 @@ from launcher.editor.messages import (
     RemoveStorey,
     SettleDoubts,
     ShowStorey,
+    TakeAnswer,
 )
 from launcher.editor.storeys.building_draft import BuildingDraft
 from launcher.editor.storeys.building_edits import edit_any
@@ -34,6 +35,8 @@ from launcher.editor.storeys.building_view import view_building
 from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.editor.storeys.opening import open_file
 from launcher.scenario_file.preparation import prepare
+from launcher.sizing.bases import may_try_others
+from launcher.starter.first_scenario import open_scenario
 from tests.planning.map_files.storeys.test_geojson_levels import corridor, steps, write
 from tests.planning.map_files.storeys.test_wings import towers
 
@@ -203,3 +206,25 @@ def test_a_saved_building_is_sound_and_opens_again(laid: BuildingDraft, tmp_path
     again, whole = (open_file(PlanDraft(file=str(tmp_path / file))) for file in ("house.toml", "whole.json"))
     assert make_building_files(again, "house")["house.toml"] == (tmp_path / "house.toml").read_bytes()
     assert whole.stairs == again.stairs and view_building(edited(whole, ShowStorey(number=1)), with_team=False).picture
+
+
+@pytest.mark.long
+def test_the_search_may_move_a_base_station_until_the_user_takes_a_position(laid: BuildingDraft, tmp_path: Path) -> None:
+    def saved(draft: BuildingDraft):
+        for file, content in make_building_files(draft, "house").items():
+            (tmp_path / file).write_bytes(content)
+        return open_scenario(str(tmp_path / "house.toml"))
+
+    upstairs = edited(laid, STAIRS, PlaceSomebody(who="base", position=(21.5, 12.0)))
+    assert not may_try_others(saved(upstairs))
+    assert may_try_others(saved(edited(laid, STAIRS)))
+    assert may_try_others(saved(open_file(PlanDraft(file=str(tmp_path / "house.toml")))))
+
+    below = edited(upstairs, ShowStorey(number=0))
+    taken = saved(edited(below, TakeAnswer(count=3, base=(10.0, 4.0), start=(7.0, 4.5))))
+    building, scenario = taken.ground.environment.building, taken.scenario
+    assert scenario.base.position == pytest.approx(building.place((10.0, 4.0), 1))
+    assert scenario.agent.start == pytest.approx(building.place((7.0, 4.5), 1))
+    assert scenario.robot_count == 3 and not may_try_others(taken)
+    with pytest.raises(EditRefused):
+        edited(below, TakeAnswer(count=3, base=(14.0, 4.0), start=(7.0, 4.5)))
