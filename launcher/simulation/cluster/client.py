@@ -80,8 +80,8 @@ class Cluster:
         self._packs: dict[int, tuple[object, Packed]] = {}
         self._threads: dict[str, int] = {}
         self._counted_s = -COUNTED_S
-        self.shares: dict[str, float] = {}
-        """The key of each task that runs → the share of it that is done."""
+        self.shares: dict[str, tuple[float, float]] = {}
+        """The key of each task that runs → the share of it that is done, and when it got under way."""
         versions = client.run(digest_source, on_error="return")
         if not versions:
             raise ScenarioFault(f"--cluster {address} has no worker; start one with `dask worker {address}`")
@@ -127,7 +127,7 @@ class Cluster:
         parcel = Parcel(self._command, self._version, pickle.dumps(sent))
         with self._asking(), warnings.catch_warnings(action="ignore"):  # Dask warns of a large map
             future: Future[Ending] = self._client.submit(run_parcel, parcel, pure=False)
-        self.shares[str(future.key)] = 0.0
+        self.shares[str(future.key)] = 0.0, time.monotonic()
         return future
 
     def take(self, future: Future[Ending]) -> tuple[Any, float]:
@@ -152,8 +152,8 @@ class Cluster:
 
     def _note_share(self, event: tuple[float, tuple[str, float]]) -> None:
         _, (key, share) = event
-        if key in self.shares:
-            self.shares[key] = share
+        if (before := self.shares.get(key)) is not None:
+            self.shares[key] = share, before[1] if before[0] else time.monotonic()
 
     @contextmanager
     def _asking(self) -> Iterator[None]:
@@ -171,7 +171,6 @@ class _Running(Generic[KeyT]):
     key: KeyT
     job: Job[Any]
     future: Future[Ending]
-    begun_s: float
     attempt: int
 
 
@@ -197,13 +196,14 @@ class ClusterMissions(Generic[KeyT, ResultT]):
 
     @property
     def progress(self) -> list[tuple[float, float]]:
-        """For each mission that runs: the share of it that is done, and the seconds since it began."""
-        return [(self._cluster.shares[key], time.monotonic() - one.begun_s) for key, one in self._running.items()]
+        """For each mission that runs: the share of it that is done, and the seconds since it first told that."""
+        told = map(self._cluster.shares.__getitem__, self._running)
+        return [(share, time.monotonic() - begun_s) for share, begun_s in told]
 
     def begin(self, key: KeyT, run: Job[ResultT], attempt: int = 1) -> None:
         """Begin a mission."""
         future = self._cluster.submit(run, tells=self._tells)
-        self._running[str(future.key)] = _Running(key, run, future, time.monotonic(), attempt)
+        self._running[str(future.key)] = _Running(key, run, future, attempt)
         future.add_done_callback(self._ended.put)
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:

@@ -46,7 +46,8 @@ def unpack(packed: Packed, folder: Path) -> Any:
 
 class _Pickler(pickle.Pickler):
     def __init__(self, file: io.BytesIO) -> None:
-        super().__init__(file)
+        # Older protocols make read-only arrays writable, and each worker would compile its kernels anew for those.
+        super().__init__(file, protocol=5)
         self.folders: set[Path] = set()
 
     def reducer_override(self, one: Any) -> Any:

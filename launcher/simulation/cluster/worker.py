@@ -39,6 +39,7 @@ class Ending(NamedTuple):
     pickled: bytes
     worker: str
     took_s: float
+    """Since its first report of progress, if it made any. Before that, a fresh process loads or compiles kernels."""
 
 
 class _Runner:
@@ -79,34 +80,36 @@ _own: Final = threading.local()
 
 def run_parcel(parcel: Parcel) -> Ending:
     """Run a job, unless this machine has another version of Sightline. The job ends if its task is cancelled."""
-    worker, begun_s = get_worker(), time.monotonic()
+    worker = get_worker()
     runner: _Runner | None = vars(_own).pop("runner", None)
     if runner is None or not runner.wake(parcel.command):
         if digest_source() != parcel.version:
             return Ending("version", b"", worker.address, 0.0)
         runner = _Runner(parcel.command, worker.local_directory)
     try:
-        kind, pickled = _attend(runner, parcel, worker)
+        kind, pickled, took_s = _attend(runner, parcel, worker)
     except (EOFError, OSError):
-        kind, pickled = "killed", b""
+        kind, pickled, took_s = "killed", b"", 0.0
     if kind in ("result", "raised"):
         runner.rest()
         _own.runner = runner
     else:
         runner.end()
-    return Ending(kind, pickled, worker.address, time.monotonic() - begun_s)
+    return Ending(kind, pickled, worker.address, took_s)
 
 
-def _attend(runner: _Runner, parcel: Parcel, worker: Any) -> tuple[str, bytes]:
-    key, told_s = worker.get_current_task(), 0.0
+def _attend(runner: _Runner, parcel: Parcel, worker: Any) -> tuple[str, bytes, float]:
+    key, begun_s, told_s = worker.get_current_task(), time.monotonic(), 0.0
     runner.pipe.send_bytes(parcel.job)
     while getattr(worker.state.tasks.get(key), "state", "cancelled") != "cancelled":
         if not runner.pipe.poll(LOOK_S):
             continue
         kind, told = runner.pipe.recv()
         if kind != "share":
-            return kind, told
+            return kind, told, time.monotonic() - begun_s
+        if not told_s:
+            begun_s = time.monotonic()
         if time.monotonic() > told_s + LOOK_S:
             told_s = time.monotonic()
             worker.log_event(parcel.command, (key, told))
-    return "cancelled", b""
+    return "cancelled", b"", 0.0
