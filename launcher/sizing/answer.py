@@ -29,7 +29,7 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     """What the floor's geometry says, without any mission."""
 
     robots: int
-    """A first guess: the chains, and some robots that go ahead of the person."""
+    """A first guess: the chains, and by sight some robots that go ahead of the person."""
     chain: int
     """The robots in the shortest chain that reaches practically all the floor that any chain reaches."""
     reached: tuple[float, ...]
@@ -42,6 +42,10 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     """If no robot in a building climbs: the robots of all storeys that such chains need. One chain has fewer."""
     storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
     """Of a building, with the team of the first guess."""
+
+    def reached_by(self, robots: int) -> float:
+        """The share of the person's floor that a standing chain of any number of robots reaches."""
+        return self.reached[min(robots, len(self.reached) - 1)]
 
 
 class LostContact(Struct, frozen=True, kw_only=True):

@@ -44,7 +44,7 @@ PRACTICALLY_ALL: Final = 0.995
 """A chain is not made longer for the last nooks."""
 
 AHEAD: Final = 2
-"""A rule of thumb: the robots besides the chain. One waits at the next corner while the other catches up."""
+"""A rule of thumb: the robots besides a chain of sight. One waits at the next corner while the other catches up."""
 
 PASSED_M: Final = 3.0
 """A tour covers what is in sight of its path and at most so far from it."""
@@ -104,10 +104,13 @@ class ChainReach:
         reached = np.cumsum(np.bincount(self.robots[self.robots != NO_CHAIN], minlength=1)) / len(self.spots)
         chain = shortest_chain(reached.tolist(), PRACTICALLY_ALL)
         near_walls = self.walks.environment.polygon.buffer(self._radius_m, join_style="mitre")
-        robots, standing = self._persons * chain + min(AHEAD, chain), 0
+        robots, standing, storeys = self._persons * chain + min(AHEAD, chain), 0, 1
         if self.chains is not None and not self.chains.climbs:
-            standing = self.chains.most_needed
+            standing, storeys = self.chains.most_needed, len(self.chains.needs)
             robots = (self._persons - 1) * standing + sum(self.chains.wanted.values())
+        if self._scenario.radio.links == "radio":
+            # A link lasts around the next corner and through a ceiling: nobody goes ahead, and storeys share robots.
+            robots = max(self._persons * chain, storeys)
         robots = min(max(1, robots), MOST_ROBOTS)
         return RoughAnswer(
             robots=robots,

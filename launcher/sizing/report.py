@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -12,6 +12,7 @@ from agents.wording import describe_place
 from launcher.evaluation.charts import SizePoint, draw_team_sizes
 from launcher.evaluation.floor_picture import FLOOR_STYLE, FloorPart, draw_floor, starts_of
 from launcher.pages.page_style import STYLE
+from launcher.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.sizing.assumptions import list_assumptions
 from launcher.sizing.contact import UNSEEN_S
 from launcher.sizing.reach import PASSED_M
@@ -21,7 +22,7 @@ from planning.map_files.text_file import split_level
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
-    from launcher.sizing.answer import SizeAnswer, TeamContact, TeamGain
+    from launcher.sizing.answer import SizeAnswer, SpareTeam, TeamContact, TeamGain
     from launcher.sizing.search import SizeSearch
 
 _STYLE: Final = """
@@ -38,6 +39,8 @@ figcaption { margin-top: 6px }
 .whole .weak text { font-size: 18px; font-weight: 700; fill: var(--red); stroke: var(--sheet); stroke-width: 4;
   paint-order: stroke }
 .chosen th, .chosen td { font-weight: 700 }
+.teams { margin-bottom: 16px }
+.teams .told { white-space: normal; text-align: left }
 .assumed th, .assumed td { white-space: normal; text-align: left; vertical-align: top }
 """
 
@@ -51,9 +54,11 @@ def write_report(search: SizeSearch, command: str) -> str:
         f'<!doctype html><html lang="en"><head><meta charset="utf-8"><title>{title}</title>',
         '<meta name="viewport" content="width=device-width, initial-scale=1">',
         f"<style>{STYLE}{FLOOR_STYLE}{_STYLE}</style></head><body><main><h1>{title}</h1>",
+        f'<section><p class="answer">{_text(answer.headline)}</p>',
         f"<p>Robots keep a chain of {links} between a base station and a walking person. The person is "
         "<i>in contact</i> while that chain is whole.</p>",
-        f'<section><p class="answer">{_text(answer.headline)}</p><ul>',
+        *_teams(answer),
+        "<ul>",
         *(f"<li>{_text(remark)}</li>" for remark in answer.remarks),
         "</ul></section>",
         *_floor(search),
@@ -140,22 +145,59 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     yield draw_team_sizes(points, answer.rough.reached, answer.aim)
     yield "</div><figcaption>Grey steps: the share of the floor that a standing chain of so many robots reaches."
     if answer.rough.standing:
-        yield "Robots on wheels need more, because the chains to different storeys cannot share all their robots."
+        yield "Robots on wheels may need more, because the chains to different storeys cannot share all their robots."
     if not answer.teams:
         yield "No tour was simulated.</figcaption></figure></section>"
         return
     yield "Blue: the share of the time in contact, with its 95&nbsp;% interval, and a small dot for each tour."
-    yield "</figcaption></figure><div class='wide'><table><thead><tr><th>robots</th><th>in contact</th>"
-    yield "<th>95 % interval</th>"
-    yield "<th>tours</th><th>simulated</th><th>breaks</th><th>longest break</th>"
-    yield "<th>gain on the same tours, points (95&nbsp;% interval)</th></tr></thead><tbody>"
-    for team in answer.teams:
-        yield f"<tr{' class=chosen' * (team.robots == answer.robots)}><th>{team.robots}</th>"
-        yield f"{''.join(f'<td>{text}</td>' for text in _cells(team))}</tr>"
-    yield "</tbody></table></div><p class='note'>All teams make the same tours, in the same order. Time counts from "
+    yield "</figcaption></figure><p class='note'>All teams make the same tours, in the same order. Time counts from "
     yield "the first deployment on. The interval takes outages to come independently, and allows for one more than "
     yield f"was seen, of at least {UNSEEN_S:g} s. It covers the luck of the tours, and not the difference between a "
     yield f"simulation and real robots. A tour has passed what is in its sight within {PASSED_M:g} m.</p></section>"
+
+
+def _teams(answer: SizeAnswer) -> Iterator[str]:
+    """The table of the teams. It has the answer's two neighbours even if they made no tours."""
+    if not answer.teams:
+        return
+    teams = {team.robots: team for team in answer.teams}
+    yield "<div class='wide'><table class='teams'><thead><tr><th>robots</th><th>in contact</th><th>95 % interval</th>"
+    yield "<th>tours</th><th>simulated</th><th>breaks</th><th>longest break</th>"
+    yield "<th>gain on the same tours, points (95&nbsp;% interval)</th></tr></thead><tbody>"
+    for robots in sorted({*teams, max(answer.robots - 1, 1), min(answer.robots + 1, MOST_ROBOTS)}):
+        cells = _row(_cells(teams[robots])) if robots in teams else _told(_explain_missing(answer, robots))
+        yield f"<tr{' class=chosen' * (robots == answer.robots)}><th>{robots}</th>{cells}</tr>"
+    if (spare := answer.spare) is not None:
+        for robots in spare.failed:
+            yield f"<tr><th>{robots}, one dies</th>{_told('contact did not outlast the death')}</tr>"
+        yield f"<tr><th>{spare.robots}, one dies</th>{_told(_describe_spare(spare))}</tr>"
+    yield "</tbody></table></div>"
+
+
+def _row(cells: Iterable[object]) -> str:
+    return "".join(f"<td>{one}</td>" for one in cells)
+
+
+def _told(text: str) -> str:
+    return f"<td colspan='7' class='told'>{text}</td>"
+
+
+def _explain_missing(answer: SizeAnswer, robots: int) -> str:
+    if robots > answer.robots:
+        return "not judged"
+    reached = percent(answer.rough.reached_by(robots))
+    chain = f"a standing chain of {robots} reaches {reached} of the {name_whole(answer.rough)}"
+    return f"{'ruled out' if answer.confirmed else 'not judged'}: {chain}"
+
+
+def _describe_spare(spare: SpareTeam) -> str:
+    if spare.contact is None or spare.longest_gap_s is None:
+        return "not simulated"
+    verdict = {True: "survives", False: "does not survive", None: "too few tours to tell"}[spare.survives]
+    return (
+        f"{verdict}: in {counted(spare.tours, 'tour')}, contact was lost for up to {spare.longest_gap_s:.0f} s after "
+        f"the death, and held for {percent(spare.contact)} of the rest"
+    )
 
 
 def _cells(team: TeamContact) -> tuple[str, ...]:
@@ -185,7 +227,7 @@ def _places(answer: SizeAnswer) -> Iterator[str]:
             else (team.robots, team.tours, f"{percent(team.contact)} ({span_of(team)})")
         )
         cells = place.chain, *tours, "–" if place.gain is None else _gain(place.gain)
-        yield f"<tr{' class=chosen' * place.chosen}><th>{name}</th>{''.join(f'<td>{one}</td>' for one in cells)}</tr>"
+        yield f"<tr{' class=chosen' * place.chosen}><th>{name}</th>{_row(cells)}</tr>"
     yield "</tbody></table></div><p class='note'>Of the positions that are clear of doors, the one with the shortest "
     yield "chains on average is chosen, unless tours show that another one is clearly better. These tours were made "
     yield "early in the search. They have the same goals at all positions, "

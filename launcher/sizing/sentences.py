@@ -63,9 +63,14 @@ def explain_rough(rough: RoughAnswer) -> Iterator[str]:
     chain, reached = rough.chain, rough.reached
     if rough.standing:
         each = f" Each of the {rough.persons} persons may need as many." * (rough.persons > 1)
+        rule = ""
+        if rough.robots > rough.persons * rough.standing:
+            rule = " As a rule of thumb, a walking person needs one more on each."
+        elif rough.robots < rough.persons * rough.standing:
+            rule = f" But no single chain has more than {chain}, and storeys can share robots where links pass floors."
         yield (
             f"Standing chains reach {percent(reached[-1])} of the building with {counted(rough.standing, 'robot')}, "
-            f"because each storey needs its own.{each} As a rule of thumb, a walking person needs one more on each."
+            f"if each storey has its own.{each}{rule}"
         )
     elif not chain:
         yield f"The base station itself reaches {percent(reached[0])} of the {name_whole(rough)}."
@@ -224,7 +229,7 @@ def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | N
             verdict = f"which misses the aim of {aim}. That may be chance, so they may do as well"
         yield f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)}), {verdict}."
     if fewer and (smaller is None or smaller.robots < fewer):
-        reached = answer.rough.reached[min(fewer, len(answer.rough.reached) - 1)]
+        reached = answer.rough.reached_by(fewer)
         chain = f"a standing chain of {fewer} reaches {percent(reached)} of the {name_whole(answer.rough)}"
         if answer.confirmed:
             needs = "the whole chain" if team.pace is not None else f"{aim} of what any chain reaches"

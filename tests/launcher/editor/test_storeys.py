@@ -209,7 +209,7 @@ def test_a_saved_building_is_sound_and_opens_again(laid: BuildingDraft, tmp_path
 
 
 @pytest.mark.long
-def test_the_search_may_move_a_base_station_until_the_user_takes_a_position(laid: BuildingDraft, tmp_path: Path) -> None:
+def test_the_search_may_move_a_base_station_until_the_user_takes_one(laid: BuildingDraft, tmp_path: Path) -> None:
     def saved(draft: BuildingDraft):
         for file, content in make_building_files(draft, "house").items():
             (tmp_path / file).write_bytes(content)
