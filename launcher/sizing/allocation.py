@@ -5,7 +5,7 @@ fallen short, or geometry has ruled that team out. So tours first halve the gap 
 one that has reached the aim, and then go to these two neighbours until they are told apart.
 
 While no team reaches the aim, larger teams are tried, until one brings no gain. The answer is then the smallest team
-that the tours cannot tell from the one with the most contact.
+that does about as well as the one with the most contact.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from launcher.sizing.answer import TeamContact, TourResult
 from launcher.sizing.contact import compare_sizes, sum_up
 
 LEAST_TOURS: Final = 2
-"""A single tour counts only if it is clearly below the aim, or if no team with more has reached the aim."""
+"""A single tour counts only if it is clearly below the aim, or if no larger team with more has reached the aim."""
 
 ENOUGH_TOURS: Final = 100
 """A team gets no further tour."""
@@ -32,11 +32,8 @@ STRIDE: Final = 2
 NEAR: Final = 0.1
 """A team that misses the aim by less may reach it with one more robot."""
 
-FIRST_TEAMS: Final = 3
-"""So many teams are tried on single tours. A further one waits until the largest has been judged."""
-
 NO_GAIN: Final = 0.01
-"""A difference in contact for which nobody would buy robots."""
+"""A difference in contact for which nobody would buy a robot."""
 
 FIRST: Final = 4.0
 RIVAL: Final = 2.0
@@ -66,9 +63,10 @@ class TourAllocation:
         """The tours that count for the answer, in order."""
         results = self._in_order()
         judged = [team for team in sum_up(results) if self._is_judged(team)]
-        if self._fixed is not None or not any(suffices(team, self._aim) for team in judged):
+        enough = next((team.robots for team in judged if suffices(team, self._aim)), None)
+        if self._fixed is not None or enough is None:
             return results
-        return [one for one in results if any(team.robots == one.robots for team in judged)]
+        return [one for one in results if one.robots > enough or any(team.robots == one.robots for team in judged)]
 
     @property
     def is_bracketed(self) -> bool:
@@ -154,12 +152,12 @@ class TourAllocation:
             weights[named.robots - 1] = BESIDE
         if is_open[largest.robots] or largest.tours < min(named.tours, 2 * LEAST_TOURS):
             weights.setdefault(largest.robots, BESIDE)
-        if not self._is_judged(largest) and len(teams) >= FIRST_TEAMS:
+        if not self._is_judged(largest):  # the first tour is the hardest, so it alone is no reason to go on
             weights[largest.robots] = FIRST
         elif largest.robots < self.sizes[-1] and not _has_levelled([*teams.values()], results):
             stride = 1 if largest.contact > aim - NEAR and not largest.stalled else STRIDE
             weights[min(largest.robots + stride, self.sizes[-1])] = FIRST
-        elif named.robots - 1 not in teams and not named.stalled:  # fewer robots may do as well
+        elif named.robots - 1 not in teams and not (named.stalled or is_open[named.robots]):  # fewer may do as well
             weights[named.robots - 1] = BESIDE
         return weights
 
@@ -188,11 +186,18 @@ def is_worse(team: TeamContact, larger: TeamContact, results: Sequence[TourResul
 
 
 def recommend(results: Sequence[TourResult], aim: float) -> TeamContact:
-    """The smallest team that reaches the aim, or else the smallest that some tours cannot tell from the best one."""
+    """The smallest team that reaches the aim, or else the smallest that does about as well as the best one."""
     teams = sum_up(results)
     if suffices(best := find_best(teams, aim), aim):
         return best
-    return next(team for team in teams if team is best or not is_worse(team, best, results, aim))
+    return next(team for team in teams if team is best or _does_as_well(team, best, results, aim))
+
+
+def _does_as_well(team: TeamContact, best: TeamContact, results: Sequence[TourResult], aim: float) -> bool:
+    """Few tours tell no teams apart, so the further robots must also have gained little."""
+    gain = compare_sizes(results, best.robots, team.robots)
+    is_near = gain is not None and gain.gain < NO_GAIN * (best.robots - team.robots)
+    return is_near and team.tours >= min(LEAST_TOURS, best.tours) and not is_worse(team, best, results, aim)
 
 
 def _has_levelled(teams: Sequence[TeamContact], results: Sequence[TourResult]) -> bool:

@@ -7,7 +7,7 @@ from statistics import fmean
 from typing import Final
 
 SITES_AFTER: Final = 0.3
-"""The share of the time after which other positions are tried, with the team that is the answer by then."""
+"""The share of the time after which other positions are tried, even if the answer has only a few tours by then."""
 
 SITES_SHARE: Final = 0.15
 """The share of the time for these tours."""

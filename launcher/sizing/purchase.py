@@ -17,7 +17,10 @@ def state_order(answer: SizeAnswer) -> str:
         return "Order nothing yet: the person was held back for good."
     if not suffices(team, answer.aim):
         largest = counted(answer.teams[-1].robots, "robot")
-        return f"Order nothing yet: no team of up to {largest} kept contact for {aim} of the time."
+        missed = f"no team of up to {largest} kept contact for {aim} of the time"
+        if team.high < answer.aim:
+            return f"Order nothing yet: {missed}."
+        return f"Order {counted(team.robots, 'robot')} for a start (unconfirmed): {missed}, but that may be chance."
     text, spare = f"Order {counted(team.robots, 'robot')}{' (unconfirmed)' * (not answer.confirmed)}", answer.spare
     if spare is not None and spare.survives is not False and (spare.contact is None or spare.contact >= answer.aim):
         text += f", or {'' if spare.survives else 'probably '}{spare.robots} if contact has to outlast the death of one"

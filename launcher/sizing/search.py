@@ -23,7 +23,7 @@ from launcher.simulation.machines import THIS_MACHINE, Job, Machines, MachinesLo
 from launcher.sizing.allocation import LEAST_TOURS, TourAllocation, recommend, suffices
 from launcher.sizing.answer import BasePlace, SizeAnswer, TourResult
 from launcher.sizing.bases import BaseSite, choose_site, find_sites, may_try_others
-from launcher.sizing.budget import SITES_AFTER, TimeBudget
+from launcher.sizing.budget import SITE_TOURS, SITES_AFTER, TimeBudget
 from launcher.sizing.contact import compare_teams, sum_up
 from launcher.sizing.in_frame import locate
 from launcher.sizing.purchase import explain_order, state_order
@@ -46,6 +46,9 @@ TELL_S: Final = 0.5
 
 MOST_SPARE: Final = 6
 """No team is tried that has more robots than twice the first guess, and so many."""
+
+LOADING_S: Final = 300.0
+"""Longest wait for the first tours to get under way. A fresh worker of a cluster compiles its kernels meanwhile."""
 
 SETTLED_TOURS: Final = 4
 """An answer with so many tours lets the deaths go first."""
@@ -115,7 +118,8 @@ class SizeSearch:
         """Simulate tours on all cores, and return the last answer. Tours are forked, so the caller must run no thread.
 
         Args:
-            seconds: the time to spend. Tours that are not finished by then do not count.
+            seconds: the time to spend, from when the first tours are under way. Tours that are not finished by then
+                do not count.
             tell: gets the answer so far, with its progress, about twice a second.
             is_cancelled: is asked as often. If it says so, the search ends with the answer so far.
             machines: on which the tours run.
@@ -128,6 +132,8 @@ class SizeSearch:
             self._sites = find_sites(self._given)
             self._search_at(self._sites[0])
         with machines.pool() as pool, self._keeping_tours():
+            if seconds:
+                self._get_under_way(pool, lambda: tell(self.answer), is_cancelled)
             while self._spent_s < seconds and not is_cancelled():
                 self._fill(pool)
                 if not self._running:
@@ -149,6 +155,18 @@ class SizeSearch:
         )  # fmt: skip
         self.answer = self._worded(answer)
         return self.answer
+
+    def _get_under_way(self, pool: _Pool, tell: Callable[[], None], is_cancelled: Callable[[], bool]) -> None:
+        """Begin the first tours, and start the clock when all of them move, or one has ended."""
+        self._begun_s = time.monotonic()
+        self._fill(pool)
+        ended: list[tuple[_Tour, TourResult, float]] = []
+        while not (ended or all(share for share, _ in pool.progress) or self._spent_s > LOADING_S or is_cancelled()):
+            ended = pool.wait(TELL_S)
+            tell()
+        self._begun_s = time.monotonic()
+        for tour, result, took_s in ended:
+            self._take(tour, result, took_s)
 
     @contextmanager
     def _keeping_tours(self) -> Iterator[None]:
@@ -203,7 +221,10 @@ class SizeSearch:
         tour, budget = self._propose_team(), self._budget
         if tour is not None and self._spent_s + budget.expect_s(self._work(tour)) >= budget.seconds:
             tour = None
-        is_due = self._spent_s >= SITES_AFTER * self._budget.seconds or (tour is None and not self._running)
+        # Sites are compared on the tours that the answer has made. Further ones are lost if another site is better.
+        made = sum(one.robots == self.answer.robots for one in self.answer.tours)
+        is_late = self._spent_s >= SITES_AFTER * budget.seconds
+        is_due = made >= SITE_TOURS[0 if is_late else -1] or (tour is None and not self._running)
         if self._site_tours is None and self.answer.teams and is_due:
             self._site_tours = self._plan_sites()
         if self._site_tours and self._spent_s < self._budget.seconds:

@@ -12,14 +12,17 @@ import shlex
 import time
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 import pytest
 import shapely
+from numba import typeof
 from typer.testing import CliRunner, Result
 
 import maps
 from launcher.cli import app
 from launcher.scenario_file.scenario import ScenarioFault
+from launcher.simulation.cluster.packing import pack, unpack
 from launcher.simulation.mission_pool import ForkedMissions
 from launcher.sizing.answer import Death, LostContact, TourResult
 from launcher.sizing.bases import BaseSite, find_sites, move_base
@@ -29,6 +32,7 @@ from launcher.sizing.tours import prepare_team, run_tour
 from launcher.starter.first_scenario import OpenedScenario, open_scenario
 from launcher.starter.radios import RADIOS
 from protocol.messages import Point
+from tests.campaigns.sizing import ReplayedMachine
 
 ZIGZAG = [[0, 0], [9, 0], [9, 7], [15, 7], [15, 10], [6, 10], [6, 3], [0, 3]]
 """From the base station at (1, 1), the far end needs a robot at each of the two bends."""
@@ -85,7 +89,10 @@ def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeat
 
 
 def make_up_tours(monkeypatch: pytest.MonkeyPatch, share: Callable[[int, Point], float], most: int = 40) -> None:
-    """Replace the simulation. ``share`` gives the contact by the robots and the base station."""
+    """Replace the simulation. ``share`` gives the contact by the robots and the base station.
+
+    The tours are made in this process, and each takes a second by the clock of the search.
+    """
 
     def prepare(opened: OpenedScenario, robots: int) -> tuple[int, Point]:
         if robots > most:
@@ -99,9 +106,14 @@ def make_up_tours(monkeypatch: pytest.MonkeyPatch, share: Callable[[int, Point],
         death = Death(at_s=300.0, gap_s=0.0, is_healed=True) if victim else None
         return TourResult(robots=ready[0], tour=tour, counted_s=1000.0, contact=contact, breaks=breaks, death=death)
 
-    made_up = {"prepare_team": prepare, "run_tour": run, "rehearse_tour": id}
+    machine = ReplayedMachine(lambda job: (job(print), 1.0))
+    machine.cores = 1
+    made_up = {"prepare_team": prepare, "run_tour": run, "rehearse_tour": id, "time": machine}
     for name, function in made_up.items():
         monkeypatch.setattr(f"launcher.sizing.search.{name}", function)
+    monkeypatch.setattr("launcher.simulation.machines.ForkedMissions", machine.pool)
+    monkeypatch.setattr("gc.collect", lambda: 0)  # made-up preparations leave nothing to collect
+    monkeypatch.setattr("launcher.sizing.tours.warm_up", lambda *_: False)
     monkeypatch.setattr("os.sched_getaffinity", lambda _: {0})
 
 
@@ -119,6 +131,34 @@ def test_the_first_sentence_says_what_to_order(monkeypatch: pytest.MonkeyPatch) 
     assert ([team.robots for team in answer.teams], answer.confirmed, answer.ended_by) == ([2, 3, 4], True, "answer")
     asked = SizeSearch(open_scenario("<i>.toml"), 0.95, {5: 2}).run(math.inf)
     assert asked.headline.startswith("Order 5 robots (unconfirmed), or probably 6")
+
+
+@pytest.mark.parametrize(("contact", "order"), [(0.94, "Order 3 robots for a start (unc"), (0.8, "Order nothing yet")])
+def test_a_team_below_the_aim_is_offered_only_if_that_may_be_chance(monkeypatch, contact: float, order: str) -> None:
+    make_up_tours(monkeypatch, lambda *_: contact)
+    assert SizeSearch(open_scenario("<i>.toml"), 0.95, {3: 2}).run(math.inf).headline.startswith(order)
+
+
+def test_the_table_of_the_report_has_both_neighbours_and_the_team_that_survives(monkeypatch) -> None:
+    def rows(*words: str) -> dict[str, str]:
+        assert sightline("size", "<i>.toml", *words).exit_code == 0
+        (table,) = re.findall("<table class='teams'>.*?</table>", Path("runs/size.html").read_text(), re.DOTALL)
+        return dict(re.findall("<th>([0-9][^<]*)</th><td[^>]*>([^<]*)", table))
+
+    make_up_tours(monkeypatch, lambda robots, *_: 1.0 if robots > 1 else 0.8)
+    assert rows() == {
+        "1": "ruled out: a standing chain of 1 reaches 78 % of the floor",
+        "2": "100 %",
+        "3": "100 %",
+        "3, one dies": "survives: in 4 tours, contact was lost for up to 0 s after the death, and held for 100 % of "
+        "the rest",
+    }
+    assert rows("--teams", "3x2") == {
+        "2": "not judged: a standing chain of 2 reaches 100 % of the floor",
+        "3": "100 %",
+        "4": "not judged",
+        "4, one dies": "not simulated",
+    }
 
 
 @pytest.mark.long
@@ -141,13 +181,33 @@ def test_the_options_and_keys_of_quick_tours_stay_and_mean_nothing(monkeypatch: 
 
 
 def test_a_tour_that_outlasts_the_time_is_ended_and_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
-    make_up_tours(monkeypatch, lambda *_: time.sleep(60.0))
+    def run(*arguments: Any) -> None:
+        arguments[-1](0.01)
+        time.sleep(60.0)
+
+    for name, function in {"prepare_team": lambda *_: (), "run_tour": run, "rehearse_tour": id}.items():
+        monkeypatch.setattr(f"launcher.sizing.search.{name}", function)
     answer = SizeSearch(open_scenario("<i>.toml"), 0.95).run(0.3)
     assert (answer.ended_by, answer.tours) == ("time", ())
     assert "no tour was finished" in " ".join(answer.remarks)
     assert not multiprocessing.active_children()
 
 
+@pytest.mark.parametrize(("loading_s", "tours"), [(0.0, 8), (100.0, 8), (1000.0, 0)])
+def test_the_time_runs_once_the_workers_have_loaded_their_kernels(monkeypatch, loading_s: float, tours: int) -> None:
+    class FreshWorkers(ReplayedMachine):
+        def wait(self, seconds: float) -> list:
+            if self.monotonic() < loading_s:
+                for one in self.running:
+                    one.begun_s = self.monotonic() + seconds
+            return super().wait(seconds)
+
+    make_up_tours(monkeypatch, lambda *_: 1.0)
+    machine = FreshWorkers(lambda job: (job(print), 2.0))
+    assert len(machine.run(SizeSearch(open_scenario("<i>.toml"), 0.95, {3: 8}), 20.0).tours) == tours
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("is_best", [False, True])
 def test_a_suggested_position_is_compared_with_others_and_the_command_repeats_the_choice(
     monkeypatch: pytest.MonkeyPatch, is_best: bool
@@ -229,6 +289,12 @@ def test_faulty_options_get_one_sentence(words: list[str], fault: str) -> None:
     assert fault in done.stderr
 
 
+def test_a_map_that_is_sent_to_a_worker_needs_no_other_kernels() -> None:
+    floor = open_scenario("<i>.toml").ground.environment
+    own = typeof(floor.triangles)
+    assert typeof(unpack(pack(floor), Path()).triangles) == own
+
+
 def test_what_a_forked_mission_raises_reaches_the_caller() -> None:
     with ForkedMissions() as pool:
         pool.begin("only", lambda _: 1 / 0)
@@ -245,6 +311,7 @@ def test_robots_on_a_bare_map_have_scanners_and_those_of_a_scenario_are_as_it_sa
     assert "no scanners" in own["assumed"]["robots"][0] and "have no scanners" in " ".join(own["remarks"])
 
 
+@pytest.mark.long
 def test_the_answer_is_for_the_radio_that_the_user_has() -> None:
     office = str(maps.path("office"))
     answers = [
@@ -253,6 +320,7 @@ def test_the_answer_is_for_the_radio_that_the_user_has() -> None:
     ]
     scenario, by_sight, low, high = answers
     assert by_sight["rough"]["chain"] > high["rough"]["chain"] >= low["rough"]["chain"]
+    assert (by_sight["robots"], low["robots"]) == (by_sight["rough"]["chain"] + 2, low["rough"]["chain"])
     assert 'links = "radio"' in scenario["assumed"]["radio"][1]
     assert "--radio 2.4ghz" in by_sight["assumed"]["radio"][1]
     assert "--radio 5ghz" in high["command"]

@@ -129,6 +129,8 @@ def test_neither_one_lucky_tour_nor_a_person_who_waits_for_ever_makes_the_answer
     for one in (tour_with(5, 0), *tried):
         allocation.add(one)
     assert allocation.results == tried  # so no table shows the lucky tour below a headline that ignores it
+    allocation.add(larger := tour_with(7, 0))
+    assert allocation.results == [*tried, larger]
     held = [tour_with(5, tour, pace=0.1, stalled=True) for tour in range(2)]
     assert said(held + tried).startswith("6 robots keep contact 98 %")
     assert "did not get to the end of the tour" in said(held)
@@ -148,9 +150,21 @@ def tours_of(robots: int, *shares: float) -> list[TourResult]:
 
 
 def test_of_teams_that_cannot_be_told_apart_the_smallest_is_named() -> None:
-    below = tours_of(4, 0.85, 0.95) + tours_of(7, 0.96, 0.90) + tours_of(9, 0.80, 0.96)
+    below = tours_of(4, 0.85, 0.95) + tours_of(7, 0.94, 0.90) + tours_of(9, 0.80, 0.96)
     assert said(below).startswith("4 robots keep contact 90 %")
-    assert "; 7 keep 93 %" in said(below) and "cannot tell the two teams apart" in said(below)
+    assert "; 7 keep 92 %" in said(below) and "cannot tell the two teams apart" in said(below)
+
+
+def test_a_smaller_team_is_not_named_because_its_tours_are_too_few_to_tell() -> None:
+    """The first figures are those of two minutes on a real floor."""
+    assert recommend(tours_of(2, 0.859) + tours_of(3, 0.887, 0.981, 0.957), AIM).robots == 3
+    assert recommend(tours_of(2, 0.89) + tours_of(3, 0.887, 0.981, 0.957), AIM).robots == 3
+    assert recommend(tours_of(3, 0.70, 0.93) + tours_of(4, 0.92, 0.95), AIM).robots == 4
+
+
+def test_teams_that_miss_the_aim_narrowly_on_the_hardest_tour_get_a_second_one() -> None:
+    allocation = allocate(lambda robots, tour: tour_with(robots, tour, *[(5.0, 4.0)] * (tour == 0)), 4)
+    assert [(one.robots, one.tour) for one in allocation.results] == [(4, 0), (4, 1), (5, 0), (5, 1)]
 
 
 def test_the_team_that_reached_the_aim_is_named_although_a_smaller_one_may_do() -> None:
@@ -174,7 +188,7 @@ def test_a_steady_gain_on_the_same_tours_tells_teams_apart_whose_intervals_overl
         ({3: 0.85, 4: 0.94, 5: 0.97, 6: 0.98}, 5),
     ],
 )
-def test_the_tours_of_two_minutes_name_the_true_team_or_a_neighbour(shares: dict[int, float], truth: int) -> None:
+def test_thirty_two_tours_name_the_true_team_or_a_neighbour(shares: dict[int, float], truth: int) -> None:
     named = []
     for seed in range(40):
         chance = np.random.default_rng(seed)
