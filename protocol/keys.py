@@ -50,7 +50,7 @@ ADDRESSED_KINDS = frozenset({"vote", "range_reply"})
 """Kinds that are addressed to one peer. A listener on all keys receives them too."""
 
 PERSONAL_KINDS = frozenset(
-    {"range_request", "ranges", "range_digest", "range_base", "estimate", "advice", "tag_radios"}
+    {"range_request", "ranges", "range_digest", "range_base", "estimate", "advice", "tag_radios", "lying"}
 )
 """Kinds that are about one person. The key names that person behind the kind, unless the name is :data:`AGENT`."""
 

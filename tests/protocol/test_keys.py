@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from protocol import keys, messages
 from protocol.keys import Address
-from protocol.messages import BODIES, MessageBody, Name, addressee_of, kind_of
+from protocol.messages import BODIES, MessageBody, Name, addressee_of, kind_of, subject_of
 from protocol.messages.examples import EXAMPLES
 
 names = st.builds(str.__add__, st.sampled_from("aoz"), st.text("az09_", max_size=31))
@@ -71,3 +71,10 @@ def test_every_body_is_a_kind_of_its_own() -> None:
 
 def test_kinds_that_have_an_addressee_are_those_that_are_said_under_one() -> None:
     assert {kind_of(body) for body in EXAMPLES if addressee_of(body)} == keys.ADDRESSED_KINDS
+
+
+def test_a_message_about_a_crew_member_is_said_under_a_key_that_peers_can_read() -> None:
+    about_anna = [msgspec.structs.replace(body, agent="anna") for body in EXAMPLES if hasattr(body, "agent")]
+    said = [Address("team", "base", kind_of(body), about="anna") for body in about_anna if subject_of(body)]
+    assert [keys.parse(address.key) for address in said] == said
+    assert {address.kind for address in said} == keys.PERSONAL_KINDS
