@@ -16,8 +16,6 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
-import shapely
-from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment, read_ring, signed_area
@@ -28,15 +26,21 @@ from planning.map_files.geojson import BadGeoJson, FloorFeature, find_features, 
 from planning.map_files.level_spellings import with_agreed_levels
 from planning.map_files.osm_file import BadOsm, is_osm_xml, is_overpass_json, parse_osm_xml, to_geojson
 from planning.map_files.own_json import read_own_map
-from planning.map_files.reference_systems import Conversion, UnsuitableSystem, find_conversion, name_system
+from planning.map_files.reference_systems import (
+    Conversion,
+    UnsuitableSystem,
+    check_together,
+    find_conversion,
+    name_system,
+)
 from planning.map_files.rooms import (
     ADD_DOORS,
-    WALL_THICKNESS_M,
     LevelDrawing,
     choose_level,
     count_outdoors,
     list_levels,
     make_floor,
+    set_apart,
     shape_of,
 )
 from planning.map_files.storeys.level_choice import tell_of_others
@@ -315,6 +319,8 @@ def _find_conversion(path: Path, polygons: Sequence[FloorPolygon], system: str) 
     """
     try:
         rings = [read_ring(ring, index) for it in polygons for index, ring in enumerate((it.outer, *it.holes))]
+        if rings:
+            check_together(rings)
         return find_conversion(system, np.concatenate(rings)) if rings else None
     except InvalidEnvironment as error:
         raise InvalidEnvironment(f"{path}: {error}") from None
@@ -350,16 +356,7 @@ def _choose_polygon(
     is_town = _count_corners(candidates) > MOST_CORNERS
     others = [] if is_town else [shape_of(it) for it in candidates if it is not chosen]
     said = f"1 of {len(candidates)} polygons; {apart}"
-    return replace(chosen, assumptions=(*chosen.assumptions, said), cut_off=_set_apart(others, shape_of(chosen)))
-
-
-def _set_apart(others: Sequence[BaseGeometry], chosen: BaseGeometry) -> tuple[shapely.Polygon, ...]:
-    """Some polygons with walls between them, and towards the chosen one."""
-    inner = shapely.buffer(others, -WALL_THICKNESS_M / 2, join_style="mitre")
-    parts = shapely.get_parts(
-        shapely.union_all(inner).difference(chosen.buffer(WALL_THICKNESS_M / 2, join_style="mitre"))
-    )
-    return tuple(part for part in parts if part.area > 0.0)
+    return replace(chosen, assumptions=(*chosen.assumptions, said), cut_off=set_apart(others, shape_of(chosen)))
 
 
 def _measure(path: Path, candidate: FloorPolygon, containing: Floats | None) -> tuple[bool, float]:

@@ -10,7 +10,7 @@ from __future__ import annotations
 import json
 import math
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -84,6 +84,20 @@ def name_system(crs: Any) -> str:
         if isinstance(properties.get(key), str | int):
             return str(properties[key])
     return "" if crs is None else json.dumps(crs)
+
+
+def check_together(rings: Sequence[Floats]) -> None:
+    """Raise UnsuitableSystem if rings (n, 2) are each as small as degrees make them, but lie in several towns."""
+    points = np.concatenate(rings)
+    are_degrees = (np.abs(points) <= (360.0, 90.0)).all() and all(
+        np.ptp(ring, axis=0).max() < LARGEST_DEGREES for ring in rings
+    )
+    if are_degrees and np.ptp(points, axis=0).max() >= LARGEST_DEGREES:
+        x, y = points[np.abs(points - np.median(points, axis=0)).sum(axis=1).argmax()].tolist()
+        raise UnsuitableSystem(
+            f"its coordinates are degrees, and the polygon at [{x:.5f}, {y:.5f}] lies many kilometres from the others: "
+            "remove all that does not belong to the building"
+        )
 
 
 def find_conversion(system: str, points: Floats) -> Conversion | None:

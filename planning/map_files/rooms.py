@@ -196,6 +196,7 @@ def make_floor(
     if not is_floor.any():
         raise InvalidEnvironment(_COVERED)
     space: shapely.Geometry | None
+    apart: tuple[shapely.Polygon, ...] = ()
     if is_tagged:
         space, how = _join_tagged(shapes[is_floor], roles[is_floor] == FeatureRole.ROOM, walls, openings)
     else:
@@ -205,6 +206,8 @@ def make_floor(
             return None, floors, said
         if space is None:
             space, how = _choose_room(shapes[is_floor], containing, choices)
+            solid = shapely.union_all([walls, *shapes[is_solid]])
+            apart = set_apart([it.difference(solid) for it in shapes[is_floor] if it is not space], space)
             space = shapely.difference(space, walls)
     space = shapely.difference(space, shapely.union_all(shapes[is_solid]))
     if openings and is_solid.any():  # a wall may be drawn through its doors
@@ -217,8 +220,18 @@ def make_floor(
     choices.question_part(area_m2, area_m2 / part.share, containing, ADD_DOORS)
     if part.share < 0.995:
         how = [*how, f"{part.share:.0%} of the floor, the rest is not connected to it"]
-    floor = FloorPolygon("", part.outer, part.holes, assumptions=("; ".join(how),) if how else (), cut_off=part.rest)
+    assumptions = ("; ".join(how),) if how else ()
+    floor = FloorPolygon("", part.outer, part.holes, assumptions=assumptions, cut_off=(*part.rest, *apart))
     return floor, floors, said
+
+
+def set_apart(others: Sequence[BaseGeometry], chosen: shapely.Geometry) -> tuple[shapely.Polygon, ...]:
+    """Some polygons with walls between them, and towards the chosen one."""
+    inner = shapely.buffer(others, -WALL_THICKNESS_M / 2, join_style="mitre")
+    parts = shapely.get_parts(
+        shapely.union_all(inner).difference(shapely.buffer(chosen, WALL_THICKNESS_M / 2, join_style="mitre"))
+    )
+    return tuple(part for part in parts if part.area > 0.0)
 
 
 def shape_of(polygon: FloorPolygon) -> BaseGeometry:

@@ -96,7 +96,8 @@ def _add_flights(site: Site, stairways: Sequence[Stairway]) -> list[Stairway]:
     for stairway in stairways:
         if not stairway.fits or len(site.drawn.stairs) == MOST_FLIGHTS or _is_laid(site, stairway):
             continue
-        if not (well and well[-1].levels[1] == stairway.levels[0] and well[-1].shape.intersects(stairway.shape)):
+        is_above = bool(well) and well[-1].levels[1] == stairway.levels[0]
+        if not (is_above and shapely.intersects(well[-1].shape, stairway.shape)):
             well, before = [], site.drawn
         if not _add_flight(site, stairway):
             so_far, site.drawn = site.drawn, before

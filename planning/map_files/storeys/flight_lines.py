@@ -10,7 +10,6 @@ from typing import Final
 
 import numpy as np
 import shapely
-from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.building import Flight, Position
@@ -74,7 +73,9 @@ def follow_line(
     return Stairway(shape, levels, fits, guesses=(guess, _LONGER if any(fits[0].longer_m) else ""))
 
 
-def reach_floors(stairway: Stairway, floors: Sequence[BaseGeometry], grounds: Sequence[BaseGeometry]) -> Stairway:
+def reach_floors(
+    stairway: Stairway, floors: Sequence[shapely.Geometry], grounds: Sequence[shapely.Geometry]
+) -> Stairway:
     """The same stairs with further fits, which go on level from their ends until they meet the floor.
 
     A flight is cut out of both its storeys. So a longer flight overhead parts the end of a shorter one from its floor.
@@ -103,7 +104,7 @@ def reach_floors(stairway: Stairway, floors: Sequence[BaseGeometry], grounds: Se
 
 
 def _measure_gap(
-    step: Floats, outward: Floats, longer_m: float, floor: BaseGeometry, ground: BaseGeometry, width_m: float
+    step: Floats, outward: Floats, longer_m: float, floor: shapely.Geometry, ground: shapely.Geometry, width_m: float
 ) -> float:
     """By how much a flight has to go on that reaches so far beyond its last step (2,); infinite if it cannot."""
 
@@ -111,12 +112,12 @@ def _measure_gap(
         line = shapely.LineString([step + from_m * outward, step + to_m * outward])
         return line.buffer(0.5 * share * width_m, cap_style="flat")
 
-    if floor.covers(strip(longer_m + SILL_M, longer_m + LANDING_M, 0.2)):
+    if shapely.covers(floor, strip(longer_m + SILL_M, longer_m + LANDING_M, 0.2)):
         return 0.0
     for gap_m in np.arange(0.1, _FARTHEST_M, 0.1).tolist():
         end_m = longer_m + gap_m
-        if floor.covers(strip(end_m, end_m + LANDING_M, 0.2)):
-            return float(gap_m) if ground.covers(strip(SILL_M, end_m + SILL_M, 0.7)) else math.inf
+        if shapely.covers(floor, strip(end_m, end_m + LANDING_M, 0.2)):
+            return float(gap_m) if shapely.covers(ground, strip(SILL_M, end_m + SILL_M, 0.7)) else math.inf
     return math.inf
 
 

@@ -101,7 +101,7 @@ class Site:
         return replace(cabin, doorways=doorways)
 
     def _find_key(self, level: str, reach: shapely.Geometry | None, whole: shapely.Geometry) -> str:
-        near = whole if reach is None or reach.is_empty else reach
+        near = whole if reach is None or shapely.is_empty(reach) else reach
         return min(self.keys_of(level), key=lambda key: self.storey(key).floor.polygon.distance(near), default=level)
 
     def _parts_of(self, level: str) -> list[shapely.Polygon]:

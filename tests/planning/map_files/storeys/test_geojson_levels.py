@@ -109,6 +109,12 @@ def test_levels_of_different_extent_in_degrees_share_their_origin(tmp_path: Path
     assert said(floor).count("coordinates in degrees") == 1
 
 
+def test_a_room_in_another_town_does_not_turn_degrees_into_metres(tmp_path: Path) -> None:
+    halls = [corridor(level, shapely.box(x, 41, x + 3e-4, 41.0002)) for level, x in (("0", 9), ("1", 9), ("1", 3))]
+    with pytest.raises(UnreadableMap, match=r"degrees, and the polygon at \[3.0+, 41.* remove"):
+        read_building(write(tmp_path, *halls))
+
+
 def test_doors_at_opposite_ends_give_a_straight_flight(tmp_path: Path) -> None:
     well = shapely.box(20, 2, 28, 4), {"indoor": "room", "stairs": "yes", "level": "0;1"}
     upper = corridor("1", shapely.box(28, 0, 40, 10))

@@ -44,6 +44,14 @@ def test_each_tower_is_a_storey_with_its_flight_its_rooms_and_its_doubts(tmp_pat
     assert read_map(tmp_path / "saved.json").polygon.equals(floor.polygon)
 
 
+def test_platforms_without_indoor_tags_are_wings_or_doubts(tmp_path: Path) -> None:
+    hall, *others = towers(3)
+    platforms = [(shape, {"railway": "platform", "level": "1"}) for shape, _ in others[::2]]
+    floor = read_building(write(tmp_path, hall, *platforms, *others[1:4:2]))
+    assert storeys_of(floor) == [("0", 0), ("1", 3.5), ("1 part 2", 3.5)]
+    assert doubts_of(floor) == [[], [], ["apart"]]
+
+
 def test_a_position_in_a_wing_leaves_the_storeys_as_they_are(tmp_path: Path) -> None:
     file = write(tmp_path, *towers(2))
     around = read_map(Path(f"{file}#all"), np.array([16.0 + 2 * PITCH_M, 1.0]))
