@@ -15,7 +15,7 @@ INSTALL_REFERENCES := $(INSTALL) --no-deps --require-hashes --requirement tests/
 FIGURES = $(ONLY) $(if $(SCALE),--scale $(SCALE))
 
 # What checks the scripts of the console's, the person's and the editor's page; the pages themselves need no tool.
-PAGE_TESTS := tests/launcher/console/page
+PAGE_TESTS := tests/launcher/watch/console/page
 PAGE_TOOLS := .venv/page
 
 # Whoever forbids Python to keep bytecode has each of dozens of processes compile all packages anew: 3 s of work.
@@ -42,7 +42,7 @@ lint: $(DEVELOPED)
 		else echo "npm is not installed: the scripts of the pages are not checked"; fi
 
 lint-page: $(PAGE_TOOLS)/.ready
-	$(PAGE_TOOLS)/node_modules/.bin/biome ci --config-path $(PAGE_TESTS) launcher/console/page launcher/device/page launcher/editor/page
+	$(PAGE_TOOLS)/node_modules/.bin/biome ci --config-path $(PAGE_TESTS) launcher/watch/console/page launcher/watch/device/page launcher/editor/page
 	$(PAGE_TOOLS)/node_modules/.bin/tsc --project $(PAGE_TESTS)
 	$(PAGE_TOOLS)/node_modules/.bin/tsc --project $(PAGE_TESTS)/tsconfig.phone.json
 
@@ -95,7 +95,7 @@ fuzz: $(DEVELOPED)
 docs: $(READY)
 	$(BIN)/python -m protocol.schemas docs/messages
 	$(BIN)/python -m protocol.state_diagrams
-	$(BIN)/python -m launcher.scenario_file.reference docs/scenario_keys.md
+	$(BIN)/python -m launcher.describe.scenario_file.reference docs/scenario_keys.md
 
 # Needs uv (`pip install uv`); the locks hold hashes for every platform and Python >= 3.11.
 lock:

@@ -371,7 +371,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """A robot's margin towards walls in narrow doors (:mod:`planning.world.door_radii`); None: it needs its whole
     margin. In a mixed fleet, each build has its own."""
     real_time_factor: float = 1.0
-    """Seconds of mission time in each second of a live run (:mod:`launcher.live.real_time_factor`)."""
+    """Seconds of mission time in each second of a live run (:mod:`launcher.run.live.real_time_factor`)."""
     rules: int = RULES
     """The edition of the rules that its robots were built to keep. A file without this field has the first."""
 

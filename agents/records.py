@@ -370,7 +370,7 @@ class LogLine(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
 
 
 class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="mishap"):
-    """A process or a link has failed, by itself or on purpose (:mod:`launcher.live.chaos`), or works again."""
+    """A process or a link has failed, by itself or on purpose (:mod:`launcher.run.live.chaos`), or works again."""
 
     kind: str
     """Kind of the fault, as in a timetable; ``crash`` if nobody ordered it."""

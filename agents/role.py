@@ -1,9 +1,9 @@
 """The interface between a peer's decisions and their surroundings: events and the time go in, effects come out.
 
 A :class:`Role` uses no socket, clock, thread or file. :mod:`agents.peer.shell` feeds it events and carries out its
-effects, both live (:mod:`agents.runtime`) and in virtual time (``launcher.simulation``). So the same role objects run
-in both. A role is deterministic: equal events at equal times give equal effects. Most roles are composed of parts
-(:mod:`agents.mind`).
+effects, both live (:mod:`agents.runtime`) and in virtual time (``launcher.simulate.virtual_team``). So the same role
+objects run in both. A role is deterministic: equal events at equal times give equal effects. Most roles are composed of
+parts (:mod:`agents.mind`).
 """
 
 from __future__ import annotations

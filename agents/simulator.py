@@ -26,7 +26,8 @@ THING: Final = "thing"
 """What a robot can touch besides another robot."""
 
 SIMULATORS: Final = Socket(
-    {"mujoco": "launcher.simulation.mujoco_simulator:MujocoSimulator"}, "docs/simulation.md says what a simulator does"
+    {"mujoco": "launcher.simulate.virtual_team.mujoco_simulator:MujocoSimulator"},
+    "docs/simulation.md says what a simulator does",
 )
 
 METHODS: Final = ("step", "pose", "scan", "sees", "contacts")

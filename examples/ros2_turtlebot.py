@@ -19,7 +19,7 @@ from ros2_robot import PERIOD_S, Amcl, Base, header
 
 from agents.ros2.messages import message
 from agents.ros2.transport import Node, open_node
-from launcher.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.preparation import prepare
 from planning.arrays import Floats
 
 

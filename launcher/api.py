@@ -10,15 +10,15 @@ from pathlib import Path
 
 from msgspec import structs
 
-from launcher.review.recorded_simulation import record_simulation
-from launcher.review.report import Metrics
-from launcher.scenario_file.drivers import check_virtual
-from launcher.scenario_file.fault_timetable import Timetable
-from launcher.scenario_file.ground import read_with_map
-from launcher.scenario_file.preparation import Preparation, prepare
-from launcher.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.simulation.listening import Listener, run_listening
-from launcher.simulation.simulation import SimulatedTeam, simulate
+from launcher.describe.scenario_file.drivers import check_virtual
+from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.describe.scenario_file.ground import read_with_map
+from launcher.describe.scenario_file.preparation import Preparation, prepare
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.review.judging.recorded_simulation import record_simulation
+from launcher.review.judging.report import Metrics
+from launcher.simulate.virtual_team.listening import Listener, run_listening
+from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
 from launcher.terminal import LONGEST_S
 from planning.building import Building
 from planning.space import Location, Space
@@ -111,7 +111,7 @@ def simulate_prepared(
 ) -> Metrics:
     """Run and measure one mission of a checked scenario, and write its report (HTML) and picture (GIF) if asked.
 
-    The other arguments are those of :func:`launcher.simulation.simulate`.
+    The other arguments are those of :func:`launcher.simulate.virtual_team.simulate`.
     """
     faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)
     trace, metrics = record_simulation(
@@ -131,15 +131,15 @@ def simulate_prepared(
         ),
     )
     if report is not None or picture is not None:
-        from launcher.review.conclusion import MeasuredRun
+        from launcher.review.judging.conclusion import MeasuredRun
 
         run = MeasuredRun(preparation.mission, preparation.environment, trace, metrics)
         if report is not None:
-            from launcher.pages.run_page import RunPage
+            from launcher.review.pages.run_page import RunPage
 
             report.write_text(RunPage(run.mission.team, run, complete=True, seed=seed).write(), encoding="utf-8")
         if picture is not None:
-            from launcher.pages.moving_picture import MovingPicture
+            from launcher.review.pages.moving_picture import MovingPicture
 
             MovingPicture(run).write(picture)
     return metrics

@@ -30,8 +30,8 @@ from launcher.commands import (
     tak,
     uwb,
 )
+from launcher.commands.usage import PlainGroup
 from launcher.terminal import progress_bar
-from launcher.usage import PlainGroup
 from planning.map_files.progress import DISPLAY
 
 app = typer.Typer(

@@ -11,7 +11,7 @@ from typing import Any
 import typer
 from rich.console import Console
 
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.wording import printable
 from protocol.messages import Point
 

@@ -241,18 +241,26 @@ FORMER_NAMES: Final = {
     "agents.voter_file": "agents.peer.voter_file",
     "agents.whereabouts": "agents.policies.whereabouts",
     "estimation.strip_cut": "estimation.ellipsoids.strip_cut",
-    "launcher.body_rules": "launcher.rules.body_rules",
-    "launcher.fork_server": "launcher.live.fork_server",
-    "launcher.invariants": "launcher.rules.invariants",
-    "launcher.order_rules": "launcher.rules.order_rules",
-    "launcher.recorded_rules": "launcher.trace.recorded_rules",
-    "launcher.recovery_rules": "launcher.rules.recovery_rules",
-    "launcher.reigns": "launcher.trace.leader_terms",
-    "launcher.report": "launcher.review.report",
-    "launcher.set_rules": "launcher.rules.set_rules",
-    "launcher.simulated_peer": "launcher.simulation.simulated_peer",
-    "launcher.tree_rules": "launcher.rules.tree_rules",
-    "launcher.violation": "launcher.rules.violation",
+    "launcher.body_rules": "launcher.simulate.rules.body_rules",
+    "launcher.fork_server": "launcher.run.live.fork_server",
+    "launcher.invariants": "launcher.simulate.rules.invariants",
+    "launcher.live.observer": "launcher.run.live.observer",
+    "launcher.live.operator": "launcher.run.live.operator",
+    "launcher.order_rules": "launcher.simulate.rules.order_rules",
+    "launcher.recorded_rules": "launcher.review.trace.recorded_rules",
+    "launcher.recovery_rules": "launcher.simulate.rules.recovery_rules",
+    "launcher.reigns": "launcher.review.trace.leader_terms",
+    "launcher.report": "launcher.review.judging.report",
+    "launcher.review.corrected_map": "launcher.review.judging.corrected_map",
+    "launcher.review.report": "launcher.review.judging.report",
+    "launcher.scenario_file.fault_timetable": "launcher.describe.scenario_file.fault_timetable",
+    "launcher.scenario_file.preparation": "launcher.describe.scenario_file.preparation",
+    "launcher.set_rules": "launcher.simulate.rules.set_rules",
+    "launcher.simulated_peer": "launcher.simulate.virtual_team.simulated_peer",
+    "launcher.simulation": "launcher.simulate.virtual_team",
+    "launcher.studies.ranges.data": "launcher.simulate.studies.ranges.data",
+    "launcher.tree_rules": "launcher.simulate.rules.tree_rules",
+    "launcher.violation": "launcher.simulate.rules.violation",
     "planning.chain": "planning.trees.chain",
     "planning.compiled_map": "planning.placements.compiled_map",
     "planning.coordination": "planning.scheduling.coordination",
@@ -287,9 +295,9 @@ FORMER_NAMES: Final = {
 }
 """Former name of a module → its name today."""
 
-FORMER_FOLDERS: Final = {former.rpartition(".")[0] for former in FORMER_NAMES} - {
+FORMER_FOLDERS: Final = {"launcher.studies", *(former.rpartition(".")[0] for former in FORMER_NAMES)} - {
     "agents", "agents.hardware", "agents.leading", "agents.policies", "agents.thesis.deployments",
-    "estimation", "launcher", "planning", "planning.map_files", "protocol",
+    "estimation", "launcher", "launcher.review", "planning", "planning.map_files", "protocol",
 }  # fmt: skip
 """Packages that are gone. They import as empty ones, so that the former names in them do."""
 
@@ -297,8 +305,8 @@ FORMER_CLASSES: Final = {
     "agents.hardware.checked_driver": {"GuardedDriver": "CheckedDriver"},
     "agents.thesis.stages.leader_term": {"ReignDuty": "LeaderTerm"},
     "agents.records": {"Office": "TermChange"},
-    "launcher.rules.invariants": {"Violation": "BrokenRule"},
-    "launcher.rules.violation": {"Violation": "BrokenRule"},
+    "launcher.simulate.rules.invariants": {"Violation": "BrokenRule"},
+    "launcher.simulate.rules.violation": {"Violation": "BrokenRule"},
     "protocol.core": {"Heard": "PeerSaid", "WakeAt": "TickAt"},
 }
 """Module → former name of one of its classes → its name today."""

@@ -7,8 +7,8 @@ from functools import cache
 
 from agents.peer.composition import Casting
 from agents.records import AnyRecord
-from launcher.scenario_file.fault_timetable import Kill, Timetable
-from launcher.simulation.simulation import SimulatedTeam
+from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
+from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import BusEvent, Received

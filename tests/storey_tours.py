@@ -7,7 +7,7 @@ from typing import NamedTuple
 import numpy as np
 
 from agents.simulated.person.drawing_places import draw_places
-from launcher.scenario_file.ground import read_with_map
+from launcher.describe.scenario_file.ground import read_with_map
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
 

@@ -22,9 +22,9 @@ import typer
 
 from launcher.api import simulate_scenario
 from launcher.cli import app
-from launcher.scenario_file.fault_timetable import Fault, timetable_of
-from launcher.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.scenario_file.scenario import Scenario
+from launcher.describe.scenario_file.fault_timetable import Fault, timetable_of
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.scenario import Scenario
 from tests.places import ROOT
 
 DOCUMENTS = sorted(

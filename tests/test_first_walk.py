@@ -9,11 +9,11 @@ from typer.testing import CliRunner
 
 from agents.simulated.person.postures import TRAILS_M
 from launcher.cli import app
-from launcher.hosts import robot_checks
-from launcher.review.report import measure
-from launcher.scenario_file.preparation import prepare
-from launcher.scenario_file.scenario import find_scenario
-from launcher.simulation.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import find_scenario
+from launcher.review.judging.report import measure
+from launcher.run.hosts import robot_checks
+from launcher.simulate.virtual_team.simulation import simulate
 from tests.places import ROOT
 
 pytestmark = pytest.mark.long

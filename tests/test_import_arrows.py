@@ -6,7 +6,7 @@ import ast
 import re
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
@@ -108,52 +108,41 @@ MAY_USE = {
     " planning/links planning/motion planning/paths planning/placements planning/radio"
     " planning/scheduling planning/trees planning/world protocol"
     " protocol/election protocol/messages protocol/tree",
-    # Beside its folders, launcher has the command line, the Python API, and how it words things.
-    "launcher": "maps launcher/commands launcher/scenario_file launcher/review launcher/simulation"
-    " launcher/pages planning/map_files protocol protocol/messages",
-    "launcher/scenario_file": "maps launcher agents agents/* planning/* protocol protocol/*",
-    "launcher/uwb": "launcher/scenario_file agents agents/uwb protocol",
-    "launcher/starter": "launcher launcher/scenario_file agents agents/hardware agents/peer planning/*"
-    " protocol/messages",
-    "launcher/hosts": "agents/peer agents/simulated"
-    " launcher launcher/scenario_file agents agents/hardware agents/policies agents/ros2"
-    " agents/sensing agents/uwb planning/radio planning/map_files"
-    " planning/mapping planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",
-    "launcher/live": "launcher launcher/faults launcher/scenario_file launcher/hosts agents agents/*"
-    " planning/environment protocol protocol/*",
-    "launcher/console": "launcher launcher/live launcher/review launcher/scenario_file launcher/simulation agents"
-    " agents/mapping agents/peer agents/situation"
-    " planning/environment planning/map_files protocol protocol/*",
-    "launcher/device": "agents/peer agents/situation"
-    " launcher launcher/console launcher/hosts launcher/scenario_file agents protocol/buses"
-    " protocol protocol/credentials protocol/messages",
-    "launcher/editor": "launcher launcher/console launcher/scenario_file launcher/sizing launcher/starter"
-    " planning planning/environment planning/map_files protocol/messages",
-    "launcher/sizing": "launcher launcher/* agents agents/peer planning/* protocol/messages",
-    "launcher/tak": "agents/peer"
-    " launcher launcher/console launcher/live launcher/scenario_file agents agents/situation"
+    # Among themselves, the folders of launcher follow WINGS.
+    "launcher": "planning/map_files protocol protocol/messages",
+    "launcher/commands": "agents/peer agents/uwb planning/* protocol/credentials protocol/messages",
+    "launcher/describe/logs": "planning/*",
+    "launcher/describe/scenario_file": "agents agents/* planning/* protocol protocol/*",
+    "launcher/describe/starter": "agents agents/hardware agents/peer planning/* protocol/messages",
+    "launcher/editor": "planning planning/environment planning/map_files protocol/messages",
+    "launcher/plan": "planning/* protocol/messages",
+    "launcher/review/judging": "agents agents/* planning/environment protocol/* planning/links planning/map_files"
+    " planning/radio planning/world",
+    "launcher/review/pages": "agents agents/peer agents/team planning/environment agents/mapping agents/situation"
+    " planning/map_files planning/world protocol/messages",
+    "launcher/review/trace": "agents/simulated agents planning/environment planning/radio protocol/carrying"
+    " protocol/messages protocol/tree agents/situation",
+    "launcher/run/hosts": "agents/peer agents/simulated agents agents/hardware agents/policies agents/ros2"
+    " agents/sensing agents/uwb planning/radio planning/map_files planning/mapping planning/environment"
+    " protocol/buses protocol/credentials protocol/messages protocol/relaying",
+    "launcher/run/live": "agents agents/* planning/environment protocol protocol/* planning/paths",
+    "launcher/run/uwb": "agents agents/uwb protocol",
+    "launcher/simulate/evaluation": "agents agents/simulated agents/policies planning/* protocol/messages",
+    "launcher/simulate/rules": "agents agents/* protocol protocol/*",
+    "launcher/simulate/sizing": "agents agents/peer planning/* protocol/messages",
+    "launcher/simulate/studies": "agents agents/* planning/* estimation/* protocol protocol/messages",
+    "launcher/simulate/virtual_team": "agents agents/* planning/environment planning/radio protocol protocol/*",
+    "launcher/simulate/workers": "agents agents/* planning/environment",
+    "launcher/watch/console": "agents agents/mapping agents/peer agents/situation planning/environment"
     " planning/map_files protocol protocol/*",
-    "launcher/trace": "agents/simulated"
-    " launcher agents planning/environment planning/radio protocol/carrying protocol/messages"
-    " protocol/tree agents/situation",
-    "launcher/faults": "launcher/review launcher/scenario_file launcher/trace agents agents/peer agents/simulated"
-    " planning/paths protocol/messages",
-    "launcher/simulation": "launcher launcher/faults launcher/scenario_file launcher/trace agents agents/*"
-    " launcher/hosts planning/environment planning/radio protocol protocol/*",
-    "launcher/rules": "launcher launcher/scenario_file launcher/simulation launcher/trace agents agents/* protocol"
-    " protocol/*",
-    "launcher/review": "launcher launcher/scenario_file launcher/trace agents agents/* planning/environment protocol/*"
-    " planning/links planning/map_files planning/radio planning/world",
-    "launcher/pages": "launcher launcher/trace launcher/review agents agents/peer agents/team planning/environment"
-    " agents/mapping agents/situation planning/map_files planning/world protocol/messages",
-    "launcher/offline": "launcher launcher/scenario_file planning/* protocol/messages",
-    "launcher/studies": "maps launcher launcher/* agents agents/* planning/* estimation/* protocol protocol/messages",
-    "launcher/evaluation": "maps launcher launcher/* agents agents/simulated agents/policies planning/*"
+    "launcher/watch/device": "agents/peer agents/situation agents protocol/buses protocol protocol/credentials"
     " protocol/messages",
-    "launcher/commands": "maps launcher launcher/* agents/peer agents/uwb planning/* protocol/credentials"
-    " protocol/messages",
+    "launcher/watch/tak": "agents/peer agents agents/situation planning/map_files protocol protocol/*",
 }
 """Folder → folders that all files below it may import from besides their own. ``x/*``: any in x."""
+
+WINGS = ("describe", "plan", "review", "run", "simulate", "watch", "editor", "commands")
+"""The folders of launcher. Each may use those before it. Beside them stand the entries and what all of them share."""
 
 EXCEPT = {
     "agents/former_classes.py": "offers classes of several rooms under their former names",
@@ -179,11 +168,11 @@ GATES = {
         "protocol/buses/zenoh_settings.py",
         "agents/ros2/zenoh_node.py",
     ],
-    "rerun": ["agents/peer/recording/", "launcher/review/recordings.py"],
+    "rerun": ["agents/peer/recording/", "launcher/review/judging/recordings.py"],
     "rerun_bindings": ["agents/peer/recording/"],
     "cyclonedds": ["agents/ros2/"],
     "serial": ["agents/uwb/serial_kit.py"],
-    "pytak": ["launcher/tak/link.py"],
+    "pytak": ["launcher/watch/tak/link.py"],
     "cryptography": ["protocol/credentials/"],
 }
 """Sockets, recordings and keys have one door each: only these may import the library."""
@@ -215,10 +204,15 @@ SEEDED = "random.Random"
 TOUCH_FILES = {"planning/map_cache.py", "agents/simulated/body_places.py"}
 
 
-JUDGES = ["launcher/review", "launcher/trace", "launcher/rules", "launcher/simulation/ground_audit.py"]
+JUDGES = [
+    "launcher/review/judging",
+    "launcher/review/trace",
+    "launcher/simulate/rules",
+    "launcher/simulate/virtual_team/ground_audit.py",
+]
 JUDGES += ["tests/hostile/judge.py"]
 JUDGED = ("planning.guard.", "planning.unfolding.", "agents.scene.", "agents.steering.", "planning.steering.")
-READINGS = {("launcher/rules/ground_rules.py", "agents.steering.steered_robot.SteeredRobot")}
+READINGS = {("launcher/simulate/rules/ground_rules.py", "agents.steering.steered_robot.SteeredRobot")}
 """A judge may name these components, to find them in a simulated peer and read what they have said."""
 
 PLANE = ("planning.plane.", "protocol.messages.layers.")
@@ -231,7 +225,7 @@ PLANE_EDGE = {
     "agents/sensing/region_message.py": "shortens a region for its message, layer by layer",
     "agents/situation/map_report.py": "makes a building of its message",
     "agents/situation/whereabouts.py": "words the message of an estimate, also for readers who have no map",
-    "launcher/scenario_file/storey_tables.py": "converts a scenario's positions before its maps are read",
+    "launcher/describe/scenario_file/storey_tables.py": "converts a scenario's positions before its maps are read",
 }
 
 ASKS_FOR_LAYER = re.compile(r"\.(layer_of|layers_of|number_of)\b")
@@ -247,11 +241,11 @@ LAYER_USERS = [
     "agents/simulated/scanner_ranges.py",
     "agents/situation/advice/stairs_advice.py",
     "agents/steering/stairs.py",
-    "launcher/review/report_estimate.py",
-    "launcher/review/scanner_view.py",
-    "launcher/review/stair_conduct.py",
-    "launcher/scenario_file/storey_reach.py",
-    "launcher/trace/true_space.py",
+    "launcher/review/judging/report_estimate.py",
+    "launcher/review/judging/scanner_view.py",
+    "launcher/review/judging/stair_conduct.py",
+    "launcher/describe/scenario_file/storey_reach.py",
+    "launcher/review/trace/true_space.py",
 ]
 """Besides ``planning`` and the edge, only these files ask for the number of a position's layer."""
 
@@ -278,8 +272,13 @@ def imports(file: str) -> list[tuple[int, str, bool]]:
 
 def folder_of(name: str) -> str:
     """The folder that a module, or a name in one, lives in."""
-    parts = name.split(".")
-    return "/".join(parts[:2]) if len(parts) > 2 and (ROOT / parts[0] / parts[1]).is_dir() else parts[0]
+    return folder_at(name.split(".")[:-1] or [name])
+
+
+def folder_at(parts: Sequence[str]) -> str:
+    """The folder of the table that has a path. A wing without an entry has its folders listed instead."""
+    depth = 3 if parts[0] == "launcher" and "/".join(parts[:2]) not in MAY_USE else 2
+    return "/".join(next(parts[:end] for end in range(depth, 0, -1) if ROOT.joinpath(*parts[:end]).is_dir()))
 
 
 def sources(*places: str) -> Iterator[str]:
@@ -291,6 +290,8 @@ def sources(*places: str) -> Iterator[str]:
 
 
 def allows(folder: str, other: str) -> bool:
+    if folder.startswith("launcher") and other.startswith("launcher"):
+        return True
     wanted = MAY_USE[folder].split()
     ground = {"maps", "maps/compilation"} | ({"planning"} if folder.startswith(("agents", "launcher")) else set())
     return other in {folder} | ground or other in wanted or f"{other.partition('/')[0]}/*" in wanted
@@ -299,7 +300,9 @@ def allows(folder: str, other: str) -> bool:
 @pytest.mark.parametrize("package", PACKAGES)
 def test_folders_use_only_what_the_table_allows(package: str) -> None:
     for file in sources(package):
-        folder = "/".join(Path(file).parts[:-1][:2])
+        folder = folder_at(Path(file).parts[:-1])
+        if folder not in MAY_USE and file == f"{folder}/__init__.py" and folder.removeprefix("launcher/") in WINGS:
+            continue
         assert folder in MAY_USE, f"{folder}: say in MAY_USE what it may use"
         if file in EXCEPT:
             continue
@@ -309,6 +312,19 @@ def test_folders_use_only_what_the_table_allows(package: str) -> None:
                 allowed = allows(folder, other) or (for_types and FOR_TYPES_ONLY.get(folder) == other)
                 assert allowed, f"{file}:{line}: {folder} may not use {other}"
             assert not name.startswith("tests"), f"{file}:{line}: the product does not import its tests"
+
+
+def test_the_wings_of_launcher_stand_in_their_order_and_its_folders_form_no_circle() -> None:
+    assert {one.parent.name for one in ROOT.glob("launcher/*/__init__.py")} == {*WINGS}
+    needs: dict[str, set[str]] = {}
+    for file in sources(*(f"launcher/{wing}" for wing in WINGS)):
+        folder = folder_at(Path(file).parts[:-1])
+        for line, name, _ in imports(file):
+            if name.startswith("launcher.") and (other := folder_of(name)) not in (folder, "launcher"):
+                own, used = (WINGS.index(one.split("/")[1]) for one in (folder, other))
+                assert used <= own, f"{file}:{line}: {WINGS[own]} may not use {WINGS[used]}"
+                needs.setdefault(folder, set()).add(other)
+    TopologicalSorter(needs).prepare()
 
 
 def module_file(name: str) -> str:

@@ -12,7 +12,7 @@ import numba
 import pytest
 
 import launcher.kernels
-from launcher.scenario_file.preparation import kernel_parts, prepare
+from launcher.describe.scenario_file.preparation import kernel_parts, prepare
 from tests.places import ROOT
 
 COUNT = """
@@ -72,7 +72,7 @@ for number in (3, 9, 16):
 
 
 ESTIMATION = """
-from launcher.studies.localization.ranging_run import EXPERIMENTS, LAWS, run_experiment
+from launcher.simulate.studies.localization.ranging_run import EXPERIMENTS, LAWS, run_experiment
 
 for law in LAWS:
     run_experiment(EXPERIMENTS[-1], law, 1)
@@ -232,7 +232,7 @@ MISSION_AFTER_ITS_PARTS = """
 from msgspec import structs
 from estimation.warm_up import TARGET, _tight_set
 from launcher import kernels
-from launcher.simulation import simulate
+from launcher.simulate.virtual_team import simulate
 from maps.compilation.kernel_cache import observers
 from tests.agents.policies.foresight.test_foresight import BENDS, MISSION
 
@@ -258,8 +258,8 @@ def test_a_mission_needs_no_kernel_besides_those_of_its_parts(announces: bool, m
 def test_a_building_needs_no_kernel_besides_those_of_its_parts() -> None:
     code = """
 from launcher import kernels
-from launcher.scenario_file.preparation import prepare
-from launcher.scenario_file.scenario import find_scenario
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import find_scenario
 from maps.compilation.kernel_cache import observers
 
 kernels.load(kernels.parts_for("points", announces=False, own_policy=True, storeys=True))

@@ -1,8 +1,9 @@
 """Mission time on a host that follows another host's clock, in a file that all of its peers map.
 
-One process writes (:mod:`launcher.live.guest_team`): what mission time was at a moment of this host's own clock, and by
-how much it has been corrected since. Corrections are made by running a little fast or slow, so that time never steps
-and never runs back. Nobody writes while the other host is out of reach; time then goes on at the pace of this one.
+One process writes (:mod:`launcher.run.live.guest_team`): what mission time was at a moment of this host's own clock,
+and by how much it has been corrected since. Corrections are made by running a little fast or slow, so that time never
+steps and never runs back. Nobody writes while the other host is out of reach; time then goes on at the pace of this
+one.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Connects a role with its surroundings: decodes arriving messages, carries out effects, and survives faults in both.
 
-The surroundings (:mod:`agents.runtime`, ``launcher.simulation``) own time, threads and the bus. They call
+The surroundings (:mod:`agents.runtime`, ``launcher.simulate.virtual_team``) own time, threads and the bus. They call
 :meth:`PeerShell.start` once, and then, all from one thread:
 
 - :meth:`~PeerShell.take` for every event of the bus,

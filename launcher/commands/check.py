@@ -6,12 +6,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from launcher.commands.options import ScenarioOrMap, open_and_tell
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, err, plainly, tell
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.scenario_file.preparation import Preparation
+    from launcher.describe.scenario_file.preparation import Preparation
 
 
 def check(scenario: ScenarioOrMap) -> None:
@@ -22,10 +22,10 @@ def check(scenario: ScenarioOrMap) -> None:
     with plainly():
         opened = open_and_tell(scenario)
         file, read = opened.file, opened.read
-        from launcher.live.admission import check_network_table, on_network
-        from launcher.scenario_file.fleet_reach import describe_reach
-        from launcher.scenario_file.preparation import prepare
-        from launcher.scenario_file.split_rule import describe_split_rule
+        from launcher.describe.scenario_file.fleet_reach import describe_reach
+        from launcher.describe.scenario_file.preparation import prepare
+        from launcher.describe.scenario_file.split_rule import describe_split_rule
+        from launcher.run.live.admission import check_network_table, on_network
 
         check_network_table(file, read[0])
         with busy("Checking ..."):
@@ -44,8 +44,8 @@ def _verdict(file: Path, preparation: Preparation) -> str:
     Raises:
         ScenarioFault: neither ``run`` nor ``simulate`` takes it.
     """
-    from launcher.live.chaos import check_live
-    from launcher.scenario_file.drivers import check_real_time, check_virtual
+    from launcher.describe.scenario_file.drivers import check_real_time, check_virtual
+    from launcher.run.live.chaos import check_live
 
     mission, not_live, not_virtual = preparation.mission, "", ""
     try:

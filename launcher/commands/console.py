@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly
 
 Listen = Annotated[
@@ -35,10 +35,10 @@ def console(
 ) -> None:
     """Show a running mission in a browser, where you can give orders. This also works from another machine."""
     with plainly():
-        from launcher.console.live_team import Operator, join_from_elsewhere, join_run
-        from launcher.console.showing import show
-        from launcher.live.fault_order import CONTROL
-        from launcher.scenario_file.run_folder import RunFolder
+        from launcher.describe.scenario_file.run_folder import RunFolder
+        from launcher.run.live.fault_order import CONTROL
+        from launcher.watch.console.live_team import Operator, join_from_elsewhere, join_run
+        from launcher.watch.console.showing import show
 
         speaker, note, exposed = Operator(operator, keys), None, is_exposed_address(listen)
         if run is not None and Path(run).is_file():

@@ -35,14 +35,14 @@ from launcher.commands.options import (
     check_picture,
     choose_teller,
 )
-from launcher.offline.placements import PlacementOptions, place, price
-from launcher.scenario_file.scenario import ScenarioFault, find_map, find_scenario, packaged
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_map, find_scenario, packaged
+from launcher.plan.placements import PlacementOptions, place, price
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_json, read_point, tell
 from launcher.wording import text_of, text_of_size
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
-    from launcher.offline.team_demand import TeamAnswer
+    from launcher.plan.team_demand import TeamAnswer
     from planning.arrays import Floats
     from planning.cells.forecast import Forecast
     from planning.environment import Environment
@@ -176,7 +176,7 @@ def _check_saving(save: Path | None, file: Path) -> None:
 
 
 def _load(file: Path, question: TeamQuestion | None, tolerance_m: float | None) -> Environment:
-    from launcher.scenario_file.ground import Ground, load_map, read_with_map
+    from launcher.describe.scenario_file.ground import Ground, load_map, read_with_map
 
     if _is_scenario(file):
         if tolerance_m is not None:
@@ -194,7 +194,7 @@ def _load(file: Path, question: TeamQuestion | None, tolerance_m: float | None) 
 
 def _describe_building(named: str, file: Path, floor: Environment, picture: Path | None, as_json: bool) -> None:
     from launcher.commands.building_facts import state_building, tell_building
-    from launcher.offline.building_picture import draw_building
+    from launcher.plan.building_picture import draw_building
     from planning.environment.building_floor import BuildingFloor
 
     assert isinstance(floor, BuildingFloor)
@@ -250,11 +250,11 @@ def _describe_plainly(
 
 def _answer_roughly(named: str, environment: Environment, patience_s: float) -> list[tuple[str, str]]:
     """The rough answer of ``size`` for the bare map, as lines with their headings."""
-    from launcher.scenario_file.ground import check_corners
-    from launcher.sizing.reach import ChainReach
-    from launcher.sizing.sentences import explain_rough, state_rough
-    from launcher.starter.first_scenario import start_scenario
-    from launcher.starter.kinds import GENERIC, WALKING_M_S
+    from launcher.describe.scenario_file.ground import check_corners
+    from launcher.describe.starter.first_scenario import start_scenario
+    from launcher.describe.starter.kinds import GENERIC, WALKING_M_S
+    from launcher.simulate.sizing.reach import ChainReach
+    from launcher.simulate.sizing.sentences import explain_rough, state_rough
 
     command = f"sightline size {shlex.quote(named)}"
     try:
@@ -280,8 +280,8 @@ def _answer_roughly(named: str, environment: Environment, patience_s: float) -> 
 
 def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Path, title: str) -> None:
     """Draw a floor over its original plan, or else with the polygons of its cells."""
-    from launcher.offline.picture import draw_map
-    from launcher.offline.plan_picture import draw_over_plan
+    from launcher.plan.picture import draw_map
+    from launcher.plan.plan_picture import draw_over_plan
 
     if environment.plan is None or (cells is not None and not is_plan(environment.plan.file)):
         draw_map(environment, cells, picture, title)
@@ -403,7 +403,7 @@ def _ask_team(
     announce: Callable[[str], None],
 ) -> TeamAnswer | LeftOut:  # fmt: skip
     """Find how many robots hold an agent whatever it does."""
-    from launcher.offline.team_demand import ask_team
+    from launcher.plan.team_demand import ask_team
     from planning.environment.inflation import NothingLeft
 
     try:

@@ -11,7 +11,7 @@ from typing import Annotated
 import typer
 
 from launcher.commands.console import Listen, is_exposed_address
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly
 from launcher.wording import in_prose, table_of
 
@@ -35,10 +35,10 @@ def device(
     """Serve the page for the person's phone: advice, messages, mayday and voice. Call it where their peer runs."""
     with plainly():
         from agents.peer.team_identity import identity_of
-        from launcher.device.phone_door import PhoneDoor, read_certificate
-        from launcher.device.phone_page import page_served
-        from launcher.live.order_words import choose_person
-        from launcher.scenario_file.run_folder import RunFolder
+        from launcher.describe.scenario_file.run_folder import RunFolder
+        from launcher.run.live.order_words import choose_person
+        from launcher.watch.device.phone_door import PhoneDoor, read_certificate
+        from launcher.watch.device.phone_page import page_served
 
         exposed, folder = is_exposed_address(listen), RunFolder.find(run)
         if folder.recording.is_file():

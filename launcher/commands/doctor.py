@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from launcher.commands.options import SCENARIOS, open_and_tell
-from launcher.scenario_file.scenario import ScenarioFault, find_scenario, read_scenario
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario, read_scenario
 from launcher.terminal import busy, check_option, err, plainly, tell
 
 if TYPE_CHECKING:
-    from launcher.hosts.finding import Finding
+    from launcher.run.hosts.finding import Finding
 
 
 def doctor(
@@ -39,17 +39,17 @@ def doctor(
         if stop_test is not None:
             if scenario is None:
                 raise ScenarioFault("--stop-test needs the scenario that names the robot's topics; give its file")
-            from launcher.hosts.host_folder import SCENARIO, is_host_folder
-            from launcher.hosts.robot_checks import check_stopping
+            from launcher.run.hosts.host_folder import SCENARIO, is_host_folder
+            from launcher.run.hosts.robot_checks import check_stopping
 
             file = Path(scenario, SCENARIO) if is_host_folder(scenario) else find_scenario(scenario)
             wrong = _tell_all(check_stopping(file, stop_test, wait_s))
         else:
-            from launcher.hosts.machine_checks import check_machine
+            from launcher.run.hosts.machine_checks import check_machine
 
             wrong = _tell_all(check_machine())
             if scenario is not None:
-                from launcher.hosts.host_folder import is_host_folder
+                from launcher.run.hosts.host_folder import is_host_folder
 
                 check = check_host_folder if is_host_folder(scenario) else check_scenario
                 wrong += _tell_all(check(scenario, wait_s))
@@ -59,9 +59,9 @@ def doctor(
 
 def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     """The scenario, and what it needs of network, kit and robots. What cannot run at all ends the command."""
-    from launcher.hosts.finding import Finding
-    from launcher.scenario_file.keys import key_folder
-    from launcher.starter.first_scenario import is_bare_map
+    from launcher.describe.scenario_file.keys import key_folder
+    from launcher.describe.starter.first_scenario import is_bare_map
+    from launcher.run.hosts.finding import Finding
 
     opened = open_and_tell(scenario) if is_bare_map(scenario) else None
     file = opened.file if opened else find_scenario(scenario)
@@ -72,11 +72,11 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         fault, _, remedy = str(problem).removeprefix(f"{file}: ").rpartition("; ")
         yield Finding("keys", fault, remedy)
         keys_fit = False
-    from launcher.hosts.kit.checks import check_kit
-    from launcher.hosts.network_checks import check_network
-    from launcher.hosts.robot_checks import check_robots
-    from launcher.live.admission import check_network_table, on_network
-    from launcher.scenario_file.preparation import prepare
+    from launcher.describe.scenario_file.preparation import prepare
+    from launcher.run.hosts.kit.checks import check_kit
+    from launcher.run.hosts.network_checks import check_network
+    from launcher.run.hosts.robot_checks import check_robots
+    from launcher.run.live.admission import check_network_table, on_network
 
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, err), opened.read if opened else None)
@@ -97,8 +97,8 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
 def check_host_folder(folder: str, wait_s: float) -> Iterator[Finding]:
     """The ROS 2 robots of this host. The main host checks network and kit, because only it has the launcher's key."""
     from agents.peer.floor_files import load_floors
-    from launcher.hosts.host_folder import SCENARIO, read_host_folder
-    from launcher.hosts.robot_checks import check_robots
+    from launcher.run.hosts.host_folder import SCENARIO, read_host_folder
+    from launcher.run.hosts.robot_checks import check_robots
 
     mission = read_host_folder(home := Path(folder))
     return check_robots(read_scenario(home / SCENARIO), mission, load_floors(home, mission)[0], wait_s)

@@ -9,9 +9,9 @@ from launcher.terminal import complain, tell
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.review.conclusion import MeasuredRun
-    from launcher.review.verdict import MeasuredMissions
-    from launcher.scenario_file.run_folder import RunFolder
+    from launcher.describe.scenario_file.run_folder import RunFolder
+    from launcher.review.judging.conclusion import MeasuredRun
+    from launcher.review.judging.verdict import MeasuredMissions
 
 REPORT: Final = "report.html"
 """The page in the folder of a run."""
@@ -22,7 +22,7 @@ MOST_FAILURES: Final = 3
 
 def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]] = ()) -> None:
     """Print the verdict, and below it where to find more: a heading and a text for each line."""
-    from launcher.review.verdict import tell_verdict
+    from launcher.review.judging.verdict import tell_verdict
 
     tell("")
     for heading, text in (*tell_verdict(missions), *files):
@@ -40,8 +40,8 @@ def print_failures(failures: Sequence[str], *, verbose: bool) -> None:
 
 def conclude_with_report(folder: RunFolder) -> MeasuredRun:
     """Merge and measure the recordings of a run that has ended, and write its report into its folder."""
-    from launcher.pages.run_page import RunPage
-    from launcher.review.conclusion import conclude_run
+    from launcher.review.judging.conclusion import conclude_run
+    from launcher.review.pages.run_page import RunPage
 
     run = conclude_run(folder)
     page = RunPage(folder.path.resolve().name, run, complete=True).write()

@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from launcher.commands.options import ClusterOption, Quick, check_recording, machines_of
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, check_option, err, out, plainly, tell
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.evaluation.floors import Floor
-    from launcher.evaluation.outcomes import Outcome
-    from launcher.simulation.machines import Machines
+    from launcher.simulate.evaluation.floors import Floor
+    from launcher.simulate.evaluation.outcomes import Outcome
+    from launcher.simulate.workers.machines import Machines
 
 MOST_SEEDS = 10000
 
@@ -83,16 +83,16 @@ def _run(
     record: Path | None, machines: Machines,
 ) -> tuple[list[Outcome], dict[str, list[Floor]]]:  # fmt: skip
     """All missions, those that had been run before included, and their maps by groups."""
-    from launcher.evaluation.axes import read_size, read_walk
+    from launcher.simulate.evaluation.axes import read_size, read_walk
 
     walks, sizes = [list(map(read_walk, _parts(behaviours))), list(map(read_size, _parts(robots)))]
     from rich.progress import MofNCompleteColumn, Progress, TimeRemainingColumn
 
-    from launcher.evaluation.evaluate import Batch
-    from launcher.evaluation.floors import read_floors
-    from launcher.evaluation.missions import check_policies
-    from launcher.evaluation.outcomes import OutcomeFile
     from launcher.kernels import parts_for, warm_up
+    from launcher.simulate.evaluation.evaluate import Batch
+    from launcher.simulate.evaluation.floors import read_floors
+    from launcher.simulate.evaluation.missions import check_policies
+    from launcher.simulate.evaluation.outcomes import OutcomeFile
 
     warm_up(lambda text: tell(text, err), parts_for("points", announces=False))
     file = OutcomeFile(output / "missions.jsonl")
@@ -155,11 +155,11 @@ def _check_names(names: list[str]) -> None:
 
 def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Path, record: Path | None) -> None:
     """Print the means, and write report and tables."""
-    from launcher.evaluation.floor_picture import starts_of
-    from launcher.evaluation.hidden_agent import describe_searches
-    from launcher.evaluation.page import ReportPage
-    from launcher.evaluation.summary import describe_crews, name_mission
-    from launcher.evaluation.tables import write_tables
+    from launcher.simulate.evaluation.floor_picture import starts_of
+    from launcher.simulate.evaluation.hidden_agent import describe_searches
+    from launcher.simulate.evaluation.page import ReportPage
+    from launcher.simulate.evaluation.summary import describe_crews, name_mission
+    from launcher.simulate.evaluation.tables import write_tables
 
     write_tables(outcomes, output)
     page = output / "report.html"
@@ -191,7 +191,7 @@ def _summarise(outcomes: list[Outcome], groups: dict[str, list[str]]) -> Any:
     from rich.table import Table
     from rich.text import Text
 
-    from launcher.evaluation.summary import describe_optimum, distinct, mark_failed, mean_of
+    from launcher.simulate.evaluation.summary import describe_optimum, distinct, mark_failed, mean_of
 
     teams = distinct(outcomes, "team")
     table = Table("behaviour", *(["maps"] if groups else []), "policy", *teams, box=None, pad_edge=False)

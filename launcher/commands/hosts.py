@@ -10,7 +10,7 @@ import typer
 
 from launcher.commands.device import CertificateFile, KeyFile
 from launcher.commands.options import ScenarioName
-from launcher.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.terminal import busy, out, plainly, tell
 
 
@@ -20,8 +20,8 @@ def prepare(
 ) -> None:
     """Write a folder for each other host of a scenario. Copy it to that host, and run `sightline join` there."""
     with plainly():
-        from launcher.scenario_file.ground import read_with_map
-        from launcher.starter.first_scenario import is_bare_map
+        from launcher.describe.scenario_file.ground import read_with_map
+        from launcher.describe.starter.first_scenario import is_bare_map
 
         if is_bare_map(scenario):
             raise ScenarioFault(
@@ -35,12 +35,12 @@ def prepare(
             raise ScenarioFault(
                 f'{file} names no other host: add them as [network.hosts], like robot1 = "10.0.0.11" (docs/hosts.md)'
             )
-        from launcher.hosts.host_folder import packages_to_install, write_host_folders
-        from launcher.hosts.host_kernels import parts_of_host, take_kernels
-        from launcher.hosts.services.units import SERVICES, write_services
-        from launcher.live.admission import check_network_table, on_network
-        from launcher.scenario_file.drivers import check_real_time
-        from launcher.scenario_file.preparation import prepare as check
+        from launcher.describe.scenario_file.drivers import check_real_time
+        from launcher.describe.scenario_file.preparation import prepare as check
+        from launcher.run.hosts.host_folder import packages_to_install, write_host_folders
+        from launcher.run.hosts.host_kernels import parts_of_host, take_kernels
+        from launcher.run.hosts.services.units import SERVICES, write_services
+        from launcher.run.live.admission import check_network_table, on_network
 
         check_real_time(read[0], f"{file}: ")
         check_network_table(file, read[0])
@@ -72,9 +72,9 @@ def join(
 ) -> None:
     """Run some peers of a team on this host. Waits for `sightline run` on the main host, and ends with that run."""
     with plainly():
-        from launcher.device.beside import serve_device
-        from launcher.device.phone_door import read_certificate
-        from launcher.live.join import join_team
+        from launcher.run.live.join import join_team
+        from launcher.watch.device.beside import serve_device
+        from launcher.watch.device.phone_door import read_certificate
 
         beside = partial(serve_device, certificate=read_certificate(certificate, key))
         raise typer.Exit(join_team(folder, tuple(dict.fromkeys(peers)), out, beside))

@@ -9,9 +9,9 @@ from typing import Annotated, Final
 import typer
 from rich.table import Table
 
-from launcher.scenario_file.scenario import find_scenario, read_scenario
+from launcher.commands.usage import PlainGroup
+from launcher.describe.scenario_file.scenario import find_scenario, read_scenario
 from launcher.terminal import out, plainly, tell
-from launcher.usage import PlainGroup
 
 KEYS: Final = "keys"
 

@@ -14,14 +14,14 @@ import typer
 
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
-from launcher.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, tell
 from launcher.wording import in_prose
 
 if TYPE_CHECKING:
-    from launcher.live.run import RunOutcome
-    from launcher.review.report import Metrics
-    from launcher.scenario_file.run_folder import RunFolder
+    from launcher.describe.scenario_file.run_folder import RunFolder
+    from launcher.review.judging.report import Metrics
+    from launcher.run.live.run import RunOutcome
 
 DEMO = "rescue"
 
@@ -94,11 +94,11 @@ def order(
     The order needs no leader. Exit status 0: it is confirmed. 3: only a part of the team has confirmed it.
     """
     from agents.peer.mission_clock import MissionClock
-    from launcher.live.operator import send_order
-    from launcher.live.order_tally import describe_confirmations, describe_doubt, outcome_of
-    from launcher.live.order_words import addressed, describe_order
-    from launcher.live.room_words import floor_of, read_room_order
-    from launcher.scenario_file.run_folder import RunFolder
+    from launcher.describe.scenario_file.run_folder import RunFolder
+    from launcher.run.live.operator import send_order
+    from launcher.run.live.order_tally import describe_confirmations, describe_doubt, outcome_of
+    from launcher.run.live.order_words import addressed, describe_order
+    from launcher.run.live.room_words import floor_of, read_room_order
 
     with plainly():
         floor = cache(lambda: floor_of(RunFolder.find(run)))
@@ -133,11 +133,11 @@ def goal(
 ) -> None:
     """Send the simulated person of a running mission to a goal."""
     from agents.peer.mission_clock import MissionClock
-    from launcher.live.operator import send_goal
-    from launcher.live.order_words import choose_person
-    from launcher.live.room_words import floor_of, read_goal
-    from launcher.scenario_file.run_folder import RunFolder
-    from launcher.trace.shown_positions import tell_position
+    from launcher.describe.scenario_file.run_folder import RunFolder
+    from launcher.review.trace.shown_positions import tell_position
+    from launcher.run.live.operator import send_goal
+    from launcher.run.live.order_words import choose_person
+    from launcher.run.live.room_words import floor_of, read_goal
     from planning.space import Space
 
     with plainly():
@@ -186,9 +186,9 @@ def fault(
     ] = None,
 ) -> None:
     """Inject a fault into a running team (kill, pause, radio, cut, partition), or end a fault (heal, start)."""
-    from launcher.live.fault_order import FaultOrder, give_order
-    from launcher.live.room_words import floor_of, read_position
-    from launcher.scenario_file.run_folder import RunFolder
+    from launcher.describe.scenario_file.run_folder import RunFolder
+    from launcher.run.live.fault_order import FaultOrder, give_order
+    from launcher.run.live.room_words import floor_of, read_position
 
     with plainly():
         check_option("--for", for_s, 0.05, LONGEST_S, "seconds")
@@ -211,23 +211,23 @@ def _run(
 ) -> None:
     """Run a team, then merge and measure its recordings."""
     check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
-    from launcher.live.real_time_factor import LEAST
-    from launcher.starter.first_scenario import is_bare_map
+    from launcher.describe.starter.first_scenario import is_bare_map
+    from launcher.run.live.real_time_factor import LEAST
 
     check_option("--real-time-factor", factor, LEAST, 1)
     tell(f"Checking {named if is_bare_map(named) else find_scenario(named)} ...")
     opened = open_and_tell(named)
-    from launcher.live.run import run as run_team
+    from launcher.run.live.run import run as run_team
 
     @contextlib.contextmanager
     def beside(folder: RunFolder) -> Iterator[None]:
         with contextlib.ExitStack() as stack:  # most runs need neither, and do not wait for their imports
             if console or live:
-                from launcher.console.beside import show_beside
+                from launcher.watch.console.beside import show_beside
 
                 stack.enter_context(show_beside(folder, console=console, live=live))
             if any(person.device for person in opened.scenario.persons.values()):
-                from launcher.device.beside import serve_device
+                from launcher.watch.device.beside import serve_device
 
                 stack.enter_context(serve_device(folder))
             yield
@@ -245,7 +245,7 @@ def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
     """Merge and measure the recordings of a run; print the verdict and where the files are."""
     from msgspec import structs
 
-    from launcher.review.report_table import render
+    from launcher.review.judging.report_table import render
 
     folder = outcome.folder
     with busy("Merging the recordings ..."):

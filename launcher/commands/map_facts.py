@@ -12,7 +12,7 @@ from launcher.terminal import tell
 from launcher.wording import counted, text_of_bounds, text_of_size
 
 if TYPE_CHECKING:
-    from launcher.offline.team_demand import TeamDemand
+    from launcher.plan.team_demand import TeamDemand
     from planning.environment import Environment
 
 MOST_NAMED = 6
@@ -163,7 +163,7 @@ def _tell_team(team: TeamDemand | LeftOut) -> None:
     if isinstance(team, LeftOut):
         tell(f"  team       not computed: {team.left_out}")
         return
-    from launcher.offline.team_demand import describe_team
+    from launcher.plan.team_demand import describe_team
 
     for heading, text in describe_team(team):
         tell(f"  {heading:<10} {text}")

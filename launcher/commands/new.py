@@ -10,10 +10,10 @@ from typing import Annotated
 import typer
 
 from launcher.commands.options import ProfileOption, RadioOption, Resolution, at_resolution
-from launcher.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.scenario_file.scenario import ScenarioFault
-from launcher.starter.kinds import GENERIC, KINDS, OfferedKind
-from launcher.starter.radios import RADIOS, OfferedRadio
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.starter.kinds import GENERIC, KINDS, OfferedKind
+from launcher.describe.starter.radios import RADIOS, OfferedRadio
 from launcher.terminal import busy, check_option, err, out, plainly, tell
 
 
@@ -61,7 +61,7 @@ def new(
 
 def _check_scenario(named: str, *, is_unseen: bool) -> None:
     """Raise unless the editor can open a scenario. It can if that has storeys, which no single map holds."""
-    from launcher.starter.storey_files import has_storeys
+    from launcher.describe.starter.storey_files import has_storeys
 
     if not has_storeys(Path(named)):
         raise ScenarioFault(f"{named} is a scenario, not a floor plan; to edit its floor, name the file of its map")
@@ -76,14 +76,14 @@ def _is_watched() -> bool:
 
 def _write(named: str, folder: Path, kind: OfferedKind, count: int | None, radio: OfferedRadio) -> None:
     """Check the first scenario of a map as ``check`` does, write both, and say how to go on."""
-    from launcher.starter.first_scenario import read_bare_map, start_scenario
-    from launcher.starter.new_files import NewFiles
+    from launcher.describe.starter.first_scenario import read_bare_map, start_scenario
+    from launcher.describe.starter.new_files import NewFiles
 
     files = NewFiles.choose(named, folder)
     with busy("Reading the map ..."):
         floor = read_bare_map(named)
-    from launcher.scenario_file.fleet_reach import describe_reach
-    from launcher.scenario_file.preparation import prepare
+    from launcher.describe.scenario_file.fleet_reach import describe_reach
+    from launcher.describe.scenario_file.preparation import prepare
 
     with busy("Choosing positions ..."):
         opened = start_scenario(named, floor, kind, count, radio)

@@ -9,15 +9,15 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
-from launcher.scenario_file.robot_tables import ProfileName
-from launcher.scenario_file.scenario import ScenarioFault, packaged
-from launcher.starter.radios import RadioName
+from launcher.describe.scenario_file.robot_tables import ProfileName
+from launcher.describe.scenario_file.scenario import ScenarioFault, packaged
+from launcher.describe.starter.radios import RadioName
 from launcher.terminal import busy, check_option, err, tell
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
-    from launcher.simulation.machines import Machines
-    from launcher.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.simulate.workers.machines import Machines
 
 SCENARIOS = f"A TOML file, or one of {', '.join(packaged())}."
 ScenarioName = Annotated[str, typer.Argument(help=SCENARIOS)]
@@ -88,12 +88,12 @@ def machines_of(cluster: str | None) -> AbstractContextManager[Machines]:
     Raises:
         ScenarioFault: Dask is not installed, or the cluster cannot be used.
     """
-    from launcher.simulation.machines import THIS_MACHINE
+    from launcher.simulate.workers.machines import THIS_MACHINE
 
     if cluster is None:
         return nullcontext(THIS_MACHINE)
     try:
-        from launcher.simulation.cluster.client import connect
+        from launcher.simulate.workers.cluster.client import connect
     except ModuleNotFoundError as problem:
         if problem.name not in ("dask", "distributed"):
             raise
@@ -105,9 +105,9 @@ def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenar
     """Read a scenario and its map. For a bare map, make the scenario and ``say`` what was chosen.
 
     Raises:
-        ValueError: one sentence, as of :func:`launcher.starter.first_scenario.open_scenario`.
+        ValueError: one sentence, as of :func:`launcher.describe.starter.first_scenario.open_scenario`.
     """
-    from launcher.starter.first_scenario import open_scenario
+    from launcher.describe.starter.first_scenario import open_scenario
 
     with busy("Checking ..."):
         opened = open_scenario(named)

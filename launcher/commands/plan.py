@@ -18,14 +18,14 @@ from launcher.commands.options import (
     check_picture,
     choose_teller,
 )
-from launcher.offline.placements import PlacementOptions, Weighting
-from launcher.offline.plan_places import read_places, refuse_building
-from launcher.offline.plan_request import Movement, Moves, Request, SearchOption, TreeMethodOption
-from launcher.offline.present_tree import read_links, read_pair
-from launcher.scenario_file.radio_table import MOST_ROUTERS, radio_model
-from launcher.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.scenario_file.scenario import ScenarioFault
-from launcher.starter.radios import RADIOS, RadioName
+from launcher.describe.scenario_file.radio_table import MOST_ROUTERS, radio_model
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.starter.radios import RADIOS, RadioName
+from launcher.plan.placements import PlacementOptions, Weighting
+from launcher.plan.plan_places import read_places, refuse_building
+from launcher.plan.plan_request import Movement, Moves, Request, SearchOption, TreeMethodOption
+from launcher.plan.present_tree import read_links, read_pair
 from launcher.terminal import LONGEST_S, busy, check_option, plainly, print_json, read_point
 from planning.radio.radio_model import RadioModel
 
@@ -251,7 +251,7 @@ def _answer(request: Request, as_json: bool) -> None:
     Raises:
         ScenarioFault: there is no such plan. Also, after the answer, if no motion to it keeps the network.
     """
-    from launcher.scenario_file.ground import Ground
+    from launcher.describe.scenario_file.ground import Ground
 
     with busy("Planning ..."):
         ground = Ground.around(request.file, request.file, "--base", request.base, request.tolerance_m)
@@ -260,12 +260,12 @@ def _answer(request: Request, as_json: bool) -> None:
     from launcher.commands.plan_pictures import draw_pictures
     from launcher.commands.plan_table import tell_plan
     from launcher.kernels import warm_up
-    from launcher.offline.plan_facts import RedeploymentFacts
+    from launcher.plan.plan_facts import RedeploymentFacts
 
     announce = choose_teller(as_json)
     cells = ["planning.cells"] if request.placements.kind == "cells" else []
     warm_up(announce, ["planning.mission", "planning.stages", "planning.references", *cells])
-    from launcher.offline.make_plan import make_plan
+    from launcher.plan.make_plan import make_plan
 
     with busy("Planning ..."):
         plan = make_plan(request, ground, announce)

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from launcher.offline.plan_facts import RedeploymentFacts
-from launcher.offline.plan_request import Request
+from launcher.plan.plan_facts import RedeploymentFacts
+from launcher.plan.plan_request import Request
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.offline.make_plan import OfflinePlan
+    from launcher.plan.make_plan import OfflinePlan
     from planning.arrays import Floats
     from protocol.messages import Point
 
@@ -23,7 +23,7 @@ def draw_pictures(request: Request, plan: OfflinePlan) -> None:
     """
     where = plan.environment.name or request.file.stem
     if request.picture is not None and plan.motion is None:
-        from launcher.offline.picture import draw_plan
+        from launcher.plan.picture import draw_plan
 
         relays = plan.facts.relays
         draw_plan(
@@ -32,7 +32,7 @@ def draw_pictures(request: Request, plan: OfflinePlan) -> None:
             plan.demand.links_by == "radio",
         )  # fmt: skip
     elif request.picture is not None and plan.motion is not None:
-        from launcher.offline.motion_picture import draw_motion
+        from launcher.plan.motion_picture import draw_motion
 
         team, schedule = plan.motion.team, plan.motion.motion.schedule
         agents = len(request.agents)
@@ -45,7 +45,7 @@ def draw_pictures(request: Request, plan: OfflinePlan) -> None:
             links_before=_places(team.starts, plan.motion.links_before),
         )  # fmt: skip
     if request.diagram is not None and plan.motion is not None:
-        from launcher.offline.coordination_picture import draw_coordination
+        from launcher.plan.coordination_picture import draw_coordination
 
         pair, file = request.diagram
         names = plan.motion.team.names[pair[0]], plan.motion.team.names[pair[1]]

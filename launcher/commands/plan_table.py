@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from itertools import groupby
 
-from launcher.offline.plan_facts import (
+from launcher.plan.plan_facts import (
     MotionFacts,
     MoveFacts,
     RedeploymentFacts,
@@ -15,7 +15,7 @@ from launcher.offline.plan_facts import (
     name_agents,
     name_routers,
 )
-from launcher.offline.plan_request import Request
+from launcher.plan.plan_request import Request
 from launcher.terminal import tell
 from launcher.wording import counted
 from protocol.messages import Point

@@ -9,12 +9,12 @@ import typer
 
 from launcher.commands.ending import conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import AsJson, GifOption, check_folder, check_moving_picture, check_page
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, out, plainly, print_json, tell
 
 if TYPE_CHECKING:
-    from launcher.scenario_file.run_folder import RunFolder
-    from launcher.trace.mission_trace import MissionTrace
+    from launcher.describe.scenario_file.run_folder import RunFolder
+    from launcher.review.trace.mission_trace import MissionTrace
 
 
 def review(
@@ -60,7 +60,7 @@ def review(
     picture: GifOption = None,
 ) -> None:
     """Print all figures of a run, and open its recording or write a page about it."""
-    from launcher.scenario_file.run_folder import RECORDINGS, RunFolder
+    from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 
     with plainly():
         check_page(report)
@@ -80,9 +80,9 @@ def review(
         folder = RunFolder.find(run)
         new = sum(folder.take_in(RunFolder(other)) for other in others or ())
         with busy("Measuring ..."):
-            from launcher.review.conclusion import files_to_view, review_run
-            from launcher.review.recordings import open_viewer
-            from launcher.review.report_table import render
+            from launcher.review.judging.conclusion import files_to_view, review_run
+            from launcher.review.judging.recordings import open_viewer
+            from launcher.review.judging.report_table import render
 
             if new:
                 conclude_with_report(folder)
@@ -90,17 +90,17 @@ def review(
             metrics = reviewed.metrics
         merged = folder.recording.is_file()
         if report is not None:
-            from launcher.pages.run_page import RunPage
+            from launcher.review.pages.run_page import RunPage
 
             page = RunPage(folder.path.resolve().name, reviewed, merged).write()
             report.write_text(page, encoding="utf-8")
         if picture is not None:
-            from launcher.pages.moving_picture import MovingPicture
+            from launcher.review.pages.moving_picture import MovingPicture
 
             with busy("Drawing ..."):
                 MovingPicture(reviewed).write(picture)
         if map_file is not None:
-            from launcher.review.corrected_map import save_corrected_map
+            from launcher.review.judging.corrected_map import save_corrected_map
             from protocol.messages import MapCorrections
 
             _, last = reviewed.trace.corrections[-1] if reviewed.trace.corrections else (0.0, MapCorrections())
@@ -129,9 +129,9 @@ def review(
 def _play(recording: RunFolder | Path, *, browser: bool) -> None:
     """Show a run, or the file of a simulation, in the console until Ctrl-C."""
     with busy("Reading ..."):
-        from launcher.console.player import Player
-        from launcher.console.recorded_film import RecordedFilm
-        from launcher.console.showing import show
+        from launcher.watch.console.player import Player
+        from launcher.watch.console.recorded_film import RecordedFilm
+        from launcher.watch.console.showing import show
 
         film = RecordedFilm(recording)
     show(Player(film), browser=browser)
@@ -151,7 +151,7 @@ def check_map_file(file: Path | None) -> None:
 
 
 def _save_learned(trace: MissionTrace, file: Path) -> None:
-    from launcher.scenario_file.learned_radio import save_learned
+    from launcher.describe.scenario_file.learned_radio import save_learned
 
     if trace.learned is None:
         raise ScenarioFault(
@@ -168,7 +168,7 @@ def _open_alone(recording: Path, *, needs_run: bool) -> None:
             f"{recording} is a recording without a run folder, so it can only be shown: run `sightline review "
             f"{recording}` without options, or with --console; `sightline simulate` has --json, --report and --picture"
         )
-    from launcher.review.recordings import open_viewer
+    from launcher.review.judging.recordings import open_viewer
 
     tell(f"{recording} is a recording without a run folder: the command that wrote it has printed its figures.")
     tell(open_viewer(recording))

@@ -27,8 +27,8 @@ def rviz(
 ) -> None:
     """Show the map, the chain and the person of a running mission in RViz, the viewer of ROS 2."""
     with plainly():
-        from launcher.live.rviz import show_in_rviz
-        from launcher.scenario_file.run_folder import RunFolder
+        from launcher.describe.scenario_file.run_folder import RunFolder
+        from launcher.run.live.rviz import show_in_rviz
         from planning.environment import Environment
 
         folder = RunFolder.find(run)

@@ -27,13 +27,13 @@ from launcher.commands.options import (
     machines_of,
     open_and_tell,
 )
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import LONGEST_S, busy, check_option, err, out, plainly, print_json, tell
 
 if TYPE_CHECKING:
-    from launcher.review.report import Metrics
-    from launcher.simulation.machines import Machines
-    from launcher.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.review.judging.report import Metrics
+    from launcher.simulate.workers.machines import Machines
 
 MOST_SEEDS = 10000
 """Nobody waits for more missions."""
@@ -95,11 +95,11 @@ def _simulate(
     from rich.progress import MofNCompleteColumn, Progress
 
     from launcher.api import simulate_prepared
-    from launcher.scenario_file.drivers import check_virtual
-    from launcher.scenario_file.fault_timetable import read_timetable
-    from launcher.scenario_file.preparation import prepare
-    from launcher.simulation.machines import Job
-    from launcher.simulation.simulation import UNTIL_TOLD_S
+    from launcher.describe.scenario_file.drivers import check_virtual
+    from launcher.describe.scenario_file.fault_timetable import read_timetable
+    from launcher.describe.scenario_file.preparation import prepare
+    from launcher.simulate.virtual_team.simulation import UNTIL_TOLD_S
+    from launcher.simulate.workers.machines import Job
 
     file = opened.file
     with busy("Checking ..."):
@@ -113,7 +113,7 @@ def _simulate(
     length_s = duration_s or mission.duration_s or UNTIL_TOLD_S
     conduct = None
     if console:
-        from launcher.console.simulated_film import show_simulation
+        from launcher.watch.console.simulated_film import show_simulation
 
         conduct = partial(show_simulation, mission, environment)
 
@@ -153,8 +153,8 @@ def _name_files(
 
 def _print_details(results: dict[int, Metrics], took_s: float | None) -> None:
     """Print all figures of one mission, or a row for each of several. ``took_s`` is None if a viewer set the pace."""
-    from launcher.review.figures_in_words import SIMULATED_LOGS
-    from launcher.review.report_table import render
+    from launcher.review.judging.figures_in_words import SIMULATED_LOGS
+    from launcher.review.judging.report_table import render
 
     first, *others = results.values()
     out.print(_compare(results) if others else render(first, SIMULATED_LOGS))
@@ -167,7 +167,7 @@ def _compare(results: dict[int, Metrics]) -> Any:
     """A table with a row per seed, and their mean."""
     from rich.table import Table
 
-    from launcher.review.verdict import counted_shares
+    from launcher.review.judging.verdict import counted_shares
 
     table = Table(
         *("seed", "seen", "contact", "team", "relays", "swaps", "driven", "per\nmetre"),

@@ -26,15 +26,15 @@ from launcher.commands.options import (
     check_page,
     machines_of,
 )
-from launcher.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.scenario_file.scenario import ScenarioFault
-from launcher.starter.radios import RADIOS, RadioName
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.starter.radios import RADIOS, RadioName
 from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.sizing.answer import SizeAnswer
-    from launcher.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.simulate.sizing.answer import SizeAnswer
     from protocol.messages import Point
 
 USUAL_S = 120.0
@@ -95,14 +95,14 @@ def size(
         named = at_resolution(scenario, resolution_m)
         with busy("Reading the floor ..."):
             opened = _open(named, profile, radio, position, seed, climbs=climbs)
-            from launcher.sizing.search import SizeSearch
+            from launcher.simulate.sizing.search import SizeSearch
 
             search = SizeSearch(opened, aim / 100.0, fixed)
-        from launcher.sizing.assumptions import list_assumptions
-        from launcher.sizing.bases import may_try_others
-        from launcher.sizing.in_frame import in_frame
-        from launcher.sizing.report import write_report
-        from launcher.sizing.tours import compile_for_tours
+        from launcher.simulate.sizing.assumptions import list_assumptions
+        from launcher.simulate.sizing.bases import may_try_others
+        from launcher.simulate.sizing.in_frame import in_frame
+        from launcher.simulate.sizing.report import write_report
+        from launcher.simulate.sizing.tours import compile_for_tours
 
         space = search.reach.floor.space
 
@@ -149,8 +149,8 @@ def _read_teams(text: str) -> dict[int, int]:
 def _open(
     named: str, profile: str | None, radio: RadioName | None, base: Point | None, seed: int | None, *, climbs: bool
 ) -> OpenedScenario:
-    from launcher.starter.first_scenario import is_bare_map, open_scenario
-    from launcher.starter.kinds import GENERIC, KINDS
+    from launcher.describe.starter.first_scenario import is_bare_map, open_scenario
+    from launcher.describe.starter.kinds import GENERIC, KINDS
 
     if profile is not None and not is_bare_map(named):
         raise ScenarioFault(f'--profile is for a bare map; in the scenario, write profile = "{profile}" under [robots]')
@@ -164,7 +164,7 @@ def _open(
         opened = dataclasses.replace(opened, scenario=msgspec.structs.replace(opened.scenario, seed=seed))
     if base is None:
         return opened
-    from launcher.sizing.bases import move_base
+    from launcher.simulate.sizing.bases import move_base
 
     floor = opened.ground.environment
     if (building := floor.building) is not None:
@@ -192,7 +192,7 @@ def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
     """A bar with the answer so far. It has no thread of its own, because tours are forked while it shows."""
     from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
 
-    from launcher.sizing.sentences import percent, span_of
+    from launcher.simulate.sizing.sentences import percent, span_of
 
     columns = BarColumn(bar_width=16), TaskProgressColumn(), TextColumn("{task.description}")
     with Progress(*columns, console=err, transient=True, auto_refresh=False, disable=not err.is_terminal) as progress:
@@ -247,7 +247,7 @@ def _tell_start(assumed: dict[str, list[str]], answer: SizeAnswer) -> None:
 
 
 def _tell_end(answer: SizeAnswer, report: Path) -> None:
-    from launcher.sizing.sentences import describe_weak_place, explain_rough
+    from launcher.simulate.sizing.sentences import describe_weak_place, explain_rough
 
     tell("")
     if answer.teams:

@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 
 import typer
 
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly, tell
 
 app = typer.Typer(no_args_is_help=True, help="Run an experiment, and write its figures with their data as CSV files.")
@@ -26,7 +26,7 @@ def localization(
     """Robots find a target by ranges and choose where to go: thesis chapter 2, figures 10 and 12 to 18."""
     with plainly():
         folder = _made(output, "localization", "estimation")
-        from launcher.studies.localization.study import study_localization
+        from launcher.simulate.studies.localization.study import study_localization
 
         _conclude(study_localization(folder, seeds, tell), folder)
 
@@ -49,11 +49,11 @@ def ranges(
 ) -> None:
     """Localise the beacons, or the moving node, of a data set from its ranges alone."""
     with plainly():
-        from launcher.studies.ranges.data import read_range_data
+        from launcher.simulate.studies.ranges.data import read_range_data
 
         known = read_range_data(data)
         folder = _made(output, f"ranges-{data.resolve().name}-{find}", "estimation")
-        from launcher.studies.ranges.study import study_beacons, study_target
+        from launcher.simulate.studies.ranges.study import study_beacons, study_target
 
         if find == "beacons":
             text = study_beacons(folder, known, bound_m, tell)
@@ -72,7 +72,7 @@ def complexity(
     """Count cells and time every planning algorithm: thesis §4.1, Tables 1 to 3 and figures 41 to 50."""
     with plainly():
         folder = _made(output, "complexity", "planning")
-        from launcher.studies.complexity.study import study_complexity
+        from launcher.simulate.studies.complexity.study import study_complexity
 
         _conclude(study_complexity(folder, quick, tell), folder)
 
@@ -88,7 +88,7 @@ def weights(
     """Weigh the edges of the mutual visibility graphs: thesis §3.3.1, figures 25 to 30."""
     with plainly():
         folder = _made(output, "weights", "planning")
-        from launcher.studies.weights.study import study_weights
+        from launcher.simulate.studies.weights.study import study_weights
 
         _conclude(study_weights(folder, shown, tell), folder)
 
@@ -98,7 +98,7 @@ def signal(seed: Seed = 0, output: Output = None) -> None:
     """Measure simulated radio with and without a line of sight: thesis §4.4.1, figures 70 and 71."""
     with plainly():
         folder = _made(output, "signal", "planning")
-        from launcher.studies.signal.study import study_signal
+        from launcher.simulate.studies.signal.study import study_signal
 
         _conclude(study_signal(folder, seed, tell), folder)
 
@@ -112,7 +112,7 @@ def redeployment(
     """Compare the optimum over all trees with searches near the present tree, on the thesis' maps."""
     with plainly():
         folder = _made(output, "redeployment", "planning")
-        from launcher.studies.redeployment.study import study_redeployment
+        from launcher.simulate.studies.redeployment.study import study_redeployment
 
         _conclude(study_redeployment(folder, number, seed, tell=tell), folder)
 
@@ -126,7 +126,7 @@ def motion(
     """Count how often a team stays connected while it redeploys: unscheduled, by the thesis' method, and by ours."""
     with plainly():
         folder = _made(output, "motion", "planning")
-        from launcher.studies.motion.study import study_motion
+        from launcher.simulate.studies.motion.study import study_motion
 
         _conclude(study_motion(folder, number, seed, tell=tell), folder)
 
@@ -142,7 +142,7 @@ def topology(
     """Compare the leader's optimal trees with trees found by auction, in the same simulated missions."""
     with plainly():
         folder = _made(output, "topology", "planning")
-        from launcher.studies.topology.study import study_topology
+        from launcher.simulate.studies.topology.study import study_topology
 
         _conclude(study_topology(folder, seeds, duration_s, tell=tell), folder)
 

@@ -23,9 +23,9 @@ def tak(
 ) -> None:
     """Send a running mission to TAK, as Cursor on Target: persons, robots, the chain, maydays and texts."""
     with plainly():
-        from launcher.scenario_file.run_folder import RunFolder
-        from launcher.scenario_file.scenario import ScenarioFault
-        from launcher.tak.feed import feed_tak
+        from launcher.describe.scenario_file.run_folder import RunFolder
+        from launcher.describe.scenario_file.scenario import ScenarioFault
+        from launcher.watch.tak.feed import feed_tak
 
         folder = RunFolder.find(run)
         if folder.recording.is_file():

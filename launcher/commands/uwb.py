@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from agents.uwb.kits import KITS
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import LONGEST_S, check_option, complain, err, plainly, print_json, tell
 
 if TYPE_CHECKING:
@@ -42,8 +42,8 @@ def uwb(
 ) -> None:
     """Print the ranges of an ultra-wideband kit, set the kit up, or measure its offset."""
     with plainly():
-        from launcher.uwb.listening import find_kit, ranges_of
-        from launcher.uwb.roles import role_for
+        from launcher.run.uwb.listening import find_kit, ranges_of
+        from launcher.run.uwb.roles import role_for
 
         kind = find_kit(kit)
         check_option("--distance", distance, 0.5, 100, "metres")

@@ -7,7 +7,7 @@ from typing import Literal, TypeAlias
 from msgspec import Struct
 from msgspec.structs import replace
 
-from launcher.starter.radios import RadioName
+from launcher.describe.starter.radios import RadioName
 from protocol.messages import Point
 
 

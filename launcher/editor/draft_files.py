@@ -5,15 +5,15 @@ from __future__ import annotations
 import tempfile
 from pathlib import Path
 
+from launcher.describe.starter.kinds import GENERIC
+from launcher.describe.starter.map_origin import to_save
+from launcher.describe.starter.radios import RADIOS, name_radio
+from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.editing import floor_of, scenario_beside
 from launcher.editor.reading import read_draft
 from launcher.editor.survey import name_rooms
 from launcher.editor.team_choice import complete_team, kind_of
-from launcher.starter.kinds import GENERIC
-from launcher.starter.map_origin import to_save
-from launcher.starter.radios import RADIOS, name_radio
-from launcher.starter.scenario_text import write_scenario
 from planning.environment import Environment
 from planning.environment.original_plan import OriginalPlan
 from planning.map_files.text_file import is_plan

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import shapely
 
+from launcher.describe.starter.map_origin import assumptions_of
 from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DoubtView, DraftView, FloorView, ReadingView, Rings, RoomView
 from launcher.editor.reading import PlanPicture, PlanReading, read_draft
 from launcher.editor.survey import FloorSurvey, draw_space, name_rooms, survey_draft
 from launcher.editor.team_choice import complete_team
-from launcher.starter.map_origin import assumptions_of
 from planning.map_files.text_file import is_plan
 
 

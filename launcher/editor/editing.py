@@ -8,6 +8,10 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, read_scenario
+from launcher.describe.starter.kinds import GENERIC, KINDS
+from launcher.describe.starter.places import judge_start
+from launcher.describe.starter.radios import name_radio
 from launcher.editor.doubts import rule_on
 from launcher.editor.draft import EditRefused, PlanDraft, Stroke, rescaled
 from launcher.editor.messages import (
@@ -24,10 +28,6 @@ from launcher.editor.reading import SCALE_KEYS, read_draft, scale_key
 from launcher.editor.strokes import THICKEST_M
 from launcher.editor.survey import draw_space, name_rooms, survey_draft
 from launcher.editor.team_choice import complete_team
-from launcher.scenario_file.scenario import Scenario, ScenarioFault, read_scenario
-from launcher.starter.kinds import GENERIC, KINDS
-from launcher.starter.places import judge_start
-from launcher.starter.radios import name_radio
 from planning.environment import Environment
 from planning.environment.named_rooms import MOST_ROOMS, room_at
 from planning.map_files.text_file import is_plan, split_level

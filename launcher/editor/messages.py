@@ -2,8 +2,8 @@
 
 In a building, the map frame is that of the shown storey's plan, unless the building's frame is named.
 
-The server answers each request with the console's :class:`~launcher.console.frames.AnswerFrame`, after it has sent the
-frames that show the result.
+The server answers each request with the console's :class:`~launcher.watch.console.frames.AnswerFrame`, after it has
+sent the frames that show the result.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ from typing import Annotated, Literal, TypeAlias
 
 from msgspec import Meta, Struct
 
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.starter.radios import RadioName
 from launcher.editor.draft import RoomName, Stroke
 from launcher.editor.storeys.building_draft import StoreyPose
-from launcher.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.sizing.answer import BasePlace, Remedy
-from launcher.starter.radios import RadioName
+from launcher.simulate.sizing.answer import BasePlace, Remedy
 from planning.building_limits import MOST_TURNS, LiftKind
 from planning.environment.plan_doubts import DoubtKind
 from planning.map_files.storeys.drawn_building import Corner

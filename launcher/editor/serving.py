@@ -16,19 +16,19 @@ from websockets.asyncio.server import ServerConnection, broadcast
 from websockets.exceptions import ConnectionClosed
 from websockets.http11 import Response
 
-from launcher.console.browser import open_browser
-from launcher.console.door import Door, open_door
-from launcher.console.frames import AnswerFrame
-from launcher.console.server import PAGE, number_of
-from launcher.console.serving import set_by_signals
-from launcher.console.site import file_response, open_site
+from launcher.describe.scenario_file.scenario import find_map
+from launcher.describe.starter.kinds import GENERIC, OfferedKind
+from launcher.describe.starter.radios import RadioName
 from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.messages import EditorRequest
 from launcher.editor.session import REPORT, EditorSession
-from launcher.scenario_file.scenario import find_map
-from launcher.starter.kinds import GENERIC, OfferedKind
-from launcher.starter.radios import RadioName
 from launcher.terminal import complain, tell
+from launcher.watch.console.browser import open_browser
+from launcher.watch.console.door import Door, open_door
+from launcher.watch.console.frames import AnswerFrame
+from launcher.watch.console.server import PAGE, number_of
+from launcher.watch.console.serving import set_by_signals
+from launcher.watch.console.site import file_response, open_site
 
 FOLDERS: Final = (Path(__file__).resolve().parent / "page", PAGE)
 """Where the page's files are looked for."""

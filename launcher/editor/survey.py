@@ -9,11 +9,11 @@ from typing import Final
 import shapely
 from shapely.geometry.base import BaseGeometry
 
+from launcher.describe.starter.map_origin import describe_origin
 from launcher.editor.doubts import open_doubts
 from launcher.editor.draft import FloorCorrection, PlanDraft, RoomName
 from launcher.editor.reading import KEPT, PlanReading
 from launcher.editor.strokes import shape_of, with_stroke
-from launcher.starter.map_origin import describe_origin
 from planning.environment import Environment
 from planning.environment.named_rooms import Room, plain_name, room_at
 from planning.environment.room_outlines import RoomOutlines

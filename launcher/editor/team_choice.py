@@ -9,18 +9,18 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from launcher.describe.scenario_file.ground import Ground, check_corners
+from launcher.describe.scenario_file.scenario import ScenarioFault, parse_scenario
+from launcher.describe.scenario_file.starts import checked_starts
+from launcher.describe.starter.first_scenario import OpenedScenario, place_team
+from launcher.describe.starter.in_the_way import describe_obstruction
+from launcher.describe.starter.kinds import FIELD_COUNT, GENERIC, KINDS, WALKING_M_S, OfferedKind
+from launcher.describe.starter.places import NoRoom, choose_places, describe_doors, judge_base, judge_start
+from launcher.describe.starter.radios import RADIOS, OfferedRadio
+from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DraftTeam
-from launcher.scenario_file.ground import Ground, check_corners
-from launcher.scenario_file.scenario import ScenarioFault, parse_scenario
-from launcher.scenario_file.starts import checked_starts
-from launcher.sizing.reach import ChainReach
-from launcher.starter.first_scenario import OpenedScenario, place_team
-from launcher.starter.in_the_way import describe_obstruction
-from launcher.starter.kinds import FIELD_COUNT, GENERIC, KINDS, WALKING_M_S, OfferedKind
-from launcher.starter.places import NoRoom, choose_places, describe_doors, judge_base, judge_start
-from launcher.starter.radios import RADIOS, OfferedRadio
-from launcher.starter.scenario_text import write_scenario
+from launcher.simulate.sizing.reach import ChainReach
 from planning.environment import Environment
 from protocol.messages import Point
 

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
+from launcher.describe.starter.storey_files import has_storeys
 from launcher.editor.draft import EditRefused
-from launcher.starter.storey_files import has_storeys
 from planning.map_files.map_file import MAP_ENDINGS, format_of
 from planning.map_files.other_kinds import BY_SUFFIX
 from planning.map_files.pictures.sheet import MOST_FILE_BYTES

@@ -1,7 +1,7 @@
-"""What was a run worth?
+"""How does a user review a mission that is over?
 
-Start with :mod:`launcher.review.report`, which measures a mission. :mod:`launcher.review.recordings` merges and reads
-what its processes recorded.
+:mod:`~launcher.review.trace` says what happened, :mod:`~launcher.review.judging` what that was worth, and
+:mod:`~launcher.review.pages` shows it.
 """
 
 import lazy_loader

@@ -1,5 +1,5 @@
-from .recordings import RecordingFault as RecordingFault
-from .recordings import draw_picture as draw_picture
-from .recordings import merge as merge
-from .recordings import open_viewer as open_viewer
-from .recordings import read_records as read_records
+from .judging.recordings import RecordingFault as RecordingFault
+from .judging.recordings import draw_picture as draw_picture
+from .judging.recordings import merge as merge
+from .judging.recordings import open_viewer as open_viewer
+from .judging.recordings import read_records as read_records

@@ -15,13 +15,13 @@ from agents.simulated.bystanders import bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.scenery import Scenery, Thing
 from agents.simulated.thing_bumper import ThingBumper
-from launcher.review.bystander_contacts import find_bystander_contacts
-from launcher.review.chain_breaks import describe_cause
-from launcher.review.figures_in_words import tell_figures
-from launcher.review.report import measure
-from launcher.review.wall_contacts import find_thing_contacts
-from launcher.simulation import SimulatedTeam, simulate
-from launcher.trace.mission_trace import MissionTrace
+from launcher.review.judging.bystander_contacts import find_bystander_contacts
+from launcher.review.judging.chain_breaks import describe_cause
+from launcher.review.judging.figures_in_words import tell_figures
+from launcher.review.judging.report import measure
+from launcher.review.judging.wall_contacts import find_thing_contacts
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import SimulatedTeam, simulate
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.radio.radio_model import RadioModel

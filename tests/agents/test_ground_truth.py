@@ -12,9 +12,9 @@ from agents.peer.composition import Casting
 from agents.simulated.person_ranges import PersonRanges
 from agents.simulated.scenery import Scenery, Thing
 from agents.simulated.teammate_ranges import TeammateRanges
-from launcher.review.figures_in_words import tell_figures
-from launcher.review.report import measure
-from launcher.simulation import SimulatedTeam, simulate
+from launcher.review.judging.figures_in_words import tell_figures
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team import SimulatedTeam, simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.missions import make_mission

@@ -15,8 +15,8 @@ from typing import Literal, TypeVar
 
 import numpy as np
 
-from launcher.studies.motion.tasks import TaskKind, draw_tasks
-from launcher.studies.redeployment.runs import RADIUS_M, load_ground
+from launcher.simulate.studies.motion.tasks import TaskKind, draw_tasks
+from launcher.simulate.studies.redeployment.runs import RADIUS_M, load_ground
 from planning.arrays import Floats
 from planning.certificate import certify
 from planning.environment import Environment

@@ -11,7 +11,7 @@ import uuid
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from launcher.scenario_file.scenario import find_scenario
+from launcher.describe.scenario_file.scenario import find_scenario
 from tests.benchmarks.simulation_benchmarks import HOSPITAL, ON_HOSPITAL_FLOOR
 
 

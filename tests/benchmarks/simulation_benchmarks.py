@@ -10,9 +10,9 @@ from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from launcher.scenario_file.preparation import Preparation, prepare
-from launcher.scenario_file.scenario import find_scenario
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.preparation import Preparation, prepare
+from launcher.describe.scenario_file.scenario import find_scenario
+from launcher.simulate.virtual_team import simulate
 from tests.benchmarks.timing import Case
 from tests.places import SHARED
 

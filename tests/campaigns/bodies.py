@@ -28,10 +28,10 @@ import networkx
 import numpy as np
 from numpy.typing import NDArray
 
-from launcher.review.report import Metrics, measure
-from launcher.scenario_file.preparation import Preparation, prepare
-from launcher.simulation import simulate
-from launcher.trace.mission_trace import MissionTrace
+from launcher.describe.scenario_file.preparation import Preparation, prepare
+from launcher.review.judging.report import Metrics, measure
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from protocol.messages import Point
 

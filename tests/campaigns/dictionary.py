@@ -11,9 +11,9 @@ from random import Random
 import zstandard
 from msgspec import structs
 
-from launcher.scenario_file.preparation import prepare
-from launcher.scenario_file.scenario import find_scenario
-from launcher.simulation.simulation import SimulatedTeam
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import find_scenario
+from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from protocol.relaying.packing import DICTIONARY, LEVEL
 from protocol.schemas import example_payloads
 from tests.places import ROOT

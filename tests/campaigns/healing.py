@@ -18,11 +18,11 @@ from itertools import product
 from pathlib import Path
 from typing import NamedTuple
 
-from launcher.review.report import measure
-from launcher.scenario_file.fault_timetable import Timetable
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
-from launcher.trace.mission_trace import MissionTrace
+from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import simulate
 
 RING = {"outer": [[0, 0], [16, 0], [16, 12], [0, 12]], "holes": [[[2.5, 2.5], [2.5, 9.5], [13.5, 9.5], [13.5, 2.5]]]}
 DOOR = {

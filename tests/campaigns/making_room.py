@@ -18,11 +18,11 @@ from typing import NamedTuple
 
 import shapely
 
-from launcher.review.report import measure
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
-from launcher.trace.hold_ups import longest_hold_up_s
-from launcher.trace.mission_trace import MissionTrace
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.review.trace.hold_ups import longest_hold_up_s
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import simulate
 
 WHEELS = 'speed_m_s = 1.5\nradius_m = 0.17\nbody = "differential"\npose_noise_m = 0.02\n'
 ROBOTS = {"discs": "", "wheels": WHEELS, "scanners": f"{WHEELS}scanner = true\n"}

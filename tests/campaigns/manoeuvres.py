@@ -21,7 +21,7 @@ from typing import NamedTuple
 
 import shapely
 
-from launcher.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.preparation import prepare
 from tests.campaigns.tour_tracks import run_tour
 from tests.campaigns.tours import Toured, draw_breaks
 

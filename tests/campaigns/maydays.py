@@ -22,10 +22,10 @@ from typing import NamedTuple
 import shapely
 
 import launcher
-from launcher.review.report import measure
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.virtual_team import simulate
 
 LATER_S, WALKS_S, SURE, DOOR_M = 15.0, (10.0, 18.0), 0.8, 0.15
 TOWNHOUSE = Path(launcher.__file__).parent / "scenarios" / "townhouse"

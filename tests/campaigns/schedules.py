@@ -17,8 +17,8 @@ from collections import Counter
 
 import numpy as np
 
-from launcher.studies.motion.tasks import MotionTask, TaskKind, draw_tasks
-from launcher.studies.redeployment.runs import RADIUS_M, load_ground
+from launcher.simulate.studies.motion.tasks import MotionTask, TaskKind, draw_tasks
+from launcher.simulate.studies.redeployment.runs import RADIUS_M, load_ground
 from planning.certificate import certify
 from planning.placements.placement_graph import PlacementGraph
 from planning.scheduling.no_schedule import NoSchedule

@@ -17,10 +17,10 @@ from statistics import median
 from tempfile import TemporaryDirectory
 from typing import Final, NamedTuple
 
-from launcher.review.report import Metrics, measure
-from launcher.scenario_file.fault_timetable import Timetable
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import Metrics, measure
+from launcher.simulate.virtual_team import simulate
 from tests.campaigns.bodies import BODIES, PLACES, keys
 
 BEGINS_S: Final = 10.0

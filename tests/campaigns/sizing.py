@@ -27,15 +27,15 @@ from unittest import mock
 from msgspec import structs
 
 from launcher.commands.size import USUAL_AIM, USUAL_S
-from launcher.scenario_file.preparation import Preparation
-from launcher.simulation.machines import Job
-from launcher.sizing.answer import SizeAnswer, TeamContact, TourResult
-from launcher.sizing.bases import BaseSite, find_sites
-from launcher.sizing.contact import sum_up
-from launcher.sizing.search import SizeSearch
-from launcher.sizing.tours import PATIENCE, compile_for_tours, prepare_team, rehearse_tour
-from launcher.starter.first_scenario import OpenedScenario, open_scenario
-from launcher.starter.radios import RADIOS
+from launcher.describe.scenario_file.preparation import Preparation
+from launcher.describe.starter.first_scenario import OpenedScenario, open_scenario
+from launcher.describe.starter.radios import RADIOS
+from launcher.simulate.sizing.answer import SizeAnswer, TeamContact, TourResult
+from launcher.simulate.sizing.bases import BaseSite, find_sites
+from launcher.simulate.sizing.contact import sum_up
+from launcher.simulate.sizing.search import SizeSearch
+from launcher.simulate.sizing.tours import PATIENCE, compile_for_tours, prepare_team, rehearse_tour
+from launcher.simulate.workers.machines import Job
 from tests.campaigns.sizing_tours import KeptTours, NotKept
 from tests.places import SHARED
 
@@ -154,7 +154,7 @@ class ReplayedMachine:
 
     def run(self, search: SizeSearch, seconds: float) -> SizeAnswer:
         """The answer of a search on this machine."""
-        with mock.patch("launcher.sizing.search.time", self):
+        with mock.patch("launcher.simulate.sizing.search.time", self):
             return search.run(seconds, machines=self)
 
 

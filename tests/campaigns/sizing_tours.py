@@ -10,11 +10,11 @@ from pathlib import Path
 import msgspec
 from msgspec import Struct, structs
 
-from launcher.scenario_file.preparation import Preparation
-from launcher.simulation.mission_pool import ForkedMissions
-from launcher.sizing.answer import TourResult
-from launcher.sizing.routes import TourRoute
-from launcher.sizing.tours import run_tour
+from launcher.describe.scenario_file.preparation import Preparation
+from launcher.simulate.sizing.answer import TourResult
+from launcher.simulate.sizing.routes import TourRoute
+from launcher.simulate.sizing.tours import run_tour
+from launcher.simulate.workers.mission_pool import ForkedMissions
 
 
 class KeptTour(Struct, frozen=True):
@@ -49,7 +49,7 @@ class KeptTours:
         self, case: str, seed: int, robots: int, tour: int, routes: Mapping[str, TourRoute], victim: str,
         prepare: Callable[[], Preparation],
     ) -> KeptTour:  # fmt: skip
-        """The tour as :func:`launcher.sizing.tours.run_tour` makes it. ``prepare`` is called only to simulate it.
+        """The tour as ``run_tour`` makes it. ``prepare`` is called only to simulate it.
 
         Raises:
             NotKept: see there.

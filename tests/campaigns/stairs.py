@@ -20,12 +20,12 @@ import numpy as np
 
 import launcher
 from agents.simulated.person.drawing_places import draw_places
-from launcher.review.report import Metrics, measure
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.ground import read_with_map
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
-from launcher.trace.mission_trace import MissionTrace
+from launcher.describe.scenario_file.ground import read_with_map
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import Metrics, measure
+from launcher.review.judging.verdict import counted_shares
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import simulate
 from planning.building import Building
 from planning.environment import Environment
 from planning.map_files.map_file import read_map

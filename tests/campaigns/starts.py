@@ -16,8 +16,8 @@ from pathlib import Path
 
 from agents.hardware.profiles import PROFILES
 from launcher.api import simulate_prepared
-from launcher.scenario_file.preparation import prepare
-from launcher.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 
 KINDS = {"disc": "", "differential": 'body = "differential"'} | {name: f'profile = "{name}"' for name in PROFILES}
 """The lines of ``[robots]`` besides the count. The first has the defaults."""

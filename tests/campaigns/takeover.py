@@ -26,12 +26,12 @@ from typing import Final
 from msgspec import structs
 
 from agents.records import AnyRecord, Decision, Planned, Track
-from launcher.review.recordings import read_records
-from launcher.scenario_file.fault_timetable import Fault, Kill, Loss, Partition, Pause, Timetable
-from launcher.scenario_file.run_folder import RunFolder
-from launcher.trace.leader_terms import LeaderTerms, find_leader_terms
+from launcher.describe.scenario_file.fault_timetable import Fault, Kill, Loss, Partition, Pause, Timetable
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.review.judging.recordings import read_records
+from launcher.review.trace.leader_terms import LeaderTerms, find_leader_terms
 from tests.figures.trees import environment_of
-from tests.launcher.scenario_file.written_timetable import write_timetable
+from tests.launcher.describe.scenario_file.written_timetable import write_timetable
 from tests.places import ROOT
 
 Records = list[tuple[float, str, AnyRecord]]

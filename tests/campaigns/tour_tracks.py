@@ -9,7 +9,7 @@ import numpy as np
 
 from agents.mission import Mission, brief
 from agents.peer.composition import Casting
-from launcher.simulation import simulate
+from launcher.simulate.virtual_team import simulate
 from planning.environment.connectivity import component_labels
 
 

@@ -18,9 +18,9 @@ from pathlib import Path
 import numpy as np
 from msgspec import structs
 
-from launcher.scenario_file.ground import read_with_map
-from launcher.scenario_file.preparation import prepare
-from launcher.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.describe.scenario_file.ground import read_with_map
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from planning.environment import Environment
 from tests.campaigns.tour_tracks import Tour, run_tour
 

@@ -22,12 +22,12 @@ from xml.etree.ElementTree import fromstring
 import launcher
 from agents.mission import GeographicAnchor
 from launcher.api import simulate_prepared
-from launcher.console.contact_log import ContactLog
-from launcher.console.recorded_film import RecordedFilm
-from launcher.live.observer import HEARD_KINDS, TeamView
-from launcher.live.status import describe
-from launcher.scenario_file.preparation import prepare
-from launcher.tak.events import describe_status, uid_of
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.run.live.observer import HEARD_KINDS, TeamView
+from launcher.run.live.status import describe
+from launcher.watch.console.contact_log import ContactLog
+from launcher.watch.console.recorded_film import RecordedFilm
+from launcher.watch.tak.events import describe_status, uid_of
 from protocol.buses.bus import Received
 from protocol.messages import EstimateReport, decode
 from tests.agents.peer.recording.test_recorder import rows

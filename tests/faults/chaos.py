@@ -11,15 +11,15 @@ import msgspec
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.records import AnyRecord, LogLine, Mishap, Track
-from launcher.rules.contact_rules import ContactRules
-from launcher.rules.invariants import Invariants
-from launcher.rules.person_rules import PersonRules
-from launcher.rules.recovery_rules import RecoveryRules
-from launcher.rules.thing_rules import ThingRules
-from launcher.rules.violation import BrokenRule
-from launcher.scenario_file.fault_timetable import Disk
-from launcher.simulation import SimulatedTeam
-from launcher.trace.mission_trace import MissionTrace
+from launcher.describe.scenario_file.fault_timetable import Disk
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.rules.contact_rules import ContactRules
+from launcher.simulate.rules.invariants import Invariants
+from launcher.simulate.rules.person_rules import PersonRules
+from launcher.simulate.rules.recovery_rules import RecoveryRules
+from launcher.simulate.rules.thing_rules import ThingRules
+from launcher.simulate.rules.violation import BrokenRule
+from launcher.simulate.virtual_team import SimulatedTeam
 from tests.faults.chaos_mission import WAY_BACK_S, ChaosCase
 from tests.faults.conduct import judge_conduct
 from tests.faults.crew_team import crew_casting, crew_mission

@@ -11,7 +11,7 @@ import msgspec
 from agents.briefing import Tag
 from agents.mission import Mission, RangingModel, RosterEntry, Scripted
 from agents.simulated.scenery import Thing
-from launcher.scenario_file.fault_timetable import (
+from launcher.describe.scenario_file.fault_timetable import (
     LEADER,
     Clock,
     Corrupt,
@@ -31,7 +31,7 @@ from launcher.scenario_file.fault_timetable import (
 from planning.radio.radio_model import RadioModel
 from protocol.election.ballot import CLOCK_DRIFT
 from tests.faults.light_team import DEPTH_M, RADIUS_M, WIDTH_M, lane
-from tests.launcher.scenario_file.written_timetable import write_timetable
+from tests.launcher.describe.scenario_file.written_timetable import write_timetable
 
 QUIET_S: Final = 8.0
 """At the end of each mission nothing goes wrong any more, for so long."""

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from launcher.review.bystander_contacts import bystander_failures, find_bystander_contacts, passer_by_failures
-from launcher.review.stair_conduct import judge_stairs
-from launcher.review.wall_contacts import find_wall_contacts
-from launcher.rules.violation import BrokenRule
-from launcher.trace.deadlocks import describe_deadlock, find_deadlocks
-from launcher.trace.mission_trace import MissionTrace
+from launcher.review.judging.bystander_contacts import bystander_failures, find_bystander_contacts, passer_by_failures
+from launcher.review.judging.stair_conduct import judge_stairs
+from launcher.review.judging.wall_contacts import find_wall_contacts
+from launcher.review.trace.deadlocks import describe_deadlock, find_deadlocks
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.rules.violation import BrokenRule
 from planning.environment import Environment
 
 

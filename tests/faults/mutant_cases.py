@@ -6,7 +6,7 @@ from typing import Final
 
 from msgspec import structs
 
-from launcher.scenario_file.fault_timetable import Clock, Cut, Delay, Disk, Fault, Kill, Partition, Pause
+from launcher.describe.scenario_file.fault_timetable import Clock, Cut, Delay, Disk, Fault, Kill, Partition, Pause
 from tests.faults.chaos_mission import ChaosCase, draw_cut_case
 
 

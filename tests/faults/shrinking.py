@@ -7,7 +7,7 @@ from typing import Final
 
 from msgspec import structs
 
-from launcher.scenario_file.fault_timetable import Fault
+from launcher.describe.scenario_file.fault_timetable import Fault
 from tests.faults.chaos import Verdict
 from tests.faults.chaos_mission import ChaosCase, robot_names
 

@@ -8,7 +8,7 @@ from typing import Final
 
 from msgspec import structs
 
-from launcher.scenario_file.fault_timetable import DeadRadio, Fault, Kill, Partition
+from launcher.describe.scenario_file.fault_timetable import DeadRadio, Fault, Kill, Partition
 from planning.environment import Environment
 from protocol.messages import Point
 from tests.faults.chaos_mission import ChaosCase, draw_fault, robot_names

@@ -14,12 +14,12 @@ from msgspec import structs
 from agents.peer.composition import Casting
 from agents.records import TermChange
 from agents.simulated.scenery import Scenery, Thing
-from launcher.rules.person_rules import PersonRules
-from launcher.rules.thing_rules import ThingRules
-from launcher.rules.violation import BrokenRule
-from launcher.scenario_file.fault_timetable import Clock, Kill, Loss, Partition
-from launcher.simulation import SimulatedTeam
-from launcher.trace.leader_terms import find_leader_terms
+from launcher.describe.scenario_file.fault_timetable import Clock, Kill, Loss, Partition
+from launcher.review.trace.leader_terms import find_leader_terms
+from launcher.simulate.rules.person_rules import PersonRules
+from launcher.simulate.rules.thing_rules import ThingRules
+from launcher.simulate.rules.violation import BrokenRule
+from launcher.simulate.virtual_team import SimulatedTeam
 from planning.environment import Environment
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import (
@@ -41,8 +41,8 @@ from tests.faults.storey_team import HOUSE
 from tests.hostile.floors import Floor
 from tests.hostile.mutants import mutated
 from tests.hostile.pilot import HostilePilot
-from tests.launcher.review import test_right_of_way
-from tests.launcher.trace import test_deadlocks
+from tests.launcher.review.judging import test_right_of_way
+from tests.launcher.review.trace import test_deadlocks
 from tests.missions import make_mission
 
 MISSIONS = 10
@@ -197,7 +197,7 @@ def test_no_rule_is_broken_by_robots_that_are_not_exact() -> None:
 
 @pytest.mark.long
 def test_where_radio_ends_at_walls_no_rule_is_broken_and_lost_parts_come_back() -> None:
-    """That they come back is a rule, too (:mod:`launcher.rules.recovery_rules`)."""
+    """That they come back is a rule, too (:mod:`launcher.simulate.rules.recovery_rules`)."""
     for seed in WALLED:
         case = draw_walled_case(seed, (3, 3))
         verdict = run_chaos(case, keep=False)

@@ -7,7 +7,7 @@ import math
 import pytest
 import shapely
 
-from launcher.rules.contact_rules import find_drive_s
+from launcher.simulate.rules.contact_rules import find_drive_s
 from tests.campaigns.healing import DOOR, RING
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import read_case, write_case

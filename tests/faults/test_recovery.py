@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from launcher.scenario_file.fault_timetable import Kill
+from launcher.describe.scenario_file.fault_timetable import Kill
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import ChaosCase
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 from statistics import mean
 
-from launcher.review.report import Metrics
-from launcher.review.report import measure as measure_mission
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
-from launcher.simulation.mission_pool import run_seeds
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import Metrics
+from launcher.review.judging.report import measure as measure_mission
+from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.virtual_team import simulate
+from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.scenarios import on_floor12
 from tests.figures.table import Size, Table, judged, percent, with_interval

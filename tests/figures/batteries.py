@@ -6,10 +6,10 @@ from itertools import pairwise
 from pathlib import Path
 
 from agents.records import AnyRecord, Charge, Told
-from launcher.review.report import measure as measure_mission
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure as measure_mission
+from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.virtual_team import simulate
 from protocol.messages import ReliefReport
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.scenarios import STARTS, field_conditions

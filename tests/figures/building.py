@@ -8,7 +8,7 @@ from pathlib import Path
 from statistics import mean
 from typing import NamedTuple
 
-from launcher.simulation.mission_pool import run_seeds
+from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures import building_scenarios as scenarios
 from tests.figures.building_missions import Outcome, run_case
 from tests.figures.evaluated import FIRST_SEED

@@ -6,12 +6,12 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-from launcher.review.report import measure
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.preparation import Preparation
-from launcher.simulation import SimulatedTeam, simulate
-from launcher.trace.hold_ups import longest_hold_up_s
-from launcher.trace.mission_trace import MissionTrace
+from launcher.describe.scenario_file.preparation import Preparation
+from launcher.review.judging.report import measure
+from launcher.review.judging.verdict import counted_shares
+from launcher.review.trace.hold_ups import longest_hold_up_s
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import SimulatedTeam, simulate
 from protocol import keys
 from tests.figures.building_scenarios import Case
 from tests.figures.map_quality import Ghost, Sighting, find_ghosts, find_sightings, unplanned_things

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import NamedTuple
 
-from launcher.scenario_file.preparation import Preparation, prepare
+from launcher.describe.scenario_file.preparation import Preparation, prepare
 from planning.environment import Environment
 from tests.benchmarks.simulation_benchmarks import HOSPITAL
 from tests.figures.furnishing import furnish

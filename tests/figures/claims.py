@@ -7,8 +7,8 @@ from typing import NamedTuple
 import numpy as np
 
 from agents.records import Told
-from launcher.review.report import add_routers, sample
-from launcher.review.true_links import TrueLinks
+from launcher.review.judging.report import add_routers, sample
+from launcher.review.judging.true_links import TrueLinks
 from protocol.messages import AlarmReport, ChainReport
 
 STEP_S = 0.05

@@ -7,11 +7,11 @@ from pathlib import Path
 from statistics import mean
 from typing import NamedTuple
 
-from launcher.evaluation.axes import Walk, read_size
-from launcher.evaluation.floors import read_floor
-from launcher.evaluation.missions import prepare_cell
-from launcher.evaluation.outcomes import Outcome
-from launcher.evaluation.summary import describe_optimum, known_way
+from launcher.simulate.evaluation.axes import Walk, read_size
+from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.evaluation.missions import prepare_cell
+from launcher.simulate.evaluation.outcomes import Outcome
+from launcher.simulate.evaluation.summary import describe_optimum, known_way
 from launcher.wording import counted
 from tests.figures.evaluated import FIRST_SEED, failures_of, run_cells
 from tests.figures.scenarios import Point, field_conditions

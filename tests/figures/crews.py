@@ -6,11 +6,11 @@ import time
 from pathlib import Path
 from statistics import mean
 
-from launcher.review.report import measure as measure_mission
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
-from launcher.simulation.mission_pool import run_seeds
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure as measure_mission
+from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.virtual_team import simulate
+from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.scenarios import STARTS, field_conditions
 from tests.figures.table import Size, Table, judged, percent, with_interval

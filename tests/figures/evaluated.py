@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Hashable, Mapping
 from typing import TypeVar
 
-from launcher.evaluation.missions import Cell
-from launcher.evaluation.outcomes import Outcome
-from launcher.evaluation.summary import name_mission
-from launcher.simulation.mission_pool import run_seeds
+from launcher.simulate.evaluation.missions import Cell
+from launcher.simulate.evaluation.outcomes import Outcome
+from launcher.simulate.evaluation.summary import name_mission
+from launcher.simulate.workers.mission_pool import run_seeds
 
 FIRST_SEED = 4000
 """Keep these seeds out of all tuning."""

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
-from launcher.simulation.mission_pool import run_seeds
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.simulate.virtual_team import simulate
+from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.claims import Claims, Listener, judge_claims, true_contact
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.scenarios import AS_IT_IS, on_floor12

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from launcher.evaluation.axes import Walk, read_size
-from launcher.evaluation.floors import read_floor
-from launcher.evaluation.missions import prepare_cell
-from launcher.evaluation.summary import mean_of
+from launcher.simulate.evaluation.axes import Walk, read_size
+from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.evaluation.missions import prepare_cell
+from launcher.simulate.evaluation.summary import mean_of
 from tests.figures.evaluated import FIRST_SEED, failures_of, run_cells
 from tests.figures.scenarios import STARTS, field_conditions, on_floor12
 from tests.figures.table import Size, Table, judged, percent, with_interval

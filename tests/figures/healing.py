@@ -10,14 +10,14 @@ from typing import NamedTuple
 
 import numpy as np
 
-from launcher.review.report import Metrics
-from launcher.review.report import measure as measure_mission
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.fault_timetable import Timetable
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
-from launcher.simulation.mission_pool import run_seeds
-from launcher.trace.mission_trace import MissionTrace
+from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import Metrics
+from launcher.review.judging.report import measure as measure_mission
+from launcher.review.judging.verdict import counted_shares
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import simulate
+from launcher.simulate.workers.mission_pool import run_seeds
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from tests.figures.evaluated import FIRST_SEED

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import numpy as np
 
-from launcher.simulation.mission_pool import run_seeds
-from launcher.studies.ranges.data import read_range_data
-from launcher.studies.ranges.findings import find_target
+from launcher.simulate.studies.ranges.data import read_range_data
+from launcher.simulate.studies.ranges.findings import find_target
+from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.table import MissingInput, Size, Table
 from tests.places import SHARED
 

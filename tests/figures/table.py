@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from launcher.evaluation.summary import mean_of
+from launcher.simulate.evaluation.summary import mean_of
 from launcher.wording import counted
 
 SHORTEST_S = 10.0

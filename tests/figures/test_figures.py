@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from launcher.api import simulate_scenario
-from launcher.scenario_file.ground import read_with_map
+from launcher.describe.scenario_file.ground import read_with_map
 from tests.figures import contact
 from tests.figures.demo import leaders_lost
 from tests.figures.making import MODULES, TABLES, make_tables

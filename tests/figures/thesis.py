@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 from statistics import mean
 
-from launcher.evaluation.axes import read_size, read_walk
-from launcher.evaluation.floors import read_floor
-from launcher.evaluation.missions import prepare_cell
-from launcher.evaluation.thesis_section import PRINTED, WALK
+from launcher.simulate.evaluation.axes import read_size, read_walk
+from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.evaluation.missions import prepare_cell
+from launcher.simulate.evaluation.thesis_section import PRINTED, WALK
 from tests.figures.evaluated import failures_of, run_cells
 from tests.figures.table import Size, Table, percent
 

@@ -12,8 +12,8 @@ from shapely.geometry.polygon import orient
 
 from agents.hardware.simulated_scanner import RAYS, REACH_M
 from agents.simulated.scenery import BYSTANDER_RADIUS_M
-from launcher.review.report import sample
-from launcher.trace.mission_trace import MissionTrace
+from launcher.review.judging.report import sample
+from launcher.review.trace.mission_trace import MissionTrace
 from planning.arrays import Bools, Floats
 from planning.environment.ray_cast import cast_rays
 

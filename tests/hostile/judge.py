@@ -29,9 +29,9 @@ import shapely
 
 from agents.hardware.simulated_scanner import PERIOD_S
 from agents.hardware.wheel_limits import TICK_S, TURN_GAIN_RAD_S2, TURN_RAD_S
-from launcher.review.contacts import STANDING_M_S, TOUCHING_M
-from launcher.review.scanner_view import Disc, ScannerView
-from launcher.trace.true_space import arms_between
+from launcher.review.judging.contacts import STANDING_M_S, TOUCHING_M
+from launcher.review.judging.scanner_view import Disc, ScannerView
+from launcher.review.trace.true_space import arms_between
 from planning.arrays import Bools, Floats
 from planning.plane import all_beside
 from tests.hostile.playing import Played

@@ -13,7 +13,7 @@ from msgspec import structs
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
 from agents.mission import Mission, RangingModel, RobotBuild
 from agents.plug_ins import DriverChoice
-from launcher.trace.true_space import touch
+from launcher.review.trace.true_space import touch
 from planning.plane import APART_M, step_m
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Point

@@ -11,7 +11,7 @@ from agents.peer.composition import Casting
 from agents.records import LogLine, Told
 from agents.simulated.scenery import Scenery, SimulatorChoice
 from agents.steering.driver_seat import DriverSeat
-from launcher.simulation import SimulatedTeam
+from launcher.simulate.virtual_team import SimulatedTeam
 from planning.environment import Environment
 from protocol.messages import AlarmReport, State
 from tests.agents.mapping.mapped_team import WHEELS

@@ -11,12 +11,12 @@ from agents.peer.floor_files import load_floors, save_floors
 from agents.records import Planned
 from launcher.api import ScenarioFault, simulate_scenario
 from launcher.cli import app
-from launcher.evaluation.floors import read_floor
-from launcher.evaluation.hindsight import Hindsight
-from launcher.review.broken_moment import moment_at
-from launcher.review.recordings import read_records
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.broken_moment import moment_at
+from launcher.review.judging.recordings import read_records
+from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.evaluation.hindsight import Hindsight
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from protocol.messages import ChainReport
 from tests.missions import make_mission

@@ -18,7 +18,7 @@ from agents.leading.planner.result import PlanResult
 from agents.leading.planner.team_planner import TeamPlanner
 from agents.policies.request import PlanRequest
 from launcher.cli import app
-from launcher.review.contacts import Overlap
+from launcher.review.judging.contacts import Overlap
 from planning.environment import Environment
 from planning.map_files.text_file import MOST_CORNERS
 from tests.places import ROOT
@@ -273,7 +273,7 @@ def test_simulate_ends_with_a_verdict_and_writes_the_page_of_its_first_mission(
 
 def test_a_verdict_stays_short_however_much_fails(scenario: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     collisions = [Overlap(peers=("robot1", "robot2"), episodes=number, seconds=0.4) for number in range(1, 21)]
-    monkeypatch.setattr("launcher.review.report.find_overlaps", lambda *_: iter(collisions))
+    monkeypatch.setattr("launcher.review.judging.report.find_overlaps", lambda *_: iter(collisions))
     result = sightline("simulate", str(scenario), "--duration", "1")
     assert result.exit_code == 1
     assert len(result.output.strip().splitlines()) <= 15
@@ -295,7 +295,7 @@ def test_the_demo_has_a_console_unless_told_otherwise(
 @pytest.mark.parametrize("options", [[], ["--json"]])
 def test_robots_that_overlap_are_a_failure(scenario: Path, options: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
     collision = Overlap(peers=("robot1", "robot2"), episodes=2, seconds=0.4)
-    monkeypatch.setattr("launcher.review.report.find_overlaps", lambda *_: iter([collision]))
+    monkeypatch.setattr("launcher.review.judging.report.find_overlaps", lambda *_: iter([collision]))
     result = sightline("simulate", str(scenario), "--duration", "2", *options)
     assert result.exit_code == 1
     assert "sightline: failed with seed 3: robot1 and robot2 overlapped 2 times, 0.4 s in total" in result.stderr

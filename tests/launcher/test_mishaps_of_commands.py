@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from launcher.scenario_file.scenario import ScenarioFault, read_scenario
+from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
 from tests.places import ROOT
 
 INTERRUPTED_IMPORT = """

@@ -16,9 +16,9 @@ from typer.testing import CliRunner
 from agents.records import Decision, Estimate, LogLine, Track
 from launcher.api import Location, simulate_scenario, space_of_scenario
 from launcher.cli import app
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.review import read_records
-from launcher.scenario_file.preparation import prepare
-from launcher.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap, NotInFreeSpace
 from protocol.messages import State

@@ -13,7 +13,7 @@ from tests.places import ROOT
 PROGRAM = """
 import sys
 from typer.testing import CliRunner
-import launcher.live.run, launcher.review.conclusion
+import launcher.run.live.run, launcher.review.judging.conclusion
 from launcher.cli import app
 for command in (["check", "office"], ["simulate", "office", "--duration", "3", "--report", sys.argv[1]]):
     result = CliRunner().invoke(app, command)
@@ -28,5 +28,5 @@ def test_checking_simulating_and_reporting_a_default_mission_loads_no_module_of_
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     loaded = done.stdout.split()
-    assert {"launcher.simulation.simulation", "launcher.review.report"} <= {*loaded}
+    assert {"launcher.simulate.virtual_team.simulation", "launcher.review.judging.report"} <= {*loaded}
     assert not [name for name in loaded if name.startswith("agents.thesis")]

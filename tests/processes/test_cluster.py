@@ -12,7 +12,7 @@ from contextlib import ExitStack, suppress
 import psutil
 import pytest
 
-from launcher.source_digest import PACKAGES
+from launcher.simulate.workers.source_digest import PACKAGES
 from tests.figures.live_runs import SIGHTLINE
 from tests.figures.trees import environment_of
 from tests.places import ROOT

@@ -12,8 +12,16 @@ from msgspec import structs
 
 from agents.mission import write_mission
 from agents.peer.team_identity import identity_of
-from launcher.console.frames import AnswerFrame, Ask, ConsoleFrame, MapFrame, MessagesFrame, MissionFrame, PeersFrame
-from launcher.console.live_team import LiveTeam, Operator, join_from_elsewhere
+from launcher.watch.console.frames import (
+    AnswerFrame,
+    Ask,
+    ConsoleFrame,
+    MapFrame,
+    MessagesFrame,
+    MissionFrame,
+    PeersFrame,
+)
+from launcher.watch.console.live_team import LiveTeam, Operator, join_from_elsewhere
 from protocol.buses.bus import Received, Refused
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints

@@ -11,7 +11,7 @@ from random import Random
 
 import pytest
 
-from launcher.hosts.places import address_of
+from launcher.run.hosts.places import address_of
 from protocol.buses.datagrams import Datagrams
 from protocol.buses.zenoh_settings import BusUnavailable, free_endpoints
 from tests.processes.test_protected_bus import wait_for

@@ -18,10 +18,10 @@ from typer.testing import CliRunner
 from agents.peer.mission_clock import MissionClock
 from agents.records import Taken
 from launcher.cli import app
-from launcher.review.recordings import read_records
-from launcher.review.report import Metrics
-from launcher.scenario_file.run_folder import RunFolder
-from launcher.trace.mission_trace import MissionTrace
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.review.judging.recordings import read_records
+from launcher.review.judging.report import Metrics
+from launcher.review.trace.mission_trace import MissionTrace
 from protocol.carrying.notices import digest_of
 from tests.places import ROOT
 from tests.processes.namespaces import HostNetwork, NoNamespaces

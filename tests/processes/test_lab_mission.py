@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from launcher.scenario_file.scenario import find_scenario
+from launcher.describe.scenario_file.scenario import find_scenario
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.trees import environment_of
 from tests.places import ROOT

@@ -10,7 +10,7 @@ import pytest
 from msgspec import structs
 
 from agents.peer.live_relay import LiveRelay
-from launcher.live.watching import OnePeerBus, watch_team
+from launcher.run.live.watching import OnePeerBus, watch_team
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received, Refused
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints

@@ -22,12 +22,12 @@ from agents.driver import Pose
 from agents.hardware.loading import build
 from agents.peer.team_identity import identity_of
 from agents.plug_ins import DriverChoice
-from launcher.hosts.guest_book import GuestBook
-from launcher.hosts.host_messages import HostReport, HostWord, PeerThere, meeting_key
-from launcher.hosts.meeting import Meeting
-from launcher.hosts.places import spread
-from launcher.live.operator import send_goal
-from launcher.scenario_file.network_table import Network
+from launcher.describe.scenario_file.network_table import Network
+from launcher.run.hosts.guest_book import GuestBook
+from launcher.run.hosts.host_messages import HostReport, HostWord, PeerThere, meeting_key
+from launcher.run.hosts.meeting import Meeting
+from launcher.run.hosts.places import spread
+from launcher.run.live.operator import send_goal
 from protocol.buses.bus import BusEvent, PeerAppeared, Received, Refused
 from protocol.buses.questions import QuestionBus
 from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints

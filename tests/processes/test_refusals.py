@@ -26,7 +26,7 @@ FORKS = """
 import json, os, resource, sys
 from pathlib import Path
 from agents.runtime import import_all
-from launcher.live.processes import fork_peer
+from launcher.run.live.processes import fork_peer
 import_all()
 ended = {}
 for case in sys.argv[1:]:

@@ -21,10 +21,10 @@ from typer.testing import CliRunner, Result
 from websockets.sync.client import connect
 
 from launcher.cli import app
-from launcher.live.fork_server import NAME as FORKS
-from launcher.live.radio_process import NAME as RADIO
-from launcher.live.supervisor import TERMINATE_S
-from launcher.review.verdict import MOST_KINDS
+from launcher.review.judging.verdict import MOST_KINDS
+from launcher.run.live.fork_server import NAME as FORKS
+from launcher.run.live.radio_process import NAME as RADIO
+from launcher.run.live.supervisor import TERMINATE_S
 from tests.places import ROOT
 
 pytestmark = [pytest.mark.processes, pytest.mark.skipif(sys.platform != "linux", reason="looks for processes in /proc")]
@@ -288,9 +288,9 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
 SIGNALLED = """
 import os, signal, sys
 from launcher.cli import app
-from launcher.live.fork_server import NAME as FORKS
-from launcher.live.supervisor import TERMINATE_S
-from launcher.live.supervisor import Supervisor
+from launcher.run.live.fork_server import NAME as FORKS
+from launcher.run.live.supervisor import TERMINATE_S
+from launcher.run.live.supervisor import Supervisor
 launch = Supervisor.launch
 def signal_and_launch(self):
     os.kill(os.getpid(), signal.SIGTERM)  # as soon as there is something to stop, at the earliest
@@ -344,7 +344,7 @@ def test_what_cannot_run_starts_nothing_and_a_killed_launcher_leaves_nothing(sta
 STEPPED = """
 import time
 from launcher.cli import app
-from launcher.live.supervisor import Supervisor
+from launcher.run.live.supervisor import Supervisor
 true, launch = time.time, Supervisor.launch
 def launch_and_step(self):
     step_at_s = time.monotonic() + 2.0

@@ -23,7 +23,7 @@ from cyclonedds.util import duration
 from agents.mapping.areas import area_of
 from agents.ros2.messages import message_type
 from agents.ros2.node import LOOPBACK, Ros2Node
-from launcher.live.rviz import MAP, MARKERS, show_in_rviz
+from launcher.run.live.rviz import MAP, MARKERS, show_in_rviz
 from planning.environment import Environment
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
 from protocol.keys import Address

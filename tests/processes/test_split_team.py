@@ -15,7 +15,7 @@ import pytest
 
 from agents.mission import read_mission
 from agents.peer.team_identity import identity_of
-from launcher.live.journal import OBSERVER
+from launcher.run.live.journal import OBSERVER
 from protocol.buses.bus import BusEvent, Received
 from protocol.buses.zenoh_bus import ZenohBus
 from protocol.keys import parse

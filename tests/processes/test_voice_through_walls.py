@@ -7,7 +7,7 @@ import time
 
 import pytest
 
-from launcher.scenario_file.learned_radio import read_learned
+from launcher.describe.scenario_file.learned_radio import read_learned
 from protocol.buses.data_client import DataClient
 from protocol.carrying.packets import Datum
 from tests.figures.live_runs import SIGHTLINE, started

@@ -17,11 +17,11 @@ from agents.mission import Mission
 from agents.records import AnyRecord
 from launcher.cli import app
 from launcher.commands.map_facts import MapDemand, MapFacts
-from launcher.offline.plan_facts import RedeploymentFacts, RelayDemand, TreeFacts
-from launcher.offline.team_demand import TeamDemand
-from launcher.review.report import Metrics
-from launcher.scenario_file.scenario import Scenario
-from launcher.sizing.answer import SizeAnswer
+from launcher.describe.scenario_file.scenario import Scenario
+from launcher.plan.plan_facts import RedeploymentFacts, RelayDemand, TreeFacts
+from launcher.plan.team_demand import TeamDemand
+from launcher.review.judging.report import Metrics
+from launcher.simulate.sizing.answer import SizeAnswer
 from protocol.messages import BODIES, BODY_MESSAGES, Envelope
 
 PRINTED = {

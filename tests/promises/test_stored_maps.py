@@ -10,7 +10,7 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from launcher.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.preparation import prepare
 from planning.environment import Environment
 from tests.promises.commits import FOLDERS
 from tests.promises.stored_json import without_news

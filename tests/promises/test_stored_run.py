@@ -16,9 +16,9 @@ from rerun.chunk import RrdReader
 from typer.testing import CliRunner
 
 from launcher.cli import app
-from launcher.console.recorded_film import RecordedFilm
+from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review import read_records
-from launcher.scenario_file.run_folder import RunFolder
+from launcher.watch.console.recorded_film import RecordedFilm
 from tests.promises.commits import FOLDERS
 from tests.promises.stored_json import without_news
 

@@ -5,7 +5,8 @@ a drawing. ``docs/recording.md`` lists the entities. :mod:`agents.peer.recording
 drawn.
 
 No peer knows which links truly held, or which of several peers' messages counts. So the review draws that afterwards
-(:mod:`launcher.review.account`). Only a recorder that streams a running mission draws what the team reports instead.
+(:mod:`launcher.review.judging.account`). Only a recorder that streams a running mission draws what the team reports
+instead.
 
 Times are on the timeline ``run_time``: seconds of mission time, rounded to nanoseconds. The recorder never waits for a
 network or a viewer: it writes only to a file, in a thread of rerun's. Records of every control period are gathered and

@@ -10,13 +10,13 @@ from pathlib import Path
 
 from PIL import Image
 
+from launcher.describe.starter.radios import RADIOS
+from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import EditRefused
 from launcher.editor.reading import read_draft
 from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft
 from launcher.editor.storeys.building_team import choose_team, kind_in
 from launcher.editor.storeys.laying import stack_draft
-from launcher.starter.radios import RADIOS
-from launcher.starter.scenario_text import write_scenario
 from planning.environment.original_plan import OriginalPlan
 
 

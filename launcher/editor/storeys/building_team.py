@@ -9,23 +9,23 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from launcher.describe.scenario_file.ground import Ground, check_corners
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.describe.starter.building_team import draft_scenario
+from launcher.describe.starter.first_scenario import OpenedScenario, place_team
+from launcher.describe.starter.in_the_way import describe_obstruction
+from launcher.describe.starter.kinds import FIELD_COUNT, OfferedKind
+from launcher.describe.starter.places import NoRoom, describe_doors, judge_base, judge_start
+from launcher.describe.starter.radios import RADIOS, OfferedRadio
+from launcher.describe.starter.storey_starts import count_starts, describe_shares, with_starts
+from launcher.describe.starter.storey_ways import storey_around
+from launcher.describe.starter.storeys_left_out import describe_left_out
 from launcher.editor.draft import EditRefused
 from launcher.editor.messages import DraftTeam
 from launcher.editor.storeys.building_draft import BuildingDraft
 from launcher.editor.storeys.laying import stack_draft
 from launcher.editor.team_choice import judge_together, kind_of, offer_team
-from launcher.scenario_file.ground import Ground, check_corners
-from launcher.scenario_file.scenario import Scenario, ScenarioFault
-from launcher.sizing.reach import ChainReach
-from launcher.starter.building_team import draft_scenario
-from launcher.starter.first_scenario import OpenedScenario, place_team
-from launcher.starter.in_the_way import describe_obstruction
-from launcher.starter.kinds import FIELD_COUNT, OfferedKind
-from launcher.starter.places import NoRoom, describe_doors, judge_base, judge_start
-from launcher.starter.radios import RADIOS, OfferedRadio
-from launcher.starter.storey_starts import count_starts, describe_shares, with_starts
-from launcher.starter.storey_ways import storey_around
-from launcher.starter.storeys_left_out import describe_left_out
+from launcher.simulate.sizing.reach import ChainReach
 from planning.environment.building_floor import BuildingFloor
 from protocol.messages import Point
 

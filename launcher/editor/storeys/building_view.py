@@ -7,13 +7,13 @@ from itertools import compress
 import shapely
 from msgspec.structs import replace
 
+from launcher.describe.starter.storey_ways import find_arrivals
 from launcher.editor.draft import EditRefused
 from launcher.editor.draft_view import rings_of, view_draft
 from launcher.editor.messages import BuildingView, DraftTeam, DraftView, StairsView, StoreyView
 from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft
 from launcher.editor.storeys.building_team import choose_team
 from launcher.editor.storeys.laying import lay_storey, stack_draft
-from launcher.starter.storey_ways import find_arrivals
 from planning.building import Building
 from planning.map_files.storeys.building_doubts import is_settled
 

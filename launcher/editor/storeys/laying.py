@@ -10,11 +10,11 @@ from typing import Final
 import numpy as np
 import shapely
 
+from launcher.describe.starter.map_origin import describe_origin
 from launcher.editor.draft import EditRefused, RoomName
 from launcher.editor.reading import read_draft
 from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft, StoreyPose
 from launcher.editor.survey import name_rooms, survey_draft
-from launcher.starter.map_origin import describe_origin
 from planning.arrays import Floats
 from planning.building_limits import MOST_STOREYS
 from planning.environment import Environment

@@ -9,13 +9,13 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from launcher.describe.scenario_file.ground import read_with_map
+from launcher.describe.scenario_file.scenario import Scenario, find_map
+from launcher.describe.starter.storey_files import has_storeys
 from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.editing import first_draft, scenario_beside, with_team_of
 from launcher.editor.reading import read_draft
 from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, StoreyDraft, StoreyPose
-from launcher.scenario_file.ground import read_with_map
-from launcher.scenario_file.scenario import Scenario, find_map
-from launcher.starter.storey_files import has_storeys
 from planning.building_limits import MOST_STOREYS, STOREY_HEIGHT_M
 from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor

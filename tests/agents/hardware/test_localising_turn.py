@@ -13,7 +13,7 @@ from agents.hardware.localising_turn import TURNS_S
 from agents.mission import brief
 from agents.plug_ins import DriverChoice
 from tests.agents.hardware.bad_drivers import BadDriver
-from tests.launcher.simulation.test_operator_orders import Trial
+from tests.launcher.simulate.virtual_team.test_operator_orders import Trial
 from tests.missions import make_mission
 
 

@@ -15,8 +15,8 @@ from agents.peer import peer_sensors
 from agents.peer.peer_sensors import PeerSensors, needs_pressure
 from agents.role import Heard, Publish, Record, Woken
 from agents.team.link_meter import LinkMeter
-from launcher.hosts.kit.tally import Tally
-from launcher.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.hosts.kit.tally import Tally
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import PeerAppeared
 from protocol.keys import Address

@@ -7,9 +7,9 @@ from agents.mapping.team_map import TeamMap
 from agents.mission import Scripted
 from agents.peer.composition import Casting
 from agents.simulated.scenery import Scenery, Thing
-from launcher.review.report import measure
-from launcher.simulation import SimulatedTeam
-from launcher.trace.mission_trace import MissionTrace
+from launcher.review.judging.report import measure
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import SimulatedTeam
 from planning.environment import Environment
 from protocol.buses.bus import Received
 from protocol.keys import Address

@@ -9,8 +9,8 @@ from agents.mission import Scripted
 from agents.peer.composition import Casting
 from agents.records import LogLine
 from agents.team.standing_orders import StandingOrders
-from launcher.live.order_tally import OrderTally
-from launcher.simulation.simulation import SimulatedTeam
+from launcher.run.live.order_tally import OrderTally
+from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from planning.environment import Environment
 from protocol.buses.bus import Received
 from protocol.buses.simulated_links import LinkFaults

@@ -18,10 +18,10 @@ from agents.peer import peer_sensors
 from agents.peer.peer_sensors import PeerSensors, Sensed
 from agents.role import Woken
 from agents.sensor import SensorTeam, SlantRange
-from launcher.scenario_file.drivers import checked_drivers
-from launcher.scenario_file.preparation import make_mission
-from launcher.scenario_file.scenario import ScenarioFault, parse_scenario
-from launcher.scenario_file.sensor_lines import check_sensor_options, sensors_of
+from launcher.describe.scenario_file.drivers import checked_drivers
+from launcher.describe.scenario_file.preparation import make_mission
+from launcher.describe.scenario_file.scenario import ScenarioFault, parse_scenario
+from launcher.describe.scenario_file.sensor_lines import check_sensor_options, sensors_of
 
 SCENARIO = f"""
 map = "office"

@@ -21,9 +21,9 @@ from agents.policies.loading import check_policy
 from agents.policies.whereabouts import announce
 from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 from agents.thesis.policy import ThesisPolicy
-from launcher.review.report import Metrics, measure
-from launcher.scenario_file.preparation import Preparation, prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.preparation import Preparation, prepare
+from launcher.review.judging.report import Metrics, measure
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from protocol.messages import Plan, Point
 from tests.places import ROOT

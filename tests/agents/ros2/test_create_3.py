@@ -5,9 +5,9 @@ import json
 import numpy as np
 import pytest
 
-from launcher.review.report import measure
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team.simulation import simulate
 from tests.agents.ros2.virtual_turtlebot import virtual_time
 
 HALL = [[0, 0], [10, 0], [10, 6], [0, 6]]

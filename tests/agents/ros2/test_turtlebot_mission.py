@@ -6,10 +6,10 @@ import numpy as np
 import pytest
 import shapely
 
-from launcher.review.report import measure
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.virtual_team.simulation import simulate
 from tests.agents.ros2.virtual_turtlebot import virtual_time
 from tests.processes.stock_senses import ROOMS
 

@@ -19,7 +19,7 @@ from agents.sensing.walked_region import WalkedRegion
 from agents.tracking.track import ParticleTrack
 from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
-from launcher.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.preparation import prepare
 from planning.environment import Environment
 from planning.paths.corner_paths import list_corners
 from tests.campaigns.manoeuvres import write_manoeuvre

@@ -19,10 +19,10 @@ from agents.role import Drive, Effect, Event, Role, Woken
 from agents.sensing.range_batches import BREATH_S
 from agents.sensing.sighted_set import AgentSight
 from agents.simulated.transponder import Transponder
-from launcher.rules.set_rules import may_be_at
-from launcher.scenario_file.fault_timetable import Fault, Timetable
-from launcher.simulation import SimulatedTeam
-from launcher.simulation.simulated_peer import SimulatedPeer
+from launcher.describe.scenario_file.fault_timetable import Fault, Timetable
+from launcher.simulate.rules.set_rules import may_be_at
+from launcher.simulate.virtual_team import SimulatedTeam
+from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 from planning.environment import Environment
 from protocol.messages import Instructed, Point, Term
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from msgspec import structs
 
-from launcher.scenario_file.fault_timetable import Cut
+from launcher.describe.scenario_file.fault_timetable import Cut
 from tests.faults.chaos import run_chaos
 from tests.faults.crew_team import draw_crew_case
 

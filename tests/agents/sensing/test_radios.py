@@ -22,9 +22,9 @@ from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.common_error import CommonError, Correction, Middle
 from estimation.measurements.learned_bounds import AnchoredRange, Check, LearnedBounds
 from estimation.measurements.range_log import TimedRange
-from launcher.review.report_estimate import measure_estimates
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report_estimate import measure_estimates
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from protocol.keys import Address
 from protocol.messages import Envelope, KnownRadios, Point, RangeRequest, Ranges, SharedError, State

@@ -10,8 +10,18 @@ from agents.role import Heard, Publish, Woken
 from agents.sensing import shared_estimate
 from agents.sensing.range_message import MOST_RANGES, MOST_SOURCES
 from agents.sensing.shared_estimate import REPEATED
-from launcher.rules.set_rules import may_be_at
-from launcher.scenario_file.fault_timetable import Clock, Cut, Delay, Duplicate, Fault, Kill, Loss, Partition, Pause
+from launcher.describe.scenario_file.fault_timetable import (
+    Clock,
+    Cut,
+    Delay,
+    Duplicate,
+    Fault,
+    Kill,
+    Loss,
+    Partition,
+    Pause,
+)
+from launcher.simulate.rules.set_rules import may_be_at
 from protocol.keys import Address
 from protocol.messages import (
     AnyBody,

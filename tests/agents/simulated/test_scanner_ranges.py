@@ -8,7 +8,7 @@ import pytest
 
 from agents.hardware.simulated_scanner import RAYS, SimulatedScanner
 from agents.simulated.scanner_ranges import find_ranges
-from launcher.review.scanner_view import ScannerView
+from launcher.review.judging.scanner_view import ScannerView
 from planning.plane import step_m
 from tests.agents.mapping.mapped_team import MappedTeam, walks
 from tests.small_building import HOUSE, house_floor

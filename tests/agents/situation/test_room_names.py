@@ -7,7 +7,7 @@ import shapely
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.map_report import describe_map
 from agents.situation.situation_words import describe_chain, describe_region
-from launcher.scenario_file.fault_timetable import Kill
+from launcher.describe.scenario_file.fault_timetable import Kill
 from planning.environment import Environment
 from protocol.messages import ChainLink
 from tests.agents.mapping.mapped_team import MappedTeam, walks

@@ -16,9 +16,9 @@ from agents.mission import Mission, Scripted
 from agents.peer.composition import Casting
 from agents.situation.concerns import blocked_concerns
 from agents.situation.situation_reports import LOOK_S, SPEAK_S
-from launcher.live.observer import TeamView
-from launcher.scenario_file.fault_timetable import LEADER, Kill, Pause, Stuck, Timetable
-from launcher.simulation.simulation import SimulatedTeam
+from launcher.describe.scenario_file.fault_timetable import LEADER, Kill, Pause, Stuck, Timetable
+from launcher.run.live.observer import TeamView
+from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from protocol.buses.bus import BusEvent, Received

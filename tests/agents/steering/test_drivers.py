@@ -9,9 +9,9 @@ import shapely
 from agents.driver import Pose
 from agents.ros2.commands import WayCommands
 from agents.steering.driver_seat import DriverSeat
-from launcher.review.report import measure
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from tests.agents.ros2.stand_ins import FakeNode
 from tests.places import ROOT

@@ -8,8 +8,8 @@ from agents.hardware.differential import DifferentialDriver
 from agents.scene.doorway import find_doorway
 from planning.environment import Environment
 from tests.agents.mapping.mapped_team import WHEELS, MappedTeam, box
-from tests.launcher.starter.test_narrow_doors import rooms
-from tests.launcher.starter.test_places import floor_of
+from tests.launcher.describe.starter.test_narrow_doors import rooms
+from tests.launcher.describe.starter.test_places import floor_of
 
 CORNER = Environment([(0, 0), (10, 0), (10, 12), (7, 12), (7, 3), (0, 3)])
 

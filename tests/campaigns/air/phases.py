@@ -10,8 +10,8 @@ from itertools import pairwise
 import numpy as np
 
 from agents.records import Track
-from launcher.review.recordings import read_records
-from launcher.trace.leader_terms import find_leader_terms
+from launcher.review.judging.recordings import read_records
+from launcher.review.trace.leader_terms import find_leader_terms
 from tests.campaigns.air.medium import Medium
 from tests.campaigns.air.team import BULK_BYTES, Team
 

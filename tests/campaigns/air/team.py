@@ -17,7 +17,7 @@ from contextlib import ExitStack, suppress
 from itertools import count
 from pathlib import Path
 
-from launcher.live.precedence import give_way
+from launcher.run.live.precedence import give_way
 from planning.environment import Environment
 from protocol.buses.data_client import DataClient
 from protocol.buses.zenoh_settings import open_session

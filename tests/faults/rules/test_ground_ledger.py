@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from launcher.trace.ground_ledger import GroundLedger
+from launcher.review.trace.ground_ledger import GroundLedger
 from protocol.messages import Authority, Grants, GroundReport, Holding
 
 STARTS = {"robot1": (0.0, 0.0), "robot2": (2.0, 2.0)}

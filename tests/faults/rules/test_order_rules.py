@@ -7,8 +7,8 @@ from typing import Any, cast
 
 import pytest
 
-from launcher.rules.order_rules import MotionRules
-from launcher.rules.violation import BrokenRule
+from launcher.simulate.rules.order_rules import MotionRules
+from launcher.simulate.rules.violation import BrokenRule
 from protocol.messages import (
     Authority,
     DeploymentOrder,

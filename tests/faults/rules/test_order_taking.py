@@ -12,8 +12,8 @@ from agents.leading.orders import first_order
 from agents.team.standing_orders import StandingOrders
 from agents.team.topology import TeamTree
 from agents.thesis.auction import Auctioneer
-from launcher.rules.order_rules import OrderRules
-from launcher.rules.violation import BrokenRule
+from launcher.simulate.rules.order_rules import OrderRules
+from launcher.simulate.rules.violation import BrokenRule
 from protocol.messages import Auction, AuctionAim, Authority, DeploymentOrder, Envelope, Topology, Warrant
 
 KINDS = {"deployment": StandingOrders, "topology": TeamTree, "auction": Auctioneer}

@@ -9,9 +9,9 @@ from typing import Any, cast
 
 import pytest
 
-from launcher.rules.tree_rules import TreeRules
-from launcher.rules.violation import BrokenRule
-from launcher.trace.recorded_rules import spans
+from launcher.review.trace.recorded_rules import spans
+from launcher.simulate.rules.tree_rules import TreeRules
+from launcher.simulate.rules.violation import BrokenRule
 from protocol.election.membership import Presence
 from protocol.messages import (
     AnyBody,

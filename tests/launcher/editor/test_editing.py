@@ -10,6 +10,7 @@ import pytest
 import shapely
 from PIL import Image, ImageDraw
 
+from launcher.describe.scenario_file.scenario import parse_scenario
 from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
 from launcher.editor.draft_files import make_files
 from launcher.editor.draft_view import view_draft
@@ -27,7 +28,6 @@ from launcher.editor.messages import (
 from launcher.editor.reading import read_draft
 from launcher.editor.saving import SavedFiles
 from launcher.editor.strokes import shape_of
-from launcher.scenario_file.scenario import parse_scenario
 from planning.environment import Environment
 from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw
 from tests.planning.map_files.printed_plans import floor_of as printed_floor

@@ -16,9 +16,9 @@ import pytest
 from PIL import ImageOps
 from playwright.sync_api import Page, expect
 
-from launcher.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.preparation import prepare
 from planning.environment import Environment
-from tests.launcher.console.page.conftest import PATIENCE_MS, browser, page  # noqa: F401
+from tests.launcher.watch.console.page.conftest import PATIENCE_MS, browser, page  # noqa: F401
 from tests.places import ROOT
 from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw, floor_of
 from tests.planning.map_files.storeys.ifc_models import ModelFile

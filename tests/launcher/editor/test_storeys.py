@@ -11,6 +11,8 @@ import pytest
 import shapely
 from PIL import Image
 
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.starter.first_scenario import open_scenario
 from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
 from launcher.editor.messages import (
     AddLift,
@@ -34,9 +36,7 @@ from launcher.editor.storeys.building_files import make_building_files
 from launcher.editor.storeys.building_view import view_building
 from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.editor.storeys.opening import open_file
-from launcher.scenario_file.preparation import prepare
-from launcher.sizing.bases import may_try_others
-from launcher.starter.first_scenario import open_scenario
+from launcher.simulate.sizing.bases import may_try_others
 from tests.planning.map_files.storeys.test_geojson_levels import corridor, steps, write
 from tests.planning.map_files.storeys.test_wings import towers
 

@@ -8,13 +8,13 @@ import math
 import pytest
 
 from agents.records import Charge, Told, Track
-from launcher.review.report import measure
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.fault_timetable import Timetable
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.virtual_team import simulate
 from protocol.messages import AlarmReport, ReliefReport
-from tests.launcher.simulation.test_operator_orders import Trial
+from tests.launcher.simulate.virtual_team.test_operator_orders import Trial
 
 FLOOR = {"type": "Polygon", "coordinates": [[[0, 0], [12, 0], [12, 9], [9, 9], [9, 3], [0, 3], [0, 0]]]}
 

@@ -4,8 +4,8 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from launcher.review.report import measure, sample
-from launcher.simulation import simulate
+from launcher.review.judging.report import measure, sample
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from planning.radio.radio_model import RadioModel

@@ -21,7 +21,7 @@ from agents.peer.recording.recorder import NullRecorder, Recorder, RerunRecorder
 from agents.peer.recording.recorder_layout import lay_out_views
 from agents.peer.recording.tree_layout import lay_out
 from agents.records import Advance, AnyRecord, Connectivity, LogLine, Ordered, Planned, Told, Track, Weighed
-from launcher.console.streaming import UNTOLD
+from launcher.watch.console.streaming import UNTOLD
 from planning.environment import Environment
 from protocol.messages import DrivingReport, EstimateReport, MemberWay, OrderedMotion
 from tests.agents.peer.recording import synthetic_mission as synthetic

@@ -9,10 +9,10 @@ from agents.peer.recording.drawn_space import space_of
 from agents.peer.recording.located_records import with_locations
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Connectivity, Told
-from launcher.review.recordings import read_records
+from launcher.review.judging.recordings import read_records
 from tests.agents.peer.recording.test_recorder import rows
-from tests.launcher.pages.test_storey_pages import CART
-from tests.launcher.review.two_storeys import FIRST, at, estimate, house, upwards, walks
+from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house, upwards, walks
+from tests.launcher.review.pages.test_storey_pages import CART
 from tests.missions import make_mission
 
 

@@ -16,9 +16,9 @@ from agents.policies.foresight.standby_terms import InDoor
 from agents.policies.loading import DEFAULT, policy_of
 from agents.thesis.stages.movement_authority import Onset
 from agents.tracking.tracker import RangedTracker
-from launcher.review.report import measure
-from launcher.scenario_file.fault_timetable import Partition, Timetable
-from launcher.simulation import SimulatedTeam, simulate
+from launcher.describe.scenario_file.fault_timetable import Partition, Timetable
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team import SimulatedTeam, simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.agents.policies.foresight.test_foresight import BASE, BENDS, GOAL, MISSION, casting

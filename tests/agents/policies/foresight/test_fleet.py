@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 
 from agents.mission import RobotBuild, Scripted
-from launcher.review.report import measure
-from launcher.simulation import simulate
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.missions import make_mission

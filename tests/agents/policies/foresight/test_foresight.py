@@ -14,12 +14,12 @@ from agents.peer.composition import Casting
 from agents.policies.foresight.choice import ChosenMove
 from agents.thesis.stages.movement_authority import Onset
 from agents.wording import describe_plan
-from launcher.review.figures_in_words import tell_figures
-from launcher.review.report import measure
-from launcher.scenario_file.fault_timetable import Kill, Slow, Stuck, Timetable
-from launcher.scenario_file.preparation import prepare
-from launcher.scenario_file.scenario import find_scenario
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.fault_timetable import Kill, Slow, Stuck, Timetable
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import find_scenario
+from launcher.review.judging.figures_in_words import tell_figures
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.missions import make_mission

@@ -9,10 +9,10 @@ import pytest
 
 from agents.sensing.latest_ranges import ReadRange
 from agents.tracking.standing import WINDOW_S, StandingWatch
-from launcher.review.report import measure
-from launcher.review.verdict import counted_shares
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.virtual_team import simulate
 
 IN_OFFICE_5 = """\
 map = "office"

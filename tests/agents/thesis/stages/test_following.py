@@ -7,8 +7,8 @@ from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
 from agents.mission import RangingModel, Replay, Scripted
 from agents.policies.foresight import cost_terms
 from agents.policies.foresight.cost_term import CostTerm
-from launcher.review.report import measure
-from launcher.simulation import simulate
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.guard.tracks import PERSON_M_S2
 from tests.missions import make_mission

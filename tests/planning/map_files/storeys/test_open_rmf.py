@@ -11,7 +11,7 @@ import pytest
 import shapely
 import yaml
 
-from launcher.scenario_file.ground import read_with_map
+from launcher.describe.scenario_file.ground import read_with_map
 from planning.environment import Environment
 from planning.map_files.text_file import UnreadableMap
 from tests.planning.map_files.storeys.buildings import can_climb, can_walk, is_floor, read_building, said, storeys_of

@@ -1,0 +1,5 @@
+"""How does a user describe a mission?
+
+:mod:`~launcher.describe.scenario_file` reads and checks a scenario, :mod:`~launcher.describe.starter` writes a first
+one for a map, and :mod:`~launcher.describe.logs` reads recorded walks and ranges.
+"""

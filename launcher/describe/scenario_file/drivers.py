@@ -1,0 +1,165 @@
+"""Checks that drivers and policy of a scenario are there and take what they are given, before anything starts."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from msgspec import json
+
+from agents.hardware.loading import (
+    BUILT_IN,
+    NEEDED,
+    RANGES,
+    SOCKET,
+    can_range,
+    check,
+    follows_clock,
+    load,
+    range_targets,
+)
+from agents.mission import Mission
+from agents.plug_ins import FORESIGHT, DriverChoice, PolicyChoice, UnfitPlugIn
+from agents.policies.blame import FailedPolicy, locate
+from agents.policies.checked_posts import UnfitPosts
+from agents.policies.loading import check_policy, stated_abilities
+from launcher.describe.scenario_file.robot_tables import drivers_of
+from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFault
+from launcher.describe.scenario_file.sensor_lines import ranges_persons, sensors_of
+from protocol.keys import AGENT
+
+
+def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
+    """Robot, base station or person → its driver, which can be built.
+
+    Raises:
+        ScenarioFault: a driver cannot be loaded, or does not take its options; or nobody could range a real person.
+    """
+    choices: dict[str, DriverChoice] = {}
+    drivers, radio = drivers_of(scenario.robots, scenario.own), scenario.base
+    if radio.driver is not None:
+        drivers[BASE] = radio.driver, radio.options
+    elif radio.options:
+        raise ScenarioFault(f"{file}: base.options are given and base.driver is not; add driver, or remove them")
+    real = [table for table, person in scenario.person_tables.items() if not person.simulated]
+    somebody_ranges, lack, remedy = not real, "no driver has ranges()", "add it to a driver"
+    for peer, (driver, options) in drivers.items():
+        plain = json.decode(json.encode(options))  # as its process will read them
+        choice = choices[peer] = DriverChoice(driver=driver, options=plain, folder=str(file.parent.absolute()))
+        own = scenario.own.get(peer)
+        place = f"robots.{peer}.driver" if own is not None and own.driver is not None else "robots.driver"
+        try:
+            made = check(choice, peer, RANGES if peer == BASE else NEEDED)
+        except UnfitPlugIn as problem:
+            place = "base.driver" if peer == BASE else place
+            raise ScenarioFault(f"{file}: {place} '{driver}' {problem}") from problem
+        targets = range_targets(made, choice, peer)
+        if targets is None:
+            somebody_ranges = somebody_ranges or can_range(made)
+        else:
+            somebody_ranges = _ranges_a_person(file, scenario, peer, targets) or somebody_ranges
+            lack, remedy = "no driver's option ranges is to a person", 'add options = { ranges = "TOPIC" }'
+    tags = _checked_tags(file, scenario)
+    if not somebody_ranges and not tags and not ranges_persons(scenario, sensors_of(file, scenario)):
+        raise ScenarioFault(
+            f"{file}: {real[0]}.simulated is false and {lack}, so nothing measures ranges to the person; "
+            f"{remedy}, or name a radio by base.driver"
+        )
+    return choices | tags
+
+
+def _checked_tags(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
+    """Person → the driver of their tag. Raises ScenarioFault if one cannot serve a tag."""
+    choices = {}
+    for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
+        if person.driver is None:
+            continue
+        place, plain = f"{file}: {table}.driver '{person.driver}'", json.decode(json.encode(person.options))
+        if person.driver in (*BUILT_IN, *BUILT_IN.values()):
+            raise ScenarioFault(f"{place} is for robots and the base station; name a class of your own for the tag")
+        choices[name] = DriverChoice(driver=person.driver, options=plain, folder=str(file.parent.absolute()))
+        try:
+            made = check(choices[name], name, RANGES)
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"{place} {problem}") from problem
+        if not can_range(made):
+            raise ScenarioFault(f"{place} has no method ranges; {SOCKET.page}")
+    return choices
+
+
+def _ranges_a_person(file: Path, scenario: Scenario, peer: str, targets: Collection[str]) -> bool:
+    """Whether a person is among those to whom a driver ranges. Raises ScenarioFault for a name that nobody has."""
+    persons = {*scenario.persons, *([AGENT] if len(scenario.persons) == 1 else [])}
+    if strangers := set(targets) - persons - set(scenario.radios):
+        who = "a person without a name" if min(strangers) == AGENT else f"'{min(strangers)}', who is not in the team"
+        names = ", ".join([*scenario.persons, *scenario.radios])
+        raise ScenarioFault(f"{file}: the options of {peer} give ranges to {who}; name one of {names}")
+    return not persons.isdisjoint(targets)
+
+
+def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
+    """The policy of a scenario, which can be built; None if it is Sightline's own.
+
+    Raises:
+        ScenarioFault: it cannot be loaded, or is none.
+    """
+    named = scenario.planning.policy
+    if named == FORESIGHT:
+        return None
+    choice = PolicyChoice(policy=named, folder=str(file.parent.absolute()))
+    try:
+        abilities = stated_abilities(check_policy(choice))
+    except UnfitPlugIn as problem:
+        raise ScenarioFault(f"{file}: planning.policy '{named}' {problem}") from problem
+    if scenario.agents and not abilities.crews:
+        raise ScenarioFault(
+            f"{file}: planning.policy is '{named}', which plans for one person, and [agents] names a crew; remove "
+            "planning.policy, or give one person as [agent]"
+        )
+    return choice
+
+
+def check_virtual(file: Path, mission: Mission) -> None:
+    """Raise ScenarioFault if a driver cannot live in virtual time, or a real person needs sensors."""
+    if mission.sensors and not all(person.simulated for person in mission.person_traits.values()):
+        raise ScenarioFault(
+            f"{file}: sensors follow a real person, and `sightline simulate` opens no sensor; let the person be "
+            "simulated, or use `sightline run`"
+        )
+    for robot, choice in mission.drivers.items():
+        if not follows_clock(load(choice, ())):
+            raise ScenarioFault(
+                f"{file}: the driver of {robot}, '{choice.driver}', cannot run in virtual time, and `sightline "
+                "simulate` needs that; give it begin() and advance() (docs/drivers.md), or use `sightline run`"
+            )
+
+
+def check_real_time(scenario: Scenario, place: str = "") -> None:
+    """Raise ScenarioFault, with a text that begins with ``place``, if the world exists only in virtual time."""
+    if scenario.world.simulator is not None:
+        raise ScenarioFault(
+            f"{place}world.simulator is '{scenario.world.simulator}', and only `sightline simulate` runs a simulator; "
+            "remove it, or connect the simulator to a live team by drivers"
+        )
+
+
+@contextmanager
+def blaming_policy(mission: Mission) -> Iterator[None]:
+    """Tell in a sentence what goes wrong while a mission's policy is built, and makes its first plan.
+
+    Raises:
+        ScenarioFault: instead of anything else, if the mission has a policy.
+    """
+    try:
+        yield
+    except Exception as problem:
+        if mission.policy is None:
+            raise
+        if isinstance(problem, UnfitPosts):  # names policy and remedy itself
+            raise ScenarioFault(f"{locate(check_policy(mission.policy), problem)}: {problem}") from problem
+        cause = (problem.__cause__ if isinstance(problem, FailedPolicy) else None) or problem
+        raise ScenarioFault(
+            f"{locate(check_policy(mission.policy), cause)}: the policy {mission.policy.policy} failed on its first "
+            f"plan ({type(cause).__name__}: {cause}); fix it, or choose another policy"
+        ) from problem

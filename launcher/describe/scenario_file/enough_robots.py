@@ -1,0 +1,102 @@
+"""Checks that the robots of a scenario suffice for its map, at the reach of their radios."""
+
+from __future__ import annotations
+
+import math
+from pathlib import Path
+from typing import Final
+
+from agents.mission import Mission, brief
+from agents.policies.roadmap import Roadmap
+from launcher.describe.scenario_file.ground import named
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.wording import counted, text_of
+from planning.trees.deployment import NO_CHAIN
+from protocol.messages import Point
+
+LEAST_RADII: Final = 4.0
+"""A link has to be so many clear radii long, or two robots have no room to move at its ends."""
+
+
+def check_reach(file: Path, mission: Mission) -> None:
+    """Raise if links are too short for any chain of these robots."""
+    least_m = LEAST_RADII * mission.clear_radius_m
+    if brief(mission).radio.planned_reach_m < least_m:
+        raise ScenarioFault(
+            f"{file}: {_describe_reach(mission)}, and these robots need {least_m:.1f} m to move at the ends of a "
+            f"link; {_longer(mission)}"
+        )
+
+
+def check_robots_suffice(
+    file: Path, scenario: Scenario, mission: Mission, roadmap: Roadmap, *, explores: bool = False
+) -> tuple[str, ...]:
+    """Return a warning if some places need more robots than there are.
+
+    If the team ``explores``, nothing is said of places that no chain on the known floor reaches.
+
+    Raises:
+        ScenarioFault: the person's start or a goal does.
+        ValueError: the map cannot be planned on.
+    """
+    count = scenario.robot_count
+    most_relays, there_are = count * (1 + scenario.robots.nodes), f"there {'is' if count == 1 else 'are'} {count}"
+    is_limited = brief(mission).radio.planned_reach_m < math.inf
+    at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
+    places: dict[str, Point] = {}
+    for table, person in scenario.person_tables.items():
+        places |= {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
+    if explores:
+        places = {place: point for place, point in places.items() if roadmap.world.free.contains([point])[0]}
+    relays = roadmap.relays_needed([*places.values()]).tolist() if places else []
+    for (place, point), needed in zip(places.items(), relays, strict=True):
+        where = f"{place} {text_of(point, roadmap.world.free.building)}"
+        if needed == NO_CHAIN and explores:
+            continue
+        if needed == NO_CHAIN and is_limited and mission.placements == "cells":
+            return (
+                f"no chain over cells reaches {where}{at_reach}, since a cell has room for one relay "
+                'however long it is: set planning.placements = "points"',
+            )
+        if needed == NO_CHAIN:
+            raise ScenarioFault(
+                f"{file}: {where} cannot be connected to base.position by any chain of robots"
+                f"{at_reach}; move it{or_longer}, or make robots.radius_m smaller"
+            )
+        if needed > most_relays:
+            enough = math.ceil(needed / (1 + scenario.robots.nodes))
+            raise ScenarioFault(
+                f"{file}: {where} needs {counted(needed, 'robot')} between the base station and the "
+                f"person{at_reach}, and {there_are}; make robots.count at least {enough}{or_longer}, or choose a "
+                "position nearer to the base station"
+            )
+    most = roadmap.most_relays_needed()
+    apart = sum(not person.stays_with for person in scenario.persons.values())
+    if most <= most_relays < most * apart:
+        return (
+            f"{apart} persons who go their own ways can need up to {counted(most * apart, 'robot')}{at_reach}, and "
+            f"{there_are}: if these are too few, the team keeps the persons of higher priority",
+        )
+    if most <= most_relays:
+        return ()
+    return (
+        f"some positions on this map need {counted(most, 'robot')}{at_reach}, and {there_are}: the chain will "
+        "break while the person is there",
+    )
+
+
+def _is_by_key(mission: Mission) -> bool:
+    """Whether ``max_link_m`` limits the links, and not the radio's power."""
+    radio, longest_m = brief(mission).radio, mission.radio.max_link_m
+    return longest_m is not None and radio.planned_reach_m >= longest_m - 2.0 * radio.margin_m
+
+
+def _describe_reach(mission: Mission) -> str:
+    source = f"radio.max_link_m = {mission.radio.max_link_m:g}" if _is_by_key(mission) else "this radio"
+    radio = brief(mission).radio
+    walls = " in sight, and shorter through walls" if radio.links_by_radio else ""
+    return f"with {source} links are planned up to {radio.planned_reach_m:.1f} m{walls}"
+
+
+def _longer(mission: Mission) -> str:
+    return f"make radio.{'max_link_m' if _is_by_key(mission) else 'power_dbm'} greater"

@@ -1,0 +1,61 @@
+"""Says what share of the floor each size of robot can reach, which doors stop it, and why."""
+
+from __future__ import annotations
+
+import math
+from typing import TYPE_CHECKING, Final
+
+from agents.mission import brief
+from agents.policies.loading import abilities_of
+from launcher.wording import counted
+from planning.environment.narrow_doors import NarrowDoor, find_reach
+from planning.world.door_radii import OUTLINE_M
+
+if TYPE_CHECKING:
+    from launcher.describe.scenario_file.ground import Ground
+from launcher.describe.scenario_file.preparation import Preparation
+
+MOST_DOORS: Final = 5
+"""So many doors are named for each size."""
+
+
+def describe_reach(preparation: Preparation) -> list[str]:
+    """Some lines for each size of robot; none without a map, or if equal robots reach the whole floor."""
+    mission, ground = preparation.mission, preparation.ground
+    if preparation.scenario.map is None:
+        return []
+    sizes: dict[tuple[float, float], list[str]] = {}
+    for robot in mission.robots:
+        own = mission.build_of(robot.name)
+        sizes.setdefault((own.robot_radius_m, own.margin_m), []).append(robot.name)
+    base, radii = mission.base_station.start, mission.door_radii
+    lines, person_m = [], min(person.radius_m for person in mission.person_traits.values())
+    for (radius_m, margin_m), names in sorted(sizes.items(), key=lambda size: sum(size[0])):
+        space = ground.room("robots.radius_m", radius_m + margin_m, base, "base.position", radii)
+        door_m = radii.least_m(radius_m + margin_m)
+        share, doors = find_reach(ground.environment, space, radius_m + margin_m, person_m)
+        if not (doors or mission.fleet):
+            continue
+        who = ", ".join(names) if len(sizes) > 1 else "The robots"
+        size = f"radius {radius_m:g} m, margin {round(margin_m, 3):g} m"
+        lines.append(f"{who} ({size}) can reach {math.floor(100.0 * share)} % of the floor.")
+        lines += [f"  {_describe_door(ground, door, radius_m, margin_m, door_m)}" for door in doors[:MOST_DOORS]]
+        if len(doors) > MOST_DOORS:
+            lines.append(f"  The floor has {counted(len(doors) - MOST_DOORS, 'more such door')}.")
+    if len(sizes) > 1 and not abilities_of(brief(mission).planning).fleets:
+        lines.append("This scenario's policy plans every robot as if it were the largest.")
+    return lines
+
+
+def _describe_door(ground: Ground, door: NarrowDoor, radius_m: float, margin_m: float, door_m: float) -> str:
+    what = f"The door at {ground.roughly(door.middle)} to {door.behind_m2:.0f} m² is {door.width_m:.2f} m wide"
+    if door.width_m <= 2.0 * radius_m:
+        return f"{what}. The radius is to blame: the body is {2.0 * radius_m:.2f} m wide."
+    crawls = door_m < radius_m + margin_m
+    if crawls and door.width_m > 2.0 * door_m:
+        return f"{what}. A robot could crawl through, but the floor behind it has no room for the whole margin."
+    needs = f"the body fits, but needs {2.0 * door_m:.2f} m with its pose and tracking errors"
+    blame = f"{what}. The margin is to blame: {needs}."
+    if crawls and door.width_m > 2.0 * (door_m - OUTLINE_M):
+        return f"{blame} A grid shows doors too narrow: measure this one, and widen it on the map if it is wider."
+    return blame

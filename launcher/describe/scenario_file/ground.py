@@ -1,0 +1,313 @@
+"""Checks that peers fit where a file places them, and can get where it sends them. Each fault is one sentence."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import numpy as np
+import shapely
+from msgspec import structs
+
+from launcher.describe.scenario_file.planning_table import Planning
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, find_map, read_scenario
+from launcher.describe.scenario_file.storey_maps import join_storeys, read_storeys
+from launcher.wording import text_of, text_of_bounds
+from planning.map_files.grid_file import BadGrid
+from planning.map_files.map_file import read_map
+from planning.map_files.text_file import split_level
+from planning.world.door_radii import NO_LANES, DoorRadii
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+
+MOST_CORNERS = 4000
+"""Reflex vertices of the largest map that missions are planned on: ways between all of them are kept."""
+
+
+class Ground:
+    """A map, and the scenario or map file whose places are checked on it. Faults begin with ``which``."""
+
+    def __init__(self, file: Path, environment: Environment, which: str = "") -> None:
+        self.file, self._which = file, which
+        self.environment = environment
+        self._rooms: dict[tuple[float, Point, DoorRadii], Environment] = {}
+
+    def check_inside(self, place: str, point: Point, radius_m: float = 0.0, length: str = "its radius") -> None:
+        """Raise unless a disc at this place lies in free space; ``length`` says what its radius stands for."""
+        building = self.environment.building
+        inside = bool(self.environment.contains([point])[0]) and (building is None or building.settle(point) == point)
+        clearance = shapely.distance(self.environment.polygon.boundary, shapely.Point(point))
+        if inside and clearance >= radius_m:
+            return
+        what = f"{clearance:.2f} m from a wall, closer than {length} of {radius_m:g} m"
+        if not inside:
+            x0, y0, x1, y1 = self._drawn_at(point).bounds
+            what = f"inside a wall or off the map ({text_of_bounds(x0, y0, x1, y1)})"
+            unwalled = self.environment.unwalled
+            if building is not None and building.step_on(point) != point:
+                what = "on the stairs"
+            elif unwalled is not None and unwalled.contains([point])[0]:
+                what = "in unexplored space, which does not count as floor"
+        raise ScenarioFault(
+            f"{self.file}: {self._which}{place} {self.text_of(point)} is {what}; {self._remedy(point, radius_m)}"
+        )
+
+    @classmethod
+    def around(
+        cls, file: Path, map_file: Path, place: str, point: Point, tolerance_m: float | None = None, which: str = ""
+    ) -> Ground:
+        """Load the map, or the part of it that holds a point of the file.
+
+        Args:
+            file: to be named in faults.
+            map_file: polygons or an occupancy grid.
+            place: what the file calls the point.
+            point: metres, map frame.
+            tolerance_m: see :func:`load_map`.
+            which: names the map in faults, if the file has several.
+
+        Raises:
+            ScenarioFault: the point is in a wall or off the map.
+            ValueError: the map cannot be read.
+        """
+        try:
+            ground = cls(file, load_map(file, map_file, point, tolerance_m), which)
+        except BadGrid:
+            # An occupancy grid is a map only around free floor. Any other fault of the grid is raised again here.
+            ground = cls(file, load_map(file, map_file, None, tolerance_m), which)
+        ground.check_inside(place, point)
+        return ground
+
+    @property
+    def unwalled(self) -> Ground:
+        """The same map, on which unexplored space counts as floor."""
+        unwalled = self.environment.unwalled
+        return self if unwalled is None else Ground(self.file, unwalled, self._which)
+
+    def _remedy(self, point: Point, radius_m: float) -> str:
+        """Suggest a place nearby where the disc fits."""
+        from planning.environment.building_floor import BuildingFloor  # loads the kernels
+
+        floor = self.environment
+        roomy = (floor.without_flights() if isinstance(floor, BuildingFloor) else floor).polygon.buffer(
+            -radius_m - 0.05
+        )
+        if roomy.is_empty:
+            return self._too_small(radius_m) or "no part of this map is wide enough: make the radius smaller"
+        near = shapely.get_coordinates(shapely.shortest_line(roomy, shapely.Point(point)))[0]
+        if self.environment.building is not None:
+            return f"move it, for example to {self.text_of((round(near[0], 2), round(near[1], 2)))}"
+        return f"move it, for example to [{near[0]:.2f}, {near[1]:.2f}]"
+
+    def text_of(self, point: Point) -> str:
+        """A position as scenario files write it."""
+        return text_of(point, self.environment.building)
+
+    def roughly(self, point: Point) -> str:
+        """The same with one decimal."""
+        x, y = point
+        return f"[{x:.1f}, {y:.1f}]" if self.environment.building is None else self.text_of((round(x, 1), round(y, 1)))
+
+    def check_before_stairs(self, place: str, point: Point, radius_m: float) -> None:
+        """Check that a robot on wheels at a position keeps its distance from the first and last steps.
+
+        Raises:
+            ScenarioFault: it does not.
+        """
+        from planning.environment.building_floor import BuildingFloor  # loads the kernels
+
+        floor = self.environment
+        if isinstance(floor, BuildingFloor) and not floor.without_flights(radius_m).contains([point])[0]:
+            raise ScenarioFault(
+                f"{self.file}: {place} {self.text_of(point)} is too near to the stairs for a robot that does not "
+                "climb; move it away from them"
+            )
+
+    def _drawn_at(self, point: Point) -> Environment:
+        """The map as its file has it; in a building, that of the storey of a position."""
+        floor = self.environment
+        return floor if floor.building is None else floor.drawn[floor.building.storey_of(point)]
+
+    def _too_small(self, radius_m: float) -> str:
+        """A hint for maps smaller than a disc, which happens when coordinates are not in metres."""
+        x0, y0, x1, y1 = self.environment.bounds
+        if max(x1 - x0, y1 - y0) > 2 * radius_m:
+            return ""
+        size = f"the whole map is {x1 - x0:.2g} m by {y1 - y0:.2g} m"
+        return f"{size}: make the radius smaller or, if the coordinates of the map are degrees, convert them to metres"
+
+    def check_walk(
+        self,
+        key: str,
+        places: dict[str, Point],
+        radius_m: float,
+        origin: Point,
+        origin_place: str,
+        doors: DoorRadii = NO_LANES,
+    ) -> None:
+        """Raise unless a disc fits at every place, and can go there from ``origin`` or from what this sees.
+
+        ``key`` names the radius in the file. A robot's disc goes through the ``doors`` of its team.
+        """
+        for place, point in places.items():
+            self.check_inside(place, point, radius_m)
+        free = self.room(key, radius_m, origin, origin_place, doors)
+        for place, point in places.items():
+            if not free.contains([point])[0]:
+                raise ScenarioFault(
+                    f"{self.file}: {self._which}{place} {self.text_of(point)} cannot be reached from {origin_place} "
+                    f"{self.text_of(origin)} with a radius of {radius_m:g} m; move it, or make {key} smaller"
+                )
+
+    def check_way(self, key: str, places: dict[str, Point], radius_m: float, origin: Point, origin_place: str) -> None:
+        """Check that stairs or lifts lead to some places that :meth:`check_walk` has accepted.
+
+        Raises:
+            ScenarioFault: one is on a storey to which there is no way.
+        """
+        if self.environment.building is None:
+            return
+        from planning.paths.geodesic import GeodesicMap
+
+        paths = GeodesicMap(self.room(key, radius_m, origin, origin_place))
+        for place, point in places.items():
+            if not paths.joins(origin, point):
+                raise ScenarioFault(
+                    f"{self.file}: {self._which}no stairs or lift lead from {origin_place} to {place} "
+                    f"{self.text_of(point)}; add [[stairs]] that are wide enough, or move it"
+                )
+
+    def room(
+        self, key: str, radius_m: float, origin: Point, origin_place: str, doors: DoorRadii = NO_LANES
+    ) -> Environment:
+        """The free space of a disc's centre: the part that holds ``origin``, or else the nearest part that this sees.
+
+        ``key`` names the radius in the file. A robot's space has the lanes for the ``doors`` of its team. Each
+        space is computed once.
+        """
+        if (radius_m, origin, doors) in self._rooms:
+            return self._rooms[radius_m, origin, doors]
+        from planning.environment.inflation import NothingLeft
+        from planning.placements.compiled_map import CompiledMap  # takes a second, and maps that are refused none
+        from planning.world.world import World
+
+        lanes = World(self.environment, origin).lanes(doors, radius_m)
+        try:
+            room = CompiledMap(self.environment, radius_m=radius_m, containing=origin, lanes=lanes).free
+        except NothingLeft as problem:
+            raise ScenarioFault(
+                f"{self.file}: {self._which}{key} = {radius_m:g} leaves no room at {origin_place} "
+                f"{self.text_of(origin)}; "
+                + (self._too_small(radius_m) or "make it smaller, or move to where there is more room")
+            ) from problem
+        self._rooms[radius_m, origin, doors] = room
+        return room
+
+    def check_apart(self, discs: Sequence[tuple[str, Point, float]]) -> None:
+        """Raise if two discs (place, centre, radius in metres) overlap. O(n²)."""
+        for index, (place, point, radius_m) in enumerate(discs):
+            for other, taken, other_radius_m in discs[:index]:
+                if math.dist(point, taken) < radius_m + other_radius_m:
+                    raise ScenarioFault(
+                        f"{self.file}: {place} {self.text_of(point)} overlaps {other} {self.text_of(taken)}; "
+                        f"keep them {radius_m + other_radius_m:g} m apart"
+                    )
+
+
+def read_with_map(file: Path) -> tuple[Scenario, Ground]:
+    """Read a scenario and its map. Without a map, that is the floor around the starts that the file gives.
+
+    Commands do this first: a map that is refused costs no import of compiled code.
+
+    Raises:
+        ScenarioFault: the scenario is wrong, its base station is off the map, or the map is too large for missions.
+        ValueError: the map cannot be read.
+    """
+    scenario = read_scenario(file)
+    if scenario.map is None:
+        return scenario, start_ground(file, scenario, scenario.robots.starts)
+    if scenario.storeys:
+        ground = Ground(file, read_storeys(file, scenario))
+    else:
+        map_file = find_map(scenario.map, file.parent, f"{file}: map: ")
+        if scenario.stairs or scenario.lifts:
+            ground = Ground(file, join_storeys(file, scenario, read_map(map_file)))
+        else:
+            ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
+    if (building := ground.environment.building) is not None:
+        routers = tuple(map(building.step_on, scenario.radio.routers))
+        scenario = structs.replace(scenario, radio=structs.replace(scenario.radio, routers=routers))
+        ground.check_inside("base.position", scenario.base.position)
+        if fault := _misplanned_in_building(scenario):
+            raise ScenarioFault(f"{file}: {fault}")
+    for layer in ground.environment.layers:
+        check_corners(f"{file}: map: ", layer)
+    return scenario, ground
+
+
+def check_corners(place: str, environment: Environment) -> None:
+    """Raise a ScenarioFault that begins with ``place`` if a map is too large for missions."""
+    corners = len(environment.reflex_vertices)
+    if corners > MOST_CORNERS:
+        raise ScenarioFault(
+            f"{place}paths can bend at {corners:,} of its corners, and missions are planned on at most "
+            f"{MOST_CORNERS:,}: simplify it, a grid by a larger map_tolerance_m, or cut out what you need"
+        )
+
+
+def start_ground(file: Path, scenario: Scenario, starts: Sequence[Point]) -> Ground:
+    """The map of a team without a plan, whose robots have these starts; metres, map frame."""
+    from planning.world.start_floor import start_floor
+
+    return Ground(file, start_floor([scenario.base.position, *starts], scenario.clear_radius_m))
+
+
+def load_map(file: Path, map_file: Path, containing: Point | None, tolerance_m: float | None) -> Environment:
+    """Load a map, or the part of it that holds a point.
+
+    Args:
+        file: to be named in faults: the scenario, or the map itself.
+        map_file: polygons or an occupancy grid.
+        containing: see :meth:`~planning.environment.Environment.load`.
+        tolerance_m: of the outline of an occupancy grid; None: the reader's own.
+
+    Raises:
+        ScenarioFault: a tolerance is given for a map that is not a grid.
+        ValueError: the map cannot be read.
+    """
+    if tolerance_m is not None and not is_grid(map_file):
+        raise ScenarioFault(
+            f"{file}: a tolerance of {tolerance_m:g} m is given, and {map_file.name} is not an occupancy grid (.yaml); "
+            "leave it out"
+        )
+    return read_map(map_file, None if containing is None else np.array(containing, dtype=np.float64), tolerance_m)
+
+
+def is_grid(map_file: Path) -> bool:
+    """Whether a map file is an occupancy grid."""
+    return split_level(map_file)[0].suffix.lower() in {".yaml", ".yml"}
+
+
+def named(place: str, points: tuple[Point, ...]) -> dict[str, Point]:
+    """Name each point of a list by its place in the file, such as ``agent.goals[2]``."""
+    return {f"{place}[{index}]": point for index, point in enumerate(points)}
+
+
+def _misplanned_in_building(scenario: Scenario) -> str:
+    """What a scenario asks for that no building can have, in a sentence; empty if there is nothing."""
+    planning, usual = scenario.planning, Planning()
+    for key in ("motion", "placements", "search", "topology"):
+        if getattr(planning, key) != getattr(usual, key):
+            return (
+                f"planning.{key} is '{getattr(planning, key)}', which is a method of the thesis for one floor, and the "
+                f"map has storeys; remove planning.{key}"
+            )
+    if planning.policy == "thesis":
+        return "planning.policy is 'thesis', which plans on one floor, and the map has storeys; remove planning.policy"
+    if scenario.world.simulator is not None:
+        return "world.simulator is given, which simulates one floor, and the map has storeys; remove world.simulator"
+    return ""

@@ -1,0 +1,90 @@
+"""Finds the keys of a team before it starts, and refuses a team without keys that others could reach."""
+
+from __future__ import annotations
+
+import time
+from pathlib import Path
+
+from msgspec import structs
+
+from agents.hardware.loading import BUILT_IN
+from agents.mission import Mission
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
+from protocol.credentials.holders import LAUNCHER, KeyFault, is_exposed, why_unprotected
+
+
+def key_folder(file: Path, scenario: Scenario) -> str:
+    """Folder of the keys that a scenario names; empty if it names none. Call it before anything that takes long.
+
+    Args:
+        file: the scenario.
+        scenario: what it says.
+
+    Raises:
+        ScenarioFault: a peer or the launcher has no valid key.
+    """
+    if not scenario.network.keys:
+        return ""
+    from protocol.credentials.key_folder import KeyFolder  # the library takes a while to load
+
+    folder = KeyFolder((file.parent / scenario.network.keys).absolute())
+    if not folder.names():
+        raise ScenarioFault(
+            f"{file}: network.keys: {folder.path} has no keys yet; `sightline keys init {file}` makes them"
+        )
+    try:
+        for name in (*scenario.processes, LAUNCHER):
+            if name in scenario.agents and folder.office(name) != "peer":
+                raise KeyFault(
+                    f"{folder.path} has no key for the peer of {name}", f"`sightline keys add {name} {file}` makes it"
+                )
+            folder.credential(name, time.time())
+    except KeyFault as fault:
+        raise ScenarioFault(f"{file}: network.keys: {fault}") from fault
+    return str(folder.path)
+
+
+def with_keys(file: Path, scenario: Scenario, mission: Mission) -> Mission:
+    """The mission with the folder of the scenario's keys, if it names one.
+
+    Args:
+        file: the scenario.
+        scenario: what it says.
+        mission: with endpoints, as far as they are known.
+
+    Raises:
+        ScenarioFault: a peer or the launcher has no valid key; the team has keys, and a link would not be
+            encrypted; or it has none, and other machines can reach an endpoint.
+    """
+    folder = key_folder(file, scenario)
+    if folder:
+        _check_protected(file, mission)
+    else:
+        _check_hidden(file, mission)
+    return structs.replace(mission, keys=folder)
+
+
+def _check_protected(file: Path, mission: Mission) -> None:
+    """Refuse a zenoh driver whose link the team's keys would not protect. The endpoints of peers are always tcp."""
+    for peer, choice in mission.drivers.items():
+        listen = str(choice.options.get("listen", ""))
+        if not listen or choice.driver not in ("zenoh", BUILT_IN["zenoh"]):
+            continue
+        if why := why_unprotected(listen):
+            raise ScenarioFault(f"{file}: options.listen of {peer}: {why}")
+        if is_exposed(listen) and choice.options.get("keys") == "":
+            raise ScenarioFault(
+                f"{file}: options.keys of {peer} is empty, so anybody who reaches {listen} could send poses in its "
+                "name; leave that option out"
+            )
+
+
+def _check_hidden(file: Path, mission: Mission) -> None:
+    """Refuse endpoints of peers and drivers that others could speak to."""
+    listens = [str(choice.options.get("listen", "")) for choice in mission.drivers.values()]
+    exposed = next((endpoint for endpoint in (*mission.endpoints, *listens) if is_exposed(endpoint)), "")
+    if exposed:
+        raise ScenarioFault(
+            f"{file}: {exposed} can be reached from other machines, and the team has no keys, so anybody could steer "
+            f'it; make some with `sightline keys init {file}`, and add keys = "keys" to [network]'
+        )

@@ -1,0 +1,66 @@
+"""The file in which what a team has learned of radio in its building is kept for the next mission (docs/radio.md)."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Final, Literal
+
+import msgspec
+
+from launcher.describe.scenario_file.toml_file import read_toml
+from protocol.messages import LearnedRadio
+
+if TYPE_CHECKING:
+    from planning.space import Space
+
+_REMEDY: Final = "save it anew with `sightline review --learned`, or remove radio.learned"
+
+
+class LearnedFile(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """The content of the file."""
+
+    version: Literal[1]
+    frequency_ghz: float
+    """Of the radios that have measured. Walls cost otherwise at another frequency."""
+    learned: LearnedRadio
+
+
+def save_learned(path: Path, learned: LearnedRadio, frequency_ghz: float, space: Space) -> None:
+    """Write the file. In a building, a comment beside each place says where it truly is.
+
+    Raises:
+        OSError: it cannot be written.
+    """
+    values = msgspec.structs.asdict(learned)
+    places = "".join(_write_place(x, y, loss_db, space) for x, y, loss_db in values.pop("places"))
+    numbers = "".join(f"{key} = {value}\n" for key, value in values.items())
+    path.write_text(
+        "# What a team has learned of radio in its building. A scenario names this file as `learned` in [radio].\n"
+        f"version = 1\nfrequency_ghz = {frequency_ghz}\n\n[learned]\n{numbers}"
+        f"places = [  # x and y in metres, and the loss in dB\n{places}]\n",
+        encoding="utf-8",
+    )
+
+
+def _write_place(x: float, y: float, loss_db: float, space: Space) -> str:
+    true_x, true_y = space.in_frame((x, y))
+    comment = (level := space.name_level((x, y))) and f"  # ({true_x:.1f}, {true_y:.1f}) m, {level}"
+    return f"    [{x}, {y}, {loss_db}],{comment}\n"
+
+
+def read_learned(path: Path, frequency_ghz: float, fault: type[ValueError]) -> LearnedRadio:
+    """Read the file for radios of a frequency.
+
+    Raises:
+        ValueError: as ``fault``, with one sentence: it is no such file, or is about another frequency.
+    """
+    try:
+        content = msgspec.convert(read_toml(path, fault), LearnedFile)
+    except msgspec.ValidationError as problem:
+        raise fault(f"{path}: is not what a team has learned of its radio ({problem}); {_REMEDY}") from problem
+    if content.frequency_ghz != frequency_ghz:
+        raise fault(
+            f"{path}: was learned at {content.frequency_ghz:g} GHz, and radio.frequency_ghz is {frequency_ghz:g}; set "
+            "the same frequency, or remove radio.learned"
+        )
+    return content.learned

@@ -1,0 +1,245 @@
+"""The table ``[agent]``, and the tables ``[agents.NAME]`` of a crew."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Annotated, Any, Final, Literal
+
+import msgspec
+from msgspec import Meta
+
+from agents.mission import Remark
+from agents.simulated.person.manners import Manners
+from launcher.describe.scenario_file.robot_tables import Metres, Speed
+from protocol.keys import is_name
+from protocol.messages import Point
+
+PauseSeconds = Annotated[float, Meta(ge=0, le=86400)]
+
+MOST_PERSONS: Final = 8
+"""The exact Steiner tree takes three times as long with each further person."""
+
+PERSON_RADIUS_M: Final = 0.2
+"""Unless a scenario gives another."""
+
+WALKING_M_S: Final = 1.3
+"""An ordinary walk, and the person's speed under field conditions."""
+
+REAL_SPEED_M_S: Final = 1.5
+"""The top speed of a real person, unless a scenario gives another."""
+
+_TAKEN: Final = re.compile(
+    r"(base|referee|leader|authority|console|streaming|radio|live_viewer|agent_in_the_way|(launcher|device)(_.*)?"
+    r"|(robot|router|bystander)[0-9].*|.*_driver)\Z"
+)
+"""Names that others have in a team or its recording."""
+
+_SIMULATED_KEYS: Final = (
+    "behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share", "heeds", "says", "manners",
+    "stays_with", "talks", "tag_height_m",
+)  # fmt: skip
+
+
+class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """``[agent]`` describes the person whom the team follows.
+
+    A crew (docs/crews.md) has one table ``[agents.NAME]`` for each person instead, with the same keys. A person's name
+    follows the rules for the team's ``name``.
+    """
+
+    start: Point
+    """Where the person starts."""
+    behaviour: Literal["script", "wander", "goals", "replay", "tour", "evade"] = "wander"
+    """What the simulated person does. ``"wander"`` explores, ``"tour"`` visits far rooms at random, ``"evade"``
+    hides from the team, ``"script"`` visits ``goals`` in order, ``"goals"`` waits for ``sightline goal``, and
+    ``"replay"`` walks a recorded ``track``."""
+    track: str = ""
+    """For ``"replay"``: a file with the columns t, x, y, or in TUM format, relative to the scenario.
+    ``"walk.csv#id=7"`` chooses one of several people. The track must begin at ``start``, cross no wall, and be no
+    faster than ``speed_m_s``. Sightline repairs gaps and jitter."""
+    goals: tuple[Point, ...] = ()
+    """The positions that ``"script"`` visits."""
+    pause_s: PauseSeconds = 2.0
+    """How long the person rests at each goal."""
+    start_after_s: PauseSeconds = 3.0
+    """When the person starts to walk."""
+    around_corner_share: Annotated[float, Meta(ge=0, le=1)] = 0.5
+    """For ``"wander"``: the share of goals that lie just around a corner."""
+    announces: bool | None = None
+    """Whether the person publishes position and route. If not, the team relies on ranges. Default: ``true`` for a
+    simulated person, else ``false``."""
+    simulated: bool = True
+    """With ``false``, the person is real, and drivers or sensors measure the ranges (docs/drivers.md#a-real-person)."""
+    device: bool = False
+    """Whether a real person carries a device for advice and data (docs/contact.md#the-persons-device). A simulated
+    person always has one."""
+    driver: str | None = None
+    """The driver of a real person's tag, as ``"package.module:Class"`` (docs/drivers.md#a-tag-that-measures). It
+    needs ``device``, and ``ranging.at_tag`` or ``barometer``."""
+    options: dict[str, Any] = {}
+    """The options of that driver."""
+    sensors: dict[str, Any] = {}
+    """A line for the tag, and for each other sensor that the person carries (docs/sensors.md)."""
+    heeds: bool = False
+    """Whether the simulated person follows the team's advice. They react 0.7 s late, and give up a goal after 30 s
+    without progress."""
+    barometer: bool = False
+    """Whether the person and the base station have barometers, which tell the storey
+    (docs/storeys.md#the-persons-storey)."""
+    manners: Manners = Manners()
+    says: tuple[Remark, ...] = ()
+    """Texts that the simulated person sends to the base station."""
+    talks: bool = False
+    """Whether the simulated person sends voice to the base station all the time (docs/radio.md#airtime). A live run
+    ignores this key."""
+    tag_height_m: Annotated[float, Meta(gt=0, le=3)] | None = None
+    """The height of the simulated person's tag. With it, the built-in radio measures distances in space, from 0.3 m
+    above the floor (docs/estimation.md#heights). Default: that of the person's ranging sensor, or 1.7 with
+    ``postures``."""
+    speed_m_s: Speed = 0.5
+    """The person's top speed. The estimate and the robots' safety distance rely on it. Default: ``0.5``, and **1.5 for
+    a real person**.
+
+    :func:`with_real_speed` sets the default of a real person.
+    """
+    radius_m: Metres = PERSON_RADIUS_M
+    """The person's radius."""
+    stays_with: str = ""
+    """In a crew: the name of another person. This person follows them, and has no ``behaviour``."""
+    priority: Annotated[int, Meta(ge=-100, le=100)] = 0
+    """In a crew: if the robots are too few, the team keeps the persons with the higher numbers."""
+    enters_s: PauseSeconds = 0.0
+    """In a crew: when the person comes in at ``start``."""
+    leaves_s: PauseSeconds | None = None
+    """In a crew: when the person begins to walk back to ``start``, and leaves there. Default: never."""
+
+    @property
+    def is_announcing(self) -> bool:
+        """Whether the person announces position and route."""
+        return self.simulated if self.announces is None else self.announces
+
+
+def with_real_speed(table: object) -> object:
+    """A person's parsed table, with the default speed of a real person filled in if it describes one."""
+    if isinstance(table, dict) and table.get("simulated") is False:
+        return {"speed_m_s": REAL_SPEED_M_S} | table
+    return table
+
+
+def tables_of(crew: Mapping[str, Agent], agent: Agent) -> dict[str, Agent]:
+    """The persons of a crew, or else the one agent, by the names of their tables."""
+    return {f"agents.{name}": person for name, person in crew.items()} or {"agent": agent}
+
+
+def misnamed(raw: Mapping[str, Any]) -> str:
+    """Say what is wrong with the form of ``agents`` in a parsed file, and what to do; empty if nothing is."""
+    crew = raw["agents"]
+    if "agent" in raw:
+        return "the file has both [agent] and [agents]; give that person a name too, such as [agents.anna]"
+    if not isinstance(crew, dict) or not crew or not all(isinstance(table, dict) for table in crew.values()):
+        return "agents must hold one table for each person; write [agents.anna] with start = [3.0, 3.0], and so on"
+    if len(crew) > MOST_PERSONS:
+        return f"[agents] has {len(crew)} persons; a crew has at most {MOST_PERSONS}"
+    for name in crew:
+        if not is_name(name):
+            return (
+                f"{name[:40]!r} in [agents] cannot name a person; use at most 32 of a-z, 0-9 and _, a letter first, "
+                "and not 'operator'"
+            )
+        if _TAKEN.match(name):
+            return f"[agents.{name}] has a name that Sightline gives to others; choose another name"
+    return ""
+
+
+def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool, at_tag: bool = False) -> str:
+    """Say what contradicts itself in the tables of the persons, and what to do; empty if nothing does."""
+    for table, person in tables_of(crew, agent).items():
+        fault = _misdriven(table, person, at_tag=at_tag)
+        if not fault and not person.simulated:
+            fault = _misreal(table, person, ranged_by_drivers=ranged_by_drivers or at_tag)
+        if fault := fault or _misbehaving(table, person) or _misplaced_in_crew(table, person, crew):
+            return fault
+    return ""
+
+
+def _differs(person: Agent, key: str) -> bool:
+    return bool(getattr(person, key) != getattr(Agent(start=person.start), key))
+
+
+def _misdriven(table: str, person: Agent, *, at_tag: bool) -> str:
+    """What contradicts itself about the driver of a person's tag."""
+    if person.driver is None:
+        if person.options:
+            return f"{table}.options are given and {table}.driver is not; add driver, or remove them"
+        if at_tag and not person.simulated and not person.sensors:
+            lack = f"ranging.at_tag is true and {table}.driver is missing, so nothing reads the tag"
+            return f"{lack}; add driver, or a ranging kit to {table}.sensors"
+        return ""
+    if person.simulated:
+        return f"{table}.driver is for the tag of a real person; add simulated = false, or remove driver"
+    if not at_tag and not person.barometer:
+        return f"{table}.driver is given and ranging.at_tag is false; add at_tag = true to [ranging], or remove driver"
+    if not person.device:
+        return f"{table}.driver runs in the person's peer, and {table}.device is false; add device = true"
+    return ""
+
+
+def _misreal(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:
+    """What contradicts itself about a person without a program."""
+    if person.announces:
+        return f"{table}.announces is true and {table}.simulated is false; a real person announces no route, remove one"
+    for key in _SIMULATED_KEYS:
+        if _differs(person, key):
+            return (
+                f"{table}.{key} is given and {table}.simulated is false; it is for simulated people only, remove {key}"
+            )
+    if not ranged_by_drivers:
+        return (
+            f"{table}.simulated is false and no robot has a driver, so nothing measures ranges to the person; add "
+            "robots.driver, or base.driver, or a ranging kit to their sensors"
+        )
+    return ""
+
+
+def _misbehaving(table: str, person: Agent) -> str:
+    if person.behaviour == "script" and not person.goals:
+        return f"{table}.behaviour is 'script' and there are no goals; add goals = [[x, y], ...] to [{table}]"
+    if (person.behaviour == "replay") != bool(person.track):
+        return (
+            f"{table}.behaviour is '{person.behaviour}' and {table}.track is '{person.track}'; "
+            'a recorded track needs both behaviour = "replay" and track = "walk.csv"'
+        )
+    if person.track and person.manners.postures:
+        return f"{table} replays a track, which says how fast the person moves; remove manners.postures"
+    if person.behaviour != "script" and person.goals:
+        return (
+            f"{table}.goals are given and {table}.behaviour is '{person.behaviour}'; "
+            f'set behaviour = "script" in [{table}], or remove the goals'
+        )
+    return ""
+
+
+def _misplaced_in_crew(table: str, person: Agent, crew: Mapping[str, Agent]) -> str:
+    """What contradicts itself in the keys that only a crew has."""
+    if not crew:
+        key = next((key for key in ("stays_with", "priority", "enters_s", "leaves_s") if _differs(person, key)), "")
+        return key and f"agent.{key} is for the persons of a crew; remove it, or write [agents.anna] instead of [agent]"
+    if person.leaves_s is not None and person.leaves_s <= person.enters_s:
+        return f"{table}.leaves_s is {person.leaves_s:g} and enters_s is {person.enters_s:g}; make leaves_s later"
+    if person.track and (person.enters_s or person.leaves_s is not None):
+        return f"{table} replays a track, whose times say where the person is; remove enters_s and leaves_s"
+    if not person.stays_with:
+        return ""
+    if _differs(person, "behaviour"):
+        return f"{table}.stays_with and {table}.behaviour both say where the person walks; remove one of the two"
+    ahead, passed = person, 0
+    while ahead.stays_with in crew and passed <= len(crew):
+        ahead, passed = crew[ahead.stays_with], passed + 1
+    if not passed:
+        return f"{table}.stays_with is {person.stays_with[:40]!r}; name another person: one of {', '.join(crew)}"
+    if passed > len(crew):
+        return f"{table}.stays_with leads in a circle, so nobody would walk ahead; give one of them a behaviour"
+    if not crew[person.stays_with].simulated:
+        return f"{table}.stays_with names a real person, whose position nobody knows; name a simulated one"
+    return ""

@@ -1,0 +1,75 @@
+"""The table ``[planning]``: how the leader plans."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+import msgspec
+from msgspec import Meta
+
+from agents.plug_ins import FORESIGHT
+from launcher.describe.scenario_file.robot_tables import Metres
+
+
+class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """``[planning]`` says how the leader plans, and how the robots move.
+
+    A crew needs the defaults of ``policy``, ``placements``, ``search`` and ``topology``.
+    """
+
+    placements: Literal["cells", "points"] = "points"
+    """Relays stand on ``"points"``, which are corners and a grid, or in convex ``"cells"``. Cells often need more
+    relays. A map may have at most 6,000 cells. On a corrected map, the planner always uses points."""
+    spacing_m: Metres | None = None
+    """The spacing of the grid of points. Default: one that suits the map."""
+    decomposition: Literal["inflection", "aspect"] = "inflection"
+    """The kind of cells. ``"aspect"`` makes many more cells, and sometimes saves a relay."""
+    weights: Literal["normalised", "radio"] = "normalised"
+    """With ``"normalised"``, the cost of a link grows a little with its length. With ``"radio"``, and always with
+    ``model = "path-loss"``, a link costs its expected number of transmissions (ETX). A spare then moves into the
+    middle of a poor link."""
+    redundancy: Annotated[int, Meta(ge=1, le=2)] = 1
+    """With 2, spare robots form a second chain (docs/policies.md#a-second-chain)."""
+    search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
+    """How the leader finds chains. The thesis' searches are ``"exact"`` (all trees; slow above 10 robots),
+    ``"one-edge"`` (one edge changes, §3.6) and ``"fixed"`` (no edge changes, §3.5.1)."""
+    topology: Literal["optimum", "auction"] = "optimum"
+    """With ``"optimum"``, the leader plans the next tree. With ``"auction"``, the robots bid for it
+    (docs/election.md#the-tree-of-links); leave out ``search`` then."""
+    policy: str = FORESIGHT
+    """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"`` or
+    ``"package.module:Class"`` (docs/policies.md)."""
+    motion: Literal["steering", "stages"] = "steering"
+    """With ``"steering"``, each robot steers itself. With ``"stages"``, the leader plans one certified motion for
+    all robots (docs/motion.md#the-staged-motion-of-the-thesis)."""
+    retreat_after_s: Annotated[float, Meta(ge=5, le=86400)] = 10.0
+    """After this time without a leader or an acting leader, robots drive back
+    (docs/motion.md#robots-without-a-leader). Robots that steer themselves and relay messages wait a tenth as long."""
+    leave_chain_to_find: bool = True
+    """Whether relays may leave the chain to search for a lost person (docs/policies.md#searching-for-the-person)."""
+    needs_majority: bool = False
+    """With ``true``, robots drive only under an elected leader, even if all of them have scanners
+    (docs/scenario.md#when-the-team-splits)."""
+    period_s: Annotated[float, Meta(ge=0.05, le=86400)] = 0.5
+    """The time between two plans. The default policy skips periods in which nothing has changed."""
+
+
+def misplanned(planning: Planning) -> str:
+    """Say what contradicts itself in the table, and what to do; empty if nothing does."""
+    if planning.topology == "auction" and planning.search in ("exact", "fixed"):
+        return (
+            f"planning.topology is 'auction' and planning.search is '{planning.search}'; bids are for trees one edge "
+            "away from the team's, remove search"
+        )
+    for key in ("search", "topology", "redundancy"):
+        value = getattr(planning, key)
+        if planning.policy != FORESIGHT and value != getattr(Planning(), key):
+            return (
+                f"planning.{key} is '{value}' and planning.policy is '{planning.policy}', which ignores it; "
+                f"remove {key}, or policy"
+            )
+    if planning.spacing_m is not None and planning.placements == "cells":
+        return "planning.spacing_m is given and planning.placements is 'cells'; only points are on a grid, remove one"
+    if planning.weights == "radio" and planning.placements == "cells":
+        return "planning.weights is 'radio' and planning.placements is 'cells'; only points have links of known length"
+    return ""

@@ -1,0 +1,498 @@
+"""Turns a scenario into a mission. Everything is checked against the map before any process starts.
+
+A scenario that cannot work raises one sentence. A risk, such as too few robots for some far place, becomes a warning.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from msgspec import structs
+
+from agents.mission import (
+    Accompanying,
+    Behaviour,
+    Evading,
+    Mission,
+    OnDemand,
+    PersonTraits,
+    RangingModel,
+    Replay,
+    RobotBuild,
+    RosterEntry,
+    Scripted,
+    SimulatedFaults,
+    Touring,
+    Wandering,
+    brief,
+)
+from agents.peer.composition import Casting
+from agents.peer.planners import roadmap_for
+from agents.plug_ins import DriverChoice, PolicyChoice
+from agents.policies import constants
+from agents.policies.loading import DEFAULT, policy_of
+from agents.policies.onset import Onset
+from agents.policies.request import PlanRequest
+from agents.sensing.rehearsal import rehearse
+from agents.tracking.target import Target
+from launcher.describe.scenario_file.battery_checks import check_batteries
+from launcher.describe.scenario_file.channels_table import channels_of
+from launcher.describe.scenario_file.drivers import blaming_policy, checked_drivers, checked_policy
+from launcher.describe.scenario_file.enough_robots import check_reach, check_robots_suffice
+from launcher.describe.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
+from launcher.describe.scenario_file.ground import Ground, read_with_map
+from launcher.describe.scenario_file.heights import with_heights
+from launcher.describe.scenario_file.person_tables import REAL_SPEED_M_S, WALKING_M_S, Agent
+from launcher.describe.scenario_file.radio_table import radio_model
+from launcher.describe.scenario_file.ranging_tables import Ranging, Readings
+from launcher.describe.scenario_file.recorded_track import checked_replay
+from launcher.describe.scenario_file.robot_tables import braking, is_outpaced
+from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFault
+from launcher.describe.scenario_file.scenery_checks import check_scenery, scenery_of
+from launcher.describe.scenario_file.sensor_lines import check_choosing_tags, check_sensor_options, sensors_of
+from launcher.describe.scenario_file.starts import checked_starts, explores
+from launcher.describe.scenario_file.storey_reach import check_storeys
+from launcher.describe.scenario_file.true_floor import check_openings, check_same_building, read_true_floor
+from launcher.kernels import parts_for, warm_up
+from planning.cells.forecast import forecast_cells
+from planning.cells.mutual_visibility import TooManyCells
+from planning.environment import Environment
+from planning.map_files.grid_file import TURNED
+from planning.placements.placement_points import UnfitSpacing
+from planning.world.world import World
+from protocol.keys import AGENT
+from protocol.messages import Point
+
+MOST_FOR_EXACT = 10
+"""With more robots the exact search takes half a second and more."""
+
+VERY_LARGE = 1500
+"""Reflex vertices of a map that takes minutes to prepare."""
+
+LARGE = 250
+"""A map with more vertices takes more than a second to prepare for planning."""
+
+
+@dataclass(frozen=True)
+class Preparation:
+    """A checked scenario, and everything that the check has built."""
+
+    scenario: Scenario
+    """Its faults name only peers on the roster."""
+    ground: Ground
+    mission: Mission
+    """Without endpoints, and with mission time beginning in 1970: the launcher fills both in."""
+    casting: Casting
+    """Gives all peers their roles and bodies."""
+    warnings: tuple[str, ...]
+
+    @property
+    def environment(self) -> Environment:
+        """The team's map."""
+        return self.ground.environment
+
+    @property
+    def true_floor(self) -> Environment:
+        """The floor as it truly is, without things: ``[world] map``, or else the team's map."""
+        return self.casting.truth.floor
+
+    @property
+    def open_ground(self) -> Ground:
+        """Where a robot may be put down during the mission. A team that explores outgrows its map."""
+        if not explores(self.scenario, self.ground):
+            return self.ground
+        true_floor = self.casting.true_floor
+        return self.ground.unwalled if true_floor is None else Ground(self.ground.file, true_floor)
+
+
+def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, Ground] | None = None) -> Preparation:
+    """Read a scenario file and check it against its map.
+
+    Args:
+        file: the scenario.
+        announce: is told what was taken for granted about the map, before anything that takes long, and how many votes
+            are a majority if the robots need one, and the team can split into halves.
+        read: the scenario and its map, if they have been read.
+
+    Raises:
+        ScenarioFault: the scenario, or a place in it, does not fit.
+        ValueError: the map cannot be read.
+    """
+    scenario, ground = read or read_with_map(file)
+    drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
+    sensors = sensors_of(file, scenario)
+    warm_up(announce, _kernel_parts_of_scenario(scenario))
+    for assumption in (*ground.environment.assumptions, *ground.environment.describe_doubts()):
+        announce(assumption if scenario.storeys else f"{Path(scenario.map or '').name}: {assumption}")
+    truth = read_true_floor(file, scenario)
+    check_same_building(ground, truth)
+    ground, starts = checked_starts(scenario, ground, truth)
+    environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
+    mission = with_heights(structs.replace(make_mission(scenario, starts, replay, drivers, policy), sensors=sensors))
+    check_sensor_options(file, scenario, mission)
+    warm_up(announce, kernel_parts(mission, environment))  # those of a reference policy are left
+    _check_faults(file, scenario, mission)
+    check_reach(file, mission)
+    true_floor = None if truth is None else truth.environment
+    casting = Casting(mission, environment, true_floor=true_floor, scenery=scenery_of(file, scenario, mission))
+    check_scenery(file, mission, casting.truth)
+    if len(environment.vertices) > LARGE:
+        slowly = ", for minutes the first time" if len(environment.reflex_vertices) > VERY_LARGE else ""
+        announce(f"Preparing the planner for a map of {len(environment.vertices)} vertices{slowly} ...")
+    if mission.placements == "cells":
+        _check_cells(file, mission, casting.certain_sight)
+    try:
+        warnings = check_robots_suffice(file, scenario, mission, casting.roadmap, explores=explores(scenario, ground))
+    except TooManyCells as problem:
+        raise ScenarioFault(f"{file}: map: {problem}") from problem
+    except UnfitSpacing as problem:
+        raise ScenarioFault(f"{file}: planning.spacing_m: {problem}") from problem
+    with blaming_policy(mission):
+        failure = rehearse_planning(mission, casting)
+    if failure:
+        raise ScenarioFault(f"{file}: robots.starts: the robots cannot start from there: {failure}")
+    if len(mission.voters.voters) % 2 == 0 and not brief(mission).drives_in_parts:
+        announce(f"{mission.voters.describe_majority()}.")
+    warnings += (
+        *check_openings(ground, truth, casting.scenery.things),
+        *check_storeys(scenario, casting.roadmap),
+        *_check_pace(scenario),
+        *_check_speeds(scenario),
+        *_check_real_speeds(scenario),
+        *_check_real_tags(scenario),
+        *check_choosing_tags(scenario, mission),
+        *_check_times(mission),
+        *check_batteries(mission),
+        *_check_yaw(environment, drivers),
+    )
+    return Preparation(scenario, ground, mission, casting, warnings)
+
+
+def _checked_replays(scenario: Scenario, ground: Ground, announce: Callable[[str], None]) -> dict[str, Replay]:
+    """The recorded track of each person who has one."""
+    replays = {}
+    for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
+        if person.track:
+            try:
+                replays[name] = checked_replay(ground, person, announce)
+            except ScenarioFault as problem:
+                raise ScenarioFault(str(problem).replace(" agent.", f" {table}.")) from problem
+    return replays
+
+
+def _kernel_parts_of_scenario(scenario: Scenario) -> list[str]:
+    """The parts of :mod:`launcher.kernels` that are known to be needed before the mission is made."""
+    return parts_for(
+        scenario.planning.placements,
+        announces=scenario.announces,
+        own_policy=True,
+        scans=scenario.robots.scanner,
+        stages=scenario.planning.motion == "stages",
+    )
+
+
+def kernel_parts(mission: Mission, floor: Environment | None = None) -> list[str]:
+    """The parts of :mod:`launcher.kernels` that a mission needs."""
+    return parts_for(
+        mission.placements,
+        announces=mission.announces,
+        own_policy=policy_of(brief(mission).planning).policy == DEFAULT,
+        scans=mission.scanner or bool(mission.drivers),
+        crew=bool(mission.crew),
+        stages=mission.motion == "stages",
+        storeys=floor is not None and floor.building is not None,
+    )
+
+
+def _check_faults(file: Path, scenario: Scenario, mission: Mission) -> None:
+    """Raise if a fault does not fit the roster."""
+    try:
+        checked(Timetable(faults=scenario.faults), [entry.name for entry in mission.processes], mission.person_traits)
+    except FaultyTimetable as problem:
+        raise ScenarioFault(f"{file}: {problem}") from problem
+
+
+def rehearse_planning(mission: Mission, casting: Casting) -> str:
+    """Plan the first motion. Return why the robots cannot set out from their places, or nothing.
+
+    This also loads what planning needs, before mission time begins.
+    """
+    places = {entry.name: entry.start for entry in (mission.base_station, *mission.robots)}
+    roadmap, targets = casting.roadmap, []
+    for person in mission.persons:
+        # A person may start in unexplored space, where no plan can lead yet.
+        start = person.start if casting.environment.contains([person.start])[0] else mission.base_station.start
+        targets.append(Target(name=person.name, announced_path=(start,), chains=mission.redundancy))
+    if not mission.announces:
+        rehearse(casting.sight, list(places.values()), targets[0].announced_path[0])
+    request = PlanRequest(
+        world=roadmap.world,
+        links=roadmap.links,
+        targets=tuple(targets),
+        robots=brief(mission).team.robots,
+        onset=Onset(0, 0, 0, places),
+    )
+    return casting.team_planner().plan(request).failure
+
+
+def _check_cells(file: Path, mission: Mission, environment: Environment) -> None:
+    """Raise if the map has too many cells, before minutes are spent on them."""
+    cells, most = forecast_cells(environment, mission.decomposition).cells, constants.DEPLOYMENTS.chain.most_cells
+    if cells > most:
+        from agents.thesis.deployments.deployment_planner import remedy_for  # only the thesis plans on cells
+
+        raise ScenarioFault(
+            f"{file}: map: {environment.name!r} has about {cells:,} {mission.decomposition} cells, and at most "
+            f"{most:,} can be planned on: {remedy_for(mission.decomposition)}, or use placements on points"
+        )
+
+
+def make_mission(
+    scenario: Scenario,
+    starts: tuple[Point, ...],
+    replay: Replay | Mapping[str, Replay] | None,
+    drivers: dict[str, DriverChoice],
+    policy: PolicyChoice | None,
+) -> Mission:
+    """The mission of a scenario, with the robots' starts and the persons' tracks. Nothing is checked here."""
+    agent = scenario.agent
+    shared = structs.asdict(_build_of(scenario))
+    del shared["ranging_errors_m"]
+    roster = [
+        RosterEntry(name=BASE, role="base_station", start=scenario.base.position),
+        *(RosterEntry(name=name, role="tracked_agent", start=one.start) for name, one in scenario.persons.items()),
+        *(RosterEntry(name=f"robot{i}", role="robot", start=start) for i, start in enumerate(starts, 1)),
+    ]
+    replays = replay if isinstance(replay, Mapping) else {} if replay is None else {AGENT: replay}
+    crew = {name: _traits_of(person, replays.get(name)) for name, person in scenario.persons.items()}
+    mission = Mission(
+        team=scenario.name,
+        map_path="map.json",
+        roster=tuple(roster),
+        behaviour=next(iter(crew.values())).behaviour,
+        agent_radius_m=agent.radius_m,
+        agent_speed_m_s=agent.speed_m_s,
+        control_hz=scenario.rates.control_hz,
+        heartbeat_hz=scenario.rates.heartbeat_hz,
+        planning_period_s=scenario.planning.period_s,
+        decomposition=scenario.planning.decomposition,
+        placements=scenario.planning.placements,
+        spacing_m=scenario.planning.spacing_m,
+        weights=scenario.planning.weights,
+        redundancy=scenario.planning.redundancy,
+        search=scenario.planning.search,
+        topology=scenario.planning.topology,
+        policy=policy,
+        motion=scenario.planning.motion,
+        retreat_after_s=scenario.planning.retreat_after_s,
+        leave_chain_to_find=scenario.planning.leave_chain_to_find,
+        needs_majority=scenario.planning.needs_majority,
+        duration_s=scenario.duration_s,
+        seed=scenario.seed,
+        announces=scenario.announces,
+        agent_simulated=agent.simulated,
+        agent_device=agent.device,
+        heeds=agent.heeds,
+        barometer=agent.barometer,
+        manners=agent.manners,
+        says=agent.says,
+        talks=agent.talks,
+        tag_height_m=agent.tag_height_m,
+        anchor=scenario.anchor,
+        channels=channels_of(scenario.channels),
+        ranging=_ranging(scenario, is_built_in=not drivers),
+        radio=radio_model(scenario.radio),
+        epoch_unix_s=0.0,
+        nodes=scenario.robots.nodes,
+        drivers=drivers,
+        **shared,
+    )
+    if scenario.is_mixed:
+        mission = mission.with_fleet(_fleet_of(scenario))
+    return mission.with_crew(crew) if scenario.agents else mission
+
+
+def count_relays(scenario: Scenario, environment: Environment) -> int:
+    """As many relays as the map can need at the reach of the radios, without routers."""
+    mission = make_mission(
+        structs.replace(scenario, radio=structs.replace(scenario.radio, routers=())), (), None, {}, None
+    )
+    return roadmap_for(brief(mission), World(environment, scenario.base.position)).most_relays_needed()
+
+
+def _fleet_of(scenario: Scenario) -> dict[str, RobotBuild]:
+    """The build of each robot."""
+    fleet = {}
+    for name, one in scenario.by_robot.items():
+        bound_m = scenario.own[name].range_bound_m if name in scenario.own else None
+        told = scenario.ranging if bound_m is None else structs.replace(scenario.ranging, bound_m=bound_m)
+        fleet[name] = structs.replace(_build_of(one), ranging_errors_m=(told.bound_m, _noise_m(told)))
+    return fleet
+
+
+def _build_of(scenario: Scenario) -> RobotBuild:
+    """The build that ``[robots]`` describes."""
+    robots = scenario.robots
+    brakes_s, brakes_m = braking(robots, inert=scenario.body == "differential")
+    return RobotBuild(
+        robot_radius_m=robots.radius_m,
+        robot_speed_m_s=robots.speed_m_s,
+        pose_error_m=robots.pose_bound_m,
+        pose_noise_m=robots.pose_noise_m,
+        pose_jump_m=robots.pose_jump_m,
+        tracking_error_m=scenario.tracking_error_m,
+        slip=robots.slip,
+        braking_s=brakes_s,
+        braking_m=brakes_m,
+        body=scenario.body,
+        scanner=robots.scanner,
+        climb_m_s=min(robots.climb_m_s, robots.speed_m_s) if robots.climbs else None,
+        ranges=robots.ranges,
+        battery_s=robots.battery_s,
+        charge_s=robots.charge_s,
+        charge=robots.charge,
+        door_margin_m=scenario.door_margin_m,
+        reverses=robots.reverses,
+    )
+
+
+def _traits_of(person: Agent, replay: Replay | None) -> PersonTraits:
+    return PersonTraits(
+        behaviour=replay or _behaviour_of(person),
+        radius_m=person.radius_m,
+        speed_m_s=person.speed_m_s,
+        announces=person.is_announcing,
+        simulated=person.simulated,
+        device=person.device,
+        heeds=person.heeds,
+        barometer=person.barometer,
+        manners=person.manners,
+        says=person.says,
+        talks=person.talks,
+        tag_height_m=person.tag_height_m,
+        priority=person.priority,
+        enters_s=person.enters_s,
+        leaves_s=person.leaves_s,
+    )
+
+
+def _behaviour_of(person: Agent) -> Behaviour:
+    pause_s, start_s = person.pause_s, person.start_after_s
+    if person.stays_with:
+        return Accompanying(person=person.stays_with, start_after_s=start_s)
+    if person.behaviour == "script":
+        return Scripted(goals=person.goals, pause_s=pause_s, start_after_s=start_s)
+    if person.behaviour == "wander":
+        return Wandering(around_corner_share=person.around_corner_share, pause_s=pause_s, start_after_s=start_s)
+    if person.behaviour == "tour":
+        return Touring(pause_s=pause_s, start_after_s=start_s)
+    return Evading(start_after_s=start_s) if person.behaviour == "evade" else OnDemand()
+
+
+def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
+    """What the team is told of its radios, and what these really do.
+
+    Built-in ranges travel as messages. So a team that is told that its radio ends at walls knows that ranges do.
+    """
+    told, radio = scenario.ranging, scenario.ranging.simulated
+    passes_walls = told.through_walls or told.tag is not None
+    ends_at_walls = is_built_in and scenario.radio.model == "sight" and radio.model == "uniform"
+
+    def by_peer(said: Readings, usual: float) -> dict[str, float]:
+        every = said if isinstance(said, dict) else dict.fromkeys(scenario.radios, said)
+        return {peer: value for peer, value in every.items() if value != usual}
+
+    return RangingModel(
+        rate_hz=told.rate_hz,
+        bound_m=told.bound_m,
+        noise_m=_noise_m(told),
+        clock_bound_s=told.clock_bound_s,
+        through_walls=passes_walls,
+        needs_sight=told.needs_sight or (ends_at_walls and not passes_walls),
+        outliers=told.outliers,
+        bias_m=by_peer(told.bias_m, 0.0),
+        scale=by_peer(told.scale, 1.0),
+        tag=told.tag,
+        at_tag=told.at_tag,
+        radios_at_once=told.radios_at_once,
+        simulated=SimulatedFaults(
+            model=radio.model,
+            bias_m=by_peer(radio.bias_m, 0.0),
+            scale=by_peer(radio.scale, 1.0),
+            through_walls=radio.through_walls,
+            wall_m=radio.wall_m,
+            outliers=radio.outliers,
+            outlier_m=radio.outlier_m,
+            unplugged_s=radio.unplugged_s,
+        ),
+    )
+
+
+def _noise_m(told: Ranging) -> float:
+    """Greatest error of the built-in ranging radio."""
+    return next(noise_m for noise_m in (told.noise_m, told.simulated.noise_m, told.bound_m / 2) if noise_m is not None)
+
+
+def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tuple[str, ...]:
+    """Warn if robots that run ROS 2 have the grid in another frame than the team."""
+    is_turned = any(TURNED in said for said in (*environment.assumptions, environment.source))  # a saved map's source
+    if not is_turned or not any("ros2" in choice.driver for choice in drivers.values()):
+        return ()
+    return (
+        "the grid's 'origin' has a yaw, which Sightline applies and Nav2 ignores, so the robots' poses will not fit "
+        "the map: write 0 as the yaw",
+    )
+
+
+def _check_times(mission: Mission) -> Iterator[str]:
+    """Warn of keys that have no effect."""
+    for name, person in mission.person_traits.items():
+        if mission.duration_s is not None and person.enters_s >= mission.duration_s:
+            yield f"agents.{name}.enters_s is {person.enters_s:g}, and the mission ends before: {name} never comes in"
+
+
+def _check_speeds(scenario: Scenario) -> Iterator[str]:
+    """Warn of each person who is much faster than every robot, and is not known to wait for them."""
+    fastest_m_s = max(one.robots.speed_m_s for one in scenario.by_robot.values())
+    for table, person in scenario.person_tables.items():
+        if is_outpaced(fastest_m_s, person.speed_m_s) and not (person.heeds or person.stays_with or person.track):
+            remedy = f"set {table}.heeds = true" if person.simulated else "tell the person to heed the advice"
+            yield (
+                f"{table}.speed_m_s is {person.speed_m_s:g}, and no robot drives faster than {fastest_m_s:g} m/s: the "
+                f"chain is likely to break unless the person waits for the robots; {remedy}"
+            )
+
+
+def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
+    """Warn of each real person who is said to be slower than a walk. Nothing holds a real person to that."""
+    for table, person in scenario.person_tables.items():
+        if not person.simulated and person.speed_m_s < WALKING_M_S:
+            yield (
+                f"{table}.speed_m_s is {person.speed_m_s:g}, and people walk at {WALKING_M_S:g} m/s: if this real "
+                "person is faster than stated, the estimate can miss them and the robots' safety distance is too "
+                f"short; state the highest speed that they reach, or remove the key for {REAL_SPEED_M_S:g} m/s"
+            )
+
+
+def _check_real_tags(scenario: Scenario) -> Iterator[str]:
+    """Warn if a real person's ranges are taken to err evenly. Those of most radios on a person do not."""
+    real = [table for table, person in scenario.person_tables.items() if not person.simulated]
+    if real and scenario.ranging.tag is None:
+        yield (
+            f"{real[0]}.simulated is false and ranging.tag is missing: ranges through a wall or the person's body read "
+            "too long, so the estimate can miss the person and robots can come too near; set tag = "
+            '"helmet" or "body" in [ranging]'
+        )
+
+
+def _check_pace(scenario: Scenario) -> tuple[str, ...]:
+    """Warn if planning takes longer than its period."""
+    count, planning = scenario.robot_count, scenario.planning
+    if planning.search != "exact" or count <= MOST_FOR_EXACT or planning.period_s >= 1.0:
+        return ()
+    return (
+        f'planning.search = "exact" can take longer with {count} robots than planning.period_s = '
+        f'{planning.period_s:g} s, and the leader then plans less often; "chain" is faster',
+    )

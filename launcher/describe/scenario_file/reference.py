@@ -1,0 +1,196 @@
+"""Writes the reference of scenario keys from the code: ``python -m launcher.describe.scenario_file.reference FILE``.
+
+Types, limits and defaults come from the classes that read a scenario, and the text from their docstrings:
+
+- A paragraph that refers to code, as with ``:func:`` or ``Raises:``, is for developers, and is left out.
+- A last sentence that begins with ``Default:`` replaces the default of the field.
+- A path such as ``docs/motion.md#ground`` becomes a link.
+"""
+
+from __future__ import annotations
+
+import inspect
+import json
+import re
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, Final, get_args
+
+import msgspec
+from msgspec import inspect as types
+
+from agents.mission import GeographicAnchor, Remark
+from agents.ros2.options import Ros2Options
+from agents.ros2.ranging.topics import RangeTable
+from agents.simulated.person.manners import Manners
+from agents.simulated.person.postures import Posture
+from launcher.describe.scenario_file.fault_timetable import Fault
+from launcher.describe.scenario_file.network_table import Network
+from launcher.describe.scenario_file.person_tables import Agent
+from launcher.describe.scenario_file.planning_table import Planning
+from launcher.describe.scenario_file.radio_table import Radio
+from launcher.describe.scenario_file.ranging_tables import Ranging, SimulatedRanging
+from launcher.describe.scenario_file.robot_tables import OwnTable, Robots
+from launcher.describe.scenario_file.scenario import Base, Rates, Scenario
+from launcher.describe.scenario_file.sensor_lines import SensorLine
+from launcher.describe.scenario_file.storey_tables import StoreyTable
+from launcher.describe.scenario_file.world_table import ThingTable, TrueRadio, TrueWorld
+from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
+from protocol.docstrings import as_markdown, declared_fields, markdown_table
+
+ROOT: Final = Path(__file__).parents[3]
+"""Of the repository. A link to a section of the manual bears that section's heading."""
+
+OPENING: Final = """\
+# Scenario keys
+
+`make docs` writes this page from the docstrings of the classes that read a scenario: change it there.
+
+[Scenario files](scenario.md) has an example. The suffix of a key is its unit. A position is `[x, y]` in metres, in the
+frame of the map. In a [building](storeys.md), a position may also name its storey: `[12.0, 3.0, "first"]`."""
+
+SECTIONS: Final[dict[str, type]] = {
+    "Top of the file": Scenario,
+    "`[base]`": Base,
+    "`[agent]`": Agent,
+    "`[agent.manners]`": Manners,
+    "`[[agent.manners.postures]]`": Posture,
+    "`[[agent.says]]`": Remark,
+    "`[robots]`": Robots,
+    "`[robots.robot2]`": OwnTable,
+    "A sensor's line": SensorLine,
+    "Options of ROS 2": Ros2Options,
+    "Ranges from ROS 2": RangeTable,
+    "`[ranging]`": Ranging,
+    "`[ranging.simulated]`": SimulatedRanging,
+    "`[radio]`": Radio,
+    "`[planning]`": Planning,
+    "`[rates]`": Rates,
+    "`[network]`": Network,
+    "`[anchor]`": GeographicAnchor,
+    "`[storeys.NAME]`": StoreyTable,
+    "`[[stairs]]`": DrawnStairs,
+    "`[[lifts]]`": DrawnLift,
+    "`[world]`": TrueWorld,
+    "`[world.radio]`": TrueRadio,
+    "`[[world.things]]`": ThingTable,
+} | {f"Fault `{kind.__struct_config__.tag}`": kind for kind in get_args(Fault)}
+"""Heading → the class that reads such a table."""
+
+REPEATS: Final[dict[type, type]] = {OwnTable: Robots, TrueRadio: Radio}
+"""A table → another whose keys it repeats. Only the keys that have their own docstrings are listed again."""
+
+NO_KEYS: Final = {(Ros2Options, "name")}
+"""Fields that Sightline fills in."""
+
+
+def page() -> str:
+    """The whole reference, in Markdown.
+
+    Raises:
+        ValueError: a key has no description.
+    """
+    sections = (
+        f"## {heading}\n\n{_published(inspect.getdoc(table) or '')}\n\n"
+        + markdown_table(("key", "value", "default", "meaning"), _rows(table))
+        for heading, table in SECTIONS.items()
+    )
+    return "\n\n".join((OPENING, *sections)) + "\n"
+
+
+def _rows(table: type) -> Iterator[tuple[str, ...]]:
+    docstrings = _docstrings(table)
+    repeated = _docstrings(REPEATS[table]) if table in REPEATS else {}
+    info = types.type_info(table)
+    assert isinstance(info, types.StructType | types.DataclassType)
+    for field in info.fields:
+        text = _published(docstrings[field.name])
+        if _has_section(field.type) or (table, field.name) in NO_KEYS or (not text and field.name in repeated):
+            continue
+        meaning, _, stated = text.partition(" Default: ")
+        if not meaning:
+            raise ValueError(f"the key {field.name} has no description; give it a docstring in {table.__name__}")
+        yield f"`{field.name}`", _value(field.type), stated.removesuffix(".") or _default(field), meaning
+
+
+def _docstrings(table: type) -> dict[str, str]:
+    """Field → docstring, with the inherited fields."""
+    parts = (
+        part for part in reversed(table.__mro__) if part.__module__.partition(".")[0] not in ("builtins", "msgspec")
+    )
+    return {name: docstring for part in parts for name, _, docstring in declared_fields(part)}
+
+
+def _published(docstring: str) -> str:
+    paragraphs = (one for one in docstring.split("\n\n") if not re.search(r":\w+:`|^Raises:", one))
+    text = as_markdown(" ".join(paragraphs))
+    return re.sub(r"\b(docs|maps)/(\w+)\.md(?:#([\w-]+))?", _link, text)
+
+
+def _link(path: re.Match[str]) -> str:
+    folder, name, anchor = path.groups()
+    target = path[0].removeprefix("docs/") if folder == "docs" else f"../{path[0]}"
+    lines = (ROOT / folder / f"{name}.md").read_text(encoding="utf-8").splitlines()
+    headings = (line.lstrip("# ") for line in lines if line.startswith("#"))
+    title = next((one for one in headings if re.sub(r"[^\w\- ]", "", one.lower()).replace(" ", "-") == anchor), None)
+    return f"see [{title or (name if folder == 'docs' else folder)}]({target})"
+
+
+def _has_section(kind: types.Type) -> bool:
+    """Whether a field holds tables that have a section of their own."""
+    match kind:
+        case types.StructType(cls=table):
+            return table in SECTIONS.values()
+        case types.UnionType(types=choices):
+            return any(map(_has_section, choices))
+        case types.VarTupleType(item_type=part) | types.DictType(value_type=part):
+            return _has_section(part)
+    return False
+
+
+def _value(kind: types.Type, *, limits: bool = True) -> str:
+    """What a key takes, in the words of TOML."""
+    match kind:
+        case types.Metadata(type=inner):
+            return _value(inner, limits=limits)
+        case types.UnionType(types=choices):
+            return " or ".join(_value(one, limits=limits) for one in choices if not isinstance(one, types.NoneType))
+        case types.LiteralType(values=values):
+            return ", ".join(f"`{json.dumps(value)}`" for value in values)
+        case types.IntType() | types.FloatType():
+            return ("integer" if isinstance(kind, types.IntType) else "number") + _range(kind) * limits
+        case types.TupleType(item_types=parts):
+            return f"[{', '.join(_value(part, limits=False) for part in parts)}]"
+        case types.CollectionType(item_type=part, max_length=most):
+            return f"list of {f'up to {most:,} × ' if most else ''}{_value(part, limits=False)}"
+    # The only struct without a section stands for a file, whose name the scenario gives.
+    words = {types.BoolType: "boolean", types.StrType: "string", types.DictType: "table", types.StructType: "string"}
+    return words[type(kind)]
+
+
+def _range(number: types.IntType | types.FloatType) -> str:
+    bounds = {"≥": number.ge, ">": number.gt, "≤": number.le, "<": number.lt}
+    given = [f"{sign} {bound:,}".removesuffix(".0") for sign, bound in bounds.items() if bound is not None]
+    return f" ({', '.join(given)})" if given else ""
+
+
+def _default(field: types.Field) -> str:
+    if field.required:
+        return "required"
+    value: Any = field.default
+    return "none" if value in (None, "", (), msgspec.NODEFAULT) else f"`{json.dumps(value)}`"
+
+
+def main(arguments: list[str]) -> int:
+    """Write the page to a file."""
+    if len(arguments) != 1:
+        print("usage: python -m launcher.describe.scenario_file.reference FILE", file=sys.stderr)
+        return 2
+    Path(arguments[0]).write_text(page(), encoding="utf-8")
+    print(f"{arguments[0]}: the keys of {len(SECTIONS)} tables")
+    return 0
+
+
+if __name__ == "__main__":
+    raise SystemExit(main(sys.argv[1:]))

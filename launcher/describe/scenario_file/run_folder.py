@@ -1,0 +1,203 @@
+"""What a run leaves behind, and where: ``runs/<name>/``.
+
+=================  =====================================================================
+``scenario.toml``  the scenario as it was given, or as it was chosen for a bare map
+``mission.json``   the mission that every peer read (:class:`agents.mission.Mission`)
+``map.json``       the map, whatever its format was, as polygons in metres
+``world.json``     the true floor in the same form, if the scenario names one
+``versions.json``  the versions of the software that took part
+``recordings/``    one rerun file per process: ``<peer>.<incarnation>.rrd``
+``logs/``          the output of the processes, one file per peer
+``promises/``      the votes that each voter must remember after a restart
+``clocks/``        when mission time began, by each machine's clock (:mod:`agents.peer.mission_clock`)
+``bodies``         where each body stands (:mod:`agents.simulated.body_places`)
+``links``          what the links lose on purpose (:mod:`protocol.buses.link_faults`)
+``control``        socket for ``sightline fault``, while the run lasts
+``console``        address of the console, if one was asked for (:mod:`launcher.watch.console`)
+``run.rrd``        the recordings in one file
+``metrics.json``   the shares and counts
+``report.html``    one page with the figures and pictures of the run
+=================  =====================================================================
+
+``runs/latest`` points to the latest run. ``runs/.device/`` keeps the addresses and certificates of the persons' pages
+from run to run (:mod:`launcher.watch.device.phone_door`).
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import platform
+import re
+import shutil
+from dataclasses import dataclass
+from datetime import datetime
+from importlib.metadata import version
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from agents.mission import Mission, read_mission, write_mission
+from agents.peer.floor_files import save_floors
+from agents.simulated.scenery import NO_SCENERY, Scenery
+from launcher.describe.scenario_file.scenario import ScenarioFault
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+
+RUNS = Path("runs")
+LATEST = "latest"
+RECORDINGS = "recordings"
+"""Holds one file per process."""
+_LIBRARIES = ("eclipse-zenoh", "rerun-sdk", "numpy", "scipy", "numba", "shapely", "networkx", "msgspec")
+
+
+@dataclass(frozen=True)
+class RunFolder:
+    """The files of one run."""
+
+    path: Path
+
+    @property
+    def mission_file(self) -> Path:
+        """The mission that every peer reads."""
+        return self.path / "mission.json"
+
+    @property
+    def recording(self) -> Path:
+        """All recordings in one file."""
+        return self.path / "run.rrd"
+
+    @property
+    def metrics_file(self) -> Path:
+        """The figures of the run."""
+        return self.path / "metrics.json"
+
+    @property
+    def console(self) -> Path:
+        """Address of the operator's screen. Whoever reads it may give orders."""
+        return self.path / "console"
+
+    @property
+    def device(self) -> Path:
+        """Folder beside the runs with the addresses of the persons' pages. Its reader may speak as them."""
+        return self.path.resolve().parent / ".device"
+
+    def owns(self, recording: Path) -> bool:
+        """Whether this is the folder of a run, and the file its merged recording."""
+        return recording == self.recording and self.mission_file.is_file()
+
+    @classmethod
+    def create(cls, name: str | None, team: str) -> RunFolder:
+        """Make the folder of a new run in ``runs`` of the current folder.
+
+        Args:
+            name: of the run; None: the team's name and the time of day.
+            team: the team's name.
+
+        Raises:
+            ScenarioFault: the name cannot be a folder's, is taken, or the folder cannot be made.
+        """
+        if name is not None and (not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,99}", name) or name == LATEST):
+            raise ScenarioFault(
+                f"--name '{name}' cannot name a run; use letters, digits, '_', '-' and '.', not '{LATEST}'"
+            )
+        path = RUNS / (name or f"{team}-{datetime.now().astimezone():%Y%m%d-%H%M%S-%f}"[:-4])
+        try:
+            path.mkdir(parents=True)
+        except FileExistsError as problem:
+            raise ScenarioFault(f"{path} exists; choose another --name, or remove that run") from problem
+        except OSError as problem:
+            raise ScenarioFault(f"{path} cannot be made ({problem.strerror}); change to a folder you own") from problem
+        return cls(path)
+
+    @classmethod
+    def find(cls, run: str | None) -> RunFolder:
+        """Find the folder of a run: by path, by its name in ``runs``, or the latest if None.
+
+        Raises:
+            ScenarioFault: there is no such run.
+        """
+        if run in (None, LATEST, str(RUNS / LATEST)) and not (RUNS / LATEST).exists():
+            if (RUNS / LATEST).is_symlink():
+                raise ScenarioFault(f"the latest run was removed or renamed: name the folder of a run in {RUNS}/")
+            raise ScenarioFault("there is no run in runs/: start one with `sightline run SCENARIO`, or name its folder")
+        for path in (Path(run or LATEST), RUNS / (run or LATEST)):
+            if (path / "mission.json").is_file():
+                return cls(path)
+        if run is not None and run.endswith(".rrd") and not Path(run).exists():
+            raise ScenarioFault(f"there is no file {run}: name the folder of a run, such as {RUNS / LATEST}")
+        raise ScenarioFault(
+            f"{run or RUNS / LATEST} is not a run: name a folder that holds a mission.json, such as {RUNS / LATEST}"
+        )
+
+    def write(
+        self,
+        scenario_file: Path,
+        mission: Mission,
+        environment: Environment,
+        true_floor: Environment | None = None,
+        scenery: Scenery = NO_SCENERY,
+        scenario_text: str | None = None,
+    ) -> None:
+        """Write what the peers read and what documents the run; point ``latest`` to it.
+
+        ``scenario_text`` is kept instead of the file's content, if it is given.
+
+        Raises:
+            ScenarioFault: writing failed; the folder is removed again.
+        """
+        versions = {"sightline": version("sightline"), "python": platform.python_version()}
+        versions |= {"platform": platform.platform()} | {library: version(library) for library in _LIBRARIES}
+        try:
+            scenario = scenario_file.read_bytes() if scenario_text is None else scenario_text.encode()
+            (self.path / "scenario.toml").write_bytes(scenario)
+            save_floors(self.path, mission, environment, true_floor, scenery)
+            write_mission(self.mission_file, mission)
+            (self.path / "versions.json").write_text(json.dumps(versions, indent=1) + "\n", encoding="utf-8")
+        except OSError as problem:
+            shutil.rmtree(self.path, ignore_errors=True)
+            raise ScenarioFault(
+                f"{self.path} cannot be written ({problem.strerror}); free disk space, or change to another folder"
+            ) from problem
+        latest = RUNS / LATEST
+        with contextlib.suppress(OSError):  # for convenience: some file systems have no links
+            latest.unlink(missing_ok=True)
+            latest.symlink_to(self.path.name)
+
+    def take_in(self, other: RunFolder) -> int:
+        """Copy the recordings and logs of another host's folder of this run. Return how many were new.
+
+        Raises:
+            ScenarioFault: it is the folder of another run, or copying failed.
+        """
+        if other.read_mission().recording_id != self.read_mission().recording_id:
+            raise ScenarioFault(
+                f"{other.path} belongs to a different run than {self.path}; name folders of the same run"
+            )
+        new = 0
+        try:
+            for folder in (RECORDINGS, "logs"):
+                (self.path / folder).mkdir(exist_ok=True)
+                for file in (other.path / folder).glob("*.*"):
+                    if not (self.path / folder / file.name).exists():
+                        shutil.copyfile(file, self.path / folder / file.name)
+                        new += folder == RECORDINGS
+        except OSError as problem:
+            raise ScenarioFault(
+                f"{self.path} cannot receive the files of {other.path} ({problem.strerror}); free disk space, or make "
+                "it writable"
+            ) from problem
+        return new
+
+    def read_mission(self) -> Mission:
+        """Read the run's mission.
+
+        Raises:
+            ScenarioFault: the file is damaged or of another version.
+        """
+        try:
+            return read_mission(self.mission_file)
+        except (OSError, msgspec.DecodeError) as problem:
+            raise ScenarioFault(f"{self.mission_file} is not a mission file of this version: {problem}") from problem

@@ -1,0 +1,598 @@
+"""A scenario file: one TOML file that says which team does what, where. Each fault is one sentence.
+
+This module reads the file and checks everything that needs no map. :mod:`launcher.describe.scenario_file.preparation`
+checks the rest and makes the :class:`~agents.mission.Mission`.
+"""
+
+from __future__ import annotations
+
+import difflib
+import errno
+import re
+import stat
+import tomllib
+from pathlib import Path
+from typing import Annotated, Any, Literal, get_args, get_type_hints
+
+import msgspec
+from msgspec import Meta
+
+import maps
+from agents.hardware.wheel_limits import OFF_M
+from agents.mission import GeographicAnchor, Remark, margin_of
+from agents.plug_ins import FORESIGHT
+from launcher.describe.scenario_file.channels_table import misdeclared
+from launcher.describe.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
+from launcher.describe.scenario_file.network_table import Network, misplaced
+from launcher.describe.scenario_file.person_tables import Agent as Agent
+from launcher.describe.scenario_file.person_tables import miscast, misnamed, tables_of, with_real_speed
+from launcher.describe.scenario_file.planning_table import Planning, misplanned
+from launcher.describe.scenario_file.radio_table import Radio, misheard, mislinked, with_learned
+from launcher.describe.scenario_file.ranging_tables import Ranging, denies_walls, misread, with_tag_bound
+from launcher.describe.scenario_file.robot_tables import (
+    Metres,
+    OwnTable,
+    Robots,
+    door_margin,
+    drivers_of,
+    misfitting,
+    misfitting_robot,
+    with_profile,
+)
+from launcher.describe.scenario_file.storey_tables import StoreyTable, with_storeys
+from launcher.describe.scenario_file.toml_file import read_toml
+from launcher.describe.scenario_file.world_table import ThingTable, TrueWorld, misbuilt, mistuned
+from launcher.wording import counted, misfit
+from planning.map_files.other_kinds import kind_by_name
+from planning.map_files.storeys.drawn_building import BadBuilding, DrawnLift, DrawnStairs
+from planning.map_files.text_file import split_level
+from planning.map_files.zipped_file import find_units
+from planning.world.door_radii import DoorRadii
+from protocol.keys import AGENT, is_name
+from protocol.messages import Point
+
+_PACKAGED = Path(__file__).parents[2] / "scenarios"
+_ROBOT = re.compile(r"robot[0-9]{1,3}\Z")
+
+Rate = Annotated[float, Meta(ge=0.1, le=100)]
+
+
+class ScenarioFault(ValueError):
+    """A scenario that cannot be run. The text names file, place and remedy in one sentence."""
+
+
+class _Table(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """A table of the file. Unknown keys are faults."""
+
+
+class Base(_Table, frozen=True, kw_only=True):
+    """``[base]`` describes the base station."""
+
+    position: Point
+    """Where the base station stands. Robots and persons do not treat it as an obstacle."""
+    suggested: Point | None = None
+    """The position that Sightline suggested. While ``position`` equals it, ``sightline size`` also tries other
+    positions."""
+    driver: str | None = None
+    """The driver of the base station's ranging radio (docs/drivers.md#a-real-person)."""
+    options: dict[str, Any] = {}
+    """The options of that driver."""
+    sensors: dict[str, Any] = {}
+    """A line for each sensor of the base station (docs/sensors.md)."""
+
+    @property
+    def is_suggested(self) -> bool:
+        """Whether Sightline chose the position, and not the user."""
+        return self.position == self.suggested
+
+
+class Rates(_Table, frozen=True, kw_only=True):
+    """``[rates]`` says how often the peers act."""
+
+    control_hz: Rate = 10.0
+    """The rate of control loops and of position messages."""
+    heartbeat_hz: Rate = 2.0
+    """The rate of heartbeats."""
+
+
+class Scenario(_Table, frozen=True, kw_only=True):
+    """These keys stand before the first table."""
+
+    map: str | None = None
+    """The name of a packaged map, or a map file (maps/README.md) relative to the scenario. Robots with scanners can
+    do without a map (docs/scenario.md#without-a-map)."""
+    base: Base
+    agent: Agent
+    """With ``[agents.NAME]``: the first of them."""
+    robots: Robots
+    map_tolerance_m: Metres | None = None
+    """How far the outline of an occupancy grid may deviate from its walls. A coarser outline plans faster. Keep it
+    well below the robots' radius. Default: two cells."""
+    name: str = ""
+    """The team's name: up to 32 lower-case letters, digits and ``_``, beginning with a letter. Default: the file's
+    name."""
+    duration_s: Duration | None = None
+    """The length of the mission. Default: until Ctrl-C."""
+    seed: Annotated[int, Meta(ge=0, le=2**53)] = 0
+    """The seed of all random choices."""
+    storeys: dict[str, StoreyTable] = {}
+    """If there are any, ``map`` is that of the first, and positions hold their storey (:mod:`planning.space`)."""
+    stairs: tuple[DrawnStairs, ...] = ()
+    lifts: tuple[DrawnLift, ...] = ()
+    world: TrueWorld = TrueWorld()
+    rates: Rates = Rates()
+    planning: Planning = Planning()
+    ranging: Ranging = Ranging()
+    radio: Radio = Radio()
+    network: Network = Network()
+    anchor: GeographicAnchor | None = None
+    """``[anchor]``: where the map lies on the globe."""
+    channels: dict[str, Any] = {}
+    """The table ``[channels]`` names up to 16 further channels for your data (docs/data.md#channels). Each value is
+    ``"text"``, ``"voice"`` or ``"bulk"``."""
+    faults: tuple[Fault, ...] = ()
+    """``[[faults]]``: what goes wrong on purpose, see :mod:`launcher.describe.scenario_file.fault_timetable`."""
+    own: dict[str, OwnTable] = {}
+    """By robot: ``[robots.robot1]``, ``[robots.robot2]`` …"""
+    agents: dict[str, Agent] = {}
+    """By name, the persons of a crew: ``[agents.anna]``, ``[agents.ben]`` …; empty with ``[agent]``."""
+
+    @property
+    def persons(self) -> dict[str, Agent]:
+        """Each person by the name of their peer, with or without a crew."""
+        return self.agents or {AGENT: self.agent}
+
+    @property
+    def person_tables(self) -> dict[str, Agent]:
+        """The same by the names of their tables, such as ``agent`` or ``agents.anna``."""
+        return tables_of(self.agents, self.agent)
+
+    @property
+    def tracking_error_m(self) -> float:
+        """How far a body may be off its way, besides the pose error."""
+        robots = self.robots
+        if robots.tracking_error_m is not None:
+            return robots.tracking_error_m
+        return OFF_M + robots.slip if self.body == "differential" else robots.pose_bound_m / 3.0
+
+    @property
+    def body(self) -> Literal["disc", "differential"]:
+        """The kind of built-in bodies. Next to robots with drivers, and in a simulator, none stands at once."""
+        has_inertia = drivers_of(self.robots, self.own) or self.world.simulator is not None
+        return self.robots.body or ("differential" if has_inertia else "disc")
+
+    @property
+    def clear_radius_m(self) -> float:
+        """Radius that is kept clear about a robot's place; in a mixed fleet, the greatest."""
+        return max(one.robots.radius_m + one.margin_m for one in self.by_robot.values())
+
+    @property
+    def door_radii(self) -> DoorRadii:
+        """How near to walls the paths of the team's robots may lead."""
+        robots = self.by_robot.values()
+        return DoorRadii.of((one.robots.radius_m, one.margin_m, one.door_margin_m) for one in robots)
+
+    @property
+    def door_width_m(self) -> float:
+        """All robots pass doors that are wider than this."""
+        return 2.0 * self.door_radii.least_m(self.clear_radius_m)
+
+    @property
+    def margin_m(self) -> float:
+        """How far a robot's body may be from its path; in a mixed fleet, ask the scenario of one robot."""
+        robots = self.robots
+        return margin_of(
+            robots.pose_bound_m, self.tracking_error_m, scanner=robots.scanner, pose_noise_m=robots.pose_noise_m
+        )
+
+    @property
+    def door_margin_m(self) -> float | None:
+        """The margin in narrow doors; None: the robot needs its whole margin. In a mixed fleet, as above."""
+        return door_margin(self.robots, self.margin_m)
+
+    @property
+    def by_robot(self) -> dict[str, Scenario]:
+        """Each robot → the scenario as if all robots were like this one."""
+        replace, alike = msgspec.structs.replace, {}
+        for name in self.radios[1:]:
+            robots = replace(self.robots, **self.own.get(name, OwnTable()).differences)
+            alike[name] = replace(self, robots=replace(robots, body=robots.body or self.body), own={})
+        return alike
+
+    @property
+    def is_mixed(self) -> bool:
+        """Whether a robot differs from ``[robots]`` in more than its driver."""
+        tables = (self.own[name] for name in self.radios if name in self.own)
+        return any(table.differences or table.range_bound_m is not None for table in tables)
+
+    @property
+    def radios(self) -> tuple[str, ...]:
+        """Names of the peers that range the agent."""
+        return (BASE, *(f"robot{number}" for number in range(1, self.robot_count + 1)))
+
+    @property
+    def processes(self) -> tuple[str, ...]:
+        """Names of the peers that are processes."""
+        return (*self.radios, *(name for name, one in self.persons.items() if one.simulated or one.device))
+
+    @property
+    def announces(self) -> bool:
+        """Whether all persons announce position and route."""
+        return all(one.is_announcing for one in self.persons.values())
+
+    @property
+    def robot_count(self) -> int:
+        """How many robots the team has."""
+        return self.robots.number
+
+
+MOST_MEMBERS = 60
+"""Robots, nodes and routers; a motion names them all, and has room for 64."""
+
+BASE = "base"
+"""Name of the base station."""
+
+_EXAMPLES = {
+    "anchor.latitude_deg": "latitude_deg = 39.9522",
+    "anchor.longitude_deg": "longitude_deg = -75.1904",
+    "base": "[base] with position = [2.0, 3.0]",
+    "base.position": "position = [2.0, 3.0]",
+    "agent": "[agent] with start = [3.0, 3.0]",
+    "agent.start": "start = [3.0, 3.0]",
+    "agent.says": 'says = [{ at_s = 20, text = "The door is locked." }]',
+    "robots": "[robots] with count = 4",
+    "storeys": 'map = "first.json" to each storey',
+    "stairs": 'ends = [[12.0, 3.0, "ground"], [12.0, 8.0, "first"]]',
+    "lifts": "outline = [[4.0, 1.0], [6.0, 1.0], [6.0, 3.0], [4.0, 3.0]]",
+}
+
+
+def packaged() -> list[str]:
+    """Names of the packaged scenarios."""
+    return sorted(file.stem for file in _PACKAGED.glob("*.toml"))
+
+
+def find_scenario(name_or_path: str) -> Path:
+    """Find a scenario file: by path, or by the name of a packaged one.
+
+    Raises:
+        ScenarioFault: there is neither.
+    """
+    path = Path(name_or_path)
+    if stat.S_ISREG(_mode(path)):
+        return path
+    if name_or_path in packaged():
+        return _PACKAGED / f"{name_or_path}.toml"
+    if stat.S_ISDIR(_mode(path)):
+        raise ScenarioFault(f"{name_or_path} is a folder: name the scenario file (.toml) in it")
+    near = difflib.get_close_matches(name_or_path, packaged(), n=1)
+    hint = f"did you mean '{near[0]}'" if near else f"give a TOML file or one of {', '.join(packaged())}"
+    raise ScenarioFault(f"no scenario {name_or_path}: {hint}")
+
+
+def _mode(path: Path) -> int:
+    """The mode by which :mod:`stat` tells kinds of files; 0 if there is no such file, or the name cannot be one."""
+    try:
+        return path.stat().st_mode
+    except (FileNotFoundError, NotADirectoryError, ValueError):
+        return 0
+    except OSError as problem:
+        if problem.errno == errno.ENAMETOOLONG:
+            return 0
+        raise
+
+
+def find_map(name_or_path: str, folder: Path, place: str = "") -> Path:
+    """Find a map file: by the name of a packaged one, or by its path relative to ``folder``, with ``#`` and a level.
+
+    Raises:
+        ScenarioFault: there is neither. The sentence begins with ``place``, which says who asks.
+    """
+    if name_or_path in maps.names():
+        return maps.path(name_or_path)
+    path = folder / name_or_path
+    file = split_level(path)[0]
+    if stat.S_ISREG(_mode(file)) or (stat.S_ISDIR(_mode(file)) and find_units(file) is not None):
+        return path
+    near = difflib.get_close_matches(name_or_path, maps.names(), n=1)
+    hint = f"did you mean '{near[0]}'" if near else f"give a map file or one of {', '.join(maps.names())}"
+    if stat.S_ISDIR(_mode(path)):
+        hint = f"that is {kind_by_name(path) or 'a folder, name the map file in it'}"
+    raise ScenarioFault(f"{place}no map {name_or_path}: {hint}")
+
+
+def read_scenario(path: Path) -> Scenario:
+    """Read a scenario, and check everything that needs no map.
+
+    Raises:
+        ScenarioFault: the file cannot be read, is not TOML, has a key or value that does not fit, or contradicts
+            itself.
+    """
+    return _convert(read_toml(path, ScenarioFault), path)
+
+
+def parse_scenario(text: str, path: Path) -> Scenario:
+    """As :func:`read_scenario`, for valid TOML that is in no file. Faults and the team's name are from ``path``."""
+    return _convert(tomllib.loads(text), path)
+
+
+def _convert(raw: dict[str, Any], path: Path) -> Scenario:
+    place = ""
+    try:
+        raw = with_storeys(raw, lambda: _name_storeys(raw.get("map"), path))
+        faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # has its own sentences
+        if "own" in raw:
+            raise ScenarioFault(f"{path}: {_unknown_key('own', '')}")
+        own, robots = {}, raw.get("robots", {})
+        for name in sorted(robots) if isinstance(robots, dict) else ():
+            if _ROBOT.match(name):
+                place = f"robots.{name}"
+                own[name] = msgspec.convert(with_profile(robots.pop(name), robots), OwnTable)
+        if "robots" in raw:
+            raw["robots"] = with_profile(robots)
+        if "radio" in raw:
+            raw["radio"] = with_learned(raw["radio"], path, ScenarioFault)
+        agents = {}
+        if "agents" in raw:
+            if fault := misnamed(raw):
+                raise ScenarioFault(f"{path}: {fault}")
+            for name, table in raw.pop("agents").items():
+                place = f"agents.{name}"
+                agents[name] = msgspec.convert(with_real_speed(table), Agent)
+                raw.setdefault("agent", table)
+        if "agent" in raw:
+            raw["agent"] = with_real_speed(raw["agent"])
+        if "ranging" in raw:
+            if fault := denies_walls(raw["ranging"]):
+                raise ScenarioFault(f"{path}: {fault}")
+            raw["ranging"] = with_tag_bound(raw["ranging"])
+        place = ""
+        scenario = msgspec.structs.replace(msgspec.convert(raw, Scenario), faults=faults, own=own, agents=agents)
+    except msgspec.ValidationError as problem:
+        raise ScenarioFault(f"{path}: {_explain(str(problem), place)}") from problem
+    except (FaultyTimetable, BadBuilding) as problem:
+        # A misspelt table, such as [stories.ground], is the cause of what seems to be missing.
+        unknown = [key for key in raw if key not in Scenario.__struct_fields__]
+        raise ScenarioFault(f"{path}: {_unknown_key(unknown[0], '') if unknown else problem}") from problem
+    fault = _contradiction(scenario)
+    if fault:
+        raise ScenarioFault(f"{path}: {fault}")
+    return scenario if scenario.name else msgspec.structs.replace(scenario, name=_name_of(path))
+
+
+def _name_storeys(name: object, path: Path) -> list[str]:
+    """The names of the storeys in the map of a scenario; none if that is one floor."""
+    from planning.map_files.map_file import read_map
+
+    building = read_map(find_map(name, path.parent, f"{path}: map: ")).building if isinstance(name, str) else None
+    return [] if building is None else [storey.name for storey in building.storeys]
+
+
+def _name_of(path: Path) -> str:
+    """Make a name from the file's: lower case, underscores, a letter first."""
+    name = re.sub(r"[^a-z0-9_]+", "_", path.stem.lower())[:32]
+    return name if is_name(name) else f"run_{name}"[:32]
+
+
+def _contradiction(scenario: Scenario) -> str:
+    """Say what contradicts itself in a scenario; empty if nothing does."""
+    agent, robots = scenario.agent, scenario.robots
+    if scenario.name and not is_name(scenario.name):
+        return (
+            f"name '{scenario.name}' cannot name a team; "
+            "use at most 32 of a-z, 0-9 and _, a letter first, and not 'operator'"
+        )
+    if scenario.planning.motion == "stages" and (what := _beyond_stages(scenario)):
+        return (
+            f"planning.motion is 'stages', which is for one person and equal robots on a map as drawn, and the "
+            f"scenario has {what}; remove motion, so that the robots steer themselves"
+        )
+    if scenario.map is None and (fault := _mapless(scenario)):
+        return fault
+    has_sensors = any(person.sensors for person in scenario.persons.values()) or robots.sensors or scenario.base.sensors
+    has_drivers = bool(scenario.base.driver or drivers_of(robots, scenario.own) or has_sensors)
+    if fault := miscast(scenario.agents, agent, ranged_by_drivers=has_drivers, at_tag=scenario.ranging.at_tag):
+        return fault
+    if fault := _misled(scenario) or _miscrewed(scenario):
+        return fault
+    if fault := misfitting(robots, scenario.own, scenario.tracking_error_m) or _mismatched(scenario):
+        return fault
+    if fault := misread(scenario.ranging, scenario.radios, tuple(scenario.persons)):
+        return fault
+    through_walls, weighed = scenario.ranging.simulated.through_walls, scenario.planning.weights == "radio"
+    if fault := misheard(scenario.radio, through_walls=through_walls, weighed=weighed):
+        return fault
+    if fault := mislinked(scenario.radio, scenario.planning) or mistuned(scenario.world, scenario.radio):
+        return fault
+    if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
+        return fault
+    if fault := misbuilt(scenario.world) or _missimulated(scenario):
+        return fault
+    planning, nodes = scenario.planning, robots.nodes
+    if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
+        key = "topology" if planning.topology == "auction" else "policy"
+        return (
+            f"robots.nodes is {nodes} and planning.{key} is '{getattr(planning, key)}', which does not support "
+            "nodes; remove one of the two"
+        )
+    if robots.number * (1 + nodes) + len(scenario.radio.routers) + len(scenario.persons) - 1 > MOST_MEMBERS:
+        return (
+            f"{robots.number} robots with {nodes} nodes each and the routers are more than {MOST_MEMBERS}; remove some"
+        )
+    return misplanned(planning)
+
+
+def _beyond_stages(scenario: Scenario) -> str:
+    """What the scenario has that robots which drive in stages cannot do; empty if it has nothing of that kind."""
+    robots, world = scenario.robots, scenario.world
+    has = {
+        "no map": scenario.map is None,
+        "a crew in [agents]": scenario.agents,
+        "robots that differ": scenario.is_mixed,
+        "robots with drivers": drivers_of(robots, scenario.own),
+        "robots.door_margin_m": robots.door_margin_m is not None,
+        "robots with scanners": robots.scanner,
+        "robots.battery_s": robots.battery_s is not None,
+        "a floor in [world] that differs from the map": world.map or world.things,
+        "world.bystanders": world.bystanders,
+    }
+    return next((what for what, value in has.items() if value), "")
+
+
+def _mismatched(scenario: Scenario) -> str:
+    """What contradicts itself about a robot that differs."""
+    noise_m = scenario.ranging.noise_m
+    for name, one in scenario.by_robot.items():
+        own = scenario.own.get(name, OwnTable())
+        if (own.differences or own.range_bound_m is not None) and (
+            fault := misfitting_robot(name, own, one.robots, one.tracking_error_m)
+        ):
+            return fault
+        if own.range_bound_m is not None and noise_m is not None and noise_m > own.range_bound_m:
+            return (
+                f"ranging.noise_m ({noise_m:g}) is more than robots.{name}.range_bound_m ({own.range_bound_m:g}), and "
+                "the estimate would lose the person; make range_bound_m at least as large, or leave noise_m out"
+            )
+        if own.body == "disc" and scenario.world.simulator is not None:
+            return f"robots.{name}.body is 'disc' and a simulator's robots have wheels; leave body out"
+        if own.scanner is False and scenario.map is None:
+            return f"map is missing and robots.{name}.scanner is false; only robots with scanners explore, remove it"
+    return ""
+
+
+def _mapless(scenario: Scenario) -> str:
+    """What a team without a plan lacks."""
+    robots = scenario.robots
+    if not robots.scanner:
+        return 'map is missing; add map = "office", or let the robots explore with scanner = true in [robots]'
+    if scenario.world.map is not None:
+        return ""
+    if (
+        any(one.simulated for one in scenario.persons.values())
+        or len(drivers_of(robots, scenario.own)) < robots.number
+        or scenario.world != TrueWorld()
+    ):
+        return 'map is missing, and simulated robots, people and things need a floor; add map = "office" to [world]'
+    if not robots.starts:
+        return "map is missing, so no starts can be chosen for the robots; give their positions as robots.starts"
+    return ""
+
+
+def _missimulated(scenario: Scenario) -> str:
+    """What contradicts somebody else's simulator."""
+    if scenario.world.simulator is None:
+        return ""
+    if scenario.base.driver or drivers_of(scenario.robots, scenario.own):
+        return "world.simulator is given and peers have drivers; the simulator moves all robots, remove one of the two"
+    if scenario.body == "disc":
+        return "world.simulator is given and robots.body is 'disc'; a simulator's robots have wheels, so leave body out"
+    return ""
+
+
+def _misled(scenario: Scenario) -> str:
+    """What contradicts the device of a real person."""
+    for table, person in scenario.person_tables.items():
+        if not person.simulated and person.device and scenario.radio.model != "ideal" and not scenario.network.hosts:
+            return (
+                f"{table}.device is true and radio.model is '{scenario.radio.model}', but the radio of a real person "
+                "cannot be modelled, as their true position is unknown; name the device's host in network.hosts, or "
+                "remove [radio]"
+            )
+    return ""
+
+
+def _miscrewed(scenario: Scenario) -> str:
+    """What is made for one person, in a scenario with a crew."""
+    planning = scenario.planning
+    if not scenario.agents:
+        return ""
+    usual = {"placements": "points", "search": "chain", "topology": "optimum"}
+    for key, value in usual.items():
+        if getattr(planning, key) != value:
+            return (
+                f"planning.{key} is '{getattr(planning, key)}', which plans for one person, and [agents] names a crew; "
+                f"remove planning.{key}, or give one person as [agent]"
+            )
+    return ""
+
+
+def _explain(message: str, table: str) -> str:
+    """Put a message of msgspec about a table, or the whole file, into a sentence with place and remedy."""
+    what, _, where = message.partition(" - at `$")
+    place = f"{table}{where.rstrip('`')}".lstrip(".")
+    if unknown := re.fullmatch(r"Object contains unknown field `(.*)`", what):
+        return _unknown_key(unknown[1], place)
+    if missing := re.fullmatch(r"Object missing required field `(.*)`", what):
+        key = f"{place}.{missing[1]}" if place else missing[1]
+        return f"{key} is missing; add {_EXAMPLES[_as_for_one(key).partition('[')[0]]}"
+    if place == "agent" and what.endswith("got `array`"):
+        return "agent is a list; give each person a table with a name, such as [agents.anna] and [agents.ben]"
+    if place.endswith("].text") and "length" in what:
+        return f"{place} is empty or too long; write 1 to 500 characters"
+    if wrong := misfit(what):
+        return f"{place} {wrong}{'' if 'out of range' in wrong else _like(place)}"
+    if place.startswith("stairs") and ".ends" in place:
+        return f"{place} is not two positions with their storeys; write {_EXAMPLES['stairs']}"
+    if length := re.fullmatch(r"Expected `array` of length 2, got (\d+)", what):
+        return f"{place} has {counted(int(length[1]), 'number')}; a position is [x, y] in metres"
+    if enum := re.fullmatch(r"Invalid enum value '(.*)'", what):
+        choices = _choices(place)
+        near = difflib.get_close_matches(enum[1], choices, n=1)
+        hint = f"did you mean '{near[0]}'" if near else f"choose one of {', '.join(choices)}"
+        return f"{place} is '{enum[1]}'; {hint}"
+    return f"{place or 'the file'} is invalid: {what[:1].lower()}{what[1:]}"
+
+
+def _like(place: str) -> str:
+    """An example for a place or a list of places."""
+    if place.startswith("ranging"):
+        return ""
+    if _as_for_one(place).startswith("agent.says"):
+        return f", like {_EXAMPLES['agent.says']}"
+    if place.startswith(("stairs", "lifts")) and not place.endswith(("width_m", "storeys")):
+        return f", like [[{place[:6].rstrip('[')}]] with {_EXAMPLES[place[:6].rstrip('[')]}"
+    if place.startswith("world.things") and ".outline" not in place:
+        return ", like [[world.things]] with box = [x0, y0, x1, y1]" if place.endswith(("things", "box", "]")) else ""
+    if place.endswith(("position", "start", "]")):
+        return ", a position is [x, y] in metres"
+    return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers", "outline")) else ""
+
+
+def _as_for_one(place: str) -> str:
+    """A place in the table of a crew's person as the same place in ``[agent]``; any other stays as it is."""
+    return re.sub(r"\Aagents\.[^.]+", "agent", place)
+
+
+def _table_at(place: str) -> type[msgspec.Struct]:
+    """The struct of the table at a place."""
+    table: type[msgspec.Struct] = Scenario
+    for key in filter(None, _as_for_one(place).split(".")):
+        kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor, "things": ThingTable}
+        kinds |= {"storeys": StoreyTable, "stairs": DrawnStairs, "lifts": DrawnLift}
+        table = OwnTable if _ROBOT.match(key) else kinds[key.partition("[")[0]]
+    return table
+
+
+def _choices(place: str) -> list[str]:
+    """The values that a key allows."""
+    table, _, key = place.rpartition(".")
+    allowed = get_args(get_type_hints(_table_at(table))[key])
+    return list(get_args(allowed[0]) or allowed)  # a key that may be left out has its values one level deeper
+
+
+def _unknown_key(key: str, place: str) -> str:
+    """Say which key was probably meant: a similar one, one of another table, or any of those there."""
+    table = _table_at(place)
+    known = list(table.__struct_fields__)
+    title = f"in [{place}]" if place else "at the top of the file"
+    if not place and _ROBOT.match(key):
+        return f"unknown key '{key}' {title}; write [robots.{key}]"
+    near = difflib.get_close_matches(key, known, n=1)
+    if near:
+        return f"unknown key '{key}' {title}; did you mean '{near[0]}'"
+    if not place:
+        homes = [name for name in known if key in getattr(get_type_hints(Scenario)[name], "__struct_fields__", ())]
+        if homes:
+            return f"unknown key '{key}' at the top of the file; it belongs in [{homes[0]}]"
+    driven = "; those of the driver belong in its options = { ... }" if table is OwnTable else ""
+    return f"unknown key '{key}' {title}; the keys there are {', '.join(known)}{driven}"

@@ -1,0 +1,182 @@
+"""Checks where a scenario places base station, routers, person and robots, and chooses missing starts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+import shapely
+
+from agents.plug_ins import FORESIGHT
+from launcher.describe.scenario_file.ground import Ground, named, start_ground
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.wording import counted
+from planning.arrays import Floats
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+
+RADIUS: Final = "robots.radius_m"
+"""Names the radius that robots keep clear, which includes their errors."""
+
+OWN_PLANNING: Final = (FORESIGHT, "points", "chain", "optimum")
+"""Policy, placements, search and topology with which Sightline's own policy plans."""
+
+GAP: Final = 0.25
+"""Automatic starts leave this share of a radius between two discs."""
+
+
+def explores(scenario: Scenario, ground: Ground) -> bool:
+    """Whether the team's map has unexplored space, and its robots can explore that."""
+    return scenario.robots.scanner and ground.environment.unwalled is not None
+
+
+def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> tuple[Ground, tuple[Point, ...]]:
+    """The team's map, and the starts of the robots in metres in its frame.
+
+    Args:
+        scenario: says where everybody is.
+        ground: the team's map. Without a plan it is replaced by the floor around the starts.
+        truth: the true floor, if the scenario names one.
+
+    Raises:
+        ScenarioFault: somebody has no room, or cannot get where the scenario says.
+    """
+    robots, base, clear_m = scenario.robots, scenario.base.position, scenario.clear_radius_m
+    has_plan = scenario.map is not None
+    drawn = ground if has_plan else truth or ground
+    possible = ground.unwalled if explores(scenario, ground) else ground
+    margin_m = max(one.margin_m for one in scenario.by_robot.values())
+    if has_plan:
+        ground.check_inside("base.position", base, margin_m, "the robots' margin")
+    else:
+        drawn.check_inside("base.position", base, clear_m, "the radius that a team without a map takes to be free")
+    for place, router in named("radio.routers", scenario.radio.routers).items():
+        possible.check_inside(place, router, margin_m, "the robots' margin")
+    for table, person in scenario.person_tables.items():
+        walk = {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
+        # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
+        for floor in filter(None, (ground if truth is None and person.simulated else possible, truth)):
+            floor.check_walk(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
+            floor.check_way(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
+    sizes = _sizes(scenario)
+    for (place, start), (key, radius_m) in zip(named("robots.starts", robots.starts).items(), sizes, strict=False):
+        drawn.check_walk(key, {place: start}, radius_m, base, "base.position", scenario.door_radii)
+    for (place, start), own in zip(
+        named("robots.starts", robots.starts).items(), scenario.by_robot.values(), strict=False
+    ):
+        if not own.robots.climbs:
+            drawn.check_before_stairs(place, start, own.clear_radius_m)
+    starts = robots.starts or _automatic_starts(drawn, scenario)
+    if truth is not None:
+        _check_bodies(truth, scenario, starts)
+    if not has_plan and not _is_open(drawn, scenario, [base, *starts]):
+        raise ScenarioFault(
+            f"{ground.file}: a wall or a thing stands between base.position and robots.starts, and a team without a "
+            "map takes the floor between them to be free; move them into one open space"
+        )
+    robot_discs = [(*start, size[1]) for start, size in zip(named("robots.starts", starts).items(), sizes, strict=True)]
+    persons = [
+        (f"{table}.start", one.start, one.radius_m, one.enters_s) for table, one in scenario.person_tables.items()
+    ]
+    ground.check_apart([*(disc[:3] for disc in persons if not disc[3]), *robot_discs])  # latecomers wait for room
+    return ground if has_plan else start_ground(ground.file, scenario, starts), starts
+
+
+def _sizes(scenario: Scenario) -> list[tuple[str, float]]:
+    """For each robot, the key of its radius and the radius that is kept clear. Other policies take the greatest."""
+    sizes = [(_key_of(scenario, name), one.clear_radius_m) for name, one in scenario.by_robot.items()]
+    planning = scenario.planning
+    tells_apart = (planning.policy, planning.placements, planning.search, planning.topology) == OWN_PLANNING
+    return sizes if tells_apart else [max(sizes, key=lambda size: size[1])] * len(sizes)
+
+
+def _key_of(scenario: Scenario, robot: str) -> str:
+    """The key that gives a robot's radius."""
+    return RADIUS if robot not in scenario.own or scenario.own[robot].radius_m is None else f"robots.{robot}.radius_m"
+
+
+def _check_bodies(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) -> None:
+    """Raise unless each robot's body fits at its start on the true floor."""
+    places = named("robots.starts", starts)
+    if not scenario.robots.starts:
+        places = {f"robots.starts is not given, and the start of robot{n}": start for n, start in enumerate(starts, 1)}
+    for (place, start), (name, own) in zip(places.items(), scenario.by_robot.items(), strict=True):
+        key = _key_of(scenario, name)
+        truth.check_walk(key, {place: start}, own.robots.radius_m, scenario.base.position, "base.position")
+
+
+def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool:
+    """Whether no wall is in the convex hull of some positions, and at the start no thing that stops sight."""
+    hull = shapely.MultiPoint(positions).convex_hull
+    things = (table.thing for table in scenario.world.things if table.from_s == 0.0 and table.stops_sight)
+    return ground.environment.polygon.covers(hull) and not any(
+        hull.intersects(shapely.Polygon(thing.outline)) for thing in things
+    )
+
+
+def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
+    """The first candidates, one for each robot."""
+    count, radius = scenario.robots.count or 0, scenario.clear_radius_m
+    places = ((round(x, 6), round(y, 6)) for x, y in _candidates(ground, scenario).tolist())
+    starts = tuple(islice(places if scenario.map is not None else _in_the_open(ground, scenario, places), count))
+    if len(starts) < count:
+        raise ScenarioFault(
+            f"{ground.file}: near base.position and in its sight there is room for {counted(len(starts), 'robot')} of "
+            f"radius {radius:g} m, and robots.count is {count}; give their positions as robots.starts"
+        )
+    return starts
+
+
+def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) -> Iterator[Point]:
+    """Those of some places that leave no wall between the base station and the places taken before."""
+    taken = [scenario.base.position]
+    for place in places:
+        if _is_open(ground, scenario, [*taken, place]):
+            taken.append(place)
+            yield place
+
+
+def _candidates(ground: Ground, scenario: Scenario) -> Floats:
+    """Places (g, 2) in sight of the base station, nearest first, apart from each other, the person and things."""
+    base, radius = scenario.base.position, scenario.clear_radius_m
+    free = ground.room(max(_sizes(scenario), key=lambda size: size[1])[0], radius, base, "base.position")
+    candidates = places_around(ground.environment, free, base, radius, scenario.robots.count or 0)
+    for person in scenario.persons.values():
+        candidates = candidates[
+            np.linalg.norm(candidates - person.start, axis=1) > radius + person.radius_m + GAP * radius
+        ]
+    for table in scenario.world.things:
+        if table.from_s == 0.0:
+            shape = shapely.Polygon(table.thing.outline)
+            candidates = candidates[~shapely.dwithin(shape, shapely.points(candidates), radius)]
+    return candidates
+
+
+def places_around(floor: Environment, free: Environment, base: Point, radius_m: float, count: int) -> Floats:
+    """Starts for robots on a grid around the base station and in its sight: (g, 2), metres, nearest first.
+
+    Args:
+        floor: the map as drawn.
+        free: where the centre of a robot can be.
+        base: metres, map frame.
+        radius_m: that a robot keeps clear.
+        count: of the robots; the grid reaches farther for more.
+    """
+    from planning.environment.building_floor import BuildingFloor  # loads the kernels
+
+    pitch = (2 + GAP) * radius_m
+    x0, y0, x1, y1 = floor.bounds
+    reach = min(float(np.hypot(x1 - x0, y1 - y0)), pitch * (6 + 2 * count**0.5))
+    steps = np.arange(-np.floor(reach / pitch), np.floor(reach / pitch) + 1) * pitch
+    offsets = np.stack(np.meshgrid(steps, steps, indexing="ij"), axis=-1).reshape(-1, 2)
+    distances = np.hypot(offsets[:, 0], offsets[:, 1])
+    order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
+    places: Floats = np.array(base) + offsets[order][distances[order] > pitch / 2]
+    places = places[free.contains(places)]
+    if isinstance(free, BuildingFloor):  # no robot starts at the stairs
+        places = places[free.without_flights(2.0 * radius_m).contains(places)]
+    return places[floor.line_of_sight(np.array(base), places)]

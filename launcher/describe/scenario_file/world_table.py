@@ -1,0 +1,160 @@
+"""The table ``[world]`` of a scenario: what is true in a simulation, whatever the team believes."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Final
+
+import msgspec
+from msgspec import Meta
+
+from agents.simulated.scenery import BYSTANDER_SPEED_M_S, Thing
+from launcher.describe.scenario_file.radio_table import LOSS_KEYS, Gigahertz, Loss, Power, Radio, Sensitivity, Shadowing
+from protocol.messages import Point
+
+MOST_THINGS: Final = 1000
+MOST_CORNERS: Final = 100
+MOST_CHANGES: Final = 200
+"""Moments at which things come or go. Each costs a floor of its own."""
+
+FARTHEST_M: Final = 1e7
+LEAST_AREA_M2: Final = 1e-4
+
+MissionSeconds = Annotated[float, Meta(ge=0, le=86400)]
+
+
+class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Each such table puts one thing on the true floor, such as a shut door or a cart.
+
+    Give either ``box`` or ``outline``. A scenario may have 1,000 things, which may come and go at 200 different times.
+
+    It becomes a :class:`~agents.simulated.scenery.Thing`.
+    """
+
+    outline: tuple[Point, ...] = ()
+    """The 3 to 100 corners of a polygon."""
+    box: tuple[float, ...] = ()
+    """Two opposite corners of a rectangle along the axes: ``[x0, y0, x1, y1]``. It may reach into walls. In a
+    building, the name of a storey may follow."""
+    from_s: MissionSeconds = 0.0
+    """When the thing appears."""
+    until_s: MissionSeconds | None = None
+    """When the thing disappears. Default: never."""
+    stops_sight: bool = True
+    """With ``false``, radio and ranges pass through the thing. It always stops bodies."""
+    stops_scans: bool = True
+    """With ``false``, the rays of scanners pass through the thing. Set both keys to ``false`` for a stairwell or
+    clear glass."""
+    loss_db: Loss | None = None
+    """With ``"path-loss"``: the loss of a link that passes the thing, such as 25 for a steel door. Default: that of
+    a wall."""
+
+    @property
+    def thing(self) -> Thing:
+        """The thing of a table that has been checked."""
+        outline = self.outline
+        if self.box:
+            x0, y0, x1, y1 = self.box
+            outline = ((x0, y0), (x1, y0), (x1, y1), (x0, y1))
+        return Thing(
+            outline=outline,
+            from_s=self.from_s,
+            until_s=self.until_s,
+            stops_sight=self.stops_sight,
+            stops_scans=self.stops_scans,
+            loss_db=self.loss_db,
+        )
+
+
+class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """``[world.radio]`` describes the true radio, where it differs from what the team believes.
+
+    It takes the keys of ``[radio]`` that are in GHz, dBm and dB.
+    """
+
+    frequency_ghz: Gigahertz | None = None
+    power_dbm: Power | None = None
+    sensitivity_dbm: Sensitivity | None = None
+    wall_db: Loss | None = None
+    floor_db: Loss | None = None
+    shadowing_db: Shadowing | None = None
+    gives_signal: bool = True
+    """Whether the radios tell their peers how strong each signal is."""
+
+    @property
+    def differences(self) -> dict[str, float]:
+        """The keys of the path loss that are given, with their values."""
+        return {key: value for key in LOSS_KEYS if (value := getattr(self, key)) is not None}
+
+
+class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """``[world]`` describes the true world of simulated robots and people (docs/simulation.md).
+
+    The team learns of it only through its sensors.
+    """
+
+    map: str | None = None
+    """A map of the true floor, in the same frame as the team's ``map``. For a building, it is a saved building with
+    the same storeys, stairs and lifts. Default: the team's ``map``."""
+    things: tuple[ThingTable, ...] = ()
+    bystanders: Annotated[int, Meta(ge=0, le=50)] = 0
+    """The number of people who walk to random positions, and stand there for 2 to 8 s. They give way to nobody, and
+    never go where a thing can appear."""
+    bystander_speed_m_s: Annotated[float, Meta(ge=0.1, le=5)] = BYSTANDER_SPEED_M_S
+    """The speed at which the bystanders walk."""
+    radio: TrueRadio = TrueRadio()
+    simulator: str | None = None
+    """An external simulator: ``"mujoco"`` or ``"package.module:Class"`` (docs/simulation.md#another-simulator)."""
+    options: dict[str, Any] = {}
+    """The options of that simulator."""
+
+
+def misbuilt(world: TrueWorld) -> str:
+    """Say what is wrong with the table, as far as no map is needed; empty if nothing is."""
+    if world.options and world.simulator is None:
+        return "world.options are given and world.simulator is not; add simulator, or remove them"
+    if len(world.things) > MOST_THINGS:
+        return f"world.things has {len(world.things)} entries; give at most {MOST_THINGS}, and draw others in world.map"
+    for index, table in enumerate(world.things):
+        if fault := _misshapen(table):
+            return f"world.things[{index}]{fault}"
+    changes = len({time_s for table in world.things for time_s in (table.from_s, table.until_s) if time_s})
+    if changes > MOST_CHANGES:
+        return f"world.things come and go at {changes} different times; use at most {MOST_CHANGES}"
+    return ""
+
+
+def mistuned(world: TrueWorld, radio: Radio) -> str:
+    """Say what the table gives of the true radio that the model of ``[radio]`` cannot show; empty if nothing."""
+    if not world.radio.gives_signal and radio.links != "radio":
+        return 'world.radio.gives_signal has no effect on links by sight; set links = "radio" in [radio], or remove it'
+    lossy = [f"things[{index}].loss_db" for index, table in enumerate(world.things) if table.loss_db is not None]
+    given = [*(f"radio.{key}" for key in world.radio.differences), *lossy]
+    if given and radio.model != "path-loss":
+        return (
+            f"world.{given[0]} is given and radio.model is '{radio.model}'; set model = \"path-loss\" in [radio], or "
+            "remove that key"
+        )
+    return ""
+
+
+def _misshapen(table: ThingTable) -> str:
+    """The rest of a sentence that begins with the thing's place in the file; empty if the thing is sound."""
+    if bool(table.outline) == bool(table.box):
+        return " needs one shape; give either box = [x0, y0, x1, y1] or outline = [[x, y], [x, y], [x, y]]"
+    if table.box and len(table.box) != 4:
+        return ".box is not four numbers; give two opposite corners as [x0, y0, x1, y1]"
+    if table.outline and not 3 <= len(table.outline) <= MOST_CORNERS:
+        return f".outline needs 3 to {MOST_CORNERS} corners, and has {len(table.outline)}; add or remove some"
+    key, outline = "box" if table.box else "outline", table.thing.outline
+    if any(abs(value) > FARTHEST_M for corner in outline for value in corner):
+        return f".{key} is far off any map; give metres in the frame of the map"
+    import shapely  # slow, and `--help` loads this module
+
+    shape = shapely.Polygon(outline)
+    if shape.convex_hull.area >= LEAST_AREA_M2 and not shape.is_valid:
+        return ".outline crosses or touches itself; list the corners in their order round the thing"
+    if shape.area < LEAST_AREA_M2:
+        return f".{key} covers less than 1 cm²; give the thing a width and a depth"
+    if table.until_s is not None and table.until_s <= table.from_s:
+        return f".until_s is {table.until_s:g} and from_s is {table.from_s:g}; make until_s the greater one"
+    return ""

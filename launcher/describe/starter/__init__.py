@@ -1,0 +1,6 @@
+"""Which scenario suits a map for which the user has written none?
+
+Start with :mod:`launcher.describe.starter.first_scenario`. It takes the robots from
+:mod:`launcher.describe.starter.kinds`, the positions from :mod:`launcher.describe.starter.places`, and the file's text
+from :mod:`launcher.describe.starter.scenario_text`.
+"""

@@ -1,0 +1,227 @@
+"""Turns whatever a user names into a scenario: a scenario stays as it is, and a bare map gets a first one."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from msgspec import structs
+
+import maps
+from launcher.describe.scenario_file.ground import Ground, check_corners, load_map, read_with_map
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.scenario import (
+    Scenario,
+    ScenarioFault,
+    find_map,
+    find_scenario,
+    packaged,
+    parse_scenario,
+)
+from launcher.describe.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
+from launcher.describe.starter.radios import BY_SIGHT, OfferedRadio
+from launcher.describe.starter.scenario_text import write_scenario
+from launcher.wording import counted
+from planning.map_files.map_file import MAP_ENDINGS
+from planning.map_files.other_kinds import BY_SUFFIX
+from planning.map_files.text_file import is_plan, split_level
+
+if TYPE_CHECKING:
+    from launcher.describe.starter.places import StartPlaces
+    from planning.environment import Environment
+    from protocol.messages import Point
+
+
+_MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".gpkg", ".kml", *BY_SUFFIX)
+"""Of files that are meant as maps. The reader of maps says what to do with them."""
+
+SPARE_ROOM: Final = 12
+"""Where it can, a first scenario has room for so many robots, so that the user can raise their number."""
+
+FARTHEST_START_M: Final = 6.0
+"""If that spare room puts the person farther from the base station, as in a narrow corridor, the person starts just
+ahead of the actual team."""
+
+
+@dataclass(frozen=True, eq=False)
+class OpenedScenario:
+    """A scenario with its map. ``prepare(file, announce, read)`` checks it."""
+
+    file: Path
+    """The scenario file, or the bare map as the user named it."""
+    scenario: Scenario
+    ground: Ground
+    text: str | None = None
+    """For a bare map: the scenario as a file would say it."""
+    chosen: tuple[str, ...] = ()
+    """For a bare map: what was chosen, in sentences for the user."""
+
+    @property
+    def read(self) -> tuple[Scenario, Ground]:
+        """The scenario and its map."""
+        return self.scenario, self.ground
+
+
+def open_scenario(
+    named: str, kind: OfferedKind = GENERIC, count: int | None = None, radio: OfferedRadio = BY_SIGHT
+) -> OpenedScenario:
+    """Read a scenario, or make one under field conditions for a bare map. A name of both means the scenario.
+
+    Args:
+        named: a file, with ``#`` and options if it is a map, or the name of a packaged scenario or map.
+        kind: of the robots on a bare map.
+        count: of these robots. None: six as under field conditions, fewer if the floor has no room for six, and more
+            if its longest chain needs more.
+        radio: of the team on a bare map.
+
+    Raises:
+        ScenarioFault: there is no such file, the scenario is faulty, or the map has no room.
+        ValueError: the map cannot be read.
+    """
+    if is_bare_map(named):
+        return start_scenario(named, read_bare_map(named), kind, count, radio)
+    file = find_scenario(named)
+    return OpenedScenario(file, *read_with_map(file))
+
+
+def is_bare_map(named: str) -> bool:
+    """Whether a name on the command line stands for a map. Any file that is not named like a map is a scenario."""
+    if named in packaged():
+        return False
+    with contextlib.suppress(OSError, ValueError):  # what cannot be a file's name is refused as a scenario
+        file = split_level(Path(named))[0]
+        if file.is_dir():
+            return bool(find_map(named, Path()))
+        is_named_so = is_plan(file) or file.suffix.lower() in (*MAP_ENDINGS, *_MISTAKEN_SUFFIXES)
+        return is_named_so or (named in maps.names() and not file.exists())
+    return False
+
+
+def read_bare_map(named: str) -> Environment:
+    """Read the largest part of a map that a command line names.
+
+    Raises:
+        ScenarioFault: there is no such map, or it is too large for missions.
+        ValueError: the map cannot be read.
+    """
+    map_file = find_map(named, Path())
+    floor = load_map(map_file, map_file, None, None)
+    for layer in floor.layers:
+        check_corners(f"{named}: ", layer)
+    return floor
+
+
+def start_scenario(
+    named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio = BY_SIGHT
+) -> OpenedScenario:
+    """The first scenario on a floor whose map is ``named``. The other arguments are those of :func:`open_scenario`."""
+    from launcher.describe.scenario_file.preparation import count_relays
+
+    if floor.building is not None:
+        return _start_in_building(named, floor, kind, count, radio)
+
+    def make(number: int | None) -> tuple[str, Scenario]:
+        (base, start), number = place_team(named, floor, kind.clear_radius_m, number)
+        text = write_scenario(named, base, start, kind, number, suggested=True, radio=radio)
+        return text, parse_scenario(text, split_level(Path(named))[0])
+
+    (text, scenario), why = make(count), ""
+    if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
+        with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few
+            (text, scenario), why = make(min(needed, MOST_ROBOTS)), ", for the longest chain on this floor"
+    chosen = _describe_choices(scenario, floor, kind, radio, why)
+    return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
+
+
+def _start_in_building(
+    named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio
+) -> OpenedScenario:
+    from launcher.describe.starter.building_team import settle_team
+    from launcher.describe.starter.storey_starts import count_starts, describe_shares
+    from launcher.describe.starter.storeys_left_out import describe_left_out
+
+    assert floor.building is not None
+    ground = Ground(Path(named), floor)
+    (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None)
+    scenario, chains = settle_team(ground, base, start, kind, count, radio)
+    scenario = structs.replace(scenario, base=structs.replace(scenario.base, suggested=scenario.base.position))
+    starts = scenario.robots.starts
+    text = write_scenario(
+        named, base, start, kind, scenario.robot_count, suggested=True, radio=radio, building=floor.building,
+        starts=starts,
+    )  # fmt: skip
+    chosen = _describe_choices(scenario, floor, kind, radio, "")
+    if starts:
+        shares = describe_shares(count_starts(floor.building, starts))
+        climbing = " With --climbs, size and new choose ones that do." * (len(chains.by_stairs) > 1)
+        chosen += (f"The robots take no stairs, and start {shares}.{climbing}",)
+        chosen += (left_out,) if (left_out := describe_left_out(scenario, ground, chains)) else ()
+    return OpenedScenario(Path(named), scenario, ground, text, chosen)
+
+
+def _describe_choices(
+    scenario: Scenario, floor: Environment, kind: OfferedKind, radio: OfferedRadio, why: str
+) -> tuple[str, ...]:
+    """What a first scenario has; ``why`` follows the number of its robots."""
+    from agents.wording import describe_position
+    from launcher.describe.starter.in_the_way import describe_obstruction
+
+    base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
+    toured = "floor" if floor.building is None else "building"
+    waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
+    return (
+        f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and {radio.words}.",
+        f"The base station stands {base}, where it sees far. The person starts {start}, tours the {toured} at "
+        f"{WALKING_M_S:g} m/s{waits or ' and tells no route'}.",
+        *filter(None, [describe_obstruction(floor, scenario.base.position)]),
+    )
+
+
+def place_team(
+    named: str,
+    floor: Environment,
+    clear_radius_m: float,
+    count: int | None,
+    *,
+    remote: bool = False,
+    base: Point | None = None,
+    near: Point | None = None,
+) -> tuple[StartPlaces, int]:
+    """Where a team starts on a floor, and how many robots it has.
+
+    Args:
+        named: the map, for faults.
+        floor: the map as drawn. In a building, the team sets out on one storey.
+        clear_radius_m: a robot's radius and margin.
+        count: of the robots; None: as under field conditions, or as many as have room.
+        remote: see :func:`launcher.describe.starter.places.choose_places`.
+        base: the position of the base station, if that is given.
+        near: in a building, a position on the storey that the base station is to stand on.
+
+    Raises:
+        ScenarioFault: the floor has no room for them.
+    """
+    from launcher.describe.starter.in_the_way import describe_obstruction
+    from launcher.describe.starter.places import (  # loads compiled code, which a scenario file does not
+        NoRoom,
+        choose_places,
+    )
+
+    wanted, lack, in_the_way = count or FIELD_COUNT, "", None
+    for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
+        try:
+            places = choose_places(floor, clear_radius_m, room_for, base, remote=remote, near=near)
+            if room_for > wanted and math.dist(*places) > FARTHEST_START_M:
+                places = choose_places(floor, clear_radius_m, wanted, places.base)
+        except NoRoom as problem:
+            if in_the_way is not None:
+                return in_the_way, wanted
+            lack = str(problem)
+            continue
+        if room_for <= wanted or base is not None or not describe_obstruction(floor, places.base):
+            return places, min(wanted, room_for)
+        in_the_way = places  # without the spare room, there may be a clear position
+    raise ScenarioFault(f"{named}: {lack}")

@@ -1,0 +1,73 @@
+"""Names and writes the files of a first scenario: ``<name>.toml``, and its map ``<name>.json``."""
+
+from __future__ import annotations
+
+import os
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
+from launcher.describe.starter.map_origin import to_save
+from launcher.describe.starter.radios import RADIOS, name_radio
+from launcher.describe.starter.scenario_text import write_scenario
+from planning.building_limits import MOST_STOREYS
+from planning.map_files.text_file import split_level
+
+if TYPE_CHECKING:
+    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.kinds import OfferedKind
+
+
+@dataclass(frozen=True)
+class NewFiles:
+    """Where a first scenario and its map go."""
+
+    scenario_file: Path
+    map_file: Path
+    is_original: bool
+    """Whether the user's own map lies there. It then stays as it is, and ``map_file`` has its ``#`` options."""
+
+    @classmethod
+    def choose(cls, named: str, folder: Path) -> NewFiles:
+        """The files in a folder for the map that a command line names. Nothing is written yet.
+
+        Raises:
+            ScenarioFault: there is no such map, or one of the files exists.
+        """
+        original, options = split_level(find_map(named, Path()))
+        stem = "".join(sign if sign.isprintable() else "_" for sign in original.absolute().stem)
+        stem = stem.removesuffix(".building") or "floor"
+        scenario_file, map_file = folder / f"{stem}.toml", folder / f"{stem}.json"
+        is_original = map_file.exists() and map_file.samefile(original)
+        taken = [scenario_file] if is_original else [scenario_file, map_file, map_file.with_suffix(".plan.webp")]
+        if not is_original:  # the plans of a building's storeys
+            taken += [folder / f"{stem}.{number}.plan.webp" for number in range(MOST_STOREYS)]
+        for file in filter(os.path.lexists, taken):
+            raise ScenarioFault(f"{file} exists, and is not overwritten; remove it, or name another --folder")
+        return cls(scenario_file, Path(f"{map_file}#{options}") if is_original and options else map_file, is_original)
+
+    @property
+    def written(self) -> tuple[Path, ...]:
+        """The files that :meth:`write` makes, without the picture of the original plan beside the map."""
+        return (self.scenario_file,) if self.is_original else (self.map_file, self.scenario_file)
+
+    def write(self, opened: OpenedScenario, kind: OfferedKind) -> None:
+        """Write the first scenario of a bare map, whose robots are of this kind. The folder is made if it is absent.
+
+        Raises:
+            OSError: the folder cannot be written to.
+        """
+        scenario, floor, folder = opened.scenario, opened.ground.environment, self.scenario_file.parent
+        folder.mkdir(parents=True, exist_ok=True)
+        if not self.is_original:
+            to_save(floor, floor.name).save(self.map_file)
+        map_name = str(self.map_file.relative_to(folder))
+        places = scenario.base.position, scenario.agent.start
+        radio = RADIOS[name_radio(scenario.radio)]
+        text = write_scenario(
+            map_name, *places, kind, scenario.robot_count, suggested=True, radio=radio, building=floor.building,
+            starts=scenario.robots.starts,
+        )  # fmt: skip
+        with self.scenario_file.open("x", encoding="utf-8") as file:
+            file.write(text)

@@ -1,0 +1,156 @@
+"""Writes the text of a short, commented scenario under field conditions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Final
+
+from launcher.describe.starter.kinds import WALKING_M_S, OfferedKind
+from launcher.describe.starter.radios import BY_SIGHT, OfferedRadio
+from planning.space import Space
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.building import Building
+
+DURATION_S: Final = 90
+"""The length of a mission under field conditions."""
+
+SLOW_DURATION_S: Final = 300
+"""A person who waits for slow robots needs longer to see a few rooms."""
+
+_COMMENT_AT: Final = 26
+"""The column of comments."""
+
+_COMMENTS: Final = {
+    "profile": "sets size, speed, braking and margins; a key of your own overrides it",
+    "scanner": "a laser scanner, which sees what the plan lacks",
+    "body": "two driven wheels",
+    "climbs": "they take stairs, and never a lift",
+    "pose_noise_m": "standard deviation of the simulated localisation",
+}
+
+
+def write_scenario(
+    map_name: str | Mapping[str, str],
+    base: Point,
+    start: Point,
+    kind: OfferedKind,
+    count: int,
+    *,
+    suggested: bool = False,
+    heeds: bool = False,
+    radio: OfferedRadio = BY_SIGHT,
+    building: Building | None = None,
+    starts: Sequence[Point] = (),
+) -> str:
+    """The text of a scenario file in which a person tours a floor.
+
+    Args:
+        map_name: the value of ``map``: a packaged map, or a file relative to the scenario, with its ``#`` options.
+            Or else the map of each storey by its name; the scenario then also states the stairs and lifts.
+        base: of the base station; metres, map frame. It is rounded to millimetres.
+        start: of the person, likewise.
+        kind: of the robots. If they are slow, the person heeds the team's advice.
+        count: of the robots.
+        suggested: whether Sightline chose the position of the base station.
+        heeds: whether the person heeds the advice even if the robots are fast.
+        radio: of all peers.
+        building: if the floor is one. Positions are then those of its plane, and are written with their storeys.
+        starts: of the robots; none: they start around the base station.
+    """
+
+    def placed(position: Point) -> Sequence[float | str]:
+        space = Space.of(building)
+        return position if building is None else (*space.in_frame(position), space.name_storey(position))
+
+    team = [_line("count", count, "they start around the base station")]
+    if starts:
+        rows = (f"    {_spell(placed(one))}," for one in starts)
+        team = ["starts = [  # robots on wheels serve the storey on which they start", *rows, "]"]
+    form = "[x, y] in metres, in the frame of the map" if building is None else '[x, y, "storey"] in metres'
+    why = (
+        f"waits when told to: robots at {kind.speed_m_s:.2g} m/s cannot keep up otherwise"
+        if kind.is_slow
+        else "with true, the person waits when the team says so"
+    )
+    links = "lines of sight" if radio is BY_SIGHT else "radio links"
+    lines = [
+        f"# A person walks from room to room, and robots keep a chain of {links} to the base station.",
+        f"# Positions are {form}. docs/scenario_keys.md lists all keys.",
+        *([_line("map", map_name)] if isinstance(map_name, str) else []),
+        _line("duration_s", SLOW_DURATION_S if kind.is_slow else DURATION_S),
+        *([] if building is None or isinstance(map_name, str) else _building_lines(building, map_name)),
+        "",
+        "[base]",
+        _line("position", placed(base)),
+        *[_line("suggested", placed(base), "while the position is this one, `sightline size` also tries others")]
+        * suggested,
+        "",
+        "[agent]  # the person",
+        _line("start", placed(start)),
+        _line("behaviour", "tour", "visits far rooms at random"),
+        _line("speed_m_s", WALKING_M_S),
+        _line("announces", False, "tells no route, so the team relies on ranges"),
+        _line("heeds", heeds or kind.is_slow, why),
+        *[_line("barometer", True, "tells the storey, with another one at the base station")] * (building is not None),
+        "",
+        "[robots]",
+        *team,
+        *(_line(key, value, _COMMENTS.get(key, "")) for key, value in kind.table.items()),
+        "",
+        "[radio]",
+        *(_line(*line) for line in radio.lines),
+    ]
+    if radio is not BY_SIGHT:
+        lines += [
+            "",
+            "[ranging]  # ultra-wideband, which passes walls too, and then reads long",
+            _line("tag", "helmet", 'where the person wears it; "body" gives a larger region'),
+            "",
+            "[ranging.simulated]",
+            _line("model", "building", "errors and lost answers as they are published"),
+        ]
+    return "\n".join(lines) + "\n"
+
+
+def _building_lines(building: Building, maps: Mapping[str, str]) -> list[str]:
+    names, lines = [storey.name for storey in building.storeys], []
+    for storey in building.storeys:
+        key = storey.name if re.fullmatch(r"[A-Za-z0-9_-]+", storey.name) else _spell(storey.name)
+        lines += ["", f"[storeys.{key}]", _line("map", maps[storey.name]), _line("elevation_m", storey.elevation_m)]
+    for flight in building.flights:
+        ends = (*flight.path[0], names[flight.foot]), (*flight.path[-1], names[flight.head])
+        lines += ["", "[[stairs]]", _line("ends", ends, "the middle of the first and of the last step")]
+        lines += [_line("turns", flight.path[1:-1])] * (len(flight.path) > 2) + [_line("width_m", flight.width_m)]
+        lines += [_line("landings", flight.landings_m, "level from and to, along the middle")] * bool(flight.landings_m)
+        lines += [_line("ramp", True)] * flight.is_ramp
+    for lift in building.lifts:
+        stops = [names[stop] for stop in lift.storeys]
+        lines += ["", "[[lifts]]", _line("outline", lift.outline), _line("storeys", stops)]
+        lines += [_line("kind", lift.kind, "closed to robots")] * (lift.kind != "lift")
+    return lines
+
+
+def _line(key: str, value: Any, comment: str = "") -> str:
+    pair = f"{key} = {_spell(value)}"
+    return f"{pair:<{_COMMENT_AT - 2}}  # {comment}" if comment else pair
+
+
+def _spell(value: Any) -> str:
+    """A text, a truth value, a number, or a list of such in TOML. Listed numbers are rounded to millimetres."""
+    if isinstance(value, str):
+        return f'"{"".join(map(_escape, value))}"'
+    if isinstance(value, bool | int | float):
+        return str(value).lower()
+    items = (item if isinstance(item, str | tuple) else round(float(item), 3) for item in value)
+    return f"[{', '.join(map(_spell, items))}]"
+
+
+def _escape(sign: str) -> str:
+    if sign in '"\\':
+        return f"\\{sign}"
+    if "\ud800" <= sign <= "\udfff":  # a byte of a file's name that is not UTF-8, which TOML cannot hold
+        return "?"
+    return sign if sign.isprintable() else f"\\U{ord(sign):08X}"

@@ -1,0 +1,125 @@
+"""The standing chains that a team can make in a building, and how many of their robots stand on each storey."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+
+from agents.mission import brief
+from agents.peer.planners import roadmap_for
+from launcher.describe.scenario_file.preparation import make_mission
+from launcher.describe.scenario_file.storey_reach import are_reached
+from launcher.describe.starter.storey_ways import find_arrivals, on_wheels
+from planning.environment.building_floor import BuildingFloor
+from planning.environment.certain_sight import pulled_inside
+from planning.placements.limited_links import limit_links
+from planning.placements.router_links import link_over_routers
+from planning.space import Space
+from planning.trees.deployment import NO_CHAIN
+from planning.world.world import World
+
+if TYPE_CHECKING:
+    from launcher.describe.scenario_file.scenario import Scenario
+    from planning.arrays import Bools, Floats, Ints
+    from planning.environment import Environment
+
+AHEAD_ON_STOREY: Final = 1
+"""A rule of thumb: the robots on wheels that each storey has besides its part of the chain."""
+
+
+class StoreyChains:
+    """The shortest chains from the base station, over the placements that the robots can get to.
+
+    Robots on wheels are taken to have been carried to their storeys. A team in which some climb is taken to climb.
+
+    Args:
+        scenario: gives the base station, the robots and the radio. The number of its robots does not count.
+        floor: its building.
+
+    Attributes:
+        climbs: whether any robot does.
+        storeys: the numbers of the storeys that the person can get to, that of the base station first.
+    """
+
+    def __init__(self, scenario: Scenario, floor: Environment) -> None:
+        assert isinstance(floor, BuildingFloor)
+        self._building, self._base = floor.building, np.array(scenario.base.position)
+        self.climbs = len(on_wheels(scenario)) < scenario.robot_count
+        self.storeys = [*find_arrivals(floor.building, scenario.base.position)]
+        self._nodes = scenario.robots.nodes
+        roadmap = roadmap_for(brief(make_mission(scenario, (), None, {}, None)), World(floor, scenario.base.position))
+        self._graph = roadmap.graph
+        self._sight, graph = roadmap.links.sight, limit_links(roadmap.graph, roadmap.links)
+        if routers := scenario.radio.routers:
+            graph = link_over_routers(graph, routers, served=None if scenario.announces else self._base)
+        # The last member of a chain by radio has to see a person who announces nothing.
+        is_ranged = roadmap.links.radio is not None and not scenario.announces
+        self._last = limit_links(roadmap.graph, roadmap.links.in_sight) if is_ranged else graph
+        left = self._find_open(scenario, floor, graph.positions)
+        own = np.eye(len(floor.building.storeys), dtype=np.int64)[
+            [floor.building.storey_of((x, y)) for x, y in graph.positions.tolist()]
+        ]
+        self._relays = np.zeros_like(own)
+        """(placements, storeys): the relays on each storey of the chain that ends at each placement."""
+        reached = np.flatnonzero(left & np.isfinite(graph.sight.weights(self._base)))
+        rounds = [reached]
+        while len(reached):
+            self._relays[reached] += own[reached]
+            left[reached] = False
+            before, linked = reached, np.isfinite(graph.weights[reached]) & left
+            rounds.append(reached := np.flatnonzero(linked.any(axis=0)))
+            self._relays[reached] = self._relays[before[linked[:, reached].argmax(axis=0)]]
+        self._fewest_first = np.concatenate(rounds)
+
+    def relays_needed(self, points: Floats) -> Ints:
+        """The fewest relays for a person at each of some positions (n, 2), metres: (n,) int; or ``NO_CHAIN``."""
+        relays, is_reached = self._by_storey(points)
+        return np.where(is_reached, relays.sum(axis=1), NO_CHAIN)
+
+    @cached_property
+    def needs(self) -> dict[int, int]:
+        """Each of :attr:`storeys` → the most robots that any chain has there, and at least one.
+
+        A storey is absent if no link reaches a robot on wheels there.
+        """
+        most = self._by_storey(self._probes)[0].max(axis=0, initial=1)
+        served = [one for one in self.storeys if self.climbs or one == self.storeys[0] or self._relays[:, one].any()]
+        return {storey: -(-int(most[storey]) // (1 + self._nodes)) for storey in served}
+
+    @cached_property
+    def by_stairs(self) -> set[int]:
+        """The storeys that robots of this size get to from the base station if they climb."""
+        reached = self._graph.positions[are_reached(self._graph, [self._base])]
+        return {storey for storey in self.storeys if Space.of(self._building).are_on_storey(reached, storey).any()}
+
+    @cached_property
+    def most_needed(self) -> int:
+        """The fewest robots that suffice wherever the person stands, as far as chains reach."""
+        return int(self.relays_needed(self._probes).max()) if self.climbs else sum(self.needs.values())
+
+    @property
+    def wanted(self) -> dict[int, int]:
+        """As :attr:`needs`, with the robots that go ahead of a walking person."""
+        return {storey: robots + AHEAD_ON_STOREY for storey, robots in self.needs.items()}
+
+    @cached_property
+    def _probes(self) -> Floats:
+        probes = self._last.probes
+        return probes[np.isin([self._building.storey_of((x, y)) for x, y in probes.tolist()], self.storeys)]
+
+    def _find_open(self, scenario: Scenario, floor: BuildingFloor, positions: Floats) -> Bools:
+        """At which placements (n, 2) a robot can be."""
+        storeys = find_arrivals(floor.building, scenario.base.position, by_lift=False) if self.climbs else self.storeys
+        is_open = np.zeros(len(positions), dtype=np.bool_)
+        for storey in storeys:
+            is_open |= floor.space.are_on_storey(positions, storey, with_stairs=self.climbs)
+        return is_open if self.climbs else is_open & floor.without_flights(scenario.clear_radius_m).contains(positions)
+
+    def _by_storey(self, points: Floats) -> tuple[Ints, Bools]:
+        """The relays (n, storeys) of the chains to some positions (n, 2), and which of these any chain reaches."""
+        points = pulled_inside(self._sight, points)
+        last = self._last.first_to_see(points, self._fewest_first)
+        is_direct = np.isfinite(self._last.direct_weights(self._base, points))
+        return self._relays[last] * ((last >= 0) & ~is_direct)[:, None], is_direct | (last >= 0)

@@ -1,0 +1,79 @@
+"""Shares robots on wheels among the storeys of a building, and chooses their starts. Positions are of the plane."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+from msgspec import structs
+
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.starter.storey_ways import on_wheels
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.describe.scenario_file.ground import Ground
+    from launcher.describe.scenario_file.scenario import Scenario
+    from planning.building import Building
+    from protocol.messages import Point
+
+
+def share_robots(count: int, wanted: Mapping[int, int]) -> list[int]:
+    """The storey of each of so many robots, in the ratio of what the storeys want.
+
+    Each storey gets one before any gets two, and a further robot moves no other. Of equals, the earlier comes first.
+    """
+    storeys: list[int] = []
+    for _ in range(count):
+        storeys.append(min(wanted, key=lambda storey: storeys.count(storey) / wanted[storey]))
+    return storeys
+
+
+def with_starts(scenario: Scenario, ground: Ground, wanted: Mapping[int, int]) -> Scenario:
+    """A scenario in a building with starts for its robots, if any of them is on wheels.
+
+    Those that climb start around the base station, and so do those on wheels that serve its storey. The others start
+    where a person from there arrives on their storey. If that would cut a robot off from the base station, the robots
+    start as chains to the storeys instead, and a storey that they cannot reach gets none.
+
+    Args:
+        scenario: gives the number of robots, and no starts.
+        ground: its building.
+        wanted: storey → its weight in the sharing.
+
+    Raises:
+        ScenarioFault: there is no room for so many linked robots.
+    """
+    from launcher.describe.starter.start_spots import StartSpots  # loads compiled code
+
+    building, base, wheeled = ground.environment.building, scenario.base.position, on_wheels(scenario)
+    if building is None or not wheeled:
+        return scenario
+    shared = dict(zip(wheeled, share_robots(len(wheeled), wanted), strict=True))
+    storeys = [shared.get(name, building.storey_of(base)) for name in scenario.by_robot]
+    spots = StartSpots(scenario, ground)
+    places = {storey: spots.at_arrival(storey) for storey in set(storeys)}
+    starts = [places[storey].pop(0) for storey in storeys if places[storey]]
+    if len(starts) < len(storeys) or not spots.are_linked(starts):
+        climbing = [name for name in scenario.by_robot if name not in shared]
+        starts = spots.choose(len(climbing), len(wheeled), wanted)
+        if len(starts) < len(storeys):
+            raise ScenarioFault(
+                f"{ground.file}: links from the base station reach room for {counted(len(starts), 'robot')} of the "
+                f"{len(storeys)}; take fewer robots"
+            )
+        by_name = dict(zip(climbing + wheeled, starts, strict=True))
+        starts = [by_name[name] for name in scenario.by_robot]
+    return structs.replace(scenario, robots=structs.replace(scenario.robots, starts=tuple(starts)))
+
+
+def describe_shares(counts: Mapping[str, int]) -> str:
+    """Robots by the names of their storeys: ``3 on ground and 2 on first``."""
+    *others, last = (f"{count or 'none'} on {name}" for name, count in counts.items())
+    return f"{', '.join(others)} and {last}" if others else last
+
+
+def count_starts(building: Building, starts: tuple[Point, ...]) -> dict[str, int]:
+    """The name of each storey → the number of some starts that are on it."""
+    storeys = [building.storey_of(start) for start in starts]
+    return {storey.name: storeys.count(number) for number, storey in enumerate(building.storeys)}

@@ -1,4 +1,0 @@
-"""How good is a policy, on which maps, with how many robots?
-
-Start with :mod:`launcher.evaluation.evaluate`.
-"""

@@ -1,5 +1,0 @@
-"""Do the radios, barometers and processors of all hosts serve the team?
-
-Start with :mod:`launcher.hosts.kit.checks`. Each host makes a :mod:`~launcher.hosts.kit.survey`, and ``doctor`` judges
-them all together.
-"""

@@ -1,4 +1,0 @@
-"""How do the processes of a team run?
-
-Start with :mod:`launcher.live.run`.
-"""

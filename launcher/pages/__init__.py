@@ -1,5 +1,0 @@
-"""How is a mission shown to people who have no Sightline?
-
-As one HTML file that loads nothing. :mod:`launcher.pages.run_page` writes that of a run. The report of an evaluation
-has its pictures and its looks from here, too. :mod:`launcher.pages.moving_picture` shows a run as an animated GIF.
-"""

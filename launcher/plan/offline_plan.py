@@ -1,0 +1,308 @@
+"""Trees of lines of sight to any number of agents, and who goes where in them.
+
+The terminals of a tree are the base station and the agents, which stand anywhere. They are added to the placement
+graph: with N placements, terminal i is node N + i.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import TYPE_CHECKING, Literal
+
+import numpy as np
+
+from planning.arrays import Floats, Ints
+from planning.placements.placement_graph import PlacementGraph
+from planning.placements.router_links import RoutedSight
+from planning.trees.deployment import TooFewRobots, identify_robots
+from planning.trees.redeployment import redeploy
+from planning.trees.relays import fewest_relays, join_terminals
+from planning.trees.steiner import Method, steiner_tree
+from planning.trees.tree import InvalidRequest, NoTree, Tree
+
+if TYPE_CHECKING:
+    from launcher.plan.present_tree import TreeEdges
+    from protocol.messages import Point
+
+
+EXACT_COUNT = 8
+"""Up to this many terminals, the fewest relays are counted exactly by any method. That takes milliseconds."""
+
+
+class NoPlan(ValueError):
+    """There is no such plan. The text says why."""
+
+
+@dataclass(frozen=True)
+class Need:
+    """How many relays join all terminals.
+
+    Attributes:
+        relays: this many suffice.
+        least: whether fewer do not.
+    """
+
+    relays: int
+    least: bool
+
+
+@dataclass(frozen=True)
+class TreePlan:
+    """A tree of lines of sight.
+
+    Attributes:
+        relays: places of the relays, from the base station outwards.
+        links: both ends of each line of sight, the one nearer to the base station first.
+        cost: virtual, without unit.
+    """
+
+    relays: tuple[Point, ...]
+    links: tuple[tuple[Point, Point], ...]
+    cost: float
+
+
+@dataclass(frozen=True)
+class MovePlan:
+    """Who goes where.
+
+    Attributes:
+        placements: of each robot; None if it idles.
+        targets: places of those placements.
+        tree: pairs of members that are to see each other. Base station, agents and robots are numbered from 0, in
+            this order.
+        links: both ends of each line of sight.
+        movement: cost of going there, in metres or seconds.
+        virtual: cost of the links, without unit.
+        cost: ``movement`` + μ ``virtual``.
+        lower_bound: no plan of this kind costs less; None if the search promises nothing.
+    """
+
+    placements: tuple[int | None, ...]
+    targets: tuple[Point | None, ...]
+    tree: TreeEdges
+    links: tuple[tuple[Point, Point], ...]
+    movement: float
+    virtual: float
+    cost: float
+    lower_bound: float | None
+
+
+class Terminals:
+    """A placement graph with a base station and agents on it.
+
+    Args:
+        graph: the placements.
+        places: (t, 2) metres: the base station, then the agents.
+    """
+
+    def __init__(self, graph: PlacementGraph, places: Sequence[Point]) -> None:
+        self._graph = graph
+        self._places: list[Point] = [(float(x), float(y)) for x, y in places]
+        self.links: Floats = np.array([graph.link_weights(place) for place in places])
+        direct = np.array([graph.direct_weights(place, places) for place in places])
+        self.direct: Floats = np.minimum(direct, direct.T)
+        self.weights: Floats = join_terminals(graph.weights, self.links, self.direct)
+        """(N + t, N + t) float: weights of all links."""
+        self.nodes = len(graph) + np.arange(len(places))
+        self._standing = np.arange(len(self.weights)) < len(graph)
+
+    def unreachable(self) -> list[int]:
+        """Agents, numbered from 0, that no chain of relays joins to the base station."""
+        reached = self._graph.relays_from(self._places[0]) >= 0
+        joined = np.isfinite(self.direct[0]) | (np.isfinite(self.links) & reached).any(axis=1)
+        return [int(agent) for agent in np.flatnonzero(~joined[1:])]
+
+    def need(self, method: Method = "exact") -> Need:
+        """Count the relays that join all terminals: the fewest, or for many terminals those that the method finds.
+
+        Raises:
+            NoPlan: too many terminals for an exact answer.
+        """
+        if method == "exact" or len(self.nodes) <= EXACT_COUNT:
+            seen, direct = np.isfinite(self.links), np.isfinite(self.direct)
+            np.fill_diagonal(direct, True)
+            try:
+                return Need(len(fewest_relays(self._graph.visible, seen, direct).relays), True)
+            except InvalidRequest as problem:
+                raise self._too_many("use --method takahashi-matsuyama or --method mst") from problem
+        tree = steiner_tree(np.where(np.isfinite(self.weights), 1.0, np.inf), self.nodes, method, None, self._standing)
+        relays = int(np.count_nonzero(tree.nodes < len(self._graph)))
+        return Need(relays, relays == 0)
+
+    def tree(self, method: Method = "exact", vertices: int | None = None, robots: int | None = None) -> TreePlan:
+        """Find a tree of low cost that joins all terminals.
+
+        Args:
+            method: of the search.
+            vertices: exact number of nodes, terminals included; None: any.
+            robots: greatest number of robots; None: any.
+
+        Raises:
+            NoPlan: no tree has this size, or there are too many terminals for an exact one.
+        """
+        try:
+            if vertices is not None:
+                remedy = "leave out --vertices, and use --method takahashi-matsuyama"
+                return self._ordered(steiner_tree(self.weights, self.nodes, "exact", vertices, self._standing))
+            remedy = "use --method takahashi-matsuyama or --method mst"
+            tree = steiner_tree(self.weights, self.nodes, method, None, self._standing)
+            count = len(tree.nodes) - len(self.nodes)
+            if robots is not None and count > robots:
+                remedy = f"give --robots {count}, which the tree by --method {method} takes, or move the persons"
+                tree = steiner_tree(self.weights, self.nodes, "exact", len(self.nodes) + robots, self._standing)
+        except NoTree as problem:
+            raise NoPlan(f"no tree joins the base station and all persons: {problem}") from problem
+        except InvalidRequest as problem:
+            raise self._too_many(remedy) from problem
+        return self._ordered(tree)
+
+    def _too_many(self, remedy: str) -> NoPlan:
+        return NoPlan(
+            f"{len(self.nodes) - 1} persons and the base station on {len(self._graph)} placements are too many for an "
+            f"exact tree; {remedy}"
+        )
+
+    def place_of(self, node: int) -> Point:
+        """The place of a node."""
+        if node >= len(self._graph):
+            return self._places[node - len(self._graph)]
+        x, y = self._graph.positions[node]
+        return float(x), float(y)
+
+    def routers_between(self, here: Point, there: Point) -> tuple[int, ...]:
+        """The routers that a link between two places runs over, numbered from 0; none if they see each other."""
+        sight = self._graph.sight
+        return sight.between(here, there) if isinstance(sight, RoutedSight) else ()
+
+    def _lines(self, links: Iterable[tuple[Point, Point]]) -> tuple[tuple[Point, Point], ...]:
+        """The lines of sight of links, each once."""
+        sight = self._graph.sight
+        if not isinstance(sight, RoutedSight):
+            return tuple(links)
+        routers: list[Point] = [(x, y) for x, y in sight.routers.tolist()]
+        ways = ((here, *(routers[row] for row in sight.between(here, there)), there) for here, there in links)
+        return tuple(dict.fromkeys(line for way in ways for line in pairwise(way)))
+
+    def _ordered(self, tree: Tree) -> TreePlan:
+        """Sort a tree breadth first from the base station. Nodes at one placement share its links."""
+        neighbours: dict[int, list[int]] = {}
+        for u, v in tree.edges.tolist():
+            if u != v:
+                neighbours.setdefault(u, []).append(v)
+                neighbours.setdefault(v, []).append(u)
+        order = [int(self.nodes[0])]
+        links = []
+        for node in order:
+            for other in neighbours.get(node, []):
+                if other not in order:
+                    order.append(other)
+                    links.append((self.place_of(node), self.place_of(other)))
+        counts = np.bincount(tree.nodes, minlength=len(self.weights))
+        relays = [self.place_of(node) for node in order if node < len(self._graph) for _ in range(counts[node])]
+        return TreePlan(tuple(relays), self._lines(links), tree.cost)
+
+    def assign(self, movement: Floats, mu: float, method: Method) -> MovePlan:
+        """Find the cheapest tree, then assign a robot to each of its relays (thesis §3.4, eq. 38).
+
+        Args:
+            movement: (k, N) float: cost of each robot's way to each placement.
+            mu: weight of virtual costs relative to that.
+            method: of the search for the tree.
+
+        Raises:
+            NoPlan: too many terminals for an exact tree.
+            TooFewRobots: the tree needs more robots, or they cannot get there.
+        """
+        try:
+            tree = steiner_tree(self.weights, self.nodes, method, None, self._standing)
+        except InvalidRequest as problem:
+            raise self._too_many("use --method takahashi-matsuyama or --method mst") from problem
+        relays = tree.nodes[tree.nodes < len(self._graph)]
+        chosen = identify_robots(movement[:, relays])
+        placements: list[int | None] = [None] * len(movement)
+        for robot, node in zip(chosen, relays, strict=True):
+            placements[robot] = int(node)
+        moved = float(movement[chosen, relays].sum())
+        links, cost = self._ordered(tree).links, moved + mu * tree.cost
+        labelled = self._labelled(tree, chosen, relays)
+        return MovePlan(tuple(placements), self._places_of(placements), labelled, links, moved, tree.cost, cost, None)
+
+    def redeploy(
+        self,
+        movement: Floats,
+        mu: float,
+        search: Literal["exact", "one-edge", "fixed", "chain"],
+        tree: TreeEdges | None = None,
+        idle: bool = False,
+    ) -> MovePlan:
+        """Minimise the cost of moving and of links together.
+
+        Args:
+            movement: as for :meth:`assign`.
+            mu: as for :meth:`assign`.
+            search: see :mod:`planning.trees.redeployment`.
+            tree: the present tree: pairs of terminals and robots, numbered in this order. ``exact`` does without.
+            idle: whether robots may be left out.
+
+        Raises:
+            NoPlan: the search finds none.
+            InvalidRedeployment: a chain to several agents.
+        """
+        t, k = len(self.nodes), len(movement)
+        move = np.full((t + k, len(self.weights)), np.inf)
+        move[np.arange(t), self.nodes] = 0.0
+        move[t:, : len(self._graph)] = movement
+        if tree is None and search == "exact":
+            tree = self._joining_tree(movement)
+        found = redeploy(move, self.weights, mu, search, tree, tuple(range(t)), idle)
+        if found.tree is None:
+            remedy = "give more of them, or more time"
+            if search in ("one-edge", "fixed"):
+                remedy = "use --search exact, or give the present tree with --link"
+            raise NoPlan(
+                f"from where the {k} robots are, --search {search} finds no tree that joins all persons to the base; "
+                f"{remedy}"
+            )
+        cells = [None if cell < 0 else int(cell) for cell in found.cells]
+        places = self._places_of(cells)
+        links = [(places[u], places[v]) for u, v in found.tree.tolist()]
+        robots = np.flatnonzero(found.cells[t:] >= 0)
+        moved = float(movement[robots, found.cells[t:][robots]].sum())
+        ends = found.cells[found.tree]
+        virtual = float(self.weights[ends[:, 0], ends[:, 1]].sum())
+        return MovePlan(
+            tuple(cells[t:]),
+            places[t:],
+            tuple((u, v) for u, v in found.tree.tolist()),
+            self._lines((here, there) for here, there in links if here is not None and there is not None),
+            moved,
+            virtual,
+            found.cost,
+            found.lower_bound,
+        )
+
+    def _joining_tree(self, movement: Floats) -> TreeEdges | None:
+        """A start for an exact search that cannot cover everything; None if robots do not get to its places in time.
+
+        It is a tree of low cost with the nearest robots on it, and the others beside the base station.
+        """
+        tree = steiner_tree(self.weights, self.nodes, "takahashi-matsuyama", None, self._standing)
+        relays = tree.nodes[tree.nodes < len(self._graph)]
+        try:
+            chosen = identify_robots(movement[:, relays])
+        except TooFewRobots:
+            return None
+        t, k = len(self.nodes), len(movement)
+        spare = sorted({*range(t, t + k)} - {t + int(robot) for robot in chosen})
+        return (*self._labelled(tree, chosen, relays), *((0, robot) for robot in spare))
+
+    def _labelled(self, tree: Tree, chosen: Ints, relays: Ints) -> TreeEdges:
+        """Name the edges of a tree by terminals and chosen robots, numbered in this order."""
+        label = {int(node): terminal for terminal, node in enumerate(self.nodes)}
+        label |= {int(node): len(self.nodes) + int(robot) for robot, node in zip(chosen, relays, strict=True)}
+        return tuple((label[u], label[v]) for u, v in tree.edges.tolist())
+
+    def _places_of(self, nodes: Sequence[int | None]) -> tuple[Point | None, ...]:
+        return tuple(None if node is None else self.place_of(node) for node in nodes)

@@ -1,0 +1,162 @@
+"""Placements for plans without a mission, made as the options ask."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Literal
+
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from planning.radio.radio_model import RadioModel
+
+if TYPE_CHECKING:
+    from planning.cells.decomposition import Cells
+    from planning.cells.forecast import Forecast
+    from planning.environment import Environment
+    from planning.links.link_model import LinkModel
+    from planning.placements.edge_weights import AreaCost, Form, RobotPenalty
+    from planning.placements.placement_graph import PlacementGraph
+    from protocol.messages import Point
+
+LONG_S = 5.0
+"""Work that takes longer is announced."""
+
+
+@dataclass(frozen=True)
+class Weighting:
+    """Virtual weights of links between cells (thesis §3.3.1). Points have their own."""
+
+    form: Form = "normalised"
+    distance_weight: float = 1.0
+    area_weight: float = 1.0
+    area_cost: AreaCost = "negative-exponential"
+    robot_penalty: RobotPenalty | None = None
+
+
+@dataclass(frozen=True)
+class PlacementOptions:
+    """What kind of placements, and for which robots."""
+
+    kind: Literal["cells", "points"]
+    radius_m: float
+    decomposition: Literal["inflection", "aspect"] = "inflection"
+    max_bitangent_m: float | None = None
+    spacing_m: float | None = None
+    weighting: Weighting = Weighting()
+    budget_db: float | None = None
+    """Loss between two radios at which 1/e of the packets arrives: links cost transmissions. None: they do not."""
+    radio: RadioModel | None = None
+    """Decides on links in the place of sight; None: a link needs a line of sight."""
+
+    def links_by_radio(self, environment: Environment) -> LinkModel | None:
+        """The links that plans on a map rely on; None if they are its lines of sight."""
+        if (radio := self.radio) is None:
+            return None
+        from planning.links.link_model import LinkModel
+        from planning.links.radio_links import PLANNED, RadioLinks
+
+        return LinkModel(environment, radio.max_link_m or math.inf, radio=RadioLinks(radio, radio.known, PLANNED))
+
+    def check(self) -> None:
+        """Raise if an option belongs to the other kind of placements.
+
+        Raises:
+            ScenarioFault: options contradict each other.
+        """
+        if self.kind == "cells" and self.spacing_m is not None:
+            raise ScenarioFault("--spacing applies only to points: add --placements points, or leave it out")
+        if self.kind == "points" and self.weighting != Weighting():
+            raise ScenarioFault("the weights of links between points are fixed: use --placements cells to choose them")
+        if self.kind == "cells" and self.budget_db is not None:
+            raise ScenarioFault("--weights radio applies only to points: add --placements points, or use other weights")
+        if self.kind == "cells" and self.radio is not None:
+            raise ScenarioFault("links by radio join points: add --placements points, or --radio sight")
+        coefficients = (self.weighting.distance_weight, self.weighting.area_weight)
+        if self.weighting.form == "normalised" and coefficients != (1.0, 1.0):
+            raise ScenarioFault("normalised weights have no coefficients: use --weights combined to choose them")
+        if self.max_bitangent_m is not None and self.decomposition != "aspect":
+            raise ScenarioFault(
+                "--max-bitangent applies only to aspect cells: add --decomposition aspect, or leave it out"
+            )
+
+
+def place(
+    file: Path,
+    environment: Environment,
+    options: PlacementOptions,
+    containing: Point | None,
+    announce: Callable[[str], None],
+) -> tuple[PlacementGraph, Cells | None]:
+    """Make the placements, and the cells that they stand for; None for points. `CompiledMap` keeps both on disk.
+
+    Args:
+        file: of the map, to be named in faults.
+        environment: the map.
+        options: without contradictions.
+        containing: robots are in the part of the map at this point; None: in the largest.
+        announce: is told before anything that takes long, and if results cannot be kept.
+
+    Raises:
+        ScenarioFault: the map has too many cells for a mutual visibility graph.
+        ValueError: the map has no room for robots of this radius.
+    """
+    from planning.placements.compiled_map import CompiledMap
+
+    compiled = CompiledMap(
+        environment, options.decomposition, options.radius_m, options.max_bitangent_m,
+        containing=containing, announce=announce,
+    )  # fmt: skip
+    if options.kind == "points":
+        points = compiled.point_placements(options.spacing_m)
+        return _link_points(points, options), None
+    from planning.cells.forecast import forecast_cells
+    from planning.cells.mutual_visibility import MOST_CELLS
+    from planning.placements.edge_weights import virtual_weights
+    from planning.placements.placement_graph import PlacementGraph
+
+    forecast = forecast_cells(environment, options.decomposition, options.max_bitangent_m)
+    if forecast.cells > MOST_CELLS:
+        raise ScenarioFault(
+            f"{file}: about {forecast.cells:,} {options.decomposition} cells would be more than the {MOST_CELLS:,} "
+            "that a mutual visibility graph is made for; use --placements points, inflection cells or --max-bitangent"
+        )
+    if forecast.seconds > LONG_S:
+        announce(f"{price(forecast)} ...")
+    weighting = options.weighting
+    if weighting == Weighting():
+        return compiled.cell_placements, compiled.cells
+    weights = virtual_weights(
+        compiled.cells, compiled.seen, form=weighting.form, distance_weight=weighting.distance_weight,
+        area_weight=weighting.area_weight, area_cost=weighting.area_cost, robot_penalty=weighting.robot_penalty,
+    )  # fmt: skip
+    graph = PlacementGraph.from_cells(
+        compiled.cells, compiled.seen, environment, options.radius_m, weights=weights, containing=containing
+    )
+    return graph, compiled.cells
+
+
+def _link_points(points: PlacementGraph, options: PlacementOptions) -> PlacementGraph:
+    """Placements that are linked by sight, with the links and weights of the options."""
+    if (links := options.links_by_radio(points.environment)) is not None:
+        from planning.placements.limited_links import limit_links
+
+        return limit_links(points, links)
+    if options.budget_db is None:
+        return points
+    from planning.placements.radio_weights import weighed_by_radio
+
+    return weighed_by_radio(points, RadioModel(power_dbm=options.budget_db, sensitivity_dbm=0.0))
+
+
+def price(forecast: Forecast) -> str:
+    """Say what cells will cost."""
+    seconds, gibibytes = forecast.seconds, forecast.memory_bytes / 2**30
+    time = "less than 1 s"
+    if seconds >= 1:
+        time = f"about {seconds:.0f} s" if seconds < 120 else f"about {seconds / 60:,.0f} minutes"
+    memory = f"{gibibytes:,.1f} GiB" if gibibytes >= 0.1 else "less than 0.1 GiB"
+    if forecast.cells == 1:
+        return "A single cell"
+    return f"About {forecast.cells:,} cells; their mutual visibility takes {time} and {memory}"

@@ -1,0 +1,85 @@
+"""What ``sightline plan`` finds for robots that stand somewhere already: who goes where, and how all get there."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.plan.offline_plan import MovePlan, Terminals
+from launcher.plan.plan_request import SPEED_M_S, Request
+from launcher.plan.planned_motion import CertifiedMotion, StandingTeam
+from launcher.plan.present_tree import TreeEdges, line_up
+from launcher.plan.ways import Polyline, Ways
+from planning.cells.decomposition import Cells
+from planning.placements.physical_weights import arrival_times
+from planning.placements.placement_graph import PlacementGraph
+
+
+def present_tree(request: Request) -> TreeEdges | None:
+    """The tree from which the search starts; None if the search needs none and none is given."""
+    if request.moves.links or request.moves.search not in ("fixed", "one-edge"):
+        return request.moves.links or None
+    return line_up(len(request.agents), len(request.moves.robots))
+
+
+def send_robots(
+    request: Request, terminals: Terminals, graph: PlacementGraph, cells: Cells | None
+) -> tuple[MovePlan, tuple[Polyline, ...]]:
+    """Find who goes where, and along which way. The way of an idle robot is its place.
+
+    Args:
+        request: with robots.
+        terminals: base station and agents on the placements.
+        graph: the placements.
+        cells: the cells that they stand for, if they do.
+
+    Raises:
+        ValueError: these robots cannot do it.
+    """
+    moves = request.moves
+    ways = Ways(moves.robots, graph, moves.movement, cells, moves.jump_penalty_m)
+    costs = ways.lengths()
+    if moves.speed_m_s is not None:
+        costs = arrival_times(costs, moves.speed_m_s, float("inf") if moves.deadline_s is None else moves.deadline_s)
+    if moves.search == "tree":
+        plan = terminals.assign(costs, moves.mu, request.method)
+    else:
+        plan = terminals.redeploy(costs, moves.mu, moves.search, present_tree(request), moves.idle)
+    lines = [
+        (start,) if placement is None else ways.line(robot, placement)
+        for robot, (start, placement) in enumerate(zip(moves.robots, plan.placements, strict=True))
+    ]
+    return plan, tuple(lines)
+
+
+def move_team(request: Request, plan: MovePlan, terminals: Terminals, graph: PlacementGraph) -> CertifiedMotion:
+    """Plan how the team gets there, by ways around walls however movement was counted.
+
+    Raises:
+        ScenarioFault: a diagram is asked for of a member that does not move.
+    """
+    moves = request.moves
+    places = (request.base, *request.agents, *plan.targets)
+    tree: list[tuple[int, int]] = []
+    for one, other in plan.tree:
+        here, there = places[one], places[other]
+        routers = () if here is None or there is None else terminals.routers_between(here, there)
+        tree += pairwise((one, *(len(places) + router for router in routers), other))
+    by_radio = request.placements.links_by_radio(graph.environment)
+    team = StandingTeam.sent(
+        request.base,
+        list(zip(moves.agents or request.agents, request.agents, strict=True)),
+        list(zip(moves.robots, plan.targets, strict=True)),
+        tuple(dict.fromkeys(tree)), graph.radius_m, graph.environment, graph.free, request.routers, by_radio,
+    )  # fmt: skip
+    planned = CertifiedMotion.of(
+        team, graph.environment, graph.geodesics, moves.speed_m_s or SPEED_M_S, by_sight=by_radio is None
+    )
+    still = [] if request.diagram is None else [team.names[row] for row in request.diagram[0] if planned.stays(row)]
+    if still:
+        movers = [name for row, name in enumerate(team.names) if not planned.stays(row)]
+        raise ScenarioFault(
+            f"{request.file}: a --diagram needs two members that move, and {still[0]} stays where it is; choose two of "
+            f"{', '.join(movers) or 'other positions'}"
+        )
+    return planned

@@ -1,0 +1,134 @@
+"""How many robots hold an agent on a map whatever it does, and where too few cannot be proven to."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import numpy as np
+import shapely
+from msgspec import Struct
+
+from launcher.wording import counted
+from planning.lookouts.team_sizes import TeamSizes, find_team_sizes
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+    from planning.placements.placement_graph import PlacementGraph
+
+MOST_SIZES = 2
+"""Team sizes whose weak places are told and drawn; JSON has all."""
+
+MOST_NAMED = 4
+"""Weak places of a team size that are named; a picture has all."""
+
+
+class WeakPlaces(Struct, frozen=True, kw_only=True):
+    """Where a team of some size is not proven to hold the agent, largest area first."""
+
+    robots: int
+    places: tuple[Point, ...]
+
+
+class TeamDemand(Struct, frozen=True, kw_only=True):
+    """What teams are worth against an agent that goes wherever it likes."""
+
+    base: Point
+    agent_speed_m_s: float
+    robot_speed_m_s: float
+    needed: int
+    """Fewer robots cannot join every place to the base station."""
+    enough: int | None
+    """So many hold the agent, if they know where it is; None if no number is proven."""
+    standing: int | None
+    """So many hold it without moving, however fast it is; None likewise."""
+    weak: tuple[WeakPlaces, ...]
+    """For each number from ``needed`` to ``enough`` less one."""
+
+
+@dataclass(frozen=True)
+class TeamAnswer:
+    """How many robots hold the agent, in words and in shapes."""
+
+    demand: TeamDemand
+    sizes: TeamSizes
+
+    def draw(self, environment: Environment, file: Path, name: str) -> None:
+        """Draw the lookouts, each with the number of the robot that mans it, and shade what small teams may lose.
+
+        Raises:
+            BadPicture: the file has another suffix or cannot be written.
+        """
+        _draw(self, environment, file, name)
+
+
+def ask_team(graph: PlacementGraph, base: Point, agent_speed_m_s: float, robot_speed_m_s: float) -> TeamAnswer:
+    """Find how many robots hold an agent whatever it does. Speeds are above 0."""
+    sizes = find_team_sizes(graph, base, robot_speed_m_s / agent_speed_m_s)
+    demand = TeamDemand(
+        base=base,
+        agent_speed_m_s=agent_speed_m_s,
+        robot_speed_m_s=robot_speed_m_s,
+        needed=sizes.needed,
+        enough=sizes.enough,
+        standing=sizes.standing,
+        weak=tuple(WeakPlaces(robots=robots, places=_name(sizes, left)) for robots, left in sizes.left_out.items()),
+    )
+    return TeamAnswer(demand, sizes)
+
+
+def _name(sizes: TeamSizes, lookouts: list[int]) -> tuple[Point, ...]:
+    """A place in the largest piece of each zone."""
+    pieces = [max(shapely.get_parts(sizes.zones[lookout]), key=shapely.area, default=None) for lookout in lookouts]
+    largest = sorted((piece for piece in pieces if piece is not None), key=shapely.area, reverse=True)
+    points = [shapely.point_on_surface(piece) for piece in largest]
+    return tuple((round(point.x, 2), round(point.y, 2)) for point in points)
+
+
+def describe_team(demand: TeamDemand) -> list[tuple[str, str]]:
+    """Lines for people, each with its heading."""
+    if demand.enough == 0:
+        return [("team", "the base station sees the whole map: no robot is needed")]
+    lines = [("team", f"at least {counted(demand.needed, 'robot')}: fewer cannot connect every position")]
+    if demand.enough is None or demand.standing is None:
+        return [*lines, ("team", "no team size is proven to keep contact: no robot can see some corners")]
+    lines.append((
+        "team",
+        f"{counted(demand.enough, 'robot')} at {demand.robot_speed_m_s:g} m/s can keep contact on any path that the "
+        f"person walks at up to {demand.agent_speed_m_s:g} m/s, if they know the person's position",
+    ))  # fmt: skip
+    lines.append(("team", f"{counted(demand.standing, 'robot')} can keep contact without moving, at any speed"))
+    for weak in demand.weak[:MOST_SIZES]:
+        named = "; ".join(f"{x:.1f},{y:.1f}" for x, y in weak.places[:MOST_NAMED])
+        more = len(weak.places) - MOST_NAMED
+        rest = f" and {more} more" if more > 0 else ""
+        lines.append(("weak", f"with {counted(weak.robots, 'robot')}, not proven for a person near {named}{rest}"))
+    return lines
+
+
+def _draw(answer: TeamAnswer, environment: Environment, file: Path, name: str) -> None:
+    from matplotlib.collections import PolyCollection
+
+    from launcher.plan.picture import AGENT, BASE, RELAY, draw_floor, draw_markers, write_picture
+
+    demand, sizes = answer.demand, answer.sizes
+    title = f"{name}: {counted(demand.needed, 'robot')} at least"
+    if demand.enough is not None:
+        title += f", {demand.enough} can guarantee contact"
+    figure, axes = draw_floor(environment, None, file, title)
+    for number, (robots, lookouts) in enumerate(list(sizes.left_out.items())[:MOST_SIZES]):
+        zones = [piece for lookout in lookouts for piece in shapely.get_parts(sizes.zones[lookout])]
+        outlines = [shapely.get_coordinates(piece.exterior) for piece in zones]
+        label = f"not proven with {counted(robots, 'robot')}"
+        shade = 0.2 + 0.2 * number
+        axes.add_collection(PolyCollection(outlines, facecolors=AGENT, edgecolors="none", alpha=shade, zorder=2))
+        axes.fill([], [], color=AGENT, alpha=shade, label=label)
+    labels = [str(robot + 1) for robot in sizes.robots]
+    draw_markers(axes, sizes.lookouts, "o", RELAY, "lookout, numbered by robot", labels)
+    draw_markers(axes, np.array([demand.base]), "s", BASE, "base", ["B"])
+    axes.legend(
+        loc="upper center", bbox_to_anchor=(0.5, -0.5 / figure.get_figheight()), ncols=4, frameon=False, fontsize=8
+    )
+    write_picture(figure, file)

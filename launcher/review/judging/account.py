@@ -1,0 +1,98 @@
+"""Finishes a recording with the review's account of the mission, so that the recording can be reviewed alone.
+
+The account has what no peer can know: the true links, who was down or cut off, the events, and the verdict. It also has
+what the team published, because only the review has the messages of all peers in one place.
+"""
+
+from __future__ import annotations
+
+import heapq
+from collections.abc import Iterator
+from typing import Final
+
+import numpy as np
+
+from agents.mission import Mission
+from agents.peer.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder_account import Condition
+from launcher.review.judging.chain_breaks import ways_from
+from launcher.review.judging.connection import members_with
+from launcher.review.judging.mission_events import list_events, true_position
+from launcher.review.judging.radio_hops import record_hops
+from launcher.review.judging.referee import record_verdicts
+from launcher.review.judging.report import Metrics, add_routers, sample
+from launcher.review.judging.true_links import TrueLinks
+from launcher.review.judging.verdict import tell_verdict
+from launcher.review.trace.mission_trace import MissionTrace
+from planning.environment import Environment
+from planning.environment.named_rooms import room_at
+from protocol.messages import ChainReport, EstimateReport, Point
+
+AT_ONCE: Final = 600
+"""So many control periods are judged together."""
+
+
+def record_account(
+    recorder: RerunRecorder, mission: Mission, environment: Environment, trace: MissionTrace, metrics: Metrics
+) -> None:
+    """Add the account of a measured mission to a recorder that knows the mission and its map."""
+    record_verdicts(trace, environment, recorder)
+    record_hops(trace, recorder)
+    account, published = recorder.begin_account(mission)
+    account.verdict(tell_verdict({mission.seed: metrics}))
+    for event in list_events(trace, environment, metrics):
+        account.event(event)
+    for call in metrics.maydays:
+        if (position := true_position(trace, call)) is not None:
+            room = room_at(environment.rooms, position)
+            account.mayday(call.at_s, call.ended_s, position, "" if room is None else room.name)
+
+    shown: dict[str, Condition] = {}
+    for time_s, conditions, chains in follow_team(trace, environment):
+        account.chains(time_s, chains)
+        for peer, condition in conditions.items():
+            if shown.get(peer) != condition:
+                account.condition(time_s, peer, condition)
+        shown = conditions
+
+    for time_s, report in heapq.merge(trace.chains, trace.told_estimates, key=lambda told: told[0]):
+        if isinstance(report, ChainReport):
+            published.chain(time_s, report)
+        elif isinstance(report, EstimateReport):
+            published.estimate(time_s, report)
+    published.age(trace.duration_s)
+
+
+def follow_team(
+    trace: MissionTrace, environment: Environment
+) -> Iterator[tuple[float, dict[str, Condition], list[tuple[Point, ...]]]]:
+    """Yield the middle of each control period, the peers' conditions, and the true chain to each person in contact.
+
+    These are the moments and the links by which :func:`launcher.review.judging.report.measure` judges. A chain has the
+    fewest hops. A peer has no condition before its first record, and a person has none while outside.
+    """
+    trails, links = trace.trails, TrueLinks(trace, environment)
+    base = next(index for index, trail in enumerate(trails) if trail.role == "base_station")
+    persons = {index: members_with(trace, one.peer) for index, one in enumerate(trails) if one.peer in trace.persons}
+    team = [index for index in range(len(trails) + len(trace.routers)) if index not in persons]
+    middles_s = np.arange(0.5 / trace.control_hz, trace.duration_s, 1.0 / trace.control_hz)
+    before: dict[str, Condition] = {}
+    for first in range(0, len(middles_s), AT_ONCE):
+        times_s = middles_s[first : first + AT_ONCE]
+        there, places = add_routers(trace, *sample(trace, times_s), times_s)
+        inside = {index: trace.persons[trails[index].peer].is_inside(times_s) for index in persons}
+        for row, linked in enumerate(links.over_time(places, there, times_s)):
+            time_s, chains = float(times_s[row]), []
+            joined = {team[one] for one in ways_from(team.index(base), linked[np.ix_(team, team)])}
+            for person, members in persons.items():  # a person passes nothing on
+                way = ways_from(members.index(base), linked[np.ix_(members, members)]).get(members.index(person))
+                if way is not None and inside[person][row]:
+                    joined.add(person)
+                    chains.append(tuple((x, y) for x, y in places[row, [members[one] for one in way]].tolist()))
+            conditions: dict[str, Condition] = {
+                trail.peer: "down" if not there[row, index] else "linked" if index in joined else "cut off"
+                for index, trail in enumerate(trails)
+                if (there[row, index] or trail.peer in before) and (index not in persons or inside[index][row])
+            }
+            before = conditions
+            yield time_s, conditions, chains

@@ -1,0 +1,75 @@
+"""Where everybody was at the moment at which a chain broke."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+import msgspec
+import numpy as np
+
+from launcher.review.judging.report import add_routers, sample
+from launcher.review.judging.true_links import TrueLinks
+from protocol.keys import AGENT
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from launcher.review.trace.mission_trace import MissionTrace
+    from planning.arrays import Floats
+    from planning.environment import Environment
+
+SHOWN_S: Final = 6.0
+"""So much of the person's path is kept before and after the moment."""
+
+
+class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
+    """Where everybody was when the chain broke."""
+
+    at_s: float
+    places: dict[str, Point]
+    """By peer or router."""
+    way: tuple[Point, ...]
+    """The path of the person in the seconds before and after."""
+    gone: tuple[str, ...] = ()
+    """Who was not there any more; their places are the last that they recorded."""
+    links: tuple[tuple[str, str], ...] | None = None
+    """The pairs that were truly linked; None: those that saw each other on the map."""
+    persons: tuple[str, ...] = (AGENT,)
+    """The names of the persons; first the person whose chain broke."""
+
+
+def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person: str = "") -> BrokenMoment:
+    """Look up where everybody was in the control period that began then, to a centimetre.
+
+    Who had not come yet, or had left, is left out. ``environment`` is the team's map. ``person`` names the person
+    whose chain broke; the links of the others are left out, because they pass nothing on.
+    """
+    person = person if person in trace.persons else trace.first_person
+    others = [name for name in trace.persons if name != person]
+    now_s = at_s + 0.5 / trace.control_hz  # its middle, at which sight is judged, too
+    times_s = np.arange(max(0.0, at_s - SHOWN_S), min(trace.duration_s, at_s + SHOWN_S), 0.5)
+    there, places = sample(trace, np.array([now_s, *times_s]))
+    known: dict[str, Point] = {}
+    gone = []
+    for trail, present, place in zip(trace.trails, there[0], places[0], strict=True):
+        before = int(np.searchsorted(trail.times_s, now_s, side="right"))
+        if present:
+            known[trail.peer] = rounded(place)
+        elif before and (trail.peer not in others or trace.persons[trail.peer].is_inside(np.array([now_s]))[0]):
+            known[trail.peer] = rounded(trail.positions[before - 1])
+            gone.append(trail.peer)
+    known |= {router.peer: rounded(router.positions[0]) for router in trace.routers}
+    column = [trail.peer for trail in trace.trails].index(person)
+    way = places[1:, column][there[1:, column]]
+    moment_s, names = np.array([now_s]), [trail.peer for trail in (*trace.trails, *trace.routers)]
+    standing, everywhere = add_routers(trace, there[:1], places[:1], moment_s)
+    linked = TrueLinks(trace, environment).over_time(everywhere, standing, moment_s)[0]
+    pairs = ((names[one], names[other]) for one, other in np.argwhere(np.triu(linked, 1)).tolist())
+    links = tuple(pair for pair in pairs if not set(pair) & set(others))
+    return BrokenMoment(
+        at_s=at_s, places=known, way=tuple(map(rounded, way)), gone=tuple(gone), links=links, persons=(person, *others)
+    )
+
+
+def rounded(place: Floats) -> Point:
+    """A place to a centimetre."""
+    return round(float(place[0]), 2), round(float(place[1]), 2)

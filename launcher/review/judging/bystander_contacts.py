@@ -1,0 +1,144 @@
+"""Finds the contacts of robots with bystanders, and tells them apart by who moved and what the robot could see."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Final
+
+import msgspec
+import numpy as np
+
+from agents.simulated.scenery import BYSTANDER_RADIUS_M
+from launcher.review.judging.contacts import STANDING_M_S, TOUCHING_M
+from launcher.review.judging.right_of_way import TouchKind, judge_touch
+from launcher.review.judging.scanner_view import Disc, ScannerView
+from launcher.review.trace.mission_trace import MissionTrace, Trail
+from launcher.review.trace.shown_positions import on_storey
+from launcher.review.trace.true_space import arms_between
+from planning.arrays import Floats
+from protocol.messages import Point
+
+STOOD_S: Final = 1.0
+"""A bystander counts as standing after so long: a robot needs that time to see the bystander stop, and to brake."""
+
+
+class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):
+    """The discs of a robot and a bystander began to overlap."""
+
+    robot: str
+    bystander: int
+    """Counted from 1."""
+    at_s: float
+    """Mission time of the robot's first record with the overlap."""
+    position: tuple[float, float]
+    """Of the robot's centre then; metres, map frame."""
+    robot_drove: bool
+    """Whether the robot moved towards the bystander in the control period before that record."""
+    bystander_stood: bool
+    storey: str = ""
+    """In a building, the name of the storey or the flight of ``position``."""
+    kind: TouchKind = "uncertain"
+    """Whether the robot broke the bystander's right of way, or why not (:mod:`.right_of_way`)."""
+    touched_s: float | None = None
+    """Mission time at which the discs met, between that record and the one before. None, like the next, only in stored
+    figures that lack it."""
+    approach_m_s: float | None = None
+    """The robot's speed towards the bystander then; negative if it moved away."""
+
+    @property
+    def hit_standing(self) -> bool:
+        """Whether the robot drove into a bystander who stood. That is a failure with and without a scanner."""
+        return self.robot_drove and self.bystander_stood
+
+    @property
+    def hit_passing(self) -> bool:
+        """Whether the robot drove into any other bystander for whom it had to stop."""
+        return self.kind == "driven_into" and not self.hit_standing
+
+
+def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...] | None:
+    """All contacts by time, judged at the robots' recorded positions; None if the world has no bystanders."""
+    if trace.true_floor is None or not trace.scenery.bystanders:
+        return None
+    from agents.simulated.bystanders import bystanders_of  # loads compiled code, which other reviews do without
+    from agents.simulated.changing_floor import ChangingFloor
+
+    floor = ChangingFloor(trace.true_floor, trace.scenery.things)
+    places = [one.place for one in bystanders_of(floor, trace.scenery, trace.seed)]
+    return find_contacts_with(trace, places, floor.walls)
+
+
+def find_contacts_with(
+    trace: MissionTrace,
+    bystanders: Sequence[Callable[[float], Point]],
+    walls: Callable[[float], Floats],
+) -> tuple[BystanderContact, ...]:
+    """The contacts of a trace's robots with some bystanders, by time.
+
+    Args:
+        trace: has the true tracks of the robots and the persons.
+        bystanders: each returns a true position at a mission time; metres in the plane.
+        walls: returns all sides (w, 2, 2), metres in the plane, that stop a scanner's rays at a mission time.
+    """
+    bodies = [trail for trail in trace.trails if trail.role != "base_station" and len(trail.times_s)]
+    found = []
+    for trail in (trail for trail in bodies if trail.role == "robot"):
+        team = [Disc(other.radius_m, partial(_place_of, trace, other)) for other in bodies if other is not trail]
+        times_s, touch_m = trail.times_s.tolist(), trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
+        for number, place in enumerate(bystanders, 1):
+            others = (Disc(BYSTANDER_RADIUS_M, one) for index, one in enumerate(bystanders, 1) if index != number)
+            view = ScannerView(walls, [*team, *others], trace.space.building)
+            track = np.array([place(time_s) for time_s in times_s])
+            touches = np.hypot(*arms_between(trail.positions, track, trace.space.building, touch_m).T) < touch_m
+            for row in (np.flatnonzero(touches[1:] & ~touches[:-1]) + 1).tolist():
+                at_s, before = times_s[row], trail.positions[row - 1]
+                step, towards = trace.space.offsets(before, [trail.positions[row], track[row - 1]])
+                touch = judge_touch(trail, row, place, BYSTANDER_RADIUS_M, view, trace.control_hz)
+                contact = BystanderContact(
+                    robot=trail.peer,
+                    bystander=number,
+                    at_s=at_s,
+                    position=trace.space.in_frame(trail.position(row)),
+                    storey=trace.space.name_level(trail.position(row)),
+                    robot_drove=_along_m(step, towards) > STANDING_M_S * (at_s - times_s[row - 1]),
+                    bystander_stood=place(at_s - STOOD_S) == place(at_s),
+                    kind=touch.kind,
+                    touched_s=touch.at_s,
+                    approach_m_s=touch.approach_m_s,
+                )
+                found.append(contact)
+    return tuple(sorted(found, key=lambda contact: contact.at_s))
+
+
+def bystander_failures(contacts: tuple[BystanderContact, ...] | None) -> list[str]:
+    """A sentence for each time that a robot drove into a bystander who stood."""
+    return [
+        f"{one.robot} drove into a bystander who stood, at {one.at_s:.1f} s, at {_tell_place(one)}"
+        for one in contacts or ()
+        if one.hit_standing
+    ]
+
+
+def passer_by_failures(contacts: tuple[BystanderContact, ...] | None) -> list[str]:
+    """A sentence for each time that a robot drove into a walking bystander for whom it had to stop."""
+    return [
+        f"{one.robot} drove with {one.approach_m_s:.2f} m/s into a passer-by whom its scanner showed in time, "
+        f"at {one.touched_s:.1f} s, at {_tell_place(one)}"
+        for one in contacts or ()
+        if one.hit_passing
+    ]
+
+
+def _tell_place(contact: BystanderContact) -> str:
+    return f"({contact.position[0]:.1f}, {contact.position[1]:.1f}) m{on_storey(contact.storey)}"
+
+
+def _place_of(trace: MissionTrace, trail: Trail, time_s: float) -> Point | None:
+    """Where a robot or a person is. The body of a peer that records nothing stays where it was."""
+    person = trace.persons.get(trail.peer)
+    return trail.position_at(time_s) if person is None or person.is_inside(np.array([time_s]))[0] else None
+
+
+def _along_m(step: Floats, direction: Floats) -> float:
+    return float(step @ direction / np.hypot(*direction))

@@ -1,0 +1,314 @@
+"""Tells why the chain between base station and agent broke, each time: which link, whose motion, and what was missing.
+
+What the team believed is looked up by :mod:`launcher.review.judging.beliefs`.
+
+What was missing is the shortest way that a single robot would have had to be farther on, to see both the agent and
+somebody who was still joined to the base station, at the worst moment of the break: at the first, next to nothing is
+missing. It is measured as the crow flies, so the true way may be longer. In a building, only positions on the storey
+or the flight of the agent are tried.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import TYPE_CHECKING, Final
+
+import msgspec
+import numpy as np
+import shapely
+
+from launcher.review.judging.beliefs import TeamBelief, describe_belief
+from launcher.review.judging.break_response import BreakResponse, describe_response
+from launcher.review.judging.contacts import STANDING_M_S
+from launcher.review.trace.mission_trace import MissionTrace, Trail
+from launcher.review.trace.robot_waits import RobotWait, describe_wait, main_hold_up
+from launcher.review.trace.shown_positions import on_storey
+from launcher.wording import in_prose, is_named
+from planning.arrays import Bools, Floats
+from planning.environment.named_rooms import Room, room_at
+from planning.space import Space
+from protocol.keys import AGENT
+
+if TYPE_CHECKING:
+    from launcher.review.judging.true_links import TrueLinks
+
+BEFORE_S: Final = 3.0
+"""It is told how long the robot that came too late had stood in so many seconds before."""
+
+MOMENTS: Final = 6
+"""So many moments of a break are judged."""
+
+LEAST_S: Final = 0.15
+"""Shorter breaks are left out: sight that grazes a corner comes and goes."""
+
+
+class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
+    """A time in which no links joined the agent to the base station, over any robots."""
+
+    at_s: float
+    lasted_s: float
+    link: tuple[str, str]
+    """The two that lost sight of each other, from the base station outward."""
+    moved: tuple[str, ...]
+    """Who of them went out of sight; both if neither alone would have. Empty: one of them was not there any more."""
+    late: str = ""
+    """The robot that was nearest to a place from where it would have kept the chain; empty if one would not do."""
+    short_m: float | None = None
+    """How far it was from there at the worst moment, at least."""
+    stood_s: float | None = None
+    """How long it had stood in the 3 s before the break."""
+    believed: TeamBelief | None = None
+    """What the team went by; None if it knew nothing."""
+    in_sight: bool = False
+    """Whether the two still saw each other, and their link carried nothing."""
+    gone: tuple[str, ...] = ()
+    """The ends of the link whose processes were down, or that reported no position."""
+    by_radio: bool = False
+    """Whether the mission's links are by radio, so that the link grew too weak. Then no robot is named as late."""
+    shut: bool = False
+    """Whether a thing appeared between the two, which would have stayed linked without it."""
+    agent: str = AGENT
+    """The person who lost contact."""
+    room: str = ""
+    """The name of the room in which that person was; empty if it has none."""
+    storey: str = ""
+    """In a building, the name of the storey or the flight on which that person was."""
+    held_up: tuple[RobotWait, ...] = ()
+    """What held up ``late`` and the robots of ``link`` most, from 3 s before the break until its end; the longest
+    first. Only robots that steer themselves record that."""
+    closed_by: tuple[str, ...] = ()
+    """Who moved so that contact came back; empty if it never did, or if no motion brought it back."""
+    response: BreakResponse | None = None
+    """What the team did about the gap; None if it recorded nothing of that."""
+    dead_radio: str = ""
+    """The end of the link whose radio a fault had made deaf and mute."""
+
+
+def find_breaks(
+    trails: Sequence[Trail],
+    there: Bools,
+    places: Floats,
+    sights: Bools,
+    times_s: Floats,
+    lengths_s: Floats,
+    links: TrueLinks,
+    rooms: Sequence[Room] = (),
+) -> Iterator[ChainBreak]:
+    """Find the breaks after the chain was made first.
+
+    Args:
+        trails: of n peers, one of whom is a person.
+        there: (t, n) bool: who was present.
+        places: (t, n, 2) float, metres: where.
+        sights: (t, n, n) bool: who saw whom.
+        times_s: (t,) float, mission time of each row.
+        lengths_s: (t,) float: seconds that each row stands for.
+        links: which links truly held.
+        rooms: the named rooms of the map.
+
+    Complexity: O(t n²), and a polygon of what is seen for each peer and some moments of each break.
+    """
+    roles = [trail.role for trail in trails]
+    base, agent = roles.index("base_station"), roles.index("tracked_agent")
+    joined = np.array([agent in ways_from(base, row) for row in sights], dtype=np.bool_)
+    edges = np.flatnonzero(np.diff(joined, append=True))
+    breaks = edges[joined[edges]] if len(edges) else edges
+    for last in breaks.tolist():
+        after = next((row for row in range(last + 1, len(joined)) if joined[row]), len(joined))
+        lasted_s = float(lengths_s[last + 1 : after].sum())
+        if lasted_s < LEAST_S:
+            continue
+        now = last + 1
+        way = ways_from(base, sights[last])[agent]
+        a, b = next((a, b) for a, b in pairwise(way) if not sights[now, a, b])
+        before, then = links.at(times_s[last]), links.at(times_s[now])
+        moved = _who_moved(places[last], places[now], a, b, then) if there[now, [a, b]].all() else ()
+        ends = places[now, [a]], places[now, [b]]
+        rows = np.unique(np.linspace(now, after - 1, MOMENTS).round().astype(int))
+        found = (
+            _find_late(trails, there[row], places[row], sights[row], base, agent, links.at(times_s[row]))
+            for row in (rows if links.needs_sight else ())
+        )
+        late = max(filter(None, found), key=lambda one: one[1], default=None)
+        stood_s = None
+        if late is not None:
+            stood_s = _stood_s(places[:now, late[0]], times_s[:now], lengths_s[:now], links.floor.space)
+        room = room_at(rooms, places[last, agent].tolist())
+        closers: tuple[int, ...] = ()
+        if after < len(joined):
+            way = ways_from(base, sights[after])[agent]
+            c, d = next((c, d) for c, d in pairwise(way) if not sights[after - 1, c, d])
+            if there[after - 1, [c, d]].all():
+                closers = _who_linked(places[after - 1], places[after], c, d, links.at(times_s[after]))
+        yield ChainBreak(
+            at_s=float(times_s[now] - 0.5 * lengths_s[now]),
+            lasted_s=lasted_s,
+            link=(trails[a].peer, trails[b].peer),
+            moved=tuple(trails[index].peer for index in moved),
+            late="" if late is None else trails[late[0]].peer,
+            short_m=None if late is None else late[1],
+            stood_s=stood_s,
+            in_sight=bool(moved) and bool(then.floor.sees(places[now, a], places[now, b])),
+            by_radio=not links.needs_sight,
+            gone=tuple(trails[index].peer for index in (a, b) if not there[now, index]),
+            shut=bool(moved) and bool(before.direct(*ends)[0] and not then.direct(*ends)[0]),
+            agent=trails[agent].peer,
+            room="" if room is None else room.name,
+            storey=links.floor.space.name_level(places[last, agent].tolist()),
+            closed_by=tuple(trails[index].peer for index in closers),
+        )
+
+
+def find_held_up(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = ()) -> tuple[RobotWait, ...]:
+    """The field ``held_up`` of a break."""
+    robots = (name for name in dict.fromkeys((one.late, *one.link)) if name in trace.steered)
+    waits = (main_hold_up(trace, name, one.at_s - BEFORE_S, one.at_s + one.lasted_s, rooms) for name in robots)
+    return tuple(sorted(filter(None, waits), key=lambda wait: -wait.lasted_s))
+
+
+def find_dead_radio(trace: MissionTrace, one: ChainBreak) -> str:
+    """The field ``dead_radio`` of a break."""
+    begun_s, mishaps = one.at_s + 1.0 / trace.control_hz, trace.leader_terms.mishaps
+    is_over = {mishap.who[0]: mishap.over for at_s, mishap in mishaps if mishap.kind == "radio" and at_s <= begun_s}
+    return next((name for name in one.link if not is_over.get(name, True)), "")
+
+
+def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
+    """Who is joined to a member along lines of sight (n, n), each with the way over the fewest others.
+
+    A breadth-first search: networkx takes longer to load than a review to compute.
+    """
+    ways: dict[int, tuple[int, ...]] = {member: (member,)}
+    reached = [member]
+    for one in reached:
+        for other in np.flatnonzero(sees[one]).tolist():
+            if other not in ways:
+                ways[other] = (*ways[one], other)
+                reached.append(other)
+    return ways
+
+
+def _who_moved(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) -> tuple[int, ...]:
+    """Who of two went out of the other's sight."""
+    alone = [one for one, other in ((a, b), (b, a)) if not links.direct(now[[one]], before[[other]])[0]]
+    return (alone[0],) if len(alone) == 1 else (a, b)
+
+
+def _who_linked(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) -> tuple[int, ...]:
+    """Who of two moved into a link with the other; nobody if a fault has ended, or a thing has gone."""
+    return () if links.direct(before[[a]], before[[b]])[0] else _who_moved(now, before, a, b, links)
+
+
+def _find_late(
+    trails: Sequence[Trail],
+    there: Bools,
+    places: Floats,
+    sees: Bools,
+    base: int,
+    agent: int,
+    links: TrueLinks,
+) -> tuple[int, float] | None:
+    """The robot nearest to a place where it would have joined the agent, and its distance; None if one would not do."""
+    if not there[[base, agent]].all():
+        return None
+    from_agent = _linked_region(links, places[agent])
+    best: tuple[int, float] | None = None
+    for member, way in ways_from(base, sees).items():
+        if not there[member]:
+            continue
+        both = shapely.intersection(from_agent, _linked_region(links, places[member]))
+        for robot, trail in enumerate(trails):
+            if trail.role != "robot" or not there[robot] or robot in way or both.is_empty:
+                continue
+            short_m = _short_m(trail, places[robot], both, links.floor.space)
+            if short_m is not None and (best is None or short_m < best[1]):
+                best = robot, short_m
+    return best
+
+
+def _short_m(robot: Trail, place: Floats, region: shapely.Geometry, space: Space) -> float | None:
+    """The distance in space from a robot's place to a region on one level; None if it cannot get to that level."""
+    if space.building is None:
+        return float(shapely.distance(shapely.points(place), region))
+    position, corner = place.tolist(), shapely.get_coordinates(region)[0].tolist()
+    if not robot.climbs and not space.share_level(position, corner):
+        return None
+    nearest = shapely.get_coordinates(shapely.shortest_line(region, shapely.Point(space.project(position, corner))))[0]
+    return space.distance_m(position, nearest.tolist())
+
+
+def _linked_region(links: TrueLinks, place: Floats) -> shapely.Geometry:
+    """All that is in sight of a place and within reach."""
+    from planning.environment.visible_region import visible_region
+
+    seen = visible_region(links.floor, (float(place[0]), float(place[1])))
+    return seen if links.reach_m == np.inf else shapely.intersection(seen, shapely.Point(place).buffer(links.reach_m))
+
+
+def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats, space: Space) -> float:
+    """How long a robot stood in its last :data:`BEFORE_S`."""
+    speeds_m_s = space.step_lengths_m(places) / np.diff(times_s)
+    recent = times_s[1:] > times_s[-1] - BEFORE_S
+    return float(lengths_s[1:][recent & (speeds_m_s < STANDING_M_S)].sum())
+
+
+def describe_cause(one: ChainBreak) -> str:
+    """Which link broke, why, and in which room the person was."""
+    cause, person = _describe_link(one), in_prose(one.agent)
+    if not (where := f"{f'in {one.room}' if one.room else ''}{on_storey(one.storey)}".lstrip()):
+        return cause
+    if cause.startswith(f"{person} went "):
+        return f"{person}, {where},{cause.removeprefix(person)}"
+    return f"{cause} while {person} was {where}"
+
+
+def _describe_link(one: ChainBreak) -> str:
+    a, b = map(in_prose, one.link)
+    if one.gone:
+        return f"{' and '.join(map(in_prose, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"
+    if one.dead_radio:
+        return f"the radio of {in_prose(one.dead_radio)} was dead"
+    if not one.moved:  # stored outcomes may lack `gone`
+        return f"{a} or {b} was down"
+    if one.shut:
+        return f"a thing appeared between {a} and {b}"
+    if one.by_radio:
+        return f"the radio between {a} and {b} grew too weak"
+    if one.in_sight:
+        return f"{a} and {b} saw each other, but their link carried no messages"
+    if len(one.moved) == 2:
+        return f"{a} and {b} lost sight of each other"
+    mover = in_prose(one.moved[0])
+    return f"{mover} went out of sight of {a if mover == b else b}"
+
+
+def describe_closers(one: ChainBreak) -> str:
+    """Who ended a break to which the team responded; empty for any other break."""
+    if one.response is None or not one.closed_by:
+        return ""
+    robots = [name for name in one.closed_by if name != one.agent]
+    return f"{' and '.join(robots)} closed the gap" if robots else f"{in_prose(one.agent)} walked back into contact"
+
+
+def describe_break(one: ChainBreak) -> str:
+    """When and why the chain broke, which robot was late, what held robots up, and what the team believed."""
+    closers = describe_closers(one)
+    if closers and one.short_m is None:
+        missing = ""
+    elif one.by_radio:
+        missing = "no other link made up for it"
+    elif one.short_m is None:
+        missing = f"no single robot could have closed the gap{on_storey(one.storey)}"
+    else:
+        short = f"{one.short_m:.1f} m" if one.short_m >= 0.05 else "less than 0.1 m"
+        missing = f"{one.late} was {short} from a position that would have closed the gap"
+        if one.stood_s is not None and one.stood_s >= 0.5:
+            missing += f", and had stood still for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
+    parts = [describe_cause(one), "" if one.response is None else describe_response(one.response), closers, missing]
+    if one.held_up:
+        parts.append(f"before and during the break, {', and '.join(map(describe_wait, one.held_up))}")
+    if one.believed is not None:
+        parts.append(describe_belief(one.believed))
+    who = f"{one.agent} at " if is_named(one.agent) else ""
+    return f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {'; '.join(filter(None, parts))}"

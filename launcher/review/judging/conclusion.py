@@ -1,0 +1,140 @@
+"""Ends a run: merges its recordings, and writes its figures. Or measures one, and leaves it as it is."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from pathlib import Path
+from tempfile import TemporaryDirectory, mkdtemp
+from typing import Final
+
+from msgspec import json, structs
+
+from agents.mission import Mission
+from agents.peer.floor_files import load_floors, load_scenery
+from agents.peer.recording.recorder import REFEREE, RerunRecorder
+from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
+from launcher.review.judging.account import record_account
+from launcher.review.judging.recordings import merge, read_records
+from launcher.review.judging.refuted_motions import refuted_motions
+from launcher.review.judging.report import Metrics, measure
+from launcher.review.trace.lean_records import without_drawings
+from launcher.review.trace.mission_trace import MissionTrace
+from planning.environment import Environment
+
+STOPPING_S: Final = 2.0
+"""The peers of a run have so long to end."""
+
+_ACCOUNT: Final = f"{REFEREE}.rrd"
+
+
+@dataclass(frozen=True, eq=False)
+class MeasuredRun:
+    """The figures of a run, and what they were measured on."""
+
+    mission: Mission
+    environment: Environment
+    trace: MissionTrace
+    metrics: Metrics
+
+    @property
+    def true_floor(self) -> Environment:
+        """The floor as it truly was, without things."""
+        floor = self.trace.true_floor
+        return self.environment if floor is None else floor.with_rooms(self.environment.rooms)
+
+
+def conclude_run(folder: RunFolder) -> MeasuredRun:
+    """Merge the recordings of a run, measure them, and write ``metrics.json``.
+
+    Call this after the processes have ended. The run counts as lasting until they began to stop.
+
+    Raises:
+        ValueError: recordings, mission or map are missing or damaged.
+    """
+    merge(folder.path, folder.recording)
+    read = _read(folder, folder.recording)
+    run = MeasuredRun(*read, _measure(*read))
+    _write_account(folder.path / RECORDINGS / _ACCOUNT, run)
+    merge(folder.path, folder.recording)
+    folder.metrics_file.write_bytes(json.format(json.encode(run.metrics), indent=1) + b"\n")
+    return run
+
+
+def review_run(folder: RunFolder) -> MeasuredRun:
+    """Measure a run, and change nothing in its folder. A run that has no merged recording is measured so far.
+
+    Each ordered motion is certified again, from the recording alone. The rules of leading, orders and trees are checked
+    too (:mod:`launcher.review.trace.recorded_rules`).
+
+    Raises:
+        ValueError: recording, mission or map are missing or damaged.
+    """
+    with recorded(folder) as recording:
+        read = _read(folder, recording)
+        return MeasuredRun(*read, _measure(*read))
+
+
+def files_to_view(folder: RunFolder, run: MeasuredRun) -> list[Path]:
+    """What the viewer needs to show a run with its account.
+
+    A run that still goes on, or was killed, has no merged recording. Its account so far is written into a temporary
+    folder, which stays because the viewer outlives the command.
+    """
+    if folder.recording.is_file():
+        return [folder.recording]
+    pieces = folder.path / RECORDINGS
+    if (pieces / _ACCOUNT).is_file():
+        return [pieces]
+    _write_account(file := Path(mkdtemp(prefix="sightline-")) / _ACCOUNT, run)
+    return [pieces, file]
+
+
+@contextmanager
+def recorded(folder: RunFolder) -> Iterator[Path]:
+    """The recording of a run, merged elsewhere for as long as the block lasts if the folder has none yet.
+
+    Raises:
+        RecordingFault: there is nothing to merge, or merging failed.
+    """
+    if folder.recording.is_file():
+        yield folder.recording
+        return
+    with TemporaryDirectory(prefix="sightline-") as place:
+        yield merge(folder.path, Path(place) / folder.recording.name)
+
+
+def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, MissionTrace]:
+    mission = folder.read_mission()
+    environment, true_floor = load_floors(folder.path, mission)
+    records = read_records(recording, without_drawings)
+    trace = MissionTrace.of(
+        records, mission, true_floor=true_floor, scenery=load_scenery(folder.path), space=environment.space
+    )
+    return mission, environment, _until_stopped(trace)
+
+
+def _until_stopped(trace: MissionTrace) -> MissionTrace:
+    """The trace until its peers began to stop. They end one after the other, and that is no break of the chain."""
+    ends_s = [float(trail.times_s[-1]) for trail in trace.trails if len(trail.times_s)]
+    first_s = min((end_s for end_s in ends_s if end_s > trace.duration_s - STOPPING_S), default=trace.duration_s)
+    return replace(trace, duration_s=min(first_s + 1.0 / trace.control_hz, trace.duration_s))
+
+
+def _write_account(file: Path, run: MeasuredRun) -> None:
+    recorder = RerunRecorder(file, team=run.mission.team, recording_id=run.mission.recording_id, peer=REFEREE)
+    try:
+        recorder.know(run.mission, run.environment)
+        record_account(recorder, run.mission, run.environment, run.trace, run.metrics)
+    finally:
+        recorder.close()
+    if recorder.is_cut_short:
+        raise ValueError(f"{file} is cut short, probably because the disk is full: make room, and review the run")
+
+
+def _measure(mission: Mission, environment: Environment, trace: MissionTrace) -> Metrics:
+    metrics = measure(trace, environment)
+    refuted = tuple(refuted_motions(mission, environment, trace))
+    faults = trace.leader_terms.broken
+    return structs.replace(metrics, leading_faults=faults, failures=metrics.failures + refuted + faults)

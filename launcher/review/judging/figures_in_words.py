@@ -1,0 +1,349 @@
+"""The figures of a mission in words: what a terminal and a page show alike."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from launcher.review.judging.bystander_contacts import BystanderContact
+from launcher.review.judging.chain_breaks import ChainBreak, describe_break
+from launcher.review.judging.contacts import Overlap
+from launcher.review.judging.log_events import describe_kind
+from launcher.review.judging.report import Metrics, Shares
+from launcher.review.judging.report_crew import PersonFigures, tell_person
+from launcher.review.judging.report_estimate import EstimateFigures
+from launcher.review.judging.report_faults import describe_role_fault
+from launcher.review.judging.report_hold_ups import describe_person_hold_up
+from launcher.review.judging.report_lateness import LatenessFigures
+from launcher.review.judging.report_storeys import tell_storeys
+from launcher.review.judging.report_trees import describe_trees
+from launcher.review.judging.wall_contacts import WallContact
+from launcher.review.trace.acting_leaders import describe_acting
+from launcher.review.trace.charges import describe_battery
+from launcher.review.trace.deadlocks import describe_deadlock
+from launcher.review.trace.intervals import TermInterval
+from launcher.review.trace.leader_terms import Takeover
+from launcher.review.trace.maydays import describe_mayday
+from launcher.review.trace.robot_waits import describe_shares, describe_wait
+from launcher.review.trace.shown_positions import on_storey
+from launcher.wording import counted, printable
+
+MOST_BREAKS: Final = 5
+"""Breaks of the chain that are told one by one; ``--json`` has all."""
+
+UNKNOWN: Final = "unknown"
+"""What is said of an agent that is a person without a program."""
+
+SHARES: Final = ("share of time", "whole run", "since first deployment")
+"""Heads of the columns of :func:`tell_shares`."""
+
+CHANGES: Final = ("time", "decision", "reason", "cost", "lower bound")
+"""Heads of the columns of :func:`tell_changes`."""
+
+LIVE_LOGS: Final = "the recording and logs/ have all lines"
+SIMULATED_LOGS: Final = "a recording (--record FILE) has all lines"
+
+OVERLOADED_S = 0.2
+"""Peers that wake so late miss a whole round of votes."""
+
+OVERLOADED = (
+    "too slow for this team, so leases may expire: end other programs, use more hosts, or lower rate_hz in [ranging]"
+)
+
+
+def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
+    """How long who was connected by links that truly held."""
+    who, everybody = ("all persons", "all persons ") if metrics.persons else ("person", "")
+    rows: list[tuple[str, Metrics | PersonFigures, str]] = [
+        (f"{who} visible to a robot or the base", metrics, "agent_visible"),
+        (f"{everybody}in contact (chain connected)", metrics, "chain_connected"),
+        *((f"{name} in contact", one, "chain_connected") for name, one in metrics.persons.items()),
+        ("whole team connected", metrics, "team_connected"),
+    ]
+    if metrics.whole_run.chain_in_sight is not None:
+        rows.insert(2, ("in contact by lines of sight alone", metrics, "chain_in_sight"))
+    return [(title, _percent(of.whole_run, key), _percent(of.since_first_deployment, key)) for title, of, key in rows]
+
+
+def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]]:
+    """All other figures, each with what it is.
+
+    Args:
+        metrics: of one mission.
+        log: says where its warnings and errors can be read.
+    """
+    who = "a person" if metrics.persons else "the person"
+    return [
+        *(("mayday", f"{describe_mayday(call)}: “{printable(call.text)}”") for call in metrics.maydays),
+        *(("setback", one.text) for one in metrics.setbacks),
+        ("duration", f"{metrics.duration_s:.1f} s"),
+        (
+            "first deployment",
+            "none" if metrics.first_deployment_s is None else f"at {metrics.first_deployment_s:.2f} s of mission time",
+        ),
+        *_describe_search(metrics),
+        *(row for name, one in metrics.persons.items() for row in tell_person(name, one)),
+        *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks),
+        *(
+            []
+            if metrics.two_ways is None
+            else [("chain survives any relay's loss", f"{metrics.two_ways:.1%} of the time")]
+        ),
+        (
+            "robots used as relays",
+            f"{metrics.robots_used} of {metrics.robots}, {metrics.relays_at_most} at most at a time",
+        ),
+        (
+            "distance driven",
+            f"{metrics.total_distance_m:.1f} m in total{_describe_effort(metrics)}: "
+            + ", ".join(f"{peer} {metres:.1f} m" for peer, metres in metrics.distance_m.items()),
+        ),
+        ("distance walked", UNKNOWN if metrics.agent_distance_m is None else f"{metrics.agent_distance_m:.1f} m"),
+        *((f"battery of {name}", describe_battery(one)) for name, one in metrics.batteries.items()),
+        ("planning", _describe_planning(metrics)),
+        *_describe_lateness(metrics.lateness),
+        (
+            "decisions",
+            f"{metrics.decisions}, {len(metrics.topology_changes)} of them changed the links; "
+            f"{counted(metrics.relay_exchanges, 'relay')} replaced by another robot",
+        ),
+        ("tree", describe_trees(metrics.trees)),
+        *_describe_driving(metrics),
+        *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
+        *((title.lower(), text) for title, text in tell_storeys([metrics])),
+        ("leaders", _describe_leaders(metrics.reigns)),
+        *([("acting leaders", describe_acting(metrics.acting))] if metrics.acting else []),
+        *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
+        *(("fault", describe_role_fault(fault)) for fault in metrics.role_faults),
+        *(("driver", text) for text in metrics.driver_troubles),
+        *(("clock", text) for text in metrics.clock_steps),
+        *(("protocol rules", text) for text in _describe_rules(metrics)),
+        ("overlapping robots", _describe_contacts(metrics.overlaps)),
+        (f"robots that drove into {who}", _describe_contacts(metrics.robot_drove)),
+        (f"robots that {who} walked into", _describe_contacts(metrics.agent_walked)),
+        *_describe_hold_ups(metrics),
+        *_describe_wall_contacts(metrics.wall_contacts, "a wall"),
+        *_describe_wall_contacts(metrics.thing_contacts, "a thing"),
+        *_describe_bystander_contacts(metrics.bystander_contacts),
+        ("log", f"{counted(metrics.warnings, 'warning')}, {counted(metrics.errors, 'error')}; {log}"),
+        *(("error", text) for text in metrics.first_errors),
+        *(("warning", describe_kind(kind)) for kind in metrics.warning_kinds),
+    ]
+
+
+def tell_changes(metrics: Metrics) -> list[tuple[str, str, str, str, str]]:
+    """The decisions that changed the links of the deployment."""
+    return [
+        (
+            f"{change.time_s:.2f} s",
+            str(change.decision),
+            change.reason,
+            _metres(change.total_cost_m),
+            _metres(change.lower_bound_m),
+        )
+        for change in metrics.topology_changes
+    ]
+
+
+def tell_succession(takeover: Takeover) -> str:
+    """Who led after a leader's mishap, and how soon."""
+    back = "" if takeover.back_after_s is None else f"; {takeover.before} was back after {takeover.back_after_s:.1f} s"
+    first = f"{tell_stand_in(takeover)}; " if takeover.acting else ""
+    if takeover.took_s is None:
+        return f"{first}the other peers did not agree on a leader again{back}"
+    return f"{first}all other peers followed {takeover.after} after {takeover.took_s:.2f} s{back}"
+
+
+def tell_stand_in(takeover: Takeover) -> str:
+    """Who acted as a leader after a leader's mishap, and how soon. Some voter must have."""
+    return f"{takeover.acting} acted as a leader after {takeover.acting_after_s:.1f} s"
+
+
+def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
+    """When the agent was found, if it was out of sight when the team set out, and how well it was held then."""
+    if metrics.since_found is None:
+        return []
+    held = _percent(metrics.since_found, "chain_connected")
+    who = "everybody" if metrics.persons else "person"
+    return [(f"{who} found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
+
+
+def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None) -> list[tuple[str, str]]:
+    """When the chain was made, how often it broke, and why the longest times."""
+    if breaks is None:
+        return [("chain", UNKNOWN)]
+    if made_s is None:
+        return [("chain", "never made")]
+    made = f"made at {made_s:.1f} s"
+    if not breaks:
+        return [("chain", f"{made}, never broken")]
+    longest = sorted(sorted(breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS], key=lambda one: one.at_s)
+    seconds = sum(one.lasted_s for one in breaks)
+    shown = "" if len(breaks) == len(longest) else f"; the {len(longest)} longest:"
+    sums = f"{made}, broken {counted(len(breaks), 'time')}, {seconds:.1f} s in total{shown}"
+    return [("chain", sums), *(("chain broken", describe_break(one)) for one in longest)]
+
+
+def _describe_effort(metrics: Metrics) -> str:
+    effort = metrics.driven_per_agent_metre
+    return "" if effort is None else f", {effort:.1f} m per metre that the person{'s' * bool(metrics.persons)} walked"
+
+
+def _describe_planning(metrics: Metrics) -> str:
+    planning = metrics.planning
+    if planning is None:
+        return "none"
+    jobs = counted(planning.count, "job")
+    if metrics.leading_faults is None:  # a simulation
+        return f"{jobs}, not timed: in virtual time each counts as {1e3 * planning.max_s:.0f} ms"
+    return (
+        f"{jobs}, median {1e3 * planning.median_s:.1f} ms, 95 % within {1e3 * planning.p95_s:.1f} ms, "
+        f"longest {1e3 * planning.max_s:.1f} ms"
+    )
+
+
+def _describe_lateness(figures: LatenessFigures | None) -> list[tuple[str, str]]:
+    if figures is None:
+        return []
+    return [
+        (
+            "control loops",
+            f"99 % woke at most {1e3 * figures.p99_s:.1f} ms late; the worst was {figures.latest} with "
+            f"{1e3 * figures.max_s:.0f} ms, near {figures.latest_at_s:.0f} s",
+        ),
+        *([("host", OVERLOADED)] if figures.p99_s > OVERLOADED_S else []),
+    ]
+
+
+def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
+    """How robots that steer themselves spent their time, or what was certified of a motion in stages."""
+    if (driving := metrics.driving) is None:
+        return [("motion", _describe_motion(metrics))]
+    free, resting, wait = 100.0 * driving.free, 100.0 * driving.resting, driving.longest_wait
+    return [
+        ("motion", f"robots steered themselves, drove freely {free:.1f} % of their time, and rested {resting:.1f} %"),
+        ("robots waited", describe_shares([driving.waiting])),
+        ("robots slowed down", describe_shares([driving.slowed])),
+        ("longest wait for a teammate", "none" if wait is None else f"at {wait.at_s:.1f} s: {describe_wait(wait)}"),
+        *(("deadlock", describe_deadlock(one)) for one in metrics.deadlocks or ()),
+    ]
+
+
+def _describe_motion(metrics: Metrics) -> str:
+    if metrics.certified is None:
+        return "none"
+    certified = metrics.certified
+    plans = f"{counted(metrics.plans, 'plan')}, {counted(metrics.motions - metrics.plans, 'revision')}"
+    text = f"{plans}; base station and robots certified to stay connected {100 * certified.team:.1f} % of the time"
+    if metrics.estimate is not None:  # nobody knows the agent's next moments
+        return text
+    return f"{text}, together with the person's predicted trajectory {100 * certified.agent:.1f} %"
+
+
+def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[str, str]]:
+    """Rows about the estimate; none if the agent announces its place."""
+    if figures is None:
+        return []
+    equal = (
+        "" if figures.equal is None else f"; all peers had the same ranges {100.0 * figures.equal:.1f} % of the time"
+    )
+    off, inside = "", UNKNOWN
+    shared = f"; at the end a peer lacked {100.0 * figures.unshared:.1f} % on average; {figures.late} came too late"
+    if figures.contained is not None:
+        off = f"median error {figures.error_median_m:.2f} m, 95 % within {figures.error_p95_m:.2f} m; "
+        inside = f"{100.0 * figures.contained:.1f} % of {figures.records} estimates of all peers"
+    if figures.right_room is not None:
+        off += f"the right room {100.0 * figures.right_room:.0f} % of the time; "
+    if figures.longest_miss_s:
+        inside += f"; the longest miss lasted {figures.longest_miss_s:.1f} s"
+    return [
+        (
+            f"estimate of the {who}",
+            f"{off}median area {figures.area_median_m2:.1f} m², 95 % within {figures.area_p95_m2:.1f} m²; "
+            f"95 % no older than {figures.age_p95_s:.1f} s",
+        ),
+        (f"{who} inside the estimate", f"{inside}{equal}"),
+        ("ranges", f"{figures.ranges} measured{shared}"),
+    ]
+
+
+def _describe_leaders(intervals: tuple[TermInterval, ...]) -> str:
+    if not intervals:
+        return "none"
+    return ", ".join(f"{interval.peer} {interval.from_s:.1f}–{interval.until_s:.1f} s" for interval in intervals)
+
+
+def _describe_rules(metrics: Metrics) -> list[str]:
+    if metrics.leading_faults is None or not metrics.reigns:
+        return []
+    if metrics.leading_faults:
+        return [f"broken {counted(len(metrics.leading_faults), 'time')}: {metrics.leading_faults[0]}"]
+    leader = "elected leader" if metrics.acting else "leader"
+    gave = "deployments" if metrics.acting else "orders"
+    return [
+        f"kept: there was one {leader} at a time, and only the leader gave {gave}; orders were accepted in time and in "
+        "sequence; each tree joined its members, and was committed only after both ends had confirmed each new link"
+    ]
+
+
+def _describe_takeover(takeover: Takeover) -> str:
+    return f"{takeover.at_s:.1f} s: {takeover.what}; {tell_succession(takeover)}"
+
+
+def _describe_contacts(contacts: tuple[Overlap, ...] | None) -> str:
+    if contacts is None:
+        return UNKNOWN
+    if not contacts:
+        return "never"
+    seconds = sum(contact.seconds for contact in contacts)
+    times = counted(sum(contact.episodes for contact in contacts), "time")
+    return f"{times}, {seconds:.1f} s in total, {counted(len(contacts), 'pair')}"
+
+
+def _describe_hold_ups(metrics: Metrics) -> list[tuple[str, str]]:
+    """Rows if robots kept a person from walking on."""
+    longest = {"longest hold-up": metrics.longest_hold_up}
+    if metrics.longest_hold_up_in_door != metrics.longest_hold_up:
+        longest["longest hold-up in a door"] = metrics.longest_hold_up_in_door
+    return [(title, describe_person_hold_up(one)) for title, one in longest.items() if one is not None]
+
+
+def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str) -> list[tuple[str, str]]:
+    """A row if the mission had anything of this kind to hit."""
+    if contacts is None:
+        return []
+    text = "never"
+    if contacts:
+        first = min(contacts, key=lambda contact: contact.first_s)
+        times, (x, y) = counted(sum(contact.episodes for contact in contacts), "time"), first.first_position
+        seconds = sum(contact.seconds for contact in contacts)
+        where = f"({x:.1f}, {y:.1f}) m{on_storey(first.storey)}"
+        text = f"{times}, {seconds:.1f} s in total; first {first.robot} at {first.first_s:.1f} s, at {where}"
+    return [(f"robots that hit {what}", text)]
+
+
+def _describe_bystander_contacts(contacts: tuple[BystanderContact, ...] | None) -> list[tuple[str, str]]:
+    """Rows if the world had bystanders."""
+    if contacts is None:
+        return []
+    blameless = [c for c in contacts if not (c.hit_standing or c.hit_passing)]
+    kinds = {
+        "robots that drove into a standing bystander": [c for c in contacts if c.hit_standing],
+        "robots that drove into a passer-by in view": [c for c in contacts if c.hit_passing],
+        "robots that met a walking bystander": [c for c in blameless if c.kind != "walked_into"],
+        "robots that a bystander walked into": [c for c in blameless if c.kind == "walked_into"],
+    }
+    return [
+        (kind, f"{counted(len(some), 'time')}; first {some[0].robot} at {some[0].at_s:.1f} s" if some else "never")
+        for kind, some in kinds.items()
+    ]
+
+
+def _metres(length_m: float | None) -> str:
+    return "-" if length_m is None else f"{length_m:.1f} m"
+
+
+def _percent(shares: Shares | None, key: str) -> str:
+    if shares is None:
+        return "-"
+    share = getattr(shares, key)
+    return UNKNOWN if share is None else f"{100.0 * share:.1f} %"

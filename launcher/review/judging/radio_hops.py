@@ -1,0 +1,63 @@
+"""Shows in a recording which way words travelled: each peer knows only over whom it hears the others itself."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import numpy as np
+
+from agents.peer.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder_radio import Hops
+from launcher.review.judging.report import sample
+from launcher.review.trace.mission_trace import MissionTrace
+from protocol.messages import Point
+
+
+def find_hops(trace: MissionTrace) -> Iterator[tuple[float, Hops]]:
+    """Yield the hops of words once per control period, with its mission time in seconds; nothing with ideal radio.
+
+    Complexity: O(periods · peers²).
+    """
+    if not trace.hearings:
+        return
+    times_s = np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz)
+    there, places = sample(trace, times_s)
+    names = [trail.peer for trail in trace.trails]
+    base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
+    heard: dict[str, dict[str, str]] = {}
+    """Who hears → whom → over which neighbour."""
+    changes, led = list(reversed(trace.hearings)), trace.leader_terms.led
+    for time_s, present, at in zip(times_s.tolist(), there, places.tolist(), strict=True):
+        while changes and changes[-1][0] <= time_s:
+            _, hearer, hearing = changes.pop()
+            heard[hearer] = hearing.last_hops
+        known: dict[str, Point] = {name: (x, y) for name, here, (x, y) in zip(names, present, at, strict=True) if here}
+        links = {
+            tuple(sorted((hearer, peer)))
+            for hearer in known
+            for peer, neighbour in heard.get(hearer, {}).items()
+            if peer == neighbour and peer in known
+        }
+        leader = next((term.peer for term in reversed(led) if term.from_s <= time_s < term.until_s), base)
+        yield (
+            time_s,
+            Hops(
+                links=tuple((known[one], known[other]) for one, other in sorted(links)),
+                from_base=_hops_from(base, heard, known),
+                from_leader=() if leader == base else _hops_from(leader, heard, known),
+            ),
+        )
+
+
+def record_hops(trace: MissionTrace, recorder: RerunRecorder) -> None:
+    """Add the results of :func:`find_hops` to a recording."""
+    for time_s, hops in find_hops(trace):
+        recorder.draw_hops(time_s, hops)
+
+
+def _hops_from(
+    speaker: str, heard: dict[str, dict[str, str]], known: dict[str, Point]
+) -> tuple[tuple[Point, Point], ...]:
+    """The last hop to each who hears the speaker. Together they are all hops of its words."""
+    last_hops = ((heard.get(hearer, {}).get(speaker), hearer) for hearer in known)
+    return tuple((known[neighbour], known[hearer]) for neighbour, hearer in last_hops if neighbour in known)

@@ -1,0 +1,57 @@
+"""Writes the recording of a mission in virtual time, with the same contents as that of a run."""
+
+from __future__ import annotations
+
+import errno
+from collections.abc import Callable
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from launcher.review.judging.recorded_setting import SETTING, Setting
+from launcher.review.judging.report import Metrics, measure
+
+if TYPE_CHECKING:
+    from agents.peer.recording.recorder import Recorder
+    from launcher.describe.scenario_file.preparation import Preparation
+    from launcher.review.trace.mission_trace import MissionTrace
+
+
+def record_simulation(
+    file: Path | None,
+    preparation: Preparation,
+    seed: int,
+    live: Callable[[Recorder | None], MissionTrace],
+) -> tuple[MissionTrace, Metrics]:
+    """Live through a mission, measure it, and record it if there is a file.
+
+    Args:
+        file: the ``.rrd`` to write; None: nothing is recorded.
+        preparation: of the mission.
+        seed: tells the recording from those of other missions.
+        live: simulates the mission with the recorder that it is given.
+
+    Raises:
+        OSError: the file cannot be written, or not all of it.
+    """
+    if file is None:
+        trace = live(None)
+        return trace, measure(trace, preparation.environment)
+    from agents.peer.recording.recorder import RerunRecorder
+    from launcher.review.judging.account import record_account
+
+    mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.roadmap.graph
+    name = f"{mission.team}-{seed}"
+    recorder = RerunRecorder(file, team=mission.team, recording_id=name, peer="simulation")
+    try:
+        recorder.attach(SETTING, Setting.of(mission, environment))
+        recorder.log_map(environment, graph.outlines, graph.positions)
+        recorder.log_blueprint(mission)
+        recorder.know_truth(mission, preparation.casting.true_floor, draws=True)
+        trace = live(recorder)
+        metrics = measure(trace, environment)
+        record_account(recorder, mission, environment, trace, metrics)
+    finally:
+        recorder.close()
+    if recorder.is_cut_short:
+        raise OSError(errno.EIO, "the recording is cut short, probably because the disk is full", str(file))
+    return trace, metrics

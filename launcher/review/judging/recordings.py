@@ -1,0 +1,253 @@
+"""Merges the recordings of a run, reads their records, and shows them.
+
+The ``.rrd`` file is the only source. A run is measured on the journal that :mod:`agents.peer.recording.recorder` writes
+into it.
+"""
+
+from __future__ import annotations
+
+import os
+import socket
+import subprocess
+import sys
+import time
+import warnings
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from importlib import resources
+from itertools import chain
+from pathlib import Path
+
+import msgspec
+from rerun.chunk import LazyChunkStream, RrdReader, StoreEntry
+from rerun.experimental import ViewerClient
+
+from agents.peer.recording.recorder import JOURNAL
+from agents.peer.recording.recorder_layout import TIMELINE
+from agents.records import AnyRecord
+from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
+from launcher.review.judging.recorded_setting import SETTING, Setting
+
+_MERGING_S = 600.0
+_VIEWER_START_S = 30.0
+_VIEWER_DRAW_S = 15.0
+_VIEWER_SETTLE_S = 6.0
+"""Views load in the background under the viewer's notices. Nothing reports when that is over."""
+_PICTURE_SIZE = "1600x900"
+
+_decoder = msgspec.json.Decoder(AnyRecord)
+
+
+class RecordingFault(ValueError):
+    """A recording that is missing or unreadable. The text says which, why, and what to do."""
+
+
+def merge(run_folder: Path, merged: Path | None = None) -> Path:
+    """Merge the files of a run's processes, and repair those of killed processes.
+
+    Args:
+        run_folder: of the run.
+        merged: the file to write; None: ``run.rrd`` in the run's folder.
+
+    Returns:
+        The written file.
+
+    Raises:
+        RecordingFault: there is nothing to merge, or merging failed.
+    """
+    if not run_folder.is_dir():
+        raise RecordingFault(f"{run_folder}: there is no such folder; name the folder of a run, such as runs/latest")
+    pieces = sorted((run_folder / RECORDINGS).glob("*.rrd"))
+    if not pieces:
+        raise RecordingFault(f"{run_folder}: no recording in it ({RECORDINGS}/*.rrd); did its processes ever start?")
+    merged = merged or RunFolder(run_folder).recording
+    partial = merged.with_name(f".{merged.name}")
+    command = [_rerun(), "rrd", "optimize", "--continue-on-error", *map(str, pieces), "-o", str(partial)]
+    try:
+        done = subprocess.run(
+            command,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            text=True,
+            errors="replace",
+            timeout=_MERGING_S,
+            env={**os.environ, "RUST_LOG": "error", "NO_COLOR": "1"},
+        )
+        if done.returncode != 0 or not partial.is_file():
+            problem = (done.stderr.strip().splitlines() or ["no reason given"])[-1]
+            raise RecordingFault(
+                f"{run_folder}: rerun could not merge its recordings, which are kept: {problem}; "
+                f"fix that, then run `sightline review {run_folder}`"
+            )
+        if not RrdReader(partial).recordings():
+            raise RecordingFault(f"{run_folder / RECORDINGS}: none of its {len(pieces)} files can be read")
+        partial.replace(merged)
+    except subprocess.TimeoutExpired as problem:
+        raise RecordingFault(f"{run_folder}: merging its recordings took more than {_MERGING_S:.0f} s") from problem
+    except OSError as problem:
+        raise RecordingFault(f"{run_folder}: rerun could not merge its recordings: {problem}") from problem
+    finally:
+        partial.unlink(missing_ok=True)
+    return merged
+
+
+def read_records(
+    rrd: Path, kept_of: Callable[[AnyRecord], AnyRecord] = lambda whole: whole
+) -> list[tuple[float, str, AnyRecord]]:
+    """Read all records: (mission time in seconds, peer, record), by time and then by peer.
+
+    A file may hold several recordings: processes on other machines may have recorded under another id. ``kept_of``
+    returns what is kept of each record, so that a long recording is never in memory as a whole.
+
+    Raises:
+        RecordingFault: the file is missing, damaged, of another version, or not of a run.
+    """
+    if not rrd.is_file():
+        raise RecordingFault(f"{rrd}: there is no such recording; name the folder of a run")
+    records: list[tuple[float, str, AnyRecord]] = []
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
+            reader = RrdReader(rrd)
+            for chunk in chain.from_iterable(_journal(reader, store) for store in reader.recordings()):
+                peer = chunk.entity_path.rpartition("/")[2]
+                batch = chunk.to_record_batch()
+                times = batch.column(TIMELINE).cast("int64").to_pylist()
+                for time_ns, texts in zip(times, batch.column("TextDocument:text").to_pylist(), strict=True):
+                    records.extend((time_ns * 1e-9, peer, kept_of(_decoder.decode(text))) for text in texts)
+    except (RuntimeError, ValueError, KeyError) as problem:
+        raise RecordingFault(
+            f"{rrd}: not a recording of a run by this version, or damaged ({problem}); remove it, and `sightline "
+            "review` reads the files of the processes, or use the version that versions.json beside it names"
+        ) from problem
+    if not records:
+        raise RecordingFault(f"{rrd}: no record of any peer in it; is it the recording of something else?")
+    records.sort(key=lambda entry: entry[:2])
+    return records
+
+
+def read_setting(rrd: Path) -> Setting:
+    """The setting in a recording.
+
+    Raises:
+        RecordingFault: the file is damaged or of another version, or has no setting.
+    """
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
+            reader = RrdReader(rrd)
+            for store in reader.recordings():
+                for chunk in reader.stream(store=store).filter(content=f"/{SETTING}", components="TextDocument:text"):
+                    [[text]] = chunk.to_record_batch().column("TextDocument:text").to_pylist()
+                    return msgspec.json.decode(text, type=Setting)
+    except (RuntimeError, ValueError, KeyError) as problem:
+        raise RecordingFault(
+            f"{rrd}: damaged, or not a recording by this version ({problem}); record it again with `sightline "
+            "simulate --record`"
+        ) from problem
+    raise RecordingFault(
+        f"{rrd} lacks the mission and the map that the console needs: name the folder of its run, or record the "
+        "simulation again with this version"
+    )
+
+
+def _journal(reader: RrdReader, store: StoreEntry) -> LazyChunkStream:
+    return reader.stream(store=store).filter(content=f"/{JOURNAL}/**", components="TextDocument:text")
+
+
+def open_viewer(shown: Path | str, *more: Path) -> str:
+    """Open rerun's viewer if there is a display. Return a sentence on what was done.
+
+    Args:
+        shown: a recording, the folder with the files of a run's processes, or the address of a run that is streamed.
+        more: further files of the same recording.
+    """
+    files = [str(shown)]
+    if isinstance(shown, Path) and shown.is_dir():
+        files, shown = sorted(map(str, shown.glob("*.rrd"))), shown / "*.rrd"
+    what = "recording" if isinstance(shown, Path) else "run"
+    command = " ".join(map(str, ("rerun", shown, *more)))
+    if sys.platform.startswith("linux") and not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
+        return f"No display here; where there is one, `{command}` shows the {what}."
+    try:
+        subprocess.Popen(
+            [_rerun(), *files, *map(str, more)],
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+            start_new_session=True,
+        )
+    except OSError as problem:
+        return f"The viewer does not start ({problem}); `{command}` shows the {what} where it does."
+    return f"The {what} {shown} opens in rerun's viewer."
+
+
+def draw_picture(rrd: Path, time_s: float, picture: Path) -> None:
+    """Draw what the viewer shows at a mission time as a PNG, without a display.
+
+    Raises:
+        RecordingFault: the recording is missing, or this machine has no renderer.
+    """
+    if not rrd.is_file():
+        raise RecordingFault(f"{rrd}: there is no such recording")
+    picture.unlink(missing_ok=True)
+    with _headless_viewer(rrd) as viewer:
+        viewer.set_time(TIMELINE, duration=time_s, play_state="paused")
+        time.sleep(_VIEWER_SETTLE_S)
+        viewer.save_screenshot(str(picture.absolute()))
+        _wait_for(picture.is_file, _VIEWER_DRAW_S, f"{picture}: the viewer did not write the picture")
+
+
+@contextmanager
+def _headless_viewer(rrd: Path) -> Iterator[ViewerClient]:
+    """Start a viewer without a window, and wait until it has loaded the recording."""
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        port = probe.getsockname()[1]
+    process = subprocess.Popen(
+        [
+            _rerun(),
+            str(rrd),
+            "--headless",
+            "--hide-welcome-screen",
+            *("--bind", "127.0.0.1", "--port", str(port), "--window-size", _PICTURE_SIZE),
+        ],
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+    )
+    clients: list[ViewerClient] = []
+
+    def loaded() -> bool:
+        if process.poll() is not None:
+            raise RecordingFault(
+                f"{rrd}: no picture, since this machine has no renderer; on Debian, apt-get install mesa-vulkan-drivers"
+            )
+        try:
+            if not clients:
+                clients.append(ViewerClient.connect(f"rerun+http://127.0.0.1:{port}/proxy"))
+            state = clients[0].get_state()
+        except Exception:
+            return False  # not yet listening
+        return bool(state.recordings and state.views and not state.loading)
+
+    try:
+        _wait_for(loaded, _VIEWER_START_S, f"{rrd}: the viewer did not load the recording")
+        yield clients[0]
+    finally:
+        process.terminate()
+        process.wait()
+
+
+def _wait_for(happened: Callable[[], bool], timeout_s: float, otherwise: str) -> None:
+    """Wait until ``happened`` returns True. Raise RecordingFault with the text ``otherwise`` after the timeout."""
+    deadline_s = time.monotonic() + timeout_s
+    while not happened():
+        if time.monotonic() > deadline_s:
+            raise RecordingFault(otherwise)
+        time.sleep(0.1)
+
+
+def _rerun() -> str:
+    """Path of the program itself. Its console script, when stopped, would leave it running."""
+    return str(resources.files("rerun_cli") / "rerun")

@@ -1,0 +1,483 @@
+"""The figures of a mission: shares of time, counts and distances, measured on the true tracks of all peers.
+
+Simulations and runs are measured alike, from a :class:`~launcher.review.trace.mission_trace.MissionTrace`.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from itertools import chain, pairwise
+from typing import Final
+
+import msgspec
+import numpy as np
+from msgspec import structs
+
+from agents.mission import FIRST_RULES
+from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
+from agents.team.self_report import silence_s
+from launcher.review.judging.beliefs import belief_at
+from launcher.review.judging.break_response import find_response
+from launcher.review.judging.bystander_contacts import (
+    BystanderContact,
+    bystander_failures,
+    find_bystander_contacts,
+    passer_by_failures,
+)
+from launcher.review.judging.chain_breaks import ChainBreak, find_breaks, find_dead_radio, find_held_up
+from launcher.review.judging.connection import ContactSeries, members_with
+from launcher.review.judging.connection import Shares as Shares
+from launcher.review.judging.contacts import Overlap, find_agent_contacts, find_overlaps
+from launcher.review.judging.log_events import WarningKind, describe_first, find_events, group_by_kind
+from launcher.review.judging.report_channel import ChannelFigures, measure_channel
+from launcher.review.judging.report_crew import PersonFigures, measure_person
+from launcher.review.judging.report_estimate import EstimateFigures, failures_of, measure_estimates
+from launcher.review.judging.report_faults import RoleFault, list_role_faults
+from launcher.review.judging.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
+from launcher.review.judging.report_lateness import LatenessFigures, measure_lateness
+from launcher.review.judging.report_person import (
+    ArrivedMessage,
+    ReportedContact,
+    WaitingFigures,
+    list_messages,
+    measure_reports,
+    measure_waiting,
+)
+from launcher.review.judging.report_trees import SettledProposal, settled_proposals
+from launcher.review.judging.setbacks import Setback, find_setbacks
+from launcher.review.judging.stair_conduct import judge_stairs
+from launcher.review.judging.trampling import find_trampling
+from launcher.review.judging.true_links import TrueLinks
+from launcher.review.judging.wall_contacts import (
+    WallContact,
+    find_thing_contacts,
+    find_wall_contacts,
+    reported_collisions,
+)
+from launcher.review.trace.acting_leaders import ActingInterval
+from launcher.review.trace.charges import BatteryFigures, measure_batteries
+from launcher.review.trace.deadlocks import Deadlock, describe_deadlock, find_deadlocks
+from launcher.review.trace.intervals import TermInterval
+from launcher.review.trace.leader_terms import Takeover
+from launcher.review.trace.maydays import MaydayCall, list_maydays
+from launcher.review.trace.mission_trace import MissionTrace, Trail
+from launcher.review.trace.robot_waits import DrivingFigures, measure_driving
+from launcher.review.trace.wall_entries import wall_entries
+from launcher.wording import counted, in_prose, named_persons
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+
+MOST_ERRORS: Final = 5
+"""The recording and the logs have all."""
+
+
+class PlanningTimes(msgspec.Struct, frozen=True, kw_only=True):
+    """Durations of the leader's planning jobs; in virtual time they are set, not measured."""
+
+    count: int
+    median_s: float
+    p95_s: float
+    max_s: float
+
+
+class ChangedLinks(msgspec.Struct, frozen=True, kw_only=True):
+    """A decision that changed the links of the deployment."""
+
+    time_s: float
+    decision: int
+    reason: str
+    total_cost_m: float | None = None
+    """Cost of the chain in metres, as the leader computed it."""
+    lower_bound_m: float | None = None
+    """No chain that sees as much of the person's way costs less."""
+
+
+class CertifiedShares(msgspec.Struct, frozen=True, kw_only=True):
+    """Shares of ``seconds``, from 0 to 1, in which the motion was certified to keep a network, whoever is late."""
+
+    seconds: float
+    """From the first motion on."""
+    agent: float
+    """The network holds the whole team and the person's next moments."""
+    team: float
+    """It holds base station and robots."""
+    chain: float
+    """It joins at least base station and last relays."""
+
+
+class Metrics(msgspec.Struct, frozen=True, kw_only=True):
+    """The figures of a mission. Those about the person are, for a crew, about all persons who are inside."""
+
+    duration_s: float
+    first_deployment_s: float | None
+    whole_run: Shares
+    since_first_deployment: Shares | None
+    found_s: float | None = None
+    """When somebody of the team saw the person first, or a router that was joined to it. None: never, or unknown."""
+    since_found: Shares | None = None
+    """None unless the person had to be found after the first deployment."""
+    chain_made_s: float | None = None
+    """When the chain joined person and base station first. None: never, or unknown."""
+    chain_breaks: tuple[ChainBreak, ...] | None = ()
+    """Why the chain broke, each time after it had been made; in a crew, once for each person who lost contact. None:
+    unknown, as above."""
+    two_ways: float | None = None
+    """Share of the time in which the chain would have outlived the loss of any one relay. None: unknown, or the mission
+    did not ask for it."""
+    robots: int
+    robots_used: int
+    """Robots that were relays at some time."""
+    relays_at_most: int
+    """Most relays in one deployment."""
+    distance_m: dict[str, float]
+    """Metres driven by each robot."""
+    total_distance_m: float
+    agent_distance_m: float | None
+    """None: unknown, because the person is real."""
+    driven_per_agent_metre: float | None
+    """Metres driven by all robots for each metre of the person's path; None if the person stood, or is real."""
+    planning: PlanningTimes | None
+    lateness: LatenessFigures | None = None
+    """None in virtual time."""
+    real_time_factor: float = 1.0
+    """Seconds of mission time in each second of a live run. All other figures are in mission time."""
+    decisions: int
+    relay_exchanges: int
+    """Relays that left the chain while other robots joined it, over all decisions."""
+    topology_changes: tuple[ChangedLinks, ...]
+    trees: tuple[SettledProposal, ...]
+    """Negotiated trees, as the leaders recorded them."""
+    plans: int
+    """Plans of a motion in stages; 0 if robots steer themselves. A new one begins if a robot is lost, is heard again,
+    or does not follow."""
+    motions: int
+    """Plans and their revisions."""
+    certified: CertifiedShares | None
+    """None if robots steer themselves, because nothing is certified then. The same holds for the next."""
+    agent_certain: float | None
+    """Share of plans after which the last relay sees the person until the next plan is due, wherever they go."""
+    overlaps: tuple[Overlap, ...]
+    """Overlaps of robots. There should be none."""
+    agent_contacts: tuple[Overlap, ...] | None
+    """Overlaps of robots and the person, who walks freely. None, like the next two, if the person is real."""
+    robot_drove: tuple[Overlap, ...] | None
+    """Those that began while the robot moved towards the person. There should be none."""
+    agent_walked: tuple[Overlap, ...] | None
+    """The others."""
+    longest_hold_up: PersonHoldUp | None = None
+    """The longest time for which robots kept a person from walking on. None: they never did, or the person is real."""
+    longest_hold_up_in_door: PersonHoldUp | None = None
+    """The same among the hold-ups in doors."""
+    wall_contacts: tuple[WallContact, ...] | None = None
+    """Robots that walls stopped. None: the scenario names no true floor, and the robots have drivers, drive in stages,
+    or were recorded under the first rules."""
+    thing_contacts: tuple[WallContact, ...] | None = None
+    """Robots that things stopped. None: the world has no things."""
+    bystander_contacts: tuple[BystanderContact, ...] | None = None
+    """None: the world has no bystanders."""
+    deadlocks: tuple[Deadlock, ...] | None = None
+    """Rings of robots that waited for each other. There should be none. None: the robots drove in stages."""
+    falls: int | None = None
+    """How often a robot that does not climb came over the first step of a flight. None on a single floor, like the next
+    two."""
+    shared_flights: int | None = None
+    """How often a robot entered a flight on which a person truly was. None also if a person is real."""
+    lift_entries: int | None = None
+    """How often a robot came into a lift."""
+    reported: ReportedContact | None = None
+    """None where the true links are known: with a simulated person on one machine."""
+    waiting: WaitingFigures | None = None
+    """None unless the person is simulated, and heeds."""
+    messages: tuple[ArrivedMessage, ...] = ()
+    maydays: tuple[MaydayCall, ...] = ()
+    estimate: EstimateFigures | None
+    """None if the person announces their position."""
+    reigns: tuple[TermInterval, ...]
+    """Intervals in which peers led, by time."""
+    takeovers: tuple[Takeover, ...]
+    """How long the team was without an elected leader after one was killed, paused or cut off."""
+    driver_troubles: tuple[str, ...]
+    """What went wrong with robots' drivers, and when."""
+    clock_steps: tuple[str, ...]
+    """When the launcher's wall clock was set, and how far. That changes nothing in a run."""
+    leading_faults: tuple[str, ...] | None
+    """Violated rules of leading; None for a simulation, which is checked while it runs."""
+    failures: tuple[str, ...]
+    """What must not happen and did, a sentence each."""
+    noted_failures: tuple[str, ...] = ()
+    """The same for rules that did not hold yet when the run was recorded. They do not fail it."""
+    setbacks: tuple[Setback, ...] = ()
+    """What went badly without being a failure, the worst first."""
+    warning_kinds: tuple[WarningKind, ...] = ()
+    warnings: int
+    """Events that peers logged as warnings. An event that several peers logged counts once, also among the errors."""
+    errors: int
+    first_errors: tuple[str, ...]
+    """The first errors of the log, at most :data:`MOST_ERRORS`."""
+    first_warnings: tuple[str, ...]
+    """The same of the warnings: what the team found out about its radios, for example."""
+    persons: dict[str, PersonFigures] = {}
+    """The figures of each person who has a name."""
+    batteries: dict[str, BatteryFigures] = {}
+    """Those of each robot that has said its charge."""
+    driving: DrivingFigures | None = None
+    """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
+    role_faults: tuple[RoleFault, ...] = ()
+    """Which robots the faults of the relay or the escort have hit, and when."""
+    acting: tuple[ActingInterval, ...] = ()
+    """Intervals in which voters acted as the leaders of parts that had no elected one, by time."""
+    channel: ChannelFigures | None = None
+    """None unless real peers relayed, or a simulation had ``path-loss`` or a voice."""
+    quick: bool = False
+    """Always false. Programs read this key."""
+
+
+def measure(trace: MissionTrace, environment: Environment) -> Metrics:
+    """Compute the figures of a mission, weighted with time.
+
+    Each control period is judged at its middle, at interpolated positions. A peer is present between two of its
+    samples, unless they are farther apart than the silence after which a leader gives a peer up, and for one control
+    period after its last sample. An absent peer sees nobody and is not seen.
+
+    Args:
+        trace: with one base station.
+        environment: the team's map. A trace that has a true floor is judged on that.
+
+    Complexity: O(periods · peers² · (walls + peers)).
+    """
+    edges_s = np.append(np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz), trace.duration_s)
+    middles_s, lengths_s = 0.5 * (edges_s[1:] + edges_s[:-1]), np.diff(edges_s)
+    there, places = sample(trace, middles_s)
+    standing, everywhere = add_routers(trace, there, places, middles_s)
+    links, building = TrueLinks(trace, environment), environment.building
+    sights = links.over_time(everywhere, standing, middles_s)
+    seen = None
+    if not links.needs_sight:
+        seen = TrueLinks(trace, environment, in_sight=True).over_time(everywhere, standing, middles_s)
+    views = {name: trace.for_person(name) for name in trace.persons}
+    connections: dict[str, ContactSeries] = {}
+    breaks: dict[str, list[ChainBreak]] = {}
+    for name, view in views.items():
+        members = members_with(trace, name)
+        own = sights[:, members][:, :, members]
+        in_sight = None if seen is None else seen[:, members][:, :, members]
+        connections[name] = ContactSeries.of(view, own, edges_s, in_sight)
+        rows = connections[name].inside & view.are_persons_known
+        found = find_breaks(
+            (*view.trails, *view.routers), standing[rows][:, members], everywhere[rows][:, members], own[rows],
+            middles_s[rows], lengths_s[rows], links, environment.rooms,
+        )  # fmt: skip
+        breaks[name] = [
+            structs.replace(
+                one,
+                believed=belief_at(view, one.at_s),
+                held_up=find_held_up(view, one, environment.rooms),
+                response=find_response(view, one.at_s, one.at_s + one.lasted_s),
+                dead_radio=find_dead_radio(view, one),
+            )
+            for one in found
+        ]
+    connection = ContactSeries.of_all([*connections.values()])
+    first_s = trace.decisions[0][0] if trace.decisions else None
+    deployments = [decision.deployment for _, decision in trace.decisions]
+    relays = [[place.robot for place in deployment.placements if not place.spare] for deployment in deployments]
+    distance_m = {trail.peer: _distance_m(trail, trace.control_hz) for trail in trace.trails}
+    robots = [trail.peer for trail in trace.trails if trail.role == "robot"]
+    driven_m = sum(distance_m[peer] for peer in robots)
+    contacts = tuple(find_overlaps(trace.trails, places, there, middles_s, lengths_s, building))
+    told_apart = find_agent_contacts(trace.trails, places, there, middles_s, lengths_s, building)
+    trampled = find_trampling(trace.trails, places, there, middles_s, trace.persons)
+    told_apart = msgspec.structs.replace(told_apart, robot_drove=(*told_apart.robot_drove, *trampled))
+    overlaps = tuple(contact for contact in contacts if set(contact.peers) <= set(robots))
+    known = trace.are_persons_known
+    walked_m = sum(distance_m[name] for name in views) if known else None
+    persons = {
+        name: measure_person(view, connections[name], breaks[name], told_apart, distance_m[name], building)
+        for name, view in views.items()
+    }
+    warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
+    bystanders = find_bystander_contacts(trace)
+    hold_ups = list_hold_ups(trace, environment)
+    deadlocks = find_deadlocks(trace, environment.rooms)
+    by_newer_rules = (*map(describe_deadlock, deadlocks or ()), *passer_by_failures(bystanders))
+    failed, noted = (by_newer_rules, ()) if trace.rules > FIRST_RULES else ((), by_newer_rules)
+    stairs = building and judge_stairs(trace, building)
+    return Metrics(
+        duration_s=trace.duration_s,
+        first_deployment_s=first_s,
+        whole_run=connection.shares(),
+        since_first_deployment=None if first_s is None else connection.shares(first_s),
+        found_s=connection.found_s,
+        since_found=connection.since_found(first_s),
+        chain_made_s=connection.chain_made_s,
+        chain_breaks=tuple(sorted(chain.from_iterable(breaks.values()), key=lambda one: one.at_s)) if known else None,
+        two_ways=connection.two_ways_share,
+        robots=len(robots),
+        robots_used=len(set().union(*relays)),
+        relays_at_most=max(map(len, relays), default=0),
+        distance_m={peer: distance_m[peer] for peer in robots},
+        total_distance_m=driven_m,
+        agent_distance_m=walked_m,
+        driven_per_agent_metre=driven_m / walked_m if walked_m else None,
+        planning=_planning_times([planned.planning_s for planned in trace.planned]),
+        lateness=measure_lateness(trace),
+        real_time_factor=trace.real_time_factor,
+        decisions=len(deployments),
+        relay_exchanges=sum(
+            min(len(before - after), len(after - before)) for before, after in pairwise(map(frozenset, relays))
+        ),
+        topology_changes=tuple(
+            ChangedLinks(
+                time_s=time_s,
+                decision=decision.deployment.decision,
+                reason=decision.deployment.reason,
+                total_cost_m=decision.deployment.total_cost_m,
+                lower_bound_m=decision.deployment.lower_bound_m,
+            )
+            for time_s, decision in trace.decisions
+            if decision.topology_changed
+        ),
+        trees=settled_proposals(trace),
+        plans=len({(ordered.epoch, ordered.motion.plan) for _, ordered in trace.motions}),
+        motions=len(trace.motions),
+        certified=_certified(trace),
+        agent_certain=_agent_certain(trace),
+        overlaps=overlaps,
+        agent_contacts=tuple(contact for contact in contacts if contact not in overlaps) if known else None,
+        robot_drove=told_apart.robot_drove if known else None,
+        agent_walked=told_apart.agent_walked if known else None,
+        longest_hold_up=longest_of(hold_ups),
+        longest_hold_up_in_door=longest_of(one for one in hold_ups if one.in_door),
+        wall_contacts=find_wall_contacts(trace, environment),
+        thing_contacts=find_thing_contacts(trace),
+        bystander_contacts=bystanders,
+        deadlocks=deadlocks,
+        falls=stairs.falls if stairs else None,
+        shared_flights=stairs.shared_flights if stairs else None,
+        lift_entries=stairs.lift_entries if stairs else None,
+        reported=measure_reports(trace),
+        waiting=measure_waiting(trace),
+        messages=list_messages(trace),
+        channel=measure_channel(trace),
+        maydays=list_maydays(trace, environment.rooms),
+        estimate=measure_estimates(trace, environment),
+        reigns=trace.leader_terms.led,
+        takeovers=trace.leader_terms.takeovers,
+        acting=trace.leader_terms.acted,
+        role_faults=list_role_faults(trace),
+        driver_troubles=_mishaps(trace, "driver"),
+        clock_steps=_mishaps(trace, "clock"),
+        leading_faults=None,
+        failures=(
+            *(
+                f"{' and '.join(overlap.peers)} overlapped {counted(overlap.episodes, 'time')}, "
+                f"{overlap.seconds:.1f} s in total"
+                for overlap in overlaps
+            ),
+            *(
+                f"{contact.peers[1]} drove into {in_prose(contact.peers[0])} {counted(contact.episodes, 'time')}, "
+                f"{contact.seconds:.1f} s in total"
+                for contact in told_apart.robot_drove
+            ),
+            *wall_entries(trace, environment),
+            *reported_collisions(trace.testimony),
+            *bystander_failures(bystanders),
+            *failed,
+            *(stairs.failures if stairs else ()),
+            *trace.breaches,
+            *(failure for name, figures in persons.items() for failure in failures_of(figures.estimate, name)),
+            *_failed_jobs(trace),
+        ),
+        noted_failures=noted,
+        setbacks=find_setbacks(trace, persons, breaks, bystanders or ()),
+        warning_kinds=group_by_kind(warnings, {trail.peer for trail in trace.trails}),
+        warnings=len(warnings),
+        errors=len(errors),
+        first_errors=describe_first(errors, MOST_ERRORS),
+        first_warnings=describe_first(warnings, MOST_ERRORS),
+        persons={name: persons[name] for name in named_persons(persons)},
+        batteries=measure_batteries(trace),
+        driving=measure_driving(trace, environment.rooms),
+    )
+
+
+def _mishaps(trace: MissionTrace, kind: str) -> tuple[str, ...]:
+    mishaps = trace.leader_terms.mishaps
+    return tuple(f"{at_s:.1f} s: {mishap.text}" for at_s, mishap in mishaps if mishap.kind == kind and not mishap.over)
+
+
+def _failed_jobs(trace: MissionTrace) -> Iterator[str]:
+    """A sentence for each kind of computation that has failed."""
+    for job in sorted({failure.job for _, _, failure in trace.failed_jobs}):
+        failures = [(at_s, peer, failure) for at_s, peer, failure in trace.failed_jobs if failure.job == job]
+        at_s, peer, first = failures[0]
+        yield f"{job} failed {counted(len(failures), 'time')}, first at {at_s:.2f} s by {peer}: {first.why}"
+
+
+def sample(trace: MissionTrace, times_s: Floats) -> tuple[Bools, Floats]:
+    """Which peers were present, (t, n) bool, and where, (t, n, 2) metres; absent peers' positions mean nothing."""
+    there = np.column_stack([_presence(trail, times_s, trace.control_hz) for trail in trace.trails])
+    return there, np.stack([_places(trail, times_s) for trail in trace.trails], axis=1)
+
+
+def add_routers(trace: MissionTrace, there: Bools, places: Floats, times_s: Floats) -> tuple[Bools, Floats]:
+    """The results of :func:`sample` with a further column for each router."""
+    if not trace.routers:
+        return there, places
+    routers = np.concatenate([router.positions for router in trace.routers])
+    since_s = np.concatenate([router.times_s for router in trace.routers])
+    everywhere = np.concatenate((places, np.broadcast_to(routers, (len(places), *routers.shape))), axis=1)
+    return np.column_stack((there, times_s[:, None] >= since_s)), everywhere
+
+
+def _presence(trail: Trail, times_s: Floats, control_hz: float) -> Bools:
+    """When the peer was present: (t,) bool."""
+    if len(trail.times_s) == 0:
+        return np.zeros(len(times_s), dtype=np.bool_)
+    before = np.searchsorted(trail.times_s, times_s, side="right") - 1
+    following = np.minimum(before + 1, len(trail.times_s) - 1)
+    since_s = times_s - trail.times_s[before]
+    gap_s = trail.times_s[following] - trail.times_s[before]
+    continues = (following > before) & (gap_s <= silence_s(control_hz))
+    return np.asarray((before >= 0) & (continues | (since_s <= 1.0 / control_hz)))
+
+
+def _places(trail: Trail, times_s: Floats) -> Floats:
+    """Positions of the peer: (t, 2) metres; meaningless while it was absent."""
+    if len(trail.times_s) == 0:
+        return np.zeros((len(times_s), 2))
+    return trail.positions_at(times_s)
+
+
+def _distance_m(trail: Trail, control_hz: float) -> float:
+    steps_m = trail.space.step_lengths_m(trail.positions)
+    return float(steps_m[np.diff(trail.times_s) <= silence_s(control_hz)].sum())
+
+
+def _certified(trace: MissionTrace) -> CertifiedShares | None:
+    """Each motion counts until the next."""
+    if not trace.motions:
+        return None
+    begins_s = np.array([time_s for time_s, _ in trace.motions] + [trace.duration_s])
+    lengths_s = np.diff(begins_s)
+    each = np.array([[certified_level(one.motion, name) for _, one in trace.motions] for name in trace.persons])
+    inside = np.array([person.is_inside(begins_s[:-1]) for person in trace.persons.values()])
+    levels = np.where(inside, each, each.max(axis=0)).min(axis=0)
+    judged = np.column_stack([levels >= level for level in (AGENT, TEAM, CHAIN)])
+    seconds = math.fsum(lengths_s)  # exact sums, so that rounding cannot make a stricter share the greater one
+    agent, whole, relays = (math.fsum(lengths_s[held]) / seconds if seconds > 0.0 else 0.0 for held in judged.T)
+    return CertifiedShares(seconds=seconds, agent=agent, team=whole, chain=relays)
+
+
+def _agent_certain(trace: MissionTrace) -> float | None:
+    if not trace.planned or trace.steered:
+        return None
+    return float(np.mean([planned.in_sight_s >= trace.planning_period_s for planned in trace.planned]))
+
+
+def _planning_times(planning_s: Sequence[float]) -> PlanningTimes | None:
+    if not planning_s:
+        return None
+    median_s, p95_s, max_s = np.percentile(planning_s, (50, 95, 100)).tolist()
+    return PlanningTimes(count=len(planning_s), median_s=median_s, p95_s=p95_s, max_s=max_s)

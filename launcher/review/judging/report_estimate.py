@@ -1,0 +1,266 @@
+"""Compares the team's shared estimate of each person with where the person truly was."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from functools import cache
+from statistics import fmean
+from typing import Final
+
+import msgspec
+import numpy as np
+
+from agents.records import Estimate
+from agents.sensing.target_set import MISSED_S, RECORD_S, SIMPLER_M
+from launcher.review.trace.mission_trace import MissionTrace, Trail
+from launcher.wording import counted, in_prose
+from planning.building import Building
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.environment.room_outlines import RoomOutlines
+from protocol.keys import AGENT
+from protocol.messages import Point
+
+AT_THE_END_S: Final = 1.5
+"""A peer without records for this long at the end is gone, and is not expected to have the latest ranges."""
+
+WRONG_S: Final = 1.0
+"""The team may be sure of a wrong storey for so long: a barometer is read twice a second, and its reading travels."""
+
+
+class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
+    """Figures over all recorded estimates: two per second, peer and person."""
+
+    records: int
+    error_median_m: float | None
+    """Distance in space from the centre of a set to the person. None, like the next one and ``contained``: the person
+    is real, so the true position is unknown."""
+    error_p95_m: float | None
+    area_median_m2: float
+    area_p95_m2: float
+    age_p95_s: float
+    """Age of the newest range."""
+    contained: float | None
+    """Share of sets that contained the person, from 0 to 1."""
+    equal: float | None
+    """Share of moments for which all peers had the same ranges two seconds later; None without comparable records."""
+    ranges: int
+    """Ranges measured by all peers."""
+    unshared: float
+    """Mean share of ranges that a peer lacked at the end, including those under way."""
+    late: int
+    """Ranges that arrived after their place had been given up, over all peers."""
+    refused: int
+    """Impossible measurements that peers reported, over all peers that heard them."""
+    outside_until_s: float | None = None
+    """Time of the last set that did not contain the person; None if all did."""
+    longest_miss_s: float | None = None
+    """The longest time for which one peer's sets did not contain the person. None, like the next one, unless the person
+    is simulated and wears a tag."""
+    right_room: float | None = None
+    """Share of sets whose centre was in the person's room, from 0 to 1. Doors divide the floor into rooms."""
+    right_storey: float | None = None
+    """Share of sets that named the person's storey first, from 0 to 1, while the person was not on stairs. None on a
+    single floor, like the next three, and for a real person, like the last two."""
+    sure_storey: float | None = None
+    """Share of the same sets that named one storey only; for a real person, of all sets."""
+    sure_and_wrong: int | None = None
+    """Sets that named one storey only, and not the person's. On stairs, the storeys at both their ends are right."""
+    longest_wrong_s: float | None = None
+    """The longest time for which one peer's sets did so."""
+
+
+def measure_estimates(
+    trace: MissionTrace, floor: Environment | None = None, building: Building | None = None
+) -> EstimateFigures | None:
+    """Compute the figures; None if nobody recorded an estimate while the person was present.
+
+    The right room is judged on the true floor, or else on ``floor``, the team's map. Storeys are judged if that map,
+    or else ``building``, has any.
+    """
+    building = building if floor is None else floor.building
+    trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
+    judged = [
+        (time_s, peer, estimate, truths)
+        for time_s, peer, estimate in trace.estimates
+        if (truths := _places(trails[estimate.agent], time_s, trace.control_hz))
+        or not trace.persons[estimate.agent].is_known
+    ]
+    if not judged:
+        return None
+    placed = [(estimate.center, truths[0]) for *_, estimate, truths in judged if truths]
+    errors_m = [trace.space.distance_m(*pair) for pair in placed]
+    held = [
+        (at_s, (peer, one.agent), _holds_any(one, truths, trails[one.agent], trace.control_hz))
+        for at_s, peer, one, truths in judged
+        if truths
+    ]
+    outside_s = [at_s for at_s, _, inside in held if not inside]
+    is_tagged, floor = trace.has_tags and bool(placed), trace.true_floor or floor
+    error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
+    area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for *_, estimate, _ in judged], (50, 95)).tolist()
+    last = {(peer, estimate.agent): (time_s, estimate) for time_s, peer, estimate in trace.estimates}
+    ends_s = max(time_s for time_s, _ in last.values())
+    made = _made(trace.estimates)
+    at_end = [estimate for time_s, estimate in last.values() if time_s > ends_s - AT_THE_END_S]
+    lacking = [max(made[estimate.agent] - estimate.heard, 0) / max(made[estimate.agent], 1) for estimate in at_end]
+    figures = EstimateFigures(
+        records=len(judged),
+        error_median_m=error_m,
+        error_p95_m=worst_error_m,
+        area_median_m2=area_m2,
+        area_p95_m2=worst_area_m2,
+        age_p95_s=float(np.percentile([estimate.age_s for *_, estimate, _ in judged], 95)),
+        contained=(len(errors_m) - len(outside_s)) / len(errors_m) if errors_m else None,
+        outside_until_s=max(outside_s, default=None),
+        equal=_equal(trace.estimates),
+        ranges=made.total(),
+        unshared=float(np.mean(lacking)),
+        late=sum(estimate.late for _, estimate in last.values()),
+        refused=sum(estimate.refused for _, estimate in last.values()),
+        longest_miss_s=_longest_miss_s(held) if is_tagged else None,
+        right_room=_right_room(floor, placed) if is_tagged and floor is not None else None,
+    )
+    return figures if building is None else _with_storeys(figures, judged, building)
+
+
+def _with_storeys(
+    figures: EstimateFigures, judged: Sequence[tuple[float, str, Estimate, tuple[Point, ...]]], building: Building
+) -> EstimateFigures:
+    """Add the figures on storeys, from (time, peer, estimate, the result of :func:`_places`), sorted by time."""
+    right, sure, held = [], [], []
+    for time_s, peer, estimate, truths in judged:
+        layers = [building.layer_of(truth) for truth in truths]
+        flight = next(filter(None, map(building.flight_of, layers)), None)
+        names = {building.storeys[one].name for one in (layers if flight is None else (flight.foot, flight.head))}
+        is_right, is_sure = not names.isdisjoint(estimate.storeys[:1]), len(estimate.storeys) == 1
+        if flight is None:
+            sure.append(is_sure)
+            right += [is_right] if truths else []
+        if truths:
+            held.append((time_s, (peer, estimate.agent), is_right or not is_sure))
+    return msgspec.structs.replace(
+        figures,
+        right_storey=fmean(right) if right else None,
+        sure_storey=fmean(sure) if sure else None,
+        sure_and_wrong=sum(not is_honest for *_, is_honest in held) if held else None,
+        longest_wrong_s=_longest_miss_s(held) if held else None,
+    )
+
+
+def describe_storeys(missions: Sequence[EstimateFigures]) -> str:
+    """How well the team knew the storey in some missions, on average; empty on a single floor."""
+    if not (sure := [one.sure_storey for one in missions if one.sure_storey is not None]):
+        return ""
+    if not (right := [one.right_storey for one in missions if one.right_storey is not None]):
+        return f"the team was sure {100.0 * fmean(sure):.1f} % of the time"
+    wrong = "never sure and wrong"
+    if records := sum(one.sure_and_wrong or 0 for one in missions):
+        longest_s = max(one.longest_wrong_s or 0.0 for one in missions)
+        wrong = f"sure and wrong in {counted(records, 'estimate')}, for up to {longest_s:.1f} s"
+    shares = f"right {100.0 * fmean(right):.1f} % and sure {100.0 * fmean(sure):.1f} % of the time off the stairs"
+    return f"{shares}; {wrong}"
+
+
+def _longest_miss_s(held: Sequence[tuple[float, tuple[str, str], bool]]) -> float:
+    """The longest run of misses among (time, peer and person, inside), sorted by time. Each set stands for a period."""
+    since_s: dict[tuple[str, str], float] = {}
+    longest_s = 0.0
+    for time_s, whose, inside in held:
+        if inside:
+            since_s.pop(whose, None)
+        else:
+            longest_s = max(longest_s, time_s - since_s.setdefault(whose, time_s) + RECORD_S)
+    return round(longest_s, 2)
+
+
+def _right_room(floor: Environment, placed: Sequence[tuple[Point, Point]]) -> float:
+    """The share of pairs of positions that lie in one room."""
+    number_at = cache(RoomOutlines(floor.polygon).number_at)
+    ends = pulled_inside(floor, np.array(placed)).reshape(-1, 4).tolist()
+    return float(np.mean([number_at((x, y)) == number_at((u, v)) for x, y, u, v in ends]))
+
+
+def held_agent(estimate: Estimate, time_s: float, agent: Trail, control_hz: float) -> bool | None:
+    """Whether the set that was recorded at that time contained the person; None if their position is unknown."""
+    truths = _places(agent, time_s, control_hz)
+    return _holds_any(estimate, truths, agent, control_hz) if truths else None
+
+
+def _holds_any(estimate: Estimate, truths: Sequence[Point], agent: Trail, control_hz: float) -> bool:
+    return any(_holds(estimate.rings, truth, _tolerance_m(agent, control_hz)) for truth in truths)
+
+
+def _tolerance_m(agent: Trail, control_hz: float) -> float:
+    """The person may have turned between two samples, and outlines of sets are simplified."""
+    return SIMPLER_M + 0.5 * agent.speed_m_s / control_hz
+
+
+def _places(trail: Trail, time_s: float, control_hz: float) -> tuple[Point, ...]:
+    """The person's position, if it was recorded before and after that moment without a gap.
+
+    If the person changed the level between these records, it is given on both levels, the likelier one first.
+    """
+    after = int(np.searchsorted(trail.times_s, time_s))
+    if not 0 < after < len(trail.times_s) or trail.times_s[after] - trail.times_s[after - 1] > 2.0 / control_hz:
+        return ()
+    place = trail.position_at(time_s)
+    return tuple(
+        dict.fromkeys((place, *(trail.space.project(place, trail.position(row)) for row in (after - 1, after))))
+    )
+
+
+def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -> bool:
+    """Whether a place is inside rings, or within the tolerance of one. A ring within another is a hole."""
+    if not rings:
+        return False
+    begins = np.concatenate([np.asarray(ring) for ring in rings]) - place
+    ends = np.concatenate([np.roll(np.asarray(ring), -1, axis=0) for ring in rings]) - place
+    along = ends - begins
+    share = np.clip(-(begins * along).sum(axis=1) / np.maximum((along**2).sum(axis=1), 1e-18), 0.0, 1.0)
+    nearest = begins + share[:, None] * along
+    if float(np.hypot(*nearest.T).min()) <= tolerance_m:
+        return True
+    (x0, y0), (x1, y1) = begins.T, ends.T
+    crossing = (y0 <= 0.0) != (y1 <= 0.0)
+    right = x0[crossing] - y0[crossing] * (x1 - x0)[crossing] / (y1 - y0)[crossing] > 0.0
+    return bool(right.sum() % 2)
+
+
+def _equal(estimates: Sequence[tuple[float, str, Estimate]]) -> float | None:
+    said: dict[tuple[str, float], dict[str, int | None]] = {}
+    for _, peer, estimate in estimates:
+        said.setdefault((estimate.agent, estimate.compared_s), {})[peer] = estimate.fingerprint
+    several = [list(prints.values()) for prints in said.values() if len(prints) > 1]
+    return float(np.mean([len(set(prints)) == 1 for prints in several])) if several else None
+
+
+def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> Counter[str]:
+    """Count the ranges to each person that all processes measured. A falling count belongs to a new process."""
+    made: dict[tuple[str, str], int] = {}
+    total: Counter[str] = Counter()
+    for _, peer, estimate in estimates:
+        before = made.get((peer, estimate.agent), 0)
+        total[estimate.agent] += estimate.made - before if estimate.made >= before else estimate.made
+        made[peer, estimate.agent] = estimate.made
+    return total
+
+
+def failures_of(figures: EstimateFigures | None, person: str = AGENT) -> tuple[str, ...]:
+    """What must not happen to the estimate of a person and did, a sentence each."""
+    if figures is None:
+        return ()
+    wrong_s = figures.longest_wrong_s or 0.0
+    wrong = f"the team was sure of a wrong storey of {in_prose(person)} for {wrong_s:.1f} s on end"
+    return *_misses_of(figures, person), *([wrong] if wrong_s > WRONG_S else [])
+
+
+def _misses_of(figures: EstimateFigures, person: str) -> tuple[str, ...]:
+    if figures.contained in (None, 1.0):
+        return ()
+    if (longest_s := figures.longest_miss_s) is not None:
+        text = f"{in_prose(person)} was outside the estimate for {longest_s:.1f} s on end"
+        return (text,) if longest_s > MISSED_S else ()
+    text = f"{in_prose(person)} was outside {100.0 * (1.0 - figures.contained):.2f} % of the estimates"
+    return (text if figures.outside_until_s is None else f"{text}, last at {figures.outside_until_s:.1f} s",)

@@ -1,0 +1,135 @@
+"""What the chain did for the person: the contact that was reported, the cost of advice, the messages that arrived."""
+
+from __future__ import annotations
+
+import math
+from collections import defaultdict
+from itertools import dropwhile
+from statistics import fmean
+from typing import Final
+
+import msgspec
+
+from agents.situation.advice.advice_words import PACES
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.wording import counted
+from protocol.messages import ChainReport
+
+LASTS_S: Final = 2.0
+"""A report that has not been repeated for so long vouches for no contact."""
+
+
+class ReportedContact(msgspec.Struct, frozen=True, kw_only=True):
+    """What the team itself has reported, from its first report of contact on."""
+
+    share: float
+    """Of the time in contact."""
+    by_map: float
+    """Share of the time in which it reported contact by the map alone."""
+    longest_break_s: float
+
+
+class WaitingFigures(msgspec.Struct, frozen=True, kw_only=True):
+    """What following the advice cost a simulated person. Only the time in which they had a goal counts."""
+
+    waits: int
+    """How often they stopped."""
+    waited_s: float
+    slowed_s: float
+    went_back_s: float
+    lost_s: float
+    """How much later they are than without advice. Going back costs its time twice."""
+    pace: float
+    """The share of their speed at which they got on."""
+
+
+class ArrivedMessage(msgspec.Struct, frozen=True, kw_only=True):
+    """A user's message that came over the chain. Voice is not listed."""
+
+    at_s: float
+    sender: str
+    to: str
+    channel: str
+    length_bytes: int
+    text: str
+    """Empty unless the channel is of the kind ``text``."""
+    links: int
+    took_s: float
+
+
+def measure_reports(trace: MissionTrace) -> ReportedContact | None:
+    """None where the true links are known: with a simulated person on one machine."""
+    if trace.are_persons_known and not trace.has_hosts:
+        return None
+    reports = list(dropwhile(lambda report: not report[1].holds or _is_nobody_inside(report[1]), trace.chains))
+    if not reports or reports[0][0] >= trace.duration_s:
+        return ReportedContact(share=0.0, by_map=0.0, longest_break_s=trace.duration_s)
+    held_s = by_map_s = longest_s = outside_s = 0.0
+    last_s, ends_s = reports[0][0], [*(time_s for time_s, _ in reports[1:]), trace.duration_s]
+    for (from_s, chain), until_s in zip(reports, ends_s, strict=True):
+        if _is_nobody_inside(chain):
+            longest_s, last_s, outside_s = max(longest_s, from_s - last_s), until_s, outside_s + until_s - from_s
+        elif chain.holds:
+            longest_s, last_s = max(longest_s, from_s - last_s), min(until_s, from_s + LASTS_S)
+            held_s += last_s - from_s
+            by_map_s += (last_s - from_s) * (chain.rests_on == "map")
+    seconds, longest_s = trace.duration_s - reports[0][0] - outside_s, max(longest_s, trace.duration_s - last_s)
+    seconds = seconds or math.inf
+    return ReportedContact(share=held_s / seconds, by_map=by_map_s / seconds, longest_break_s=longest_s)
+
+
+def _is_nobody_inside(chain: ChainReport) -> bool:
+    return bool(chain.persons) and all(person.state == "outside" for person in chain.persons)
+
+
+def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
+    """None unless a person is simulated, and heeds. The times of a crew are added up."""
+    persons = [person for person in trace.persons.values() if person.heeded]
+    if not persons:
+        return None
+    seconds: dict[str | None, float] = defaultdict(float)
+    for person in persons:
+        ends_s = [*(time_s for time_s, _ in person.heeded[1:]), min(person.inside_s[1], trace.duration_s)]
+        for (from_s, heeded), until_s in zip(person.heeded, ends_s, strict=True):
+            seconds[heeded.what] += max(until_s - from_s, 0.0)
+    walking_s = sum(seconds[what] for what in PACES)
+    lost_s = sum((1.0 - pace) * seconds[what] for what, pace in PACES.items()) + seconds["back"]
+    return WaitingFigures(
+        waits=sum(heeded.what == "wait" for person in persons for _, heeded in person.heeded),
+        waited_s=seconds["wait"], slowed_s=seconds["slow"], went_back_s=seconds["back"],
+        lost_s=lost_s, pace=max(1.0 - lost_s / walking_s, 0.0) if walking_s else 1.0,
+    )  # fmt: skip
+
+
+def list_messages(trace: MissionTrace) -> tuple[ArrivedMessage, ...]:
+    """The messages in the order in which they arrived."""
+    return tuple(
+        ArrivedMessage(at_s=time_s, to=peer, **msgspec.structs.asdict(carried))
+        for time_s, peer, carried in trace.carried
+    )
+
+
+def describe_reports(missions: list[ReportedContact]) -> str:
+    """What the team has reported in some missions, on average."""
+    share, by_map = fmean(one.share for one in missions), fmean(one.by_map for one in missions)
+    if not share:
+        return "the team never reported contact"
+    unmeasured = f" ({100.0 * by_map:.1f} % by the map alone)" if by_map else ""
+    longest_s = max(one.longest_break_s for one in missions)
+    breaks = f", with a longest break of {longest_s:.1f} s" if longest_s else ""
+    return f"the team reported contact {100.0 * share:.1f} % of the time{unmeasured}{breaks}"
+
+
+def describe_waiting(missions: list[WaitingFigures]) -> str:
+    """What the advice cost in some missions, on average."""
+    waits, lost_s = fmean(one.waits for one in missions), fmean(one.lost_s for one in missions)
+    stops = counted(missions[0].waits, "time") if len(missions) == 1 else f"{waits:.1f} times a mission"
+    pace = fmean(one.pace for one in missions)
+    return f"the person waited {stops}; advice cost {lost_s:.1f} s, and left {100.0 * pace:.0f} % of the pace"
+
+
+def describe_messages(messages: list[ArrivedMessage]) -> str:
+    """How many messages arrived, and how the slowest did."""
+    slowest = max(messages, key=lambda one: one.took_s)
+    which = "it" if len(messages) == 1 else "the slowest"
+    return f"{len(messages)} arrived; {which} took {slowest.took_s:.2f} s over {counted(slowest.links, 'link')}"

@@ -1,0 +1,35 @@
+"""The figures of a mission as tables for a terminal."""
+
+from __future__ import annotations
+
+from rich.console import Group
+from rich.markup import escape
+from rich.table import Table
+
+from launcher.review.judging.figures_in_words import CHANGES, LIVE_LOGS, SHARES, tell_changes, tell_figures, tell_shares
+from launcher.review.judging.report import Metrics
+from launcher.review.judging.report_trees import tabulate_trees
+
+
+def render(metrics: Metrics, log: str = LIVE_LOGS) -> Group:
+    """Make tables of the figures.
+
+    Args:
+        metrics: of one mission.
+        log: says where its warnings and errors can be read.
+    """
+    shares = Table(*SHARES, title="Connectivity, from true positions and walls")
+    for share in tell_shares(metrics):
+        shares.add_row(*share)
+    figures = Table.grid(padding=(0, 2))
+    for title, value in tell_figures(metrics, log):
+        figures.add_row(title, escape(value))
+    parts: list[Table] = [shares, figures]
+    if metrics.topology_changes:
+        changes = Table(*CHANGES, title="Changed links")
+        for change in tell_changes(metrics):
+            changes.add_row(*map(escape, change))
+        parts.append(changes)
+    if metrics.trees:
+        parts.append(tabulate_trees(metrics.trees))
+    return Group(*parts)

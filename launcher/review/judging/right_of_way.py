@@ -1,0 +1,126 @@
+"""Judges one touch of a robot and a passer-by: did the robot have to be at rest, and was it?
+
+A robot with a scanner has to be at rest before a passer-by can touch its front, if they walk at most
+:data:`WALKING_M_S` and have been in its scans for its stopping time plus :data:`SWEEPS` sweeps.
+
+The passer-by's track is known exactly, and the robot's only at its records. A robot may have stopped or set off between
+two of them, so it is blamed only if it was moving at the touch however it spent that period.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable
+from typing import Final, Literal, NamedTuple, TypeAlias
+
+import numpy as np
+
+from agents.hardware.simulated_scanner import PERIOD_S
+from launcher.review.judging.contacts import STANDING_M_S, TOUCHING_M
+from launcher.review.judging.scanner_view import ScannerView
+from launcher.review.trace.mission_trace import Trail
+from planning.arrays import Floats
+from protocol.messages import Point
+
+WALKING_M_S: Final = 1.5
+SWEEPS: Final = 2
+
+LOOK_S: Final = 0.02
+"""How often the passer-by has to be found in view."""
+
+LONGEST_GAP: Final = 2.5
+"""Two records that are more control periods apart do not tell where the robot was between them."""
+
+_HALVINGS: Final = 16
+
+TouchKind: TypeAlias = Literal["driven_into", "walked_into", "no_scanner", "too_fast", "seen_late", "uncertain"]
+"""``driven_into``: the robot broke the rule. ``walked_into``: it stood, or moved away. The next three say why the rule
+does not bind a robot that moved towards the passer-by. ``uncertain``: the records do not tell."""
+
+
+class Touch(NamedTuple):
+    """The beginning of an overlap."""
+
+    kind: TouchKind
+    at_s: float
+    """Mission time, if the robot moved evenly between its two records."""
+    approach_m_s: float
+    """The robot's mean speed towards the passer-by in that period; negative if it moved away."""
+
+
+def judge_touch(
+    robot: Trail, row: int, place: Callable[[float], Point], radius_m: float, view: ScannerView, control_hz: float
+) -> Touch:
+    """Judge a touch that began between two records.
+
+    Args:
+        robot: its true track.
+        row: the first record at which the discs overlap. It is not the first of the track.
+        place: returns the passer-by's true position at a mission time; metres in the plane.
+        radius_m: of the passer-by.
+        view: what can hide the passer-by from the robot.
+        control_hz: the rate at which the robot should have recorded.
+    """
+    touch_m = robot.radius_m + radius_m - TOUCHING_M
+    apart_s, at_s = robot.times_s[row - 1 : row + 1].tolist()
+    for _ in range(_HALVINGS):
+        middle_s = 0.5 * (apart_s + at_s)
+        touches = robot.space.from_above_m(robot.position_at(middle_s), place(middle_s)) < touch_m
+        apart_s, at_s = (apart_s, middle_s) if touches else (middle_s, at_s)
+    here = robot.position_at(at_s)
+    arm = robot.space.offsets(here, place(at_s))
+    towards = arm / max(float(np.hypot(*arm)), TOUCHING_M)
+    approach_m_s, longest_s = _speed_m_s(robot, row, towards), LONGEST_GAP / control_hz
+
+    def classify() -> TouchKind:
+        if not _is_recorded(robot, apart_s, at_s, longest_s):
+            return "uncertain"
+        if approach_m_s <= STANDING_M_S:
+            return "walked_into"
+        if robot.stopping_s is None:
+            return "no_scanner"
+        notice_s = robot.stopping_s + SWEEPS * PERIOD_S
+        times_s = (at_s - LOOK_S * np.arange(math.ceil(notice_s / LOOK_S) + 1)).tolist()
+        places = [place(time_s) for time_s in times_s]
+        if np.hypot(*np.diff(places, axis=0).T).max() > WALKING_M_S * LOOK_S + TOUCHING_M:
+            return "too_fast"
+        if not _is_recorded(robot, times_s[-1], at_s, longest_s):
+            return "uncertain"
+        for time_s, there in zip(times_s, places, strict=True):
+            if not view.shows(robot.position_at(time_s), there, radius_m, time_s):
+                return "seen_late"
+        return "driven_into" if _was_moving(robot, row, towards, place, touch_m) else "uncertain"
+
+    return Touch(classify(), at_s, approach_m_s)
+
+
+def _speed_m_s(robot: Trail, row: int, towards: Floats) -> float:
+    """The robot's mean speed along a unit vector (2,) in the period that ends with a record; 0 if there is none."""
+    if not 0 < row < len(robot.times_s):
+        return 0.0
+    step = robot.space.offsets(robot.positions[row - 1], robot.positions[row])
+    return float(step @ towards / max(robot.times_s[row] - robot.times_s[row - 1], 1e-9))
+
+
+def _is_recorded(robot: Trail, from_s: float, until_s: float, longest_s: float) -> bool:
+    """Whether the records cover a span of mission time without a longer gap."""
+    first, last = np.searchsorted(robot.times_s, from_s, side="right") - 1, np.searchsorted(robot.times_s, until_s)
+    return bool(first >= 0 and np.all(np.diff(robot.times_s[first : last + 1]) <= longest_s))
+
+
+def _was_moving(robot: Trail, row: int, towards: Floats, place: Callable[[float], Point], touch_m: float) -> bool:
+    """Whether the robot had certainly set off before the touch, and had not yet stopped.
+
+    The periods before and after show that. If the robot stood in one of them, it may have made its step at its greatest
+    speed, and stood for the rest of this period. The passer-by must not have been able to walk into it meanwhile.
+    """
+    (from_s, until_s), start, end = (
+        robot.times_s[row - 1 : row + 1].tolist(),
+        robot.position(row - 1),
+        robot.position(row),
+    )
+    step_s = min(robot.space.from_above_m(start, end) / robot.speed_m_s, until_s - from_s)
+    before_m_s, after_m_s = (_speed_m_s(robot, other, towards) for other in (row - 1, row + 1))
+    had_set_off = before_m_s > STANDING_M_S or robot.space.from_above_m(start, place(until_s - step_s)) >= touch_m
+    had_not_stopped = after_m_s > STANDING_M_S or robot.space.from_above_m(end, place(from_s + step_s)) < touch_m
+    return had_set_off and had_not_stopped

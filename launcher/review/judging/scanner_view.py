@@ -1,0 +1,91 @@
+"""Tells from the true world whether a walker was in view of a robot's simulated scanner.
+
+It casts its own lines, and reads nothing that the robot has scanned or believed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.hardware.simulated_scanner import REACH_M
+from launcher.review.trace.true_space import arms_between, layers_along
+from planning.arrays import Bools, Floats
+from planning.building import Building
+from planning.environment.floor_cast import cast_on_floor
+from protocol.messages import Point
+
+_BEFORE_STEP_M: Final = 0.3
+"""A scan cannot tell a body from a step that it shows nearer behind the body's centre."""
+
+_ACROSS: Final = np.linspace(-0.9, 0.9, 9)
+"""Where lines of sight end on the diameter of a disc, in radii from its centre."""
+
+
+class Disc(NamedTuple):
+    """A body as seen from above."""
+
+    radius_m: float
+    place: Callable[[float], Point | None]
+    """Returns its true position at a mission time, metres in the plane; None while it is not in the building."""
+
+
+@dataclass(frozen=True, eq=False)
+class ScannerView:
+    """What can hide a walker from one robot. Over a first or last step, a scanner sees whom its robot could meet."""
+
+    walls: Callable[[float], Floats]
+    """Returns all sides (w, 2, 2), metres in the plane, that stop rays at a mission time."""
+    bodies: Sequence[Disc] = ()
+    """All bodies but the robot and the walker."""
+    building: Building | None = None
+
+    def shows(self, origin: Point, centre: Point, radius_m: float, time_s: float) -> bool:
+        """Whether a scanner at ``origin`` sees more than half the width of a disc; metres in the plane. O(walls)."""
+        arm = self._arm(origin, centre)
+        if not 0.0 < (away_m := float(np.hypot(*arm))) <= REACH_M:
+            return False
+        lines = arm + np.outer(_ACROSS * radius_m / away_m, (-arm[1], arm[0]))
+        is_hidden, walls = np.zeros(len(lines), np.bool_), self.walls(time_s)
+        for from_share, to_share, start in self._pieces(origin, centre):
+            is_hidden |= _cross_walls(from_share * lines, to_share * lines, walls - start)
+        if self.building is not None:
+            is_hidden |= cast_on_floor(self.building, origin, np.arctan2(*lines.T[::-1])) < away_m + _BEFORE_STEP_M
+        for body in self.bodies:
+            if (place := body.place(time_s)) is not None:
+                is_hidden |= _pass_within(lines, self._arm(origin, place), body.radius_m)
+        return bool(is_hidden.mean() < 0.5)
+
+    def _arm(self, origin: Point, place: Point) -> Floats:
+        """The vector (2,) from a scanner to a body. It is hundreds of metres long if the two cannot meet."""
+        return np.asarray(arms_between(np.array([origin]), np.array([place]), self.building, REACH_M)[0])
+
+    def _pieces(self, origin: Point, centre: Point) -> list[tuple[float, float, Point]]:
+        """For each layer on the line from a scanner to a body: between which shares, and the scanner's place in it."""
+        if (building := self.building) is None or building.layer_of(origin) == building.layer_of(centre):
+            return [(0.0, 1.0, origin)]
+        passed, point = layers_along(origin, centre, building), building.in_frame(origin)
+        ends = [*(share for share, _ in passed[1:]), 1.0]
+        return [(share, end, building.place(point, layer)) for (share, layer), end in zip(passed, ends, strict=True)]
+
+
+def _cross_walls(starts: Floats, ends: Floats, walls: Floats) -> Bools:
+    """Which lines between some starts and ends, each (k, 2), meet any of some walls (w, 2, 2): (k,) bool."""
+    first, second, ends = walls[:, 0] - starts[:, None], walls[:, 1] - starts[:, None], (ends - starts)[:, None]
+    along = second - first
+    is_between = _cross(ends, first) * _cross(ends, second) <= 0.0
+    is_beyond = _cross(along, -first) * _cross(along, ends - first) < 0.0
+    return np.asarray((is_between & is_beyond).any(axis=1))
+
+
+def _pass_within(lines: Floats, centre: Floats, radius_m: float) -> Bools:
+    """Which lines from the origin to some ends (k, 2) meet a disc: (k,) bool."""
+    shares = np.clip(lines @ centre / (lines**2).sum(axis=1), 0.0, 1.0)
+    return np.asarray(np.hypot(*(shares[:, None] * lines - centre).T) < radius_m)
+
+
+def _cross(one: Floats, other: Floats) -> Floats:
+    return np.asarray(one[..., 0] * other[..., 1] - one[..., 1] * other[..., 0])

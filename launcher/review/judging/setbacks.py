@@ -1,0 +1,191 @@
+"""What went badly in a mission although no rule was broken, the worst first. The verdict leads with it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby, pairwise
+from typing import Final, Literal, TypeAlias, get_args
+
+import msgspec
+
+from agents.records import Track
+from agents.sensing.lying_watch import describe_lying
+from launcher.review.judging.bystander_contacts import BystanderContact
+from launcher.review.judging.chain_breaks import ChainBreak, describe_cause
+from launcher.review.judging.report_crew import PersonFigures
+from launcher.review.judging.report_person import measure_reports
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.wording import counted, in_prose
+
+GONE_S: Final = 3.0
+"""A peer that has recorded nothing for so long at the end is gone."""
+
+BRIEF_S: Final = 1.0
+"""A shorter break is like any other, even if the mission ends in it."""
+
+GIVEN_UP_S: Final = 10.0
+"""A robot that is stuck, blocked or retreating for so long at the end has given up."""
+
+UNRANGED_S: Final = 10.0
+"""A person without a range for so long may be several rooms away."""
+
+MISSED_S: Final = 1.0
+"""A shorter miss of the set is one wrong range."""
+
+FULL: Final = 0.9
+"""A channel that is busy for this share of a second is full."""
+
+FULL_SECONDS: Final = 3
+"""Fewer full seconds are a burst."""
+
+
+SetbackKind: TypeAlias = Literal[
+    "contact_lost", "low_tag", "peer_lost", "robot_gave_up", "no_range", "outside_set", "touch", "full_channel"
+]
+SETBACKS: Final[tuple[SetbackKind, ...]] = get_args(SetbackKind)
+"""The kinds, from the worst on."""
+
+
+class Setback(msgspec.Struct, frozen=True, kw_only=True):
+    """One thing that a commander has to know of a mission."""
+
+    kind: SetbackKind
+    who: str = ""
+    """The person or the peer; empty if it concerns the team."""
+    at_s: float | None = None
+    """Mission time at which it began; None: it has no single time."""
+    text: str
+
+
+def find_setbacks(
+    trace: MissionTrace,
+    persons: dict[str, PersonFigures],
+    breaks: dict[str, list[ChainBreak]],
+    touches: Sequence[BystanderContact],
+) -> tuple[Setback, ...]:
+    """All setbacks of a mission.
+
+    Args:
+        trace: of the mission.
+        persons: the figures of each person.
+        breaks: those of each person's contact, by time.
+        touches: of robots and bystanders.
+    """
+    inside = {name: one for name, one in persons.items() if trace.persons[name].inside_s[0] < trace.duration_s}
+    return (
+        *(lost for name, one in inside.items() for lost in _lost_contact(trace, name, one, breaks[name])),
+        *_low_tags(trace),
+        *_lost_peers(trace),
+        *_gave_up(trace),
+        *(silence for name in inside for silence in _unranged(trace, name)),
+        *(miss for name, one in inside.items() for miss in _missed(name, one)),
+        *_touched(touches),
+        *_full_channel(trace),
+    )
+
+
+def _lost_contact(
+    trace: MissionTrace, name: str, figures: PersonFigures, breaks: list[ChainBreak]
+) -> Iterator[Setback]:
+    """By the truth where that is known, and else by the team's reports."""
+    person, until_s = in_prose(name), min(trace.persons[name].inside_s[1], trace.duration_s)
+    is_made, lost_s, why = figures.chain_made_s is not None, None, ""
+    if measure_reports(trace) is not None:
+        said = [(at_s, chain.for_person(name).holds) for at_s, chain in trace.chains if at_s <= until_s]
+        held_s = max((at_s for at_s, holds in said if holds), default=None)
+        is_made, why = held_s is not None, ", by the team's reports"
+        lost_s = held_s if held_s is not None and held_s < until_s - GONE_S else None
+    elif breaks and breaks[-1].at_s + breaks[-1].lasted_s >= until_s - 1.0 / trace.control_hz:
+        lost_s, why = breaks[-1].at_s if breaks[-1].lasted_s >= BRIEF_S else None, f": {describe_cause(breaks[-1])}"
+    if not is_made:
+        yield Setback(kind="contact_lost", who=name, text=f"{person} was never in contact{why}")
+    elif lost_s is not None:
+        broke = f"contact with {person} broke at {lost_s:.1f} s"
+        text = f"{broke}, and did not come back in the last {until_s - lost_s:.1f} s{why}"
+        yield Setback(kind="contact_lost", who=name, at_s=lost_s, text=text)
+
+
+def _low_tags(trace: MissionTrace) -> Iterator[Setback]:
+    for name in trace.persons:
+        said = describe_lying(name, "low_tag")
+        if (at_s := next((at_s for at_s, _, line in trace.logs if line.text == said), None)) is not None:
+            text = f"{in_prose(name)} may have fallen at {at_s:.1f} s: the tag was low"
+            yield Setback(kind="low_tag", who=name, at_s=at_s, text=text)
+
+
+def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
+    """The base station and the robots that are down, deaf or empty at the end."""
+    mishaps = trace.leader_terms.mishaps
+    for trail in (one for one in trace.trails if one.role != "tracked_agent"):
+        name, last_s = trail.peer, float(trail.times_s[-1]) if len(trail.times_s) else None
+        radio = [(at_s, one.over) for at_s, one in mishaps if one.kind == "radio" and one.who[0] == name]
+        charges = [(at_s, one.charge) for at_s, peer, one in trace.charges if peer == name]
+        if last_s is None:
+            yield Setback(kind="peer_lost", who=name, text=f"{name} has recorded nothing")
+            continue
+        if last_s < trace.duration_s - GONE_S:
+            # A process that is killed loses its last records.
+            kills_s = (at_s for at_s, one in mishaps if one.kind == "kill" and name in one.who and not one.over)
+            at_s, what = next((at_s for at_s in kills_s if at_s >= last_s), last_s), f"{name} went down"
+        elif radio and not radio[-1][1]:
+            at_s, what = radio[-1][0], f"the radio of {name} died"
+        elif charges and charges[-1][1] <= 0.0:
+            at_s, what = next(at_s for at_s, charge in charges if charge <= 0.0), f"{name} ran empty"
+        else:
+            continue
+        yield Setback(kind="peer_lost", who=name, at_s=at_s, text=f"{what} at {at_s:.1f} s, and did not come back")
+
+
+def _gave_up(trace: MissionTrace) -> Iterator[Setback]:
+    for name, tracks in trace.steered.items():
+        if not tracks or tracks[-1][0] < trace.duration_s - GONE_S or not (what := _trouble_of(tracks[-1][1])):
+            continue
+        _, last = next(groupby(reversed(tracks), key=lambda one: bool(_trouble_of(one[1]))))
+        if (at_s := min(time_s for time_s, _ in last)) <= trace.duration_s - GIVEN_UP_S:
+            text = f"{name} was {what} from {at_s:.1f} s until the end"
+            yield Setback(kind="robot_gave_up", who=name, at_s=at_s, text=text)
+
+
+def _trouble_of(track: Track) -> str:
+    if track.mode == "retreating":
+        return "retreating for lack of a leader"
+    activity = "" if track.driving is None else track.driving.activity
+    return activity if activity in ("stuck", "blocked") else ""
+
+
+def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
+    """The longest time between two ranges that the base station knew, or after the last; or that it knew none."""
+    base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
+    ranged_s = sorted({at_s - one.age_s for at_s, peer, one in trace.estimates if (peer, one.agent) == (base, name)})
+    until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
+    if not ranged_s and trace.persons[name].is_ranged and until_s - trace.persons[name].inside_s[0] >= UNRANGED_S:
+        yield Setback(kind="no_range", who=name, text=f"the base station never knew a range to {in_prose(name)}")
+    gaps = ((after_s - at_s, at_s) for at_s, after_s in pairwise([*ranged_s, until_s]))
+    lasted_s, at_s = max(gaps, default=(0.0, 0.0))
+    if lasted_s >= UNRANGED_S:
+        text = f"the base station knew no range to {in_prose(name)} for {lasted_s:.0f} s, from {at_s:.1f} s on"
+        yield Setback(kind="no_range", who=name, at_s=at_s, text=text)
+
+
+def _missed(name: str, figures: PersonFigures) -> Iterator[Setback]:
+    estimate = figures.estimate
+    if estimate is not None and estimate.contained is not None and (estimate.longest_miss_s or 0.0) > MISSED_S:
+        share = f"{100.0 * (1.0 - estimate.contained):.1f} % of the time"
+        text = f"{in_prose(name)} was outside the estimate {share}, once for {estimate.longest_miss_s:.1f} s"
+        yield Setback(kind="outside_set", who=name, text=text)
+
+
+def _touched(touches: Sequence[BystanderContact]) -> Iterator[Setback]:
+    if touches:
+        first, driving = touches[0], sum(one.robot_drove for one in touches)
+        text = f"robots and bystanders touched {counted(len(touches), 'time')}, first at {first.at_s:.1f} s; "
+        text += f"{counted(driving, 'time')} the robot drove towards them" if driving else "no robot drove towards them"
+        yield Setback(kind="touch", who=first.robot, at_s=first.at_s, text=text)
+
+
+def _full_channel(trace: MissionTrace) -> Iterator[Setback]:
+    full = sorted({int(at_s) for at_s, use in trace.channel_uses if use.is_full or (use.airtime_s or 0.0) >= FULL})
+    if len(full) >= FULL_SECONDS:
+        text = f"messages queued for {len(full)} s, first at {full[0]} s: the radio's channel was full"
+        text += ", or a host too slow" * any(use.is_full for _, use in trace.channel_uses)
+        yield Setback(kind="full_channel", at_s=float(full[0]), text=text)

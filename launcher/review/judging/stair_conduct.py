@@ -1,0 +1,97 @@
+"""Finds what robots must not do in a building: fall down stairs, crowd a person on a flight, or enter a lift."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final, NamedTuple
+
+import numpy as np
+import shapely
+
+from launcher.review.trace.mission_trace import MissionTrace, Trail
+from launcher.review.trace.shown_positions import tell_position
+from launcher.wording import in_prose
+from planning.arrays import Bools
+from planning.building import OVERLAP_M, Building
+
+NOTICE_S: Final = 1.0
+"""A robot has to know of a person who has been on the first steps for longer. Before, it may be too near to stop."""
+
+
+class StairConduct(NamedTuple):
+    """What the robots of one mission did at stairs and lifts."""
+
+    falls: int
+    """How often the disc of a robot that does not climb came over the first step of a flight."""
+    shared_flights: int | None
+    """How often a robot entered a flight on which a person was; None if a person is real."""
+    lift_entries: int
+    """How often the centre of a robot came into a lift."""
+    failures: tuple[str, ...]
+    """A sentence for each robot's first fall and first lift, and for each entry onto a person's steps."""
+
+
+def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
+    """Judge the recorded positions of all robots."""
+    robots = [trail for trail in trace.trails if trail.role == "robot" and len(trail.times_s)]
+    cabins = shapely.union_all([cabin for lift in building.lifts for cabin in building.cabins(lift)])
+    falls = [(one, _beginnings(_is_over_steps(one, building))) for one in robots if not one.climbs]
+    rides = [(one, _beginnings(np.asarray(shapely.contains_xy(cabins, *one.positions.T)))) for one in robots]
+    shared = sorted(entry for robot in robots for entry in _shared_flights(trace, robot, building))
+    failures = [
+        f"{robot.peer} {what}, first at {robot.times_s[rows[0]]:.1f} s, "
+        f"at {tell_position(robot.position(rows[0]), robot.space)}"
+        for found, what in ((falls, "does not climb, and drove onto stairs"), (rides, "was in a lift"))
+        for robot, rows in found
+        if rows
+    ]
+    failures += [
+        f"{robot} entered the {building.name_layer(flight)} at {at_s:.1f} s, when {in_prose(person)} had been on the "
+        f"first steps for {since_s:.1f} s"
+        for at_s, robot, flight, since_s, person in shared
+        if since_s > NOTICE_S
+    ]
+    return StairConduct(
+        falls=sum(len(rows) for _, rows in falls),
+        shared_flights=len(shared) if trace.are_persons_known else None,
+        lift_entries=sum(len(rows) for _, rows in rides),
+        failures=tuple(failures),
+    )
+
+
+def _beginnings(flags: Bools) -> list[int]:
+    """The first row of each run of true flags (n,)."""
+    return [int(row) for row in np.flatnonzero(flags & np.diff(flags, prepend=False))]
+
+
+def _is_over_steps(robot: Trail, building: Building) -> Bools:
+    """At which records a robot was on stairs, or in front of them with its disc over the first step: (n,) bool."""
+    is_over = building.has_steps[building.layers_of(robot.positions)]
+    for gate in (one for one in building.gates if building.has_steps[one.flight]):
+        arms, (u, v) = robot.positions - gate.at(gate.storey), gate.inward
+        inside_m = arms @ (u, v)
+        is_over |= (-robot.radius_m < inside_m) & (inside_m <= OVERLAP_M) & (abs(arms @ (-v, u)) <= 0.5 * gate.width_m)
+    return np.asarray(is_over)
+
+
+def _shared_flights(
+    trace: MissionTrace, robot: Trail, building: Building
+) -> Iterator[tuple[float, str, int, float, str]]:
+    """For each time that a robot joined persons on a flight: when, who, which layer, for how long, and the person.
+
+    The time is that for which a person had been on the first steps, and the person is the one with the longest.
+    """
+    layers = building.layers_of(robot.positions)
+    persons = [(one, building.layers_of(one.positions)) for one in trace.trails if one.role == "tracked_agent"]
+    for row in np.flatnonzero((np.diff(layers) != 0) & (layers[1:] >= len(building.storeys))) + 1:
+        at_s, flight, found = float(robot.times_s[row]), int(layers[row]), []
+        gate = min(building.gates_of[flight], key=lambda one: one.storey != layers[row - 1])
+        steps = gate.strip(flight, 0.0, building.first_steps_m(gate))
+        for person, own in persons:
+            count = int(np.searchsorted(person.times_s, at_s, side="right"))
+            if count and own[count - 1] == flight and trace.persons[person.peer].is_inside(np.array([at_s]))[0]:
+                is_near = np.asarray(shapely.intersects_xy(steps, *person.positions[:count].T))
+                since_s = at_s - float(person.times_s[_beginnings(is_near)[-1]]) if is_near[-1] else 0.0
+                found.append((since_s, person.peer))
+        if found:
+            yield at_s, robot.peer, flight, *max(found)

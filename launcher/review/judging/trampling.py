@@ -1,0 +1,36 @@
+"""Finds robots that drove against the body of a simulated person who crawled or lay."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from itertools import product
+
+import numpy as np
+
+from agents.simulated.person.postures import TrailingBody
+from launcher.review.judging.contacts import STANDING_M_S, Overlap
+from launcher.review.trace.mission_trace import Trail
+from launcher.review.trace.person_trace import PersonTrace
+from planning.arrays import Bools, Floats
+
+
+def find_trampling(
+    trails: tuple[Trail, ...], places: Floats, there: Bools, times_s: Floats, persons: Mapping[str, PersonTrace]
+) -> Iterator[Overlap]:
+    """The overlaps of a body that trails behind its tag with a robot that moves towards it.
+
+    The other arguments are those of :func:`launcher.review.judging.contacts.find_overlaps`. O(t n) for t rows and n
+    robots.
+    """
+    low = [row for row, one in enumerate(trails) if one.peer in persons and persons[one.peer].postures]
+    robots = [row for row, one in enumerate(trails) if one.role == "robot"]
+    for person, robot in product(low, robots):
+        body, touches = TrailingBody(persons[trails[person].peer].postures), np.zeros(len(times_s), np.bool_)
+        for row in np.flatnonzero(there[1:, person] & there[1:, robot] & there[:-1, robot]) + 1:
+            if points := body.follow(tuple(places[row, person]), times_s[row]):
+                before_m, now_m = np.linalg.norm(places[row - 1 : row + 1, robot, None] - points, axis=2).min(axis=1)
+                nears = before_m - now_m > STANDING_M_S * (times_s[row] - times_s[row - 1])
+                touches[row] = nears and now_m < trails[person].radius_m + trails[robot].radius_m
+        if touches.any():
+            episodes, seconds = int((touches[1:] & ~touches[:-1]).sum()), float(np.diff(times_s)[touches[1:]].sum())
+            yield Overlap(peers=(trails[person].peer, trails[robot].peer), episodes=episodes, seconds=seconds)

@@ -1,0 +1,139 @@
+"""Which links truly held in a mission, on the true floor.
+
+A link by sight held if it was in sight, within reach, and carried any messages. A link by radio held if at least half
+of its packets got through.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator
+from copy import copy
+from itertools import combinations
+
+import numpy as np
+
+from agents.records import Mishap
+from agents.simulated.changing_floor import ChangingFloor
+from launcher.review.trace.mission_trace import MissionTrace
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.links.link_model import LinkModel
+from planning.radio.coverage import LEAST_SHARE, LIVE_SHARE, Coverage
+from planning.radio.reach import nominal_reach_m
+from protocol.messages import Point
+
+
+class TrueLinks:
+    """The link model of the true floor at each time, with the radio's shadows and the links that faults cut.
+
+    Args:
+        trace: of the mission.
+        environment: the team's map, which is the true floor unless the trace has one.
+        in_sight: whether a link needs a line of sight, although the mission's links are by radio.
+    """
+
+    def __init__(self, trace: MissionTrace, environment: Environment, *, in_sight: bool = False) -> None:
+        radio = trace.scenery.true_radio(trace.radio)
+        self.needs_sight = in_sight or radio.links == "sight"
+        self._least = LIVE_SHARE if trace.is_live or radio.links == "radio" else LEAST_SHARE
+        self._floors = ChangingFloor(trace.true_floor or environment, trace.scenery.things)
+        self.floor = self._floors.sight(0.0)
+        """The floor that :meth:`direct` goes by: that of the first moment, or of the time given to :meth:`at`."""
+        self.reach_m = nominal_reach_m(radio)
+        """How far a link carries where nothing shadows it, metres."""
+        self._trace = trace
+        self._model = LinkModel(self.floor, trace.radio.max_link_m or math.inf)
+        self._coverage = None
+        if radio.model == "path-loss":
+            self._coverage = self._floors.cover(Coverage(radio, self.floor, trace.seed), 0.0)
+
+    def at(self, time_s: float) -> TrueLinks:
+        """The links on the floor of a mission time."""
+        other = copy(self)
+        other.floor = self._floors.sight(time_s)
+        if other.floor is not self.floor:
+            other._model = LinkModel(other.floor, self._trace.radio.max_link_m or math.inf)
+        other._coverage = self._coverage and self._floors.cover(self._coverage, time_s)
+        return other
+
+    def direct(self, p: Floats, q: Floats) -> Bools:
+        """Whether ``p[i]`` and ``q[i]``, each (n, 2) metres, were linked, unless a fault cut the link: (n,) bool."""
+        seen = np.array(self._model.direct(p, q)) if self.needs_sight else np.ones(len(p), dtype=np.bool_)
+        return self._carrying(seen, p, q)
+
+    def among(self, places: Floats, sees: Callable[[Point, Point], bool] | None = None) -> Bools:
+        """Which of some places (n, 2), metres, are linked, unless a fault cuts the link: (n, n) bool.
+
+        ``sees`` is the sight in somebody else's simulator, which goes before the floor.
+        """
+        places = self.floor.space.settle_all(places)
+        i, j = np.triu_indices(len(places), 1)
+        p, q = places[i], places[j]
+        if sees is None or not self.needs_sight:
+            pairs = self.direct(p, q)
+        else:
+            seen = np.array([sees((x, y), (u, v)) for x, y, u, v in np.hstack((p, q)).tolist()], dtype=np.bool_)
+            pairs = self._carrying(seen & (np.hypot(*(q - p).T) <= self._model.max_length_m), p, q)
+        linked = np.eye(len(places), dtype=np.bool_)
+        linked[i, j] = linked[j, i] = pairs
+        return linked
+
+    def _carrying(self, linked: Bools, p: Floats, q: Floats) -> Bools:
+        """Those of some pairs in sight and within reach whose radios carried."""
+        if self._coverage is not None and linked.any():
+            linked[linked] = self._coverage.direct_shares(p[linked], q[linked]) >= self._least
+        return linked
+
+    def over_time(self, places: Floats, there: Bools, times_s: Floats) -> Bools:
+        """Who was linked with whom: (t, n, n) bool, True on the diagonal.
+
+        Args:
+            places: (t, n, 2) float, metres: of the peers in roster order, then of the routers.
+            there: (t, n) bool: who was present.
+            times_s: (t,) float, mission time.
+        """
+        t, n = there.shape
+        # Between two records, a gate is seldom crossed half way.
+        places = self.floor.space.settle_all(places.reshape(-1, 2)).reshape(places.shape)
+        linked = np.zeros((t, n, n), dtype=np.bool_)
+        linked[:, range(n), range(n)] = True
+        periods = np.searchsorted(self._floors.changes_s, times_s, side="right")
+        for period, first in zip(*np.unique(periods, return_index=True), strict=True):
+            links, present = self.at(float(times_s[first])), there & (periods == period)[:, None]
+            for i, j in combinations(range(n), 2):
+                both = present[:, i] & present[:, j]
+                linked[both, i, j] = linked[both, j, i] = links.direct(places[both, i], places[both, j])
+        self._testify(linked, places, there, times_s)
+        peers = len(self._trace.trails)
+        column = {trail.peer: index for index, trail in enumerate(self._trace.trails)}
+        for mishap, from_s, until_s in self._cuts():
+            during = (from_s <= times_s) & (times_s < until_s)
+            for one, other in (pair for pair in mishap.cut if column.keys() >= set(pair)):
+                linked[during, column[one], column[other]] = linked[during, column[other], column[one]] = False
+            if mishap.kind == "radio" and (deaf := column.get(mishap.who[0])) is not None:  # no router hears it either
+                linked[during, deaf, peers:] = linked[during, peers:, deaf] = False
+        return linked
+
+    def _testify(self, linked: Bools, places: Floats, there: Bools, times_s: Floats) -> None:
+        """Replace the links between peers by those that a simulator has seen at the nearest time."""
+        testimony = self._trace.testimony
+        if testimony is None or not testimony.times_s or not self.needs_sight:
+            return
+        rows = np.interp(times_s, testimony.times_s, np.arange(len(testimony.times_s))).round().astype(int)
+        sights, longest_m = np.array(testimony.sights)[rows], self._trace.radio.max_link_m or math.inf
+        for i, j in combinations(range(len(self._trace.trails)), 2):
+            p, q = places[:, i], places[:, j]
+            seen = sights[:, i, j] & there[:, i] & there[:, j] & (np.hypot(*(q - p).T) <= longest_m)
+            linked[:, i, j] = linked[:, j, i] = self._carrying(seen, p, q)
+
+    def _cuts(self) -> Iterator[tuple[Mishap, float, float]]:
+        """Each fault that cut links, and from when until when."""
+        cutting = [(at_s, mishap) for at_s, mishap in self._trace.leader_terms.mishaps if mishap.cut]
+        ends = [(at_s, mishap.cut) for at_s, mishap in cutting if mishap.over]
+        for from_s, mishap in cutting:
+            if not mishap.over:
+                end = next((end for end in ends if end[0] >= from_s and end[1] == mishap.cut), None)
+                if end is not None:
+                    ends.remove(end)
+                yield mishap, from_s, math.inf if end is None else end[0]

@@ -1,0 +1,276 @@
+"""The verdict of one mission, or of several that differ in their seeds: a few lines on how it went."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby, pairwise
+from statistics import fmean
+from typing import Final, TypeAlias
+
+from launcher.review.judging.chain_breaks import describe_cause, describe_closers
+from launcher.review.judging.figures_in_words import OVERLOADED_S, tell_stand_in
+from launcher.review.judging.log_events import describe_kind
+from launcher.review.judging.report import Metrics, Shares
+from launcher.review.judging.report_channel import describe_channel
+from launcher.review.judging.report_crew import describe_person
+from launcher.review.judging.report_faults import describe_role_fault
+from launcher.review.judging.report_person import describe_messages, describe_reports, describe_waiting
+from launcher.review.judging.report_storeys import tell_storeys
+from launcher.review.judging.setbacks import SETBACKS
+from launcher.review.trace.charges import describe_batteries
+from launcher.review.trace.maydays import MaydayCall, describe_mayday
+from launcher.review.trace.robot_waits import describe_shares, describe_wait
+from launcher.wording import counted, printable
+
+MeasuredMissions: TypeAlias = Mapping[int, Metrics]
+"""Seed → the figures of that mission. It is not empty."""
+
+MOST_CAUSES: Final = 3
+"""So many causes of waiting are named. ``--verbose`` has all."""
+
+MOST_FAULTS: Final = 3
+"""So many faults by role are told. ``--verbose`` has all."""
+
+MOST_SETBACKS, MOST_KINDS = 4, 4
+"""So many setbacks, and kinds of warnings, have a line. ``--verbose`` has all."""
+
+MOST_NOTED: Final = 2
+"""So many of a run's ``noted_failures`` are told. ``--json`` has all."""
+
+_UNKNOWN: Final = "unknown, because the true position of a real person is not known"
+
+
+def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
+    """The lines, each a heading and a text. Maydays come first, then setbacks from the worst on, then contact."""
+    worst, rest = (_maydays, _setbacks), (_storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
+    return [line for tell in (*worst, _contact, *rest, _log, _troubles) for line in tell(missions)]
+
+
+def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
+    """The shares of time by which a mission is judged, and the words for that time. The search is not part of it."""
+    if metrics.since_found is not None:
+        return metrics.since_found, f"the time since {'everybody' if metrics.persons else 'the person'} was found"
+    if metrics.since_first_deployment is not None:
+        return metrics.since_first_deployment, "the time since the first deployment"
+    return metrics.whole_run, "the time"
+
+
+def _maydays(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line for each caller, on the last call of the first mission that has any."""
+    seed = next((seed for seed, metrics in missions.items() if metrics.maydays), None)
+    if seed is None:
+        return
+    calls: dict[str, list[MaydayCall]] = {}
+    for call in missions[seed].maydays:
+        calls.setdefault(call.caller, []).append(call)
+    for first, *later in calls.values():
+        text = describe_mayday(later[-1] if later else first)
+        text += f" It was the last of {1 + len(later)} calls since {first.at_s:.1f} s." if later else ""
+        yield "MAYDAY", f"with seed {seed}, {text}" if len(missions) > 1 else text
+
+
+def _setbacks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """Those of one mission; of several, the first of each kind, and in how many missions that kind occurred."""
+    found = sorted(
+        ((seed, one) for seed, metrics in missions.items() for one in metrics.setbacks),
+        key=lambda entry: SETBACKS.index(entry[1].kind),
+    )
+    texts = [one.text for _, one in found]
+    if len(missions) > 1:
+        kinds = ([*same] for _, same in groupby(found, key=lambda entry: entry[1].kind))
+        texts = [
+            f"in {len(dict(same))} of {len(missions)} missions; with seed {same[0][0]}, {same[0][1].text}"
+            for same in kinds
+        ]
+    yield from (("SETBACK", text) for text in _shortened(texts, MOST_SETBACKS, "setback"))
+
+
+def _shortened(texts: Sequence[str], most: int, noun: str) -> Sequence[str]:
+    if len(texts) <= most:
+        return texts
+    return [*texts[: most - 1], f"and {counted(len(texts) - most + 1, f'more {noun}')}; the details list all"]
+
+
+def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    shares = {seed: counted_shares(metrics) for seed, metrics in missions.items()}
+    held = {seed: share.chain_connected for seed, (share, _) in shares.items() if share.chain_connected is not None}
+    if not held:
+        yield "Contact", _UNKNOWN
+        return
+    if _crew(missions) and not any(share.seconds for share, _ in shares.values()):
+        yield "Contact", "nobody was in the building"
+        return
+    # If the person had to be found in any mission, the words are those of that mission.
+    share, period = shares[max(missions, key=lambda seed: missions[seed].since_found is not None)]
+    text = f"{100.0 * fmean(held.values()):.1f} % of {period}"
+    if _crew(missions):
+        text = f"all persons, {text}"
+    worst = min(held, key=held.__getitem__)
+    if len(missions) == 1:
+        yield "Contact", f"{text} ({held[worst] * share.seconds:.1f} of {share.seconds:.1f} s)"
+    else:
+        yield "Contact", f"{text} (mean of {len(missions)} missions)"
+        yield "Worst", f"{100.0 * held[worst]:.1f} % with seed {worst}"
+    yield "Start", _start(missions)
+    yield from _breaks(missions)
+
+
+def _start(missions: MeasuredMissions) -> str:
+    """When the person was found, and when contact began. The time between the two counts as no break."""
+    found_s = [metrics.found_s for metrics in missions.values() if metrics.found_s is not None]
+    made_s = [metrics.chain_made_s for metrics in missions.values() if metrics.chain_made_s is not None]
+    nevers, who = ("the person was never found", "contact was never made"), "the person"
+    if _crew(missions):
+        nevers, who = ("not everybody was found", "the persons were never all in contact"), "everybody"
+    for times_s, never in zip((found_s, made_s), nevers, strict=True):
+        if missed := len(missions) - len(times_s):
+            return never if len(missions) == 1 else f"{never} in {missed} of {len(missions)} missions"
+    at = "at" if len(missions) == 1 else "by"
+    if any(metrics.since_found is not None for metrics in missions.values()):
+        return f"{who} was found {at} {max(found_s):.1f} s, and was in contact {at} {max(made_s):.1f} s"
+    return f"contact began {at} {max(made_s):.1f} s"
+
+
+def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    breaks = [(seed, one) for seed, metrics in missions.items() for one in metrics.chain_breaks or ()]
+    if breaks:
+        seed, longest = max(breaks, key=lambda found: found[1].lasted_s)
+        which = f"{len(breaks)}; the longest" if len(breaks) > 1 else "1; it"
+        when = f"at {longest.at_s:.1f} s{_with_seed(missions, seed)}"
+        whose = f" for {longest.agent}" if _crew(missions) else ""
+        waits = map(describe_wait, longest.held_up[:1])
+        why = "; ".join(filter(None, (describe_cause(longest), describe_closers(longest), *waits)))
+        yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {why}"
+    elif any(metrics.chain_made_s is not None for metrics in missions.values()):
+        yield "Breaks", "none"
+
+
+def _storeys(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    return tell_storeys(missions.values())
+
+
+def _waiting(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line on what robots that steer themselves stood for, and the longest wait of one for another."""
+    driving = {seed: metrics.driving for seed, metrics in missions.items() if metrics.driving is not None}
+    if not driving:
+        return
+    text = describe_shares([one.waiting for one in driving.values()], MOST_CAUSES)
+    if waits := [(seed, one.longest_wait) for seed, one in driving.items() if one.longest_wait is not None]:
+        seed, wait = max(waits, key=lambda found: found[1].lasted_s)
+        text += f"; the longest for a teammate at {wait.at_s:.1f} s{_with_seed(missions, seed)}: {describe_wait(wait)}"
+    yield "Waiting", text
+
+
+def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """Lines on the team's own reports, each person, the cost of advice, and the messages, where there are any."""
+    if reports := [metrics.reported for metrics in missions.values() if metrics.reported is not None]:
+        yield "Reported", describe_reports(reports)
+    for name in _crew(missions):
+        yield name, describe_person([metrics.persons[name] for metrics in missions.values()])
+    waiting = [metrics.waiting for metrics in missions.values() if metrics.waiting is not None]
+    if waiting and not _crew(missions):
+        yield "Advice", describe_waiting(waiting)
+    if messages := [message for metrics in missions.values() for message in metrics.messages]:
+        yield "Messages", describe_messages(messages)
+
+
+def _channel(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    if channels := [metrics.channel for metrics in missions.values() if metrics.channel is not None]:
+        yield "Channel", describe_channel(channels)
+
+
+def _batteries(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    if batteries := [metrics.batteries for metrics in missions.values() if metrics.batteries]:
+        yield "Batteries", describe_batteries(batteries)
+
+
+def _crew(missions: MeasuredMissions) -> list[str]:
+    """The names of the persons of a crew; empty without one."""
+    return list(next(iter(missions.values())).persons)
+
+
+def _faults(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line on the robots that faults by role have hit, in the first mission that has any."""
+    struck = {seed: metrics.role_faults for seed, metrics in missions.items() if metrics.role_faults}
+    if not struck:
+        return
+    seed, faults = next(iter(struck.items()))
+    text = "; ".join(map(describe_role_fault, faults[:MOST_FAULTS]))
+    text += f"; and {len(faults) - MOST_FAULTS} more" if len(faults) > MOST_FAULTS else ""
+    share = f"in {len(struck)} of {len(missions)} missions; with seed {seed}, " if len(missions) > 1 else ""
+    yield "Faults", share + text
+
+
+def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line if a fault took a leader away, or the leader changed without one."""
+    takeovers = [takeover for metrics in missions.values() for takeover in metrics.takeovers]
+    took_s = [takeover.took_s for takeover in takeovers if takeover.took_s is not None]
+    if len(takeovers) == 1:
+        yield "Leader", _takeover(next(metrics for metrics in missions.values() if metrics.takeovers))
+    elif takeovers:
+        parts = [f"lost {len(takeovers)} times"]
+        if took_s:
+            parts.append(f"all followed the next leader within {max(took_s):.1f} s")
+        if failed := len(takeovers) - len(took_s):
+            parts.append(f"{counted(failed, 'time')} the team did not agree on a leader again")
+        if acted := sum(takeover.acting is not None for takeover in takeovers):
+            parts.append(f"{counted(acted, 'time')} another voter acted as a leader meanwhile")
+        yield "Leader", "; ".join(parts)
+    elif changes := [
+        f"from {before.peer} to {after.peer} at {after.from_s:.1f} s{_with_seed(missions, seed)}"
+        for seed, metrics in missions.items()
+        for before, after in pairwise(metrics.reigns)
+        if before.peer != after.peer
+    ]:
+        yield "Leader", f"changed {counted(len(changes), 'time')} without a fault, first {changes[0]}"
+
+
+def _takeover(metrics: Metrics) -> str:
+    """The only takeover of a mission. Peers that are cut off follow the new leader later than it is elected."""
+    (one,) = metrics.takeovers
+    lost = f"{one.before} was lost at {one.at_s:.1f} s"
+    lost += f"; {tell_stand_in(one)}" if one.acting else ""
+    if one.took_s is None:
+        return f"{lost}; the team did not agree on a leader again"
+    begins_s = (term.from_s - one.at_s for term in metrics.reigns if term.peer == one.after and term.from_s >= one.at_s)
+    leads = "led again" if one.after == one.before else "took over"
+    elected_s = min(begins_s, default=one.took_s)
+    return f"{lost}; {one.after} {leads} after {elected_s:.1f} s, and all followed after {one.took_s:.1f} s"
+
+
+def _log(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """How much the logs hold, and the kinds of warnings in the mission that has most."""
+    every = missions.values()
+    warnings, errors = sum(metrics.warnings for metrics in every), sum(metrics.errors for metrics in every)
+    yield "Log", f"{counted(warnings, 'warning')}, {counted(errors, 'error')}"
+    seed = max(missions, key=lambda seed: missions[seed].warnings)
+    whose = f"with seed {seed}, " * (len(missions) > 1)
+    texts = [whose + printable(describe_kind(kind)) for kind in missions[seed].warning_kinds]
+    yield from (("Warning", text) for text in _shortened(texts, MOST_KINDS, "kind"))
+
+
+def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """What else deserves a look, and whether anything happened that must not happen."""
+    every = missions.values()
+    notes = []
+    if hits := sum(contact.episodes for metrics in every for contact in metrics.wall_contacts or ()):
+        notes.append(f"robots hit a wall {counted(hits, 'time')}")
+    if hits := sum(contact.episodes for metrics in every for contact in metrics.thing_contacts or ()):
+        notes.append(f"robots hit a thing {counted(hits, 'time')}")
+    if troubles := sum(len(metrics.driver_troubles) for metrics in every):
+        notes.append(f"drivers reported {counted(troubles, 'fault')}")
+    if (factor := min(metrics.real_time_factor for metrics in every)) < 1.0:
+        notes.append(f"mission time passed at {100.0 * factor:.0f} % of real time")
+    if any(metrics.lateness is not None and metrics.lateness.p99_s > OVERLOADED_S for metrics in every):
+        notes.append("the host was too slow for this team")
+    if noted := [text for metrics in every for text in metrics.noted_failures]:
+        more = f" (and {len(noted) - MOST_NOTED} more)" if len(noted) > MOST_NOTED else ""
+        notes.append(f"a run of this version would fail, because {'; '.join(noted[:MOST_NOTED])}{more}")
+    if notes:
+        yield "Note", "; ".join(notes)
+    failures = sum(len(metrics.failures) for metrics in every)
+    yield "Failures", str(failures or "none" + ", but see the setbacks above" * any(one.setbacks for one in every))
+
+
+def _with_seed(missions: MeasuredMissions, seed: int) -> str:
+    return f" with seed {seed}" if len(missions) > 1 else ""

@@ -1,0 +1,145 @@
+"""Counts how often walls and things stopped a robot.
+
+Where somebody else's simulator is the world, the contacts that it reports count instead.
+"""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from typing import Final
+
+import msgspec
+import numpy as np
+import shapely
+from numpy.typing import NDArray
+
+from agents.driver import CLEARANCE_M
+from agents.hardware.wheel_limits import TICK_S
+from agents.mission import FIRST_RULES
+from agents.simulated.scenery import Thing
+from agents.simulator import THING, WALL, Testimony
+from launcher.review.trace.mission_trace import MissionTrace, Trail
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.environment.inflation import NothingLeft
+
+AT_WALL_M: Final = 0.5 * CLEARANCE_M
+"""A body is at a wall if it is this near to where it cannot go on. No planned path comes so near."""
+
+CLEAR_M: Final = 0.05
+"""A contact ends when the body is this far from there again: wheels that push against a wall slide and bounce."""
+
+APART_S: Final = 0.5
+"""For the same reason, a contact that a simulator reports ends after so long without a touch."""
+
+
+class WallContact(msgspec.Struct, frozen=True, kw_only=True):
+    """A robot that walls or things stopped."""
+
+    robot: str
+    episodes: int
+    seconds: float
+    first_s: float
+    """Mission time of the first contact."""
+    first_position: tuple[float, float]
+    """Where the robot's centre was then; metres, map frame."""
+    storey: str = ""
+    """In a building, the name of the storey or the flight there."""
+
+
+def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallContact, ...] | None:
+    """The contacts of each robot that had any, by its true track; None if no robot's walls are known.
+
+    Args:
+        trace: of the mission.
+        plan: the team's map. Without a true floor, its walls are those that stop built-in bodies. They count for robots
+            that steer themselves, except by the first rules.
+    """
+    if trace.testimony is not None:
+        return _reported_contacts(trace.testimony, WALL)
+    floor, robots = trace.true_floor, [trail for trail in trace.trails if trail.role == "robot"]
+    if floor is None:
+        floor, robots = plan, [trail for trail in robots if not trail.has_driver]
+        if not (robots and trace.steered and trace.rules > FIRST_RULES):
+            return None
+    from planning.world.world import World  # loads compiled code, which other reviews do without
+
+    found, world = [], None
+    for trail in (trail for trail in robots if len(trail.times_s)):
+        world = world or World(floor, trail.position(0))
+        try:
+            border = world.space(max(trail.radius_m - CLEARANCE_M, 0.0), trail.position(0)).free.polygon.boundary
+        except NothingLeft:
+            continue  # the robot began inside a wall, which :mod:`launcher.review.trace.wall_entries` reports
+        shapely.prepare(border)
+        centres, gaps_m = np.asarray(shapely.points(trail.positions)), np.full(len(trail.times_s), np.inf)
+        is_near = shapely.dwithin(border, centres, CLEAR_M)
+        gaps_m[is_near] = shapely.distance(border, centres[is_near])
+        found += _contacts(trail, gaps_m, trace.control_hz)
+    return tuple(found)
+
+
+def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
+    """The same for things; None if the world has none. A thing that appears on top of a robot is no contact."""
+    if trace.testimony is not None:
+        return _reported_contacts(trace.testimony, THING)
+    if not trace.scenery.things:
+        return None
+    found = []
+    for trail in trace.trails:
+        if trail.role == "robot" and len(trail.times_s):
+            centres = np.asarray(shapely.points(trail.positions))
+            gaps_m = np.min([_gaps_m(thing, trail, centres) for thing in trace.scenery.things], axis=0)
+            found += _contacts(trail, gaps_m, trace.control_hz)
+    return tuple(found)
+
+
+def _gaps_m(thing: Thing, trail: Trail, centres: NDArray[np.object_]) -> Floats:
+    """How far a robot was from being stopped by a thing, (n,) metres; infinite while the thing could not stop it."""
+    shape, (from_s, until_s) = shapely.Polygon(thing.outline), thing.span_s
+    gaps_m = shapely.distance(shape, centres) - (trail.radius_m - CLEARANCE_M)
+    is_there = (from_s <= trail.times_s) & (trail.times_s < until_s)
+    has_been_clear = np.logical_or.accumulate(is_there & (gaps_m >= AT_WALL_M))
+    return np.where(is_there & has_been_clear, gaps_m, np.inf)
+
+
+def _contacts(trail: Trail, gaps_m: Floats, control_hz: float) -> list[WallContact]:
+    """The summary of a robot's contacts, if it had any, from its gap (n,) at each of its records."""
+    touching = np.flatnonzero(gaps_m < AT_WALL_M)
+    if not len(touching):
+        return []
+    first = trail.position(touching[0])
+    contact = WallContact(
+        robot=trail.peer,
+        episodes=len(np.unique(np.cumsum(gaps_m > CLEAR_M)[touching])),
+        seconds=len(touching) / control_hz,
+        first_s=float(trail.times_s[touching[0]]),
+        first_position=trail.space.in_frame(first),
+        storey=trail.space.name_level(first),
+    )
+    return [contact]
+
+
+def _reported_contacts(testimony: Testimony, other: str) -> tuple[WallContact, ...]:
+    """The contacts of each robot that touched a ``"wall"``, or a ``"thing"``."""
+    found = []
+    for robot in sorted({touch.robot for touch in testimony.touches if touch.other == other}):
+        touches = [touch for touch in testimony.touches if (touch.robot, touch.other) == (robot, other)]
+        contact = WallContact(
+            robot=robot,
+            episodes=1 + sum(later.at_s - before.at_s > APART_S for before, later in pairwise(touches)),
+            seconds=len(touches) * TICK_S,
+            first_s=touches[0].at_s,
+            first_position=touches[0].position,
+        )
+        found.append(contact)
+    return tuple(found)
+
+
+def reported_collisions(testimony: Testimony | None) -> list[str]:
+    """A sentence for each pair of robots that touched."""
+    first_s: dict[str, float] = {}
+    for touch in testimony.touches if testimony else ():
+        if touch.other not in (WALL, THING):
+            first_s.setdefault(" and ".join(sorted((touch.robot, touch.other))), touch.at_s)
+    return [f"{pair} collided in the simulator, first at {at_s:.1f} s" for pair, at_s in first_s.items()]

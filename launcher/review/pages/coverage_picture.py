@@ -1,0 +1,60 @@
+"""What a team with links by radio has learned of its building, and where it has reached: as SVG, and in words."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Iterator, Mapping
+from html import escape
+from typing import TYPE_CHECKING
+
+import numpy as np
+import shapely
+
+from agents.situation.shown_coverage import covered_floor, lossy_floor
+from agents.team.known_radio import map_of
+from agents.wording import describe_position
+from launcher.review.pages.map_sheet import MapSheet
+from launcher.review.pages.moment_picture import draw_peer
+from launcher.review.pages.storey_sheet import sheets_of
+from launcher.review.pages.ways_picture import LONG_SIDE
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.review.trace.mission_trace import MissionTrace
+    from planning.environment import Environment
+
+
+def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str, str]) -> Iterator[str]:
+    """The section on radio, with the last coverage that a leader has told; nothing if there is none."""
+    told = [(at_s, report) for at_s, report in trace.coverages if report.epoch]
+    if not told:
+        return
+    (at_s, report), corners = told[-1], np.reshape(floor.bounds, (2, 2))
+    sheets: Iterable[MapSheet] = (
+        sheets_of(floor, corners, LONG_SIDE, math.inf) if floor.building else [MapSheet(floor, corners, LONG_SIDE)]
+    )
+    known, believed = map_of(report.learned), trace.radio.known
+    covered, lossy = covered_floor(report, floor.polygon), lossy_floor(report.learned)
+    yield "<section class='map'><h2>Radio</h2>"
+    yield f"<p>The team expected a wall to cost {believed.wall_db:.1f} dB."
+    yield f"After {counted(known.readings, 'measured link')} it takes {known.wall_db:.1f} dB,"
+    yield f"with a standard deviation of {known.wall_doubt_db:.1f} dB."
+    if floor.building is not None:
+        yield f"It expected a floor between two storeys to cost {believed.floor_db:.1f} dB, and takes"
+        yield f"{report.learned.floor_db:.1f} dB, with a standard deviation of {report.learned.floor_doubt_db:.1f} dB."
+    if places := [describe_position(place, floor.rooms) for place in known.lossy_places]:
+        yield f"It suspects something that radio passes badly {escape('; '.join(places))}."
+    yield f"At {at_s:.0f} s the team covered {100.0 * shapely.area(covered) / floor.area:.0f} % of the floor.</p>"
+    positions = {trail.peer: trail.position_at(at_s) for trail in trace.trails if len(trail.times_s)}
+    for sheet in sheets:
+        yield f'<figure>{sheet.heading()}<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" '
+        yield f'role="img" aria-label="The map, with the floor that the team covers">{sheet.floor(floor)}'
+        yield f'<path class="covered" fill-rule="evenodd" d="{sheet.outline(covered)}"/>{sheet.stairs()}'
+        yield f'<path class="lossy" d="{sheet.outline(lossy)}{sheet.hatch(lossy, 6.0)}"/>{sheet.names(floor)}'
+        for peer, position in positions.items():
+            if sheet.has(position):
+                yield draw_peer(peer, sheet.point(position), "agent" * (peer in trace.persons), colours[peer])
+        yield "</svg></figure>"
+    yield "<p class='note'>Green: where the team expected a person to be in contact, with its margin."
+    yield "Hatched: places that the team suspects of a loss. It can locate one only where its links have crossed.</p>"
+    yield "</section>"

@@ -1,0 +1,137 @@
+"""What a team has found to differ from its plan, or has explored without one: as SVG, and in words."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+import shapely
+
+from agents.mapping.areas import STOPS_ONLY_WHEELS
+from agents.situation.shown_floor import ShownFloor
+from launcher.review.pages.map_sheet import MapSheet
+from launcher.wording import counted
+from planning.world.start_floor import has_plan
+
+if TYPE_CHECKING:
+    from launcher.review.trace.mission_trace import MissionTrace
+    from planning.arrays import Floats
+    from planning.environment import Environment
+
+NEAR_M: Final = 0.15
+"""A true wall that is this near to a wall or an obstacle of the team's map is known to the team."""
+
+AHEAD_M: Final = 1.5
+"""So much unexplored space is shown around the floor."""
+
+NAMES: Final = {
+    "unexplored": "unexplored",
+    "gained": "floor where the plan has a wall",
+    "doubted": "doubted walls",
+    "opened": "opened by an operator",
+    "low": "stops only wheels",
+    "obstacle": "obstacle that the plan lacks",
+    "closed": "closed by an operator",
+    "missed": "true wall that the team's map lacks",
+}
+"""Class of the style → its name in the key."""
+
+HATCH: Final = {"unexplored": 12.0, "closed": 5.0}
+"""Class → gap between its slanted lines, in units of the picture."""
+
+
+class FoundMap:
+    """The team's map at a mission time.
+
+    Args:
+        trace: of the mission.
+        plan: the map that the team was given.
+        time_s: mission time.
+    """
+
+    def __init__(self, trace: MissionTrace, plan: Environment, time_s: float) -> None:
+        revisions = [corrections for at_s, corrections in trace.corrections if at_s <= time_s]
+        self._revisions = sum(corrections.revision > (0, 0) for corrections in revisions)
+        self._shown = shown = ShownFloor(plan, revisions[-1].areas if revisions else ())
+        self._marks = {
+            "unexplored": shown.unexplored,
+            "gained": shown.gained,
+            "doubted": shown.of_kinds("doubted"),
+            "opened": shown.of_kinds("opened"),
+            "low": shown.of_kinds(*STOPS_ONLY_WHEELS),
+            "obstacle": shown.of_kinds("obstacle"),
+            "closed": shown.of_kinds("closed"),
+        }
+        if trace.true_floor is not None and has_plan(plan):
+            known = shapely.buffer(shapely.union_all([shown.walls, *shown.corrected.solid]), NEAR_M, quad_segs=2)
+            on_floor = shapely.intersection(trace.true_floor.polygon.boundary, shown.corrected.floor)
+            self._marks["missed"] = shapely.difference(on_floor, known)
+
+    @classmethod
+    def of(cls, trace: MissionTrace, plan: Environment, time_s: float) -> FoundMap | None:
+        """The same; None if the team never corrects its plan, and the plan leaves none of the true floor unexplored."""
+        is_partial = not has_plan(plan) or (plan.unwalled is not None and trace.true_floor is not None)
+        is_corrected = any(corrections.areas for _, corrections in trace.corrections)
+        return cls(trace, plan, time_s) if is_corrected or is_partial else None
+
+    def bounds(self, places: Floats) -> tuple[float, float, float, float]:
+        """Least x and y, and greatest x and y, of what is worth showing with some places (n, 2). Metres."""
+        corners = np.concatenate([np.reshape(shapely.bounds(self._shown.corrected.ground), (2, 2)), places])
+        ahead_m = 0.0 if shapely.is_empty(self._shown.unexplored) else AHEAD_M
+        (west, south), (east, north) = corners.min(axis=0) - ahead_m, corners.max(axis=0) + ahead_m
+        return west, south, east, north
+
+    def draw(self, sheet: MapSheet) -> str:
+        """The floor, its walls, and the marks on it."""
+        unexplored, *marks = (
+            f'<path class="{kind}" d="{sheet.outline(shape)}"/>'
+            + (f'<path class="{kind} hatch" d="{sheet.hatch(shape, HATCH[kind])}"/>' if kind in HATCH else "")
+            for kind, shape in self._marks.items()
+        )
+        floor = f'<path class="floor" d="{sheet.outline(self._shown.corrected.ground)}"/>'
+        walls = f'<path class="wall" d="{sheet.outline(self._shown.walls)}"/>'
+        kind = "found" if has_plan(self._shown.plan) else "found planless"
+        return f'<g class="{kind}" fill-rule="evenodd">{unexplored}{floor}{walls}{"".join(marks)}</g>'
+
+    def key(self) -> str:
+        """A sample and a name for each kind of mark that the map has."""
+        entries = "".join(
+            f'<span><svg class="found" viewBox="0 0 26 16" aria-hidden="true">'
+            f'<path class="{kind}" d="M1 1h24v14h-24z"/>'
+            + (f'<path class="{kind} hatch" d="M1 9l8-8M3 15l14-14M11 15l14-14M19 15l6-6"/>' if kind in HATCH else "")
+            + f"</svg>{NAMES[kind]}</span>"
+            for kind, shape in self._marks.items()
+            if not shapely.is_empty(shape)
+        )
+        return f'<div class="marks">{entries}</div>'
+
+    def describe(self) -> str:
+        """What the team has found, in one or two sentences."""
+        shown, marks = self._shown, self._marks
+        revisions = counted(self._revisions, "revision")
+        ground_m2 = shapely.area(shown.corrected.ground)
+        if not has_plan(shown.plan):
+            text = f"The team had no plan, and explored {ground_m2:.0f} m² of floor in {revisions}."
+            found = []
+        else:
+            text = (
+                f"The team corrected its map in {revisions}."
+                if self._revisions
+                else "The team did not correct its map."
+            )
+            added_m2 = ground_m2 - shown.plan.area
+            found = [f"{added_m2:.1f} m² of floor that the plan lacks"] if added_m2 >= 0.05 else []
+        for kind, noun, rest in (
+            ("obstacle", "obstacle", ""),
+            ("low", "thing", " that only wheels cannot pass"),
+            ("closed", "area", " closed by an operator"),
+            ("opened", "area", " opened by an operator"),
+            ("doubted", "area", " with doubted walls"),
+        ):
+            if count := shapely.get_num_geometries(marks[kind]):
+                found.append(counted(int(count), noun) + rest)
+        if asked := sum(area.kind == "seen_through" for area in shown.areas):
+            found.append(f"{counted(asked, 'place')} where scanners saw through a wall and robots stayed out")
+        if len(found) > 1:
+            found[-2:] = [" and ".join(found[-2:])]
+        return f"{text} The last revision has {', '.join(found)}." if found else text

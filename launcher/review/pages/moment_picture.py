@@ -1,0 +1,170 @@
+"""A picture of the moment at which a chain broke, as SVG: the map, and where everybody was."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from html import escape
+from typing import Final
+
+import numpy as np
+
+from launcher.review.judging.broken_moment import SHOWN_S, BrokenMoment
+from launcher.review.judging.chain_breaks import ways_from
+from launcher.review.pages.found_map import FoundMap
+from launcher.review.pages.map_sheet import MapSheet
+from launcher.review.pages.storey_sheet import sheets_of
+from launcher.wording import in_prose, is_named
+from planning.environment import Environment
+from protocol.messages import Point
+
+RADIUS: Final = 7.5
+"""Of somebody's disc, in units of a picture."""
+
+PEERS: Final = "B: base station. A: the person. Numbers: robots. A disc that would hide another is moved aside."
+"""How to read :func:`draw_peers`."""
+
+KEY: Final = (
+    f"{PEERS} Dashed red: the link that broke. Amber: links that still led to its ends. Solid red: "
+    f"the person's path {SHOWN_S:g} s before and after."
+)
+"""How to read :func:`draw_moment`."""
+
+CREW_KEY: Final = KEY.replace("A: the person.", "Squares: persons.").replace("the person's", "that person's")
+"""The same for a crew."""
+
+STOREY_KEY: Final = "A dotted ring is above or below somebody on another storey, to whom a link leads."
+"""What is added to either in a building."""
+
+
+def draw_moment(
+    environment: Environment,
+    moment: BrokenMoment,
+    link: tuple[str, str],
+    colours: Mapping[str, str] | None = None,
+    found: FoundMap | None = None,
+) -> str:
+    """Draw who was joined to either end of the broken link, that link, and the person's path around that moment.
+
+    In a building there is a picture for the storey of the person, and for that of either end of the link.
+
+    Args:
+        environment: the map.
+        moment: when the chain broke.
+        link: the two that lost sight of each other.
+        colours: of the peers, on a page that gives each its own.
+        found: the team's map at that moment, to be drawn instead of ``environment``.
+    """
+    places = moment.places
+    shown = np.array([*places.values(), *moment.way])
+    if environment.building is None:
+        sheet = MapSheet(environment, shown, bounds=found.bounds(shown) if found else None)
+        return _draw_sheet(environment, sheet, moment, link, colours, found)
+    concerned = [places[name] for name in (*link, moment.persons[0]) if name in places] or [*places.values()]
+    return "".join(
+        one.heading() + _draw_sheet(environment, one, moment, link, colours, found)
+        for one in sheets_of(environment, shown)
+        if any(map(one.has, concerned))
+    )
+
+
+def _draw_sheet(
+    environment: Environment,
+    sheet: MapSheet,
+    moment: BrokenMoment,
+    link: tuple[str, str],
+    colours: Mapping[str, str] | None,
+    found: FoundMap | None,
+) -> str:
+    places = moment.places
+    own = {name: place for name, place in places.items() if sheet.has(place)}
+    links = [("sight", ends) for ends in _sights(environment, moment, link)]
+    links += [("broken", link)] if set(link) <= places.keys() else []
+    links = [(kind, ends) for kind, ends in links if own.keys() & ends]
+    parts = [
+        f'<svg viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" aria-label="When the chain broke">',
+        found.draw(sheet) if found else sheet.floor(environment),
+        sheet.stairs(8.0),
+        sheet.names(environment, 9.0),
+        *(f'<path class="{kind}" d="{sheet.line([places[name] for name in ends])}"/>' for kind, ends in links),
+    ]
+    parts.append(f'<path class="way" d="{sheet.way(np.array(moment.way))}"/>')
+    beyond = {name for _, ends in links for name in ends} - own.keys()
+    parts += [draw_peer(name, sheet.point(places[name]), "beyond") for name in sorted(beyond)]
+    parts += draw_peers(environment, sheet, own, moment.gone, colours, moment.persons)
+    return "".join(parts) + "</svg>"
+
+
+def _sights(environment: Environment, moment: BrokenMoment, link: tuple[str, str]) -> Iterator[tuple[str, str]]:
+    """The fewest links that join everybody to an end of the link who was joined to it."""
+    names = [name for name in moment.places if name not in moment.gone]
+    places = [moment.places[name] for name in names]
+    drawn = set()
+    if moment.links is None:
+        sees = environment.visibility_matrix(places)
+    else:
+        sees = np.array(
+            [[(one, other) in moment.links or (other, one) in moment.links for other in names] for one in names]
+        )
+    for end in link:
+        if end in names:
+            drawn |= {way[-2:] for way in ways_from(names.index(end), sees).values() if len(way) > 1}
+    yield from ((names[one], names[other]) for one, other in sorted(drawn))
+
+
+def draw_peers(
+    environment: Environment,
+    sheet: MapSheet,
+    places: Mapping[str, Point],
+    gone: Collection[str] = (),
+    colours: Mapping[str, str] | None = None,
+    persons: Collection[str] = ("agent",),
+) -> list[str]:
+    """Draw everybody so that no disc covers another. One that gives way has a line to its place."""
+    taken: list[Point] = []
+    lines, discs = [], []
+    for name in sorted(places, key=lambda name: (name != "base", name not in persons)):
+        x, y = sheet.point(places[name])
+        at = _make_room(places[name], taken, sheet, environment)
+        taken.append(at)
+        if at != (x, y):
+            lines.append(f'<path class="aside" d="M{x:.1f} {y:.1f}L{at[0]:.1f} {at[1]:.1f}"/>')
+        kind = ("base" if name == "base" else "agent" if name in persons else "robot") + " gone" * (name in gone)
+        discs.append(draw_peer(name, at, kind, (colours or {}).get(name, "")))
+    return lines + discs
+
+
+def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environment: Environment) -> Point:
+    """The point of the picture nearest to a place at which a disc covers no other, if there is one in its sight."""
+    wish = sheet.point(place)
+    turns = np.exp(2j * np.pi * np.arange(16) / 16)
+    for step in (0j, *np.outer(np.arange(1, 25) * RADIUS / 2, turns).ravel().tolist()):
+        x, y = wish[0] + step.real, wish[1] + step.imag
+        if any(math.dist((x, y), other) < 2.0 * RADIUS for other in taken):
+            continue
+        is_shown = 0.0 <= x <= sheet.width and 0.0 <= y <= sheet.height
+        there = environment.space.project(sheet.place((x, y)), place)
+        if not step or (is_shown and environment.line_of_sight(place, there)):
+            return x, y
+    return wish
+
+
+def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> str:
+    """Draw somebody as a disc with the number, or the first letter, of the name. A person of a crew is a square.
+
+    Args:
+        name: of the peer.
+        at: in units of the picture.
+        kind: the classes of its style.
+        colour: instead of that of the style.
+    """
+    text = "".join(sign for sign in name if sign.isdigit())[-2:] or name[0].upper()
+    fill = f' style="fill:{colour}"' if colour else ""
+    shape = f'<circle class="{kind}"{fill} cx="{at[0]:.1f}" cy="{at[1]:.1f}" r="{RADIUS}"/>'
+    if "agent" in kind.split() and is_named(name):
+        corner, side = f'x="{at[0] - RADIUS:.1f}" y="{at[1] - RADIUS:.1f}"', 2.0 * RADIUS
+        shape = f'<rect class="{kind}"{fill} {corner} width="{side:g}" height="{side:g}" rx="2"/>'
+    return (
+        f'<g class="peer"><title>{escape(in_prose(name))}</title>{shape}'
+        f'<text x="{at[0]:.1f}" y="{at[1]:.1f}" text-anchor="middle">{escape(text)}</text></g>'
+    )

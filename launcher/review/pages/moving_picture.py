@@ -1,0 +1,277 @@
+"""A mission as an animated GIF: where everybody truly was, and the chain that joined the person to the base station."""
+
+from __future__ import annotations
+
+import io
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+from html import escape
+from itertools import groupby, pairwise
+from pathlib import Path
+from typing import TYPE_CHECKING, Final, NamedTuple
+
+import matplotlib
+import numpy as np
+import resvg_py
+import shapely
+from PIL import Image
+
+from launcher.review.judging.account import follow_team
+from launcher.review.judging.chain_breaks import ChainBreak, describe_cause, describe_closers
+from launcher.review.pages.map_sheet import MapSheet
+from launcher.review.pages.storey_sheet import sheets_of
+from launcher.wording import counted, in_prose, printable
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from launcher.review.judging.conclusion import MeasuredRun
+    from launcher.review.trace.mission_trace import Trail
+
+WIDTH: Final = 880
+"""Of the picture, in pixels, as are all lengths without a unit."""
+
+BAND: Final = 58
+"""Height of the band that says whether the person is in contact."""
+
+STRIP: Final = 8
+"""Height of the timeline below the maps."""
+
+FRAME_MS: Final = 80
+LAST_FRAME_MS: Final = 1500
+
+STEP_S: Final = 0.3
+"""Mission time between two frames, unless the mission is so long that it would need more than `MOST_FRAMES`."""
+
+MOST_FRAMES: Final = 400
+
+SLOWER: Final = 3
+"""A break is shown so many times more slowly, so that a viewer can read its cause."""
+
+STARTING_S: Final = 1.0
+"""Peers start one after the other. The first frame has all that start within this time."""
+
+TRAIL_S: Final = 5.0
+"""So much of a person's path is drawn behind them."""
+
+_GREEN, _RED, _GREY, _BLUE, _PERSON, _INK = "#00775a", "#c0272d", "#5d6772", "#1f5fa8", "#a1217c", "#1d2329"
+_THING = "#96642a"
+
+_STYLE: Final = f"""
+text {{ font-family: 'DejaVu Sans'; fill: {_INK} }}
+.floor {{ fill: #fff }} .wall {{ fill: none; stroke: #56616c; stroke-width: 1.5; stroke-linejoin: round }}
+.steps {{ fill: #e9edf1; stroke: #8b95a0; stroke-width: .7 }}
+.rooms text {{ fill: #8b95a0; text-anchor: middle; dominant-baseline: central }}
+.thing {{ fill: {_THING}; stroke: {_THING}; stroke-width: 3 }}
+.chain {{ fill: none; stroke: {_GREEN}; stroke-width: 5; stroke-linecap: round }}
+.trail {{ fill: none; stroke: {_PERSON}; stroke-width: 3; stroke-opacity: .3; stroke-linecap: round }}
+.label {{ font-size: 14px; font-weight: bold; stroke: #fff; stroke-width: 4; stroke-linejoin: round;
+  paint-order: stroke }}
+"""
+
+_FONTS: Final = [f"{matplotlib.get_data_path()}/fonts/ttf/DejaVuSans{face}.ttf" for face in ("", "-Bold")]
+"""They come with matplotlib, so a machine needs no fonts of its own."""
+
+
+class Moment(NamedTuple):
+    """One control period, as :func:`launcher.review.judging.account.follow_team` judges it."""
+
+    time_s: float
+    conditions: Mapping[str, str]
+    chains: Sequence[Sequence[Point]]
+
+
+class MovingPicture:
+    """Draws a mission whose persons were simulated. Passers-by and the team's beliefs are left out.
+
+    Raises:
+        ValueError: nobody knows where a person truly was, or the run has recorded nothing.
+    """
+
+    def __init__(self, run: MeasuredRun) -> None:
+        self._run, self._trace = run, run.trace
+        self._trails = [one for one in (*run.trace.routers, *run.trace.trails) if len(one.times_s)]
+        if not run.trace.are_persons_known:
+            raise ValueError(
+                "a moving picture shows true positions, and those of a real person are not known; "
+                "play the run with --console instead"
+            )
+        firsts_s = [float(one.times_s[0]) for one in run.trace.trails if len(one.times_s)]
+        begun_s = max((one for one in firsts_s if one <= min(firsts_s) + STARTING_S), default=math.inf)
+        self._moments = [Moment(*one) for one in follow_team(run.trace, run.environment) if one[0] >= begun_s]
+        if not self._moments:
+            raise ValueError("the run has recorded no positions, so there is nothing to draw")
+        floor, places = run.true_floor, np.concatenate([one.positions for one in self._trails])
+        self._columns = 1 if floor.building is None else math.ceil(math.sqrt(len(floor.building.storeys)))
+        side = WIDTH / self._columns
+        self._sheets: Sequence[MapSheet] = (
+            [MapSheet(floor, places, side, 10.0)] if floor.building is None else [*sheets_of(floor, places, side, 10.0)]
+        )
+        self._height = BAND + math.ceil(len(self._sheets) / self._columns) * math.ceil(self._sheets[0].height) + STRIP
+
+    def write(self, file: Path) -> None:
+        """Write the GIF, which repeats for ever.
+
+        Raises:
+            OSError: the file cannot be written.
+        """
+        floor = self._run.true_floor
+        maps = [
+            f'{one.floor(floor)}{one.stairs(10.0)}{one.names(floor)}<text class="label" x="8" y="20">'
+            f"{escape(one.title)}</text>"
+            for one in self._sheets
+        ]
+        background = self._render(f'<rect width="100%" height="100%" fill="#dfe4e9"/>{self._place(maps)}', system=True)
+        moments = self.shown_moments()
+
+        def draw(moment: Moment) -> Image.Image:
+            return Image.alpha_composite(background, self._render(self.draw(moment))).convert("RGB")
+
+        # All frames share one palette, so that the file holds only what changes.
+        samples = [draw(one) for one in {self._headline(one)[0]: one for one in moments}.values()]
+        samples += [Image.new("RGB", (WIDTH, STRIP), colour) for colour in (_GREEN, _RED, _BLUE, _PERSON, _THING)]
+        palette = Image.fromarray(np.concatenate([*map(np.asarray, samples)])).quantize(
+            128, Image.Quantize.MAXCOVERAGE, kmeans=1
+        )
+        first, *others = (draw(one).quantize(palette=palette, dither=Image.Dither.NONE) for one in moments)
+        durations = [FRAME_MS] * len(others) + [LAST_FRAME_MS]
+        first.save(file, "GIF", save_all=True, append_images=others, duration=durations, loop=0)
+
+    def shown_moments(self) -> list[Moment]:
+        """The moments that get a frame."""
+        weights = np.array([1 if self._break_at(one) is None else SLOWER for one in self._moments])
+        step = max(round(STEP_S * self._trace.control_hz), math.ceil(weights.sum() / MOST_FRAMES), 1)
+        _, firsts = np.unique((np.cumsum(weights) - weights) // step, return_index=True)
+        return [self._moments[first] for first in firsts]
+
+    def draw(self, moment: Moment) -> str:
+        """All that moves, as elements of an SVG."""
+        colour, title, detail = self._headline(moment)
+        minutes, seconds = divmod(int(moment.time_s), 60)
+        return (
+            self._place(["".join(self._draw_sheet(sheet, moment)) for sheet in self._sheets])
+            + f'<rect width="{WIDTH}" height="{BAND}" fill="{colour}"/>'
+            + _text(title, 16, 27, "fill:#fff;font-size:21px;font-weight:bold")
+            + _text(detail, 16, 48, "fill:#fff;font-size:14px")
+            + _text(f"{minutes}:{seconds:02}", WIDTH - 16, 27, "fill:#fff;font-size:21px;text-anchor:end")
+            + "".join(self._draw_strip(moment.time_s))
+        )
+
+    # --- Words
+
+    def _break_at(self, moment: Moment) -> ChainBreak | None:
+        breaks = self._run.metrics.chain_breaks or ()
+        return next((one for one in breaks if one.at_s <= moment.time_s < one.at_s + one.lasted_s), None)
+
+    def _headline(self, moment: Moment) -> tuple[str, str, str]:
+        """The colour of the band, and its two lines."""
+        now_s = np.array([moment.time_s])
+        inside = [name for name, person in self._trace.persons.items() if person.is_inside(now_s)[0]]
+        if not inside:
+            return _GREY, "Nobody is inside", ""
+        lost = [name for name in inside if moment.conditions.get(name) != "linked"]
+        if not lost and len(inside) > 1:
+            return _GREEN, "All persons are in contact with the base station", ""
+        if not lost:
+            relays = len(moment.chains[0]) - 2
+            kind = "relay" if self._trace.routers else "robot"
+            detail = f"The chain of links leads over {counted(relays, kind)}." if relays else "The link is direct."
+            return _GREEN, f"{in_prose(inside[0], 'The')} is in contact with the base station", detail
+        title = f"No contact with {', '.join(map(in_prose, lost))}"
+        if (one := self._break_at(moment)) is not None:
+            return _RED, title, f"The chain broke: {describe_cause(one)}."
+        made_s = self._run.metrics.chain_made_s
+        if made_s is None or moment.time_s < made_s:
+            return _GREY, f"{title} yet", "The numbered discs are robots."
+        return _RED, title, ""
+
+    # --- Shapes
+
+    def _draw_sheet(self, sheet: MapSheet, moment: Moment) -> Iterator[str]:
+        for thing in self._trace.scenery.things:
+            if thing.span_s[0] <= moment.time_s < thing.span_s[1]:
+                yield f'<path class="thing" d="{sheet.outline(shapely.Polygon(thing.outline))}"/>'
+        for link in (link for chain in moment.chains for link in pairwise(chain) if any(map(sheet.has, link))):
+            yield f'<path class="chain" d="{sheet.line(link)}"/>'
+        broken, symbols = self._break_at(moment), []
+        closers = broken.closed_by if broken is not None and describe_closers(broken) else ()
+        for trail in sorted(self._trails, key=lambda one: one.role == "tracked_agent"):
+            until = int(np.searchsorted(trail.times_s, moment.time_s, side="right"))
+            condition = "linked" if trail.role == "router" else moment.conditions.get(trail.peer)
+            if not until or condition is None or not sheet.has(trail.positions[until - 1]):
+                continue
+            x, y = sheet.point(trail.positions[until - 1])
+            if trail.role == "tracked_agent":
+                since = int(np.searchsorted(trail.times_s, moment.time_s - TRAIL_S))
+                yield f'<path class="trail" d="{sheet.way(trail.positions[since:until])}"/>'
+            symbols.append(f'<g transform="translate({x:.1f} {y:.1f})">{_draw_symbol(trail, condition == "down")}</g>')
+            if label := _label_of(trail, condition == "down", trail.peer in closers):
+                text, colour, down = label
+                half = 4.6 * len(text)  # of the label's width, which has to stay in the picture
+                x = min(max(x, half), sheet.width - half)
+                yield _text(text, x, y + down, f"fill:{colour};text-anchor:middle", "label")
+        yield from symbols  # last, so that no label hides anybody
+
+    def _draw_strip(self, until_s: float) -> Iterator[str]:
+        """The timeline up to a moment, in the colours of the band. It also has the breaks between two frames."""
+        per_s, half_s = WIDTH / self._trace.duration_s, 0.5 / self._trace.control_hz
+        for colour, from_s, to_s in self._spells:
+            if from_s <= until_s:
+                x, width = per_s * (from_s - half_s), max(per_s * (min(to_s, until_s) - from_s + 2 * half_s), 1.0)
+                yield f'<path d="M{x:.1f} {self._height}v-{STRIP}h{width:.1f}v{STRIP}z" fill="{colour}"/>'
+
+    @cached_property
+    def _spells(self) -> list[tuple[str, float, float]]:
+        """Each colour of the band in turn, with its first and its last moment."""
+        spells = ((colour, [*some]) for colour, some in groupby(self._moments, lambda one: self._headline(one)[0]))
+        return [(colour, some[0].time_s, some[-1].time_s) for colour, some in spells]
+
+    def _place(self, contents: Sequence[str]) -> str:
+        """Put what is drawn on each sheet into the cell of that sheet."""
+        parts = []
+        for number, (sheet, content) in enumerate(zip(self._sheets, contents, strict=True)):
+            row, column = divmod(number, self._columns)
+            x, y = (column + 0.5) * WIDTH / self._columns - 0.5 * sheet.width, BAND + row * math.ceil(sheet.height)
+            parts.append(
+                f'<svg x="{x:.0f}" y="{y}" width="{sheet.width:.0f}" height="{sheet.height:.0f}">{content}</svg>'
+            )
+        return "".join(parts)
+
+    def _render(self, content: str, *, system: bool = False) -> Image.Image:
+        """An SVG's content in RGBA. The fonts of the ``system`` are slow to load, but have more scripts."""
+        svg = f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{self._height}">{content}</svg>'
+        png = resvg_py.svg_to_bytes(svg, style_sheet=_STYLE, font_files=_FONTS, skip_system_fonts=not system)
+        return Image.open(io.BytesIO(png)).convert("RGBA")
+
+
+def _text(text: str, x: float, y: float, style: str, kind: str = "") -> str:
+    return f'<text class="{kind}" x="{x:.1f}" y="{y:.1f}" style="{style}">{escape(printable(text))}</text>'
+
+
+def _draw_symbol(trail: Trail, is_down: bool) -> str:
+    """A peer or a router, around the origin."""
+    edge = 'stroke="#fff" stroke-width="1.5"'
+    if is_down:
+        cross = '<path d="M-4 -4l8 8m0 -8l-8 8" stroke="#fff" stroke-width="2.5"/>'
+        return f'<circle r="10" fill="{_RED}" {edge}/>{cross}'
+    if trail.role == "tracked_agent":
+        figure = '<circle cy="-3.5" r="3.2" fill="#fff"/><path d="M-5.5 6a5.5 5.5 0 0 1 11 0z" fill="#fff"/>'
+        return f'<circle r="12" fill="{_PERSON}" {edge}/>{figure}'
+    if trail.role == "robot":
+        number = "".join(sign for sign in trail.peer if sign.isdigit())
+        style = "fill:#fff;font-size:11px;font-weight:bold;text-anchor:middle"
+        return f'<circle r="9" fill="{_BLUE}" {edge}/>{_text(number, 0, 4, style)}'
+    half = 10 if trail.role == "base_station" else 5
+    return f'<rect x="-{half}" y="-{half}" width="{2 * half}" height="{2 * half}" rx="3" fill="{_INK}" {edge}/>'
+
+
+def _label_of(trail: Trail, is_down: bool, closes_gap: bool) -> tuple[str, str, float] | None:
+    """What is written beside a peer, its colour, and how far below the peer it stands."""
+    name = "base station" if trail.role == "base_station" else in_prose(trail.peer, "")
+    if is_down:
+        return f"{name} is down", _RED, 28.0
+    if trail.role == "tracked_agent":
+        return name, _PERSON, -18.0
+    if closes_gap:
+        return f"{name} closes the gap", _BLUE, -16.0
+    return (name, _INK, 28.0) if trail.role == "base_station" else None

@@ -1,0 +1,71 @@
+"""One storey of a building in the units of a picture, with its stairs and lifts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from html import escape
+
+import numpy as np
+import shapely
+
+from agents.peer.recording.storey_marks import frame_bounds, from_below, mark_storey
+from launcher.review.pages.map_sheet import AROUND_M, LONG_SIDE, MapSheet
+from planning.arrays import Floats
+from planning.environment import Environment
+
+
+class StoreySheet(MapSheet):
+    """Positions of any layer are drawn where they lie above or below the storey. Shapes are cut to its own layer.
+
+    Args:
+        floor: of a building.
+        storey: its number.
+        places, long_side, around_m: as for any sheet. The same ones give the same section of every storey.
+    """
+
+    def __init__(self, floor: Environment, storey: int, places: Floats, long_side: float, around_m: float) -> None:
+        assert floor.building is not None
+        self._building, self._space, self._storey = floor.building, floor.space, storey
+        west, south, east, north = frame_bounds(floor, self._building)
+        self._middle = self._building.place((0.5 * (west + east), 0.0), storey)
+        bounds = *self._building.place((west, south), storey), *self._building.place((east, north), storey)
+        super().__init__(floor, self._space.project_all(places, self._middle), long_side, around_m, bounds)
+        self.title = self._building.storeys[storey].name
+
+    def point(self, place: Sequence[float] | Floats) -> tuple[float, float]:
+        """Where a position of any layer is in the picture."""
+        return super().point(self._space.project_all(place, self._middle))
+
+    def has(self, place: Sequence[float] | Floats) -> bool:
+        """Whether a position is on this storey, or on the nearer half of one of its flights."""
+        return self._building.storey_of((place[0], place[1])) == self._storey
+
+    def way(self, places: Floats) -> str:
+        """The pieces of a way that lie on this storey and on its flights."""
+        if len(places) < 2:
+            return ""
+        is_shown = self._space.are_on_storey(places, self._storey, with_stairs=True)
+        edges = np.flatnonzero(np.diff(is_shown, prepend=False, append=False)).reshape(-1, 2)
+        moved, way = self._space.project_all(places, self._middle), super().way
+        return "".join(way(moved[first:after]) for first, after in edges)
+
+    def stairs(self, letter: float = 12.0) -> str:
+        """The flights and lifts, each with a label; ``letter`` is its height, in units of the picture."""
+        marks = [*mark_storey(self._building, self._storey)]
+        shapes = (f'<path class="steps" d="{self.outline(one.area)}{self.outline(one.lines)}"/>' for one in marks)
+        labels = []
+        for one in marks:
+            (x, y), (west, south, east, north) = self.point(one.position), shapely.bounds(one.area).tolist()
+            turn = f' transform="rotate(-90 {x:.1f} {y:.1f})"' if north - south > 1.5 * (east - west) else ""
+            labels.append(
+                f'<text x="{x:.1f}" y="{y:.1f}" style="font-size:{letter:g}px"{turn}>{escape(one.label)}</text>'
+            )
+        return f'{"".join(shapes)}<g class="rooms">{"".join(labels)}</g>'
+
+
+def sheets_of(
+    floor: Environment, places: Floats, long_side: float = LONG_SIDE, around_m: float = AROUND_M
+) -> Iterator[StoreySheet]:
+    """A sheet for each storey of a building, the highest first, around positions (n, 2) of the plane."""
+    assert floor.building is not None
+    return (StoreySheet(floor, storey, places, long_side, around_m) for storey in from_below(floor.building)[::-1])

@@ -1,0 +1,161 @@
+"""The map with the ways that everybody went, as SVG, and a key in which each can be switched off without a script."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from html import escape
+from itertools import cycle, product
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+
+from agents.team.self_report import silence_s
+from launcher.review.pages.map_sheet import MapSheet
+from launcher.review.pages.moment_picture import draw_peer
+from launcher.review.pages.page_style import HUES, PERSON_HUES
+from launcher.review.pages.storey_sheet import sheets_of
+from launcher.review.pages.timeline import estimates_of_one, ticks_of
+from launcher.wording import in_prose, named_persons
+
+if TYPE_CHECKING:
+    from launcher.review.judging.chain_breaks import ChainBreak
+    from launcher.review.pages.found_map import FoundMap
+    from launcher.review.trace.mission_trace import MissionTrace, Trail
+    from planning.environment import Environment
+
+LONG_SIDE: Final = 960
+"""Of the picture, in units of its own."""
+
+AROUND_M: Final = 6.0
+"""So much of the map is shown around the ways, to tell where in the building they are."""
+
+STROLL_M: Final = 0.5
+"""Who has not left a circle of this radius, has no way worth drawing."""
+
+
+APART: Final = 24.0
+"""Between two times that are written, in units of the picture."""
+
+
+class WaysPicture:
+    """Draws the ways of a mission.
+
+    Args:
+        trace: of the mission.
+        environment: its map.
+        colours: of the peers.
+        found: the team's last map, to be drawn as a whole instead of ``environment``.
+    """
+
+    def __init__(
+        self, trace: MissionTrace, environment: Environment, colours: Mapping[str, str], found: FoundMap | None = None
+    ) -> None:
+        self._found = found
+        self._trace, self._environment, self._colours = trace, environment, colours
+        self._trails = [trail for trail in trace.trails if len(trail.times_s)]
+        self._persons = {trail.peer: trail for trail in self._trails if trail.role == "tracked_agent"}
+        views = (trace.for_person(name) for name in trace.persons)
+        self._believed = {
+            view.first_person: np.array([one.center for _, one in estimates_of_one(view)])
+            for view in views
+            if not view.are_persons_known and view.estimates
+        }
+        """Where the team took each person to be whose position nobody knew."""
+        ways = [*(trail.positions for trail in self._trails), *self._believed.values()]
+        west, south, east, north = environment.bounds
+        places = np.concatenate(ways or [np.array([(west, south), (east, north)])])
+        self._sheets: Sequence[MapSheet]
+        if environment.building is not None:
+            self._sheets = [*sheets_of(environment, places, LONG_SIDE, AROUND_M if ways and not found else math.inf)]
+        elif found is None:
+            self._sheets = [MapSheet(environment, places, LONG_SIDE, AROUND_M)]
+        else:
+            self._sheets = [MapSheet(environment, places, LONG_SIDE, math.inf, found.bounds(places))]
+
+    def draw(self, breaks: tuple[ChainBreak, ...]) -> str:
+        """The picture, or one for each storey; where the agent was at each break is marked with its number."""
+        return "".join(sheet.heading() + self._draw(sheet, breaks) for sheet in self._sheets)
+
+    def _draw(self, sheet: MapSheet, breaks: tuple[ChainBreak, ...]) -> str:
+        parts = [
+            f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
+            'aria-label="The map, with the paths of the robots and the person">',
+            self._found.draw(sheet) if self._found else sheet.floor(self._environment),
+            sheet.stairs(),
+            sheet.names(self._environment),
+            *(f'<g class="of{place}">{self._way(sheet, trail)}</g>' for place, trail in enumerate(self._trails)),
+        ]
+        for name, way in self._believed.items():
+            parts.append(f'<path class="believed" style="--c:{self._colours[name]}" d="{sheet.way(way)}"/>')
+            if sheet.has(way[-1]):
+                parts.append(draw_peer(name, sheet.point(way[-1]), "agent gone", self._colours[name]))
+        parts += [*self._times(sheet), *self._marks(sheet, breaks)]
+        for place, trail in enumerate(self._trails):
+            if not sheet.has(trail.positions[-1]):
+                continue
+            at = sheet.point(trail.positions[-1])
+            gone = self._trace.duration_s - trail.times_s[-1] > silence_s(self._trace.control_hz)
+            kind = " ".join(["agent"] * (trail.peer in self._trace.persons) + ["gone"] * bool(gone))
+            peer = draw_peer(trail.peer, at, kind, self._colours[trail.peer])
+            parts.append(f'<g class="of{place}">{peer}</g>')
+        return "".join(parts) + "</svg>"
+
+    def key(self) -> str:
+        """A box for each way, to switch it off, and the rules of style that do so."""
+        boxes = "".join(
+            f'<label style="--c:{self._colours[trail.peer]}"><input type="checkbox" checked id="of{place}">'
+            f"{escape(in_prose(trail.peer))}</label>"
+            for place, trail in enumerate(self._trails)
+        )
+        rules = "".join(
+            f".map:has(#of{place}:not(:checked)) .of{place}{{display:none}}" for place in range(len(self._trails))
+        )
+        return f'<style>{rules}</style><div class="peers">{boxes}</div>'
+
+    def _way(self, sheet: MapSheet, trail: Trail) -> str:
+        """The way in pieces, as far as it is known, and where it began."""
+        if float(np.hypot(*(trail.positions - trail.positions[0]).T).max()) < STROLL_M:
+            return ""
+        gaps = np.flatnonzero(np.diff(trail.times_s) > silence_s(self._trace.control_hz)) + 1
+        path = "".join(sheet.way(piece) for piece in np.split(trail.positions, gaps))
+        x, y = sheet.point(trail.positions[0])
+        kind = "trail agents" if trail.role == "tracked_agent" else "trail"
+        stroke = f'style="stroke:{self._colours[trail.peer]}"'
+        start = f'<circle class="start" {stroke} cx="{x:.1f}" cy="{y:.1f}" r="4"/>'
+        return f'<path class="{kind}" {stroke} d="{path}"/>{start * sheet.has(trail.positions[0])}'
+
+    def _times(self, sheet: MapSheet) -> Iterator[str]:
+        """When each person was where, at the ticks of the strip."""
+        shown: list[tuple[float, float]] = []
+        for agent, at_s in product(self._persons.values(), ticks_of(self._trace.duration_s)[1:]):
+            if not sheet.has(place := agent.position_at(at_s)):
+                continue
+            x, y = sheet.point(place)
+            if agent.times_s[0] <= at_s <= agent.times_s[-1] and all(math.dist((x, y), one) > APART for one in shown):
+                shown.append((x, y))
+                yield f'<circle class="time" style="--c:{self._colours[agent.peer]}" cx="{x:.1f}" cy="{y:.1f}" r="3"/>'
+                yield f'<text class="time" x="{x + 6:.1f}" y="{y + 14:.1f}">{at_s} s</text>'
+
+    def _marks(self, sheet: MapSheet, breaks: tuple[ChainBreak, ...]) -> Iterator[str]:
+        """Where the person was whose chain broke."""
+        for number, one in enumerate(breaks, 1):
+            if not sheet.has(place := self._persons[one.agent].position_at(one.at_s)):
+                continue
+            x, y = sheet.point(place)
+            yield f'<a href="#break{number}"><path class="cross" d="M{x - 5:.1f} {y - 5:.1f}l10 10m0-10l-10 10"/>'
+            yield f'<text class="number" x="{x + 8:.1f}" y="{y - 5:.1f}">{number}</text></a>'
+
+
+def colours_of(trace: MissionTrace) -> dict[str, str]:
+    """A colour of the style for each peer and router: robots take turns, and so do the persons of a crew."""
+    colours = {}
+    robots = 0
+    for trail in trace.trails:
+        if trail.role == "robot":
+            colours[trail.peer] = HUES[robots % len(HUES)]
+            robots += 1
+        else:
+            colours[trail.peer] = "var(--ink)" if trail.role == "base_station" else "var(--agent)"
+    colours |= dict(zip(named_persons(trace.persons), cycle(PERSON_HUES)))
+    return colours | {router.peer: "var(--soft)" for router in trace.routers}

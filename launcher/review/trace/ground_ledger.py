@@ -1,0 +1,246 @@
+"""An independent check of the argument against collisions, from the published messages and the true positions.
+
+It shares no code with the robots or the leader. It keeps its own ledger of ground, and finds three kinds of breach:
+
+- A robot's true disc is neither on ground that it was granted and still holds, nor where it has last been on some.
+- A robot says that it holds ground that it was not granted, or has let go of before.
+- A grant overlaps the ground of another robot, and deeper than the robot that gets it, or its way out, does already.
+
+In a team that drives in parts, the third rule holds between robots that have followed the same book for a moment.
+
+Positions are metres in the map frame. A capsule is x and y of two ends, and a radius.
+
+In a building, all ground of a robot is kept in the layer in which the robot truly is, and moves with it across a gate.
+The grounds of two robots are compared in space (:mod:`launcher.review.trace.true_space`), whatever their layers are.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Final
+
+from launcher.review.trace.shown_positions import tell_position
+from launcher.review.trace.true_space import can_meet
+from planning.building import Building
+from planning.space import Space
+from protocol.messages import ActingGrants, Authority, Capsule, Grants, GroundReport, Point
+
+ROUNDING_M: Final = 0.01
+"""Claims are rounded to centimetres."""
+
+SETTLED_S: Final = 0.5
+"""A robot may hold the ground of its former book for so long after it has answered another."""
+
+NEAR_M: Final = 4.0
+"""A grant for the layer that a robot has left may still be made when the robot is so far beyond the gate."""
+
+
+@dataclass(eq=False)
+class _Entry:
+    """What the ledger has of one robot."""
+
+    radius_m: float
+    pose_error_m: float
+    anchor: Point | None = None
+    """Where it has last been on granted ground, or has been put; None while it is off the floor."""
+    stands_on_m: float = 0.0
+    """The radius of the ground that it holds around its position, by its last report."""
+    stood_on: tuple[Capsule, ...] = ()
+    """That ground by its last two reports. A claim begins there, and the later report may still be on its way."""
+    kept: tuple[Capsule, ...] = ()
+    unanswered: dict[Authority, tuple[Capsule, ...]] = field(default_factory=dict)
+    """The grants that no report names yet."""
+    book: tuple[str, float] = ("", -math.inf)
+    """The leader whom its reports answer, and since when."""
+    position: Point | None = None
+    """Where it truly was last."""
+
+    @property
+    def ground(self) -> list[Capsule]:
+        return [*self.kept, *(capsule for grant in self.unanswered.values() for capsule in grant)]
+
+
+class GroundLedger:
+    """Checks from messages and true positions that no two robots ever hold the same ground.
+
+    Args:
+        robots: name → the radius of its body, and the greatest error of its pose, metres.
+        building: in which they drive, if the floor has storeys.
+        in_parts: whether the team may drive in parts.
+    """
+
+    def __init__(
+        self, robots: Mapping[str, tuple[float, float]], building: Building | None = None, *, in_parts: bool = False
+    ) -> None:
+        self._building, self._space, self._in_parts = building, Space.of(building), in_parts
+        self.breaches: dict[tuple[str, str], str] = {}
+        """Robot and rule → a sentence on the first breach."""
+        self._entries = {name: _Entry(*sizes) for name, sizes in robots.items()}
+
+    def put(self, robot: str, position: Point) -> None:
+        """Note that a robot has come to a position by no command: it starts there, or was pushed."""
+        self._follow(self._entries[robot], position)
+        self._entries[robot].anchor = position
+
+    def see(self, robot: str, position: Point, now_s: float) -> None:
+        """Judge a robot's true position."""
+        self._follow(entry := self._entries[robot], position)
+        if entry.anchor is None or position == entry.anchor:
+            return
+        if any(_off_axis(position, one) + entry.radius_m <= one[4] for one in entry.ground):
+            entry.anchor = position
+        elif math.dist(position, entry.anchor) + entry.radius_m > max(entry.stands_on_m, entry.radius_m + ROUNDING_M):
+            where = tell_position(position, self._space, 2, "")
+            self._note(robot, "every robot is on its ground", f"left its ground at {where}", now_s)
+
+    def hear_report(self, robot: str, report: GroundReport, now_s: float) -> None:
+        """Take a robot's report at the moment at which it is made."""
+        if not report.holds:
+            return
+        entry = self._entries[robot]
+        disc, *kept = self._as_held(report.holds, entry.position)
+        ground = entry.ground
+        for capsule in {*kept}.difference(ground):
+            if not any(_contains(one, capsule) for one in reversed(ground)):
+                self._note(robot, "robots hold only what was granted", "holds ground that it was not granted", now_s)
+        if (heard := report.heard) is not None:
+            entry.unanswered = {one: grant for one, grant in entry.unanswered.items() if self._may_come(one, heard)}
+            entry.book = entry.book if entry.book[0] == heard.leader else (heard.leader, now_s)
+        entry.kept, entry.stands_on_m, entry.stood_on = tuple(kept), disc[4], (*entry.stood_on[-1:], disc)
+
+    def _may_come(self, grant: Authority, heard: Authority) -> bool:
+        """Whether a robot that has heard one message may still take another."""
+        if self._in_parts:
+            return grant.leader != heard.leader or grant.sequence > heard.sequence
+        return (grant.epoch, grant.sequence) > (heard.epoch, heard.sequence)
+
+    def _ground_by(self, entry: _Entry, keeper: str, now_s: float) -> list[Capsule]:
+        """The ground of a robot that a leader's book has to keep clear."""
+        if not self._in_parts:
+            return entry.ground
+        if entry.book[0] != keeper or now_s < entry.book[1] + SETTLED_S:
+            return []
+        own = (grant for one, grant in entry.unanswered.items() if one.leader == keeper)
+        return [*entry.kept, *(capsule for grant in own for capsule in grant)]
+
+    def hear_grants(self, grants: Grants | ActingGrants, positions: Mapping[str, Point], now_s: float) -> None:
+        """Take a leader's message at the moment at which it is made, with the true positions of the robots."""
+        on_floor = {one.robot for one in grants.holdings}
+        for robot, entry in self._entries.items() if on_floor else ():
+            if robot in on_floor:
+                self._follow(entry, positions[robot])
+                entry.anchor = entry.anchor or positions[robot]
+            elif not self._in_parts:
+                entry.anchor = None
+            else:  # the book has forgotten it
+                entry.book = ("", now_s) if entry.book[0] == grants.authority.leader else entry.book
+        for holding in (one for one in grants.holdings if one.granted):
+            entry = self._entries[holding.robot]
+            granted = self._as_held(holding.granted, entry.position)
+            for other in sorted(on_floor - {holding.robot}):
+                ground = self._ground_by(self._entries[other], grants.authority.leader, now_s)
+                if self._in_parts and not ground:
+                    continue
+                ground.append((*positions[other], *positions[other], self._entries[other].radius_m))
+                holders = positions[holding.robot], positions[other]
+                if (depth_m := self._overlap(granted, ground, holders)) <= ROUNDING_M:
+                    continue
+                # The leader knows the robot's position only as its pose has it.
+                x, y = positions[holding.robot]
+                reach_m = entry.stands_on_m + entry.pose_error_m + math.dist((x, y), granted[0][:2])
+                own = [(x, y, x, y, reach_m), *self._as_held(entry.stood_on, (x, y)), *entry.ground]
+                if depth_m > self._overlap(own, ground, holders) + ROUNDING_M:
+                    text = f"was granted ground that reaches {depth_m:.2f} m into that of {other}"
+                    self._note(holding.robot, "no two robots are granted the same ground", text, now_s)
+            entry.unanswered[grants.authority] = granted
+
+    def _follow(self, entry: _Entry, position: Point) -> None:
+        """Move a robot's ground with it, if it has crossed a gate."""
+        before, entry.position = entry.position, position
+        if before is not None and not self._space.share_level(position, before):
+            entry.kept = self._as_held(entry.kept, position)
+            entry.unanswered = {number: self._as_held(one, position) for number, one in entry.unanswered.items()}
+            if entry.anchor is not None:
+                entry.anchor = self._as_held(((*entry.anchor, *entry.anchor, 0.0),), position)[0][:2]
+
+    def _as_held(self, ground: tuple[Capsule, ...], position: Point | None) -> tuple[Capsule, ...]:
+        """Ground on the level of a robot, as far as it is on a level that a gate near the robot leads to."""
+        if (
+            position is None
+            or self._building is None
+            or all(self._space.share_level(one[:2], position) for one in ground)
+        ):
+            return ground
+        return tuple(self._moved(one, position) if self._is_at_gate(position, one[:2]) else one for one in ground)
+
+    def _overlap(self, some: Iterable[Capsule], others: Iterable[Capsule], holders: tuple[Point, Point]) -> float:
+        """The greatest depth by which one robot's ground reaches into another's, given their positions; 0 if none."""
+        building, project, deepest_m = self._building, self._space.project, 0.0
+        moved = self._moved if building is not None else lambda capsule, _: capsule
+        spans = [(two, moved(two, holders[0]), math.dist(two[:2], two[2:4]) + two[4]) for two in others]
+        for held in some:
+            one = moved(held, holders[0])
+            start, span_m = one[:2], math.dist(one[:2], one[2:4]) + one[4]
+            for other, two, other_m in spans:
+                if math.dist(start, two[:2]) >= span_m + other_m:
+                    continue
+                for here, there in _nearest_pairs(one, two):
+                    if (depth_m := one[4] + two[4] - math.dist(here, there)) > deepest_m and can_meet(
+                        project(here, held[:2]), project(there, other[:2]), building, holders
+                    ):
+                        deepest_m = depth_m
+        return deepest_m
+
+    def _is_at_gate(self, position: Point, other: Point) -> bool:
+        """Whether a gate near a position leads to the level of another one."""
+        gates = self._space.gates_between(position, other)
+        return any(self._space.from_above_m(position, gate.middle) <= NEAR_M + gate.width_m for gate in gates)
+
+    def _moved(self, capsule: Capsule, position: Point) -> Capsule:
+        """A capsule on the level of a position."""
+        start, end = self._space.project(capsule[:2], position), self._space.project(capsule[2:4], position)
+        return *start, *end, capsule[4]
+
+    def _note(self, robot: str, rule: str, text: str, now_s: float) -> None:
+        self.breaches.setdefault((robot, rule), f"{robot} {text} after {now_s:.1f} s")
+
+
+def _on_axis(position: Point, capsule: Capsule) -> Point:
+    """The point of a capsule's axis that is nearest to a position."""
+    (x, y), (ax, ay, bx, by, _) = position, capsule
+    dx, dy = bx - ax, by - ay
+    along, squared = (x - ax) * dx + (y - ay) * dy, dx * dx + dy * dy
+    if along <= 0.0:
+        return ax, ay
+    return (bx, by) if along >= squared else (ax + dx * along / squared, ay + dy * along / squared)
+
+
+def _off_axis(position: Point, capsule: Capsule) -> float:
+    """The distance of a position from a capsule's axis."""
+    return math.dist(position, _on_axis(position, capsule))
+
+
+def _contains(outer: Capsule, inner: Capsule) -> bool:
+    room_m = outer[4] + ROUNDING_M - inner[4]
+    return _off_axis(inner[:2], outer) <= room_m and _off_axis(inner[2:4], outer) <= room_m
+
+
+def _nearest_pairs(one: Capsule, two: Capsule) -> Iterator[tuple[Point, Point]]:
+    """Pairs of a point on each axis, among which is the nearest pair."""
+    for end in one[:2], one[2:4]:
+        yield end, _on_axis(end, two)
+    for end in two[:2], two[2:4]:
+        yield _on_axis(end, one), end
+    (first, second), (third, fourth) = _sides(one, two), _sides(two, one)
+    if first * second < 0.0 and third * fourth < 0.0:
+        share = first / (first - second)
+        crossing = two[0] + share * (two[2] - two[0]), two[1] + share * (two[3] - two[1])
+        yield crossing, crossing
+
+
+def _sides(one: Capsule, two: Capsule) -> tuple[float, float]:
+    """How far to the left of the first axis the ends of the second lie, times the length of the first."""
+    ax, ay, bx, by, _ = one
+    return (bx - ax) * (two[1] - ay) - (by - ay) * (two[0] - ax), (bx - ax) * (two[3] - ay) - (by - ay) * (two[2] - ax)

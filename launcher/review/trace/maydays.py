@@ -1,0 +1,123 @@
+"""The calls for help of a mission: who called, when and where, and what became of each call."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Final
+
+import msgspec
+
+from agents.situation.whereabouts import PersonDisc, disc_at, tell_where
+from agents.wording import space_of
+from launcher.review.trace.mayday_answers import acknowledgement_of, ending_of, is_answer
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.wording import in_prose
+from planning.building import Building
+from planning.environment.named_rooms import Room, room_at
+from protocol.carrying.channels import MAYDAY
+from protocol.messages import Point
+
+LATER_S: Final = 15.0
+"""Robots have had time to close in so long after a call."""
+
+SAME_S: Final = 1e-3
+"""A recording keeps times to better than this."""
+
+
+class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
+    """One call for help. Times are mission time."""
+
+    caller: str
+    """The person's peer, or else the program that has sent the call."""
+    at_s: float
+    text: str
+    center: Point | None
+    """The centre of the team's estimate of the caller: metres, map frame. None: the team had no estimate."""
+    within_m: float | None
+    """The caller was at most this far from that centre at the time of the call."""
+    room: str | None
+    """The named room that holds the centre. The caller may have been in another one."""
+    storey: str = ""
+    """In a building, the name of the storey or the flight that holds the centre. The same doubt applies."""
+    where: str = ""
+    """What the team believed of the caller's position, in sentences: the likely rooms, the bound, and its age."""
+    later_s: float | None = None
+    where_later: str = ""
+    """What it believed :data:`LATER_S` after the call arrived, or at the end. Empty if the likeliest room stayed."""
+    arrived_s: float | None
+    """When the base station had the call. None: never, as for the next two."""
+    acknowledged_s: float | None
+    ended_s: float | None
+
+
+def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall, ...]:
+    """All calls by time, also those that never reached the base station."""
+    base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
+    unarrived = [(at_s, peer, one) for at_s, peer, one in trace.maydays if peer != base]
+    calls: list[tuple[float, str, str, float | None]] = []
+    for arrived_s, peer, carried in trace.carried:
+        if peer == base and carried.channel == MAYDAY:
+            alike = (one for one in unarrived if (one[2].sender, one[2].text) == (carried.sender, carried.text))
+            sent = min(alike, key=lambda one: abs(arrived_s - carried.took_s - one[0]), default=None)
+            if sent is None:  # the caller's recording is missing
+                calls.append((arrived_s - carried.took_s, carried.sender, carried.text, arrived_s))
+            else:
+                unarrived.remove(sent)
+                calls.append(
+                    (sent[0], sent[1] if sent[1] in trace.persons else carried.sender, carried.text, arrived_s)
+                )
+    calls += [(at_s, peer if peer in trace.persons else one.sender, one.text, None) for at_s, peer, one in unarrived]
+
+    def answered_s(answer: Callable[[float], str], caller: str, at_s: float) -> float | None:
+        texts = {answer(at_s - SAME_S), answer(at_s + SAME_S)}
+        answers = ((time_s, one) for time_s, peer, one in trace.maydays if peer == base and one.text in texts)
+        return next((time_s for time_s, one in answers if one.agent in ("", caller)), None)
+
+    found, space = [], space_of(rooms)
+    for at_s, caller, text, reached_s in sorted(calls, key=lambda call: call[0]):
+        if not is_answer(text):
+            disc = _locate(trace, caller, at_s, space.building)
+            room = disc and room_at(rooms, disc.center)
+            later_s = min((reached_s or at_s) + LATER_S, trace.duration_s)
+            later = _locate(trace, caller, later_s, space.building)
+            is_news = later is not None and _first_place(later) != (disc and _first_place(disc))
+            found.append(
+                MaydayCall(
+                    caller=caller, at_s=at_s, text=text, center=space.in_frame(disc.center) if disc else None,
+                    storey=space.name_level(disc.center) if disc else "",
+                    within_m=disc.radius_m if disc else None, room=room.name if room else None,
+                    where=tell_where(disc), arrived_s=reached_s,
+                    later_s=later_s if is_news else None, where_later=tell_where(later) if is_news else "",
+                    acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
+                    ended_s=answered_s(ending_of, caller, at_s),
+                )
+            )  # fmt: skip
+    return tuple(found)
+
+
+def _first_place(disc: PersonDisc) -> tuple[str, ...]:
+    return *disc.storeys[:1], *disc.rooms[:1]
+
+
+def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | None) -> PersonDisc | None:
+    """Where the team believed a person to be at a time."""
+    told = [(time_s, one) for time_s, one in trace.told_estimates if one.agent == person and one.center is not None]
+    speed_m_s = next((trail.speed_m_s for trail in trace.trails if trail.peer == person), 0.0)
+    return disc_at(told, at_s, speed_m_s, building)
+
+
+def describe_mayday(call: MaydayCall) -> str:
+    """Who called, when and where, and what became of the call."""
+    parts = [f"{in_prose(call.caller)} called at {call.at_s:.1f} s"]
+    where = call.where + (f" At {call.later_s:.1f} s: {call.where_later}" if call.where_later else "")
+    if call.arrived_s is None:
+        return f"{parts[0]}; the call never reached the base station. {where}"
+    if call.arrived_s >= call.at_s + 1.0:
+        parts.append(f"arrived at {call.arrived_s:.1f} s")
+    if call.acknowledged_s is not None:
+        parts.append(f"acknowledged at {call.acknowledged_s:.1f} s")
+    elif call.ended_s is None:
+        parts.append("not acknowledged")
+    if call.ended_s is not None:
+        parts.append(f"ended at {call.ended_s:.1f} s")
+    return f"{'; '.join(parts)}. {where}"

@@ -1,0 +1,332 @@
+"""The records of a mission, sorted by kind and time; the same for simulations and finished runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Final, Literal
+
+import numpy as np
+from msgspec import structs
+
+from agents.mission import RULES, Mission
+from agents.records import (
+    AnyRecord,
+    Carried,
+    ChannelUse,
+    Charge,
+    Decision,
+    Estimate,
+    Hearing,
+    JobFailure,
+    Lateness,
+    LogLine,
+    MaydaySent,
+    Ordered,
+    Planned,
+    Told,
+    TopologyChange,
+    Track,
+)
+from agents.simulated.scenery import NO_SCENERY, Scenery
+from agents.simulator import Testimony
+from launcher.review.trace.leader_terms import LeaderTerms, find_leader_terms
+from launcher.review.trace.person_trace import PersonTrace
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
+from planning.space import ONE_FLOOR, Space
+from protocol.messages import (
+    ChainReport,
+    CoverageReport,
+    EstimateReport,
+    LearnedRadio,
+    MapCorrections,
+    Point,
+    ReliefReport,
+    RoleName,
+)
+
+VELOCITY_PERIODS: Final = 1.3
+PATH_PERIODS: Final = 2.0
+"""For how many control periods a velocity and a path may be obeyed. The review states that by itself, so that a
+steering whose commands last longer does not excuse itself."""
+
+
+@dataclass(frozen=True, eq=False)
+class Trail:
+    """The true track of a peer; empty if it never recorded. Or a router, which stands at one position since then."""
+
+    peer: str
+    role: RoleName | Literal["router"]
+    radius_m: float
+    speed_m_s: float
+    """Its greatest speed."""
+    times_s: Floats
+    """(n,) float, mission time, ascending."""
+    positions: Floats
+    """(n, 2) float, metres: positions of :attr:`space`."""
+    climbs: bool = False
+    """Whether it is a robot that takes stairs."""
+    has_driver: bool = False
+    """Whether it is a robot with a driver. Its positions are those that it reports, and no simulated wall stops it."""
+    stopping_s: float | None = None
+    """Of a robot whose simulated scanner shows bystanders: the time that a command lasts, plus its stated braking time.
+    None for all others. The scanner of a driver shows no simulated body."""
+    space: Space = ONE_FLOOR
+
+    def position(self, row: int) -> Point:
+        """The position of one record, metres."""
+        x, y = self.positions[row].tolist()
+        return x, y
+
+    def positions_at(self, times_s: Floats) -> Floats:
+        """Positions (t, 2), metres, at mission times (t,), in a trail that is not empty.
+
+        They lie evenly between two records, and on the level of the nearer one.
+        """
+        if not self._changes_level:
+            return np.column_stack([np.interp(times_s, self.times_s, axis) for axis in self.positions.T])
+        rows = np.interp(times_s, self.times_s, np.arange(len(self.times_s)))
+        before = np.minimum(rows.astype(np.int64), len(self.times_s) - 2)
+        return self.space.between(self.positions[before], self.positions[before + 1], rows - before)
+
+    def position_at(self, time_s: float) -> Point:
+        """:meth:`positions_at` for one time."""
+        x, y = self.positions_at(np.array([time_s]))[0].tolist()
+        return x, y
+
+    @cached_property
+    def _changes_level(self) -> bool:
+        return self.space.spans_levels(self.positions)
+
+
+@dataclass(frozen=True, eq=False)
+class MissionTrace:
+    """The records of a mission, each kind by time."""
+
+    trails: tuple[Trail, ...]
+    """One for each peer on the roster, in roster order."""
+    decisions: tuple[tuple[float, Decision], ...]
+    planned: tuple[Planned, ...]
+    """All planning jobs."""
+    motions: tuple[tuple[float, Ordered], ...]
+    """Empty if robots steer themselves."""
+    trees: tuple[tuple[float, str, TopologyChange], ...]
+    """Proposals for another tree, each when it was settled, with its leader."""
+    estimates: tuple[tuple[float, str, Estimate], ...]
+    """Each peer's estimates of each person who announces nothing."""
+    logs: tuple[tuple[float, str, LogLine], ...]
+    failed_jobs: tuple[tuple[float, str, JobFailure], ...]
+    lateness: tuple[tuple[float, str, Lateness], ...]
+    """How late each process woke."""
+    persons: Mapping[str, PersonTrace]
+    """What belongs to each person, by name, in roster order. There is at least one person."""
+    control_hz: float
+    planning_period_s: float
+    duration_s: float
+    leader_terms: LeaderTerms
+    """Who led, and who took over from whom."""
+    hearings: tuple[tuple[float, str, Hearing], ...] = ()
+    """Over whom each peer hears the others, where peers pass on what they hear."""
+    routers: tuple[Trail, ...] = ()
+    """Relays that are no peers."""
+    redundancy: int = 1
+    """Number of ways to the person that the team was to keep."""
+    true_floor: Environment | None = None
+    """The floor as it truly was, without things; None: as the team's map has it."""
+    radio: RadioModel = field(default_factory=RadioModel)
+    seed: int = 0
+    """Of the mission; it decides where the radio's shadows fall."""
+    is_live: bool = False
+    """Whether real processes ran whose modelled links were either up or down, as in some stored runs."""
+    real_time_factor: float = 1.0
+    """Seconds of mission time in each second of a live run."""
+    carried: tuple[tuple[float, str, Carried], ...] = ()
+    """Users' messages, each when it arrived, and where."""
+    chains: tuple[tuple[float, ChainReport], ...] = ()
+    """What the team has reported of its contact."""
+    corrections: tuple[tuple[float, MapCorrections], ...] = ()
+    """The revisions of the team's map in rising order, each with the time at which it was first told."""
+    coverages: tuple[tuple[float, CoverageReport], ...] = ()
+    """What the team has known of its radio, and where it has reached; empty with links by sight."""
+    has_hosts: bool = False
+    """Whether the peers ran on several hosts, whose radios no model knows."""
+    scenery: Scenery = NO_SCENERY
+    """The things and bystanders on the true floor."""
+    testimony: Testimony | None = None
+    """The truth of somebody else's simulator. It goes before the true floor and its things."""
+    charges: tuple[tuple[float, str, Charge], ...] = ()
+    """The robots' batteries."""
+    reliefs: tuple[tuple[float, ReliefReport], ...] = ()
+    """What the leaders did about them."""
+    maydays: tuple[tuple[float, str, MaydaySent], ...] = ()
+    """Calls for help and the answers to them, each when and where it was sent."""
+    told_estimates: tuple[tuple[float, EstimateReport], ...] = ()
+    """What the team has reported of where each person is."""
+    breaches: tuple[str, ...] = ()
+    """What :mod:`launcher.review.trace.ground_ledger` has found in a simulation of robots that steer themselves."""
+    steered: Mapping[str, tuple[tuple[float, Track], ...]] = field(default_factory=dict)
+    """The records of each robot's control periods, with what held it up; empty if the team drove in stages. They
+    may lack paths and most of each intention (:mod:`launcher.review.trace.lean_records`)."""
+    has_tags: bool = False
+    """Whether the persons wore tags, whose ranges have no strict bound."""
+    rules: int = RULES
+    """The edition of the rules that held when the mission ran (:attr:`agents.mission.Mission.rules`)."""
+    channel_uses: tuple[tuple[float, ChannelUse], ...] = ()
+    """What the peers have sent, second by second."""
+    space: Space = ONE_FLOOR
+    """Of all positions in the records."""
+
+    @property
+    def first_person(self) -> str:
+        """The name of the first person, who is the only one after :meth:`for_person`."""
+        return next(iter(self.persons))
+
+    @property
+    def are_persons_known(self) -> bool:
+        """Whether the true tracks of all persons are known. The trail of a real person is empty."""
+        return all(person.is_known for person in self.persons.values())
+
+    @property
+    def learned(self) -> LearnedRadio | None:
+        """The most that the team has known of its radio; None if it has said nothing of that."""
+        return max((told.learned for _, told in self.coverages[::-1]), key=lambda one: one.readings, default=None)
+
+    def for_person(self, name: str) -> MissionTrace:
+        """The trace as if this person had been the only one; for all code that is about one person."""
+        return replace(
+            self,
+            trails=tuple(trail for trail in self.trails if trail.role != "tracked_agent" or trail.peer == name),
+            decisions=tuple(
+                (time_s, structs.replace(one, deployment=one.deployment.for_person(name)))
+                for time_s, one in self.decisions
+            ),
+            estimates=tuple(one for one in self.estimates if one[2].agent == name),
+            chains=tuple((time_s, chain.for_person(name)) for time_s, chain in self.chains),
+            persons={name: self.persons[name]},
+        )
+
+    @classmethod
+    def of(
+        cls,
+        records: Iterable[tuple[float, str, AnyRecord]],
+        mission: Mission,
+        duration_s: float | None = None,
+        true_floor: Environment | None = None,
+        scenery: Scenery = NO_SCENERY,
+        space: Space = ONE_FLOOR,
+    ) -> MissionTrace:
+        """Sort records (mission time, peer, record). The trace ends after ``duration_s``, or with the last record."""
+        ordered = sorted(records, key=lambda entry: entry[0])
+        tracks: dict[str, list[tuple[float, Track]]] = {entry.name: [] for entry in mission.roster}
+        for time_s, peer, record in ordered:
+            if isinstance(record, Track) and peer in tracks:
+                tracks[peer].append((time_s, record))
+        trails = tuple(
+            Trail(
+                entry.name,
+                entry.role,
+                *_radius_and_speed(mission, entry.name),
+                np.array([time_s for time_s, _ in tracks[entry.name]], dtype=np.float64),
+                np.array([track.position for _, track in tracks[entry.name]], dtype=np.float64).reshape(-1, 2),
+                climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
+                has_driver=entry.name in mission.drivers,
+                stopping_s=_stopping_s(mission, entry.name) if entry.role == "robot" else None,
+                space=space,
+            )
+            for entry in mission.roster
+        )
+        routers = {name: (0.0, place) for name, place in mission.routers.items()}
+        for time_s, _, record in ordered:
+            if isinstance(record, Decision):
+                routers |= {
+                    node.name: (time_s, node.position) for node in record.deployment.nodes if node.name not in routers
+                }
+        if duration_s is None:
+            duration_s = ordered[-1][0] if ordered else 0.0
+        return cls(
+            trails=trails,
+            decisions=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Decision)),
+            planned=tuple(record for _, _, record in ordered if isinstance(record, Planned)),
+            motions=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Ordered)),
+            trees=tuple((at_s, peer, change) for at_s, peer, change in ordered if isinstance(change, TopologyChange)),
+            estimates=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Estimate)),
+            logs=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, LogLine)),
+            failed_jobs=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, JobFailure)),
+            lateness=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, Lateness)),
+            persons={name: PersonTrace.of(ordered, name, traits) for name, traits in mission.person_traits.items()},
+            control_hz=mission.control_hz,
+            planning_period_s=mission.planning_period_s,
+            duration_s=duration_s,
+            leader_terms=find_leader_terms(
+                ordered, mission.epoch_unix_s, mission.ranging.clock_bound_s if mission.meeting else 0.0
+            ),
+            real_time_factor=mission.real_time_factor,
+            hearings=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Hearing)),
+            carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
+            chains=tuple(
+                (time_s, record.body)
+                for time_s, _, record in ordered
+                if isinstance(record, Told) and isinstance(record.body, ChainReport)
+            ),
+            corrections=_revisions(ordered),
+            coverages=tuple(
+                (time_s, record.body)
+                for time_s, _, record in ordered
+                if isinstance(record, Told) and isinstance(record.body, CoverageReport)
+            ),
+            charges=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Charge)),
+            reliefs=tuple(
+                (time_s, record.body)
+                for time_s, _, record in ordered
+                if isinstance(record, Told) and isinstance(record.body, ReliefReport)
+            ),
+            maydays=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, MaydaySent)),
+            told_estimates=tuple(
+                (time_s, record.body)
+                for time_s, _, record in ordered
+                if isinstance(record, Told) and isinstance(record.body, EstimateReport)
+            ),
+            steered={one.name: tuple(tracks[one.name]) for one in mission.robots if mission.motion == "steering"},
+            channel_uses=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, ChannelUse)),
+            has_hosts=bool(mission.meeting),
+            has_tags=mission.ranging.tag is not None,
+            rules=mission.rules,
+            redundancy=mission.redundancy,
+            true_floor=true_floor,
+            scenery=scenery,
+            space=space,
+            radio=replace(mission.radio, shadowing_db=0.0) if mission.meeting else mission.radio,
+            seed=mission.seed,
+            is_live=bool(mission.dials),
+            routers=tuple(
+                Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]), space=space)
+                for name, (since_s, place) in routers.items()
+            ),
+        )
+
+
+def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:
+    if (person := mission.person_traits.get(name)) is not None:
+        return person.radius_m, person.speed_m_s
+    own = mission.build_of(name)
+    return own.robot_radius_m, own.robot_speed_m_s
+
+
+def _stopping_s(mission: Mission, robot: str) -> float | None:
+    own = mission.build_of(robot)
+    if not own.scanner or robot in mission.drivers:
+        return None
+    takes_paths = own.body == "disc" and own.braking_s > 0.0
+    return (PATH_PERIODS if takes_paths else VELOCITY_PERIODS) / mission.control_hz + own.braking_s
+
+
+def _revisions(ordered: Iterable[tuple[float, str, AnyRecord]]) -> tuple[tuple[float, MapCorrections], ...]:
+    found: list[tuple[float, MapCorrections]] = []
+    for time_s, _, record in ordered:
+        body = record.body if isinstance(record, Told) else None
+        if isinstance(body, MapCorrections) and (not found or body.revision > found[-1][1].revision):
+            found.append((time_s, body))
+    return tuple(found)

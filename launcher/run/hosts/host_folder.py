@@ -1,0 +1,191 @@
+"""The folder that a host needs to take part: mission, map and the drivers of its robots. It can be copied anywhere."""
+
+from __future__ import annotations
+
+import dataclasses
+import os
+import shutil
+import time
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import TYPE_CHECKING, Final
+
+import msgspec
+
+from agents.hardware.loading import BUILT_IN, load
+from agents.mission import RULES, Mission, read_mission, write_mission
+from agents.peer.floor_files import save_floors
+from agents.peer.sensor_loading import BUILT_IN as BUILT_IN_SENSORS
+from agents.peer.sensor_loading import load_sensor
+from agents.policies.loading import SOCKET, check_policy
+from agents.simulated.scenery import NO_SCENERY, Scenery
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.hosts.driver_files import driver_files, installed_package
+from launcher.run.hosts.places import elsewhere, hosts_of
+from maps.compilation.digest import digest
+from protocol.credentials.holders import KeyFault
+from protocol.credentials.key_folder import KeyFolder
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+
+MISSION: Final = "mission.json"
+SCENARIO: Final = "scenario.toml"
+DRIVERS: Final = "drivers"
+KEYS: Final = "keys"
+
+
+def write_host_folders(
+    folder: Path,
+    scenario: Path,
+    mission: Mission,
+    environment: Environment,
+    true_floor: Environment | None = None,
+    scenery: Scenery = NO_SCENERY,
+) -> Mapping[str, Sequence[str]]:
+    """Write a folder for each host that joins. What else is in them stays.
+
+    Args:
+        folder: is made if need be.
+        scenario: its file.
+        mission: with endpoints on several hosts.
+        environment: the map.
+        true_floor: the floor of the simulated bodies, if it differs from the map.
+        scenery: the things and bystanders on that floor.
+
+    Returns:
+        Name of each folder → peers that run there.
+
+    Raises:
+        ScenarioFault: the folders cannot be written.
+        KeyFault: a peer has no key.
+    """
+    written = {}
+    try:
+        for names in hosts_of(mission).values():
+            if not names or names[0] not in elsewhere(mission):
+                continue
+            home = folder / names[0]
+            home.mkdir(parents=True, exist_ok=True)
+            (home / SCENARIO).write_bytes(scenario.read_bytes())
+            save_floors(home, mission, environment, true_floor, scenery)
+            own = _take_plug_ins(mission, names, home / DRIVERS)
+            if mission.keys:
+                KeyFolder(Path(mission.keys)).hand_out(names, home / KEYS)
+                own = msgspec.structs.replace(own, keys=str((home / KEYS).absolute()))
+            write_mission(home / MISSION, own)
+            written[names[0]] = names
+    except OSError as problem:
+        raise ScenarioFault(
+            f"{folder} cannot be written ({problem.strerror}); make room, or name another folder"
+        ) from problem
+    return written
+
+
+def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]:
+    """Packages of the policy and of these peers' drivers that no host's folder holds: they are installed here."""
+    choices = [mission.drivers[name] for name in names if name in mission.drivers]
+    named = [(choice.folder, choice.driver) for choice in choices if choice.driver not in BUILT_IN]
+    sensors = [choice for name in names for choice in mission.sensors.get(name, {}).values()]
+    named += [(choice.folder, choice.driver) for choice in sensors if choice.driver not in BUILT_IN_SENSORS]
+    if mission.policy is not None and mission.policy.policy not in SOCKET.built_in:
+        named.append((mission.policy.folder, mission.policy.policy))
+    return sorted({installed_package(Path(folder), plug_in.partition(":")[0]) for folder, plug_in in named} - {""})
+
+
+def is_host_folder(name: str) -> bool:
+    """Whether what a user has typed is a folder that was written for a host."""
+    return all(os.path.isfile(Path(name, file)) for file in (MISSION, SCENARIO))  # noqa: PTH113 - it raises nothing
+
+
+def find_host_folder(folder: Path, peer: str) -> Path:
+    """The folder that was written for the host of a peer: this one, or the one below it that has the peer's name.
+
+    Raises:
+        ScenarioFault: there is none.
+    """
+    for place in (folder / peer, folder):
+        if (place / MISSION).is_file():
+            return place
+    raise ScenarioFault(
+        f"{folder} holds no {MISSION}: name the folder that `sightline prepare` has written for the host of {peer}"
+    )
+
+
+def read_host_folder(folder: Path) -> Mission:
+    """The mission of a host's folder.
+
+    Raises:
+        ScenarioFault: it is damaged, or of another version.
+    """
+    try:
+        return read_mission(folder / MISSION)
+    except (OSError, msgspec.DecodeError) as problem:
+        raise ScenarioFault(
+            f"{folder / MISSION} is not a mission of this version ({problem}): install the same version on all "
+            "hosts, and run `sightline prepare` again"
+        ) from problem
+
+
+def check_keys(mission: Mission, names: Sequence[str]) -> None:
+    """Raise ScenarioFault if the keys of these peers are missing or void here, where none can be made."""
+    if not mission.keys:
+        return
+    folder = KeyFolder(Path(mission.keys))
+    for name in names:
+        if (known := folder.names()) and name not in known:
+            raise ScenarioFault(
+                f"{folder.path.parent} was prepared for {' and '.join(known)}, and has no key of {name}: name the "
+                f"folder that `sightline prepare` has written for the host of {name}"
+            )
+        try:
+            folder.credential(name, time.time())
+        except KeyFault as problem:
+            raise ScenarioFault(
+                f"{problem.fault}; on the main host, check `sightline keys list`, run `sightline prepare` "
+                "again, and copy the new folder to this host"
+            ) from problem
+
+
+def digest_mission(mission: Mission, environment: Environment) -> str:
+    """Stands for all that the hosts of a run must agree on: the mission without what each run sets, and the map."""
+    mission = mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=""))
+    radio = dataclasses.replace(mission.radio)  # msgspec does not write a field of a dataclass that its file lacked
+    common = msgspec.structs.replace(mission, epoch_unix_s=0.0, duration_s=None, radio=radio, keys="", rules=RULES)
+    common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as a file would say it
+    with TemporaryDirectory(prefix="sightline-") as place:
+        environment.with_plan(None).save(Path(place) / "map.json")  # only the console uses the picture
+        return digest(msgspec.json.encode(common), (Path(place) / "map.json").read_bytes())
+
+
+def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Mission:
+    """Copy the policy, and the drivers and sensors of these peers, that are files of the scenario.
+
+    Returns:
+        The mission that refers to the copies.
+    """
+    shutil.rmtree(folder, ignore_errors=True)
+    here, policy = str(folder.absolute()), mission.policy
+    for robot, choice in mission.drivers.items():
+        if robot in names:
+            load(choice)  # imports all that it needs
+            _copy_imported(Path(choice.folder), folder)
+    for sensor in (one for name in names for one in mission.sensors.get(name, {}).values()):
+        load_sensor(sensor)
+        _copy_imported(Path(sensor.folder), folder)
+    if policy is not None:
+        check_policy(policy)
+        _copy_imported(Path(policy.folder), folder)
+    return mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=here))
+
+
+def _copy_imported(scenario: Path, folder: Path) -> None:
+    """Copy modules and packages beside a scenario that are imported by now."""
+    for file in driver_files(scenario):
+        copy = folder / file.name
+        copy.parent.mkdir(exist_ok=True)
+        if file.is_dir():
+            shutil.copytree(file, copy, dirs_exist_ok=True, ignore=shutil.ignore_patterns("__pycache__"))
+        else:
+            shutil.copyfile(file, copy)

@@ -1,0 +1,81 @@
+"""The compiled kernels in a host's folder: ``prepare`` takes them along, and ``join`` uses those that fit its host.
+
+The main host cannot know the kind of another host, so it takes along every kind that its cache holds.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from launcher.describe.scenario_file.preparation import kernel_parts
+from launcher.kernels import are_compiled, read_compiled, warm_up
+from maps.compilation.host_kind import host_kind
+from maps.compilation.kernel_files import cache_folder, kernel_folders, other_folders, write_file
+
+if TYPE_CHECKING:
+    from agents.mission import Mission
+    from planning.environment import Environment
+
+KERNELS: Final = "kernels"
+
+MAP_PARTS: Final = ("planning.maps",)
+"""Every host needs these parts, to read its map."""
+
+
+def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) -> Sequence[str]:
+    """The parts of :mod:`launcher.kernels` that the host of these peers needs.
+
+    A robot needs all those of the mission, since it may have to lead. A real person's device only reads the map.
+    """
+    real_persons = {name for name, person in mission.person_traits.items() if not person.simulated}
+    return MAP_PARTS if real_persons.issuperset(names) else kernel_parts(mission, floor)
+
+
+def take_kernels(home: Path, parts: Sequence[str]) -> list[str]:
+    """Replace the kernels in a host's folder by those that this machine keeps of these parts. Return their kinds.
+
+    Raises:
+        OSError: the folder cannot be written.
+    """
+    shutil.rmtree(home / KERNELS, ignore_errors=True)
+    for kind in _list_kinds(cache_folder()):
+        for name, content in read_compiled(parts, kind).items():
+            write_file(home / KERNELS, name, content)
+    return _list_kinds(home / KERNELS)
+
+
+def use_kernels(home: Path) -> None:
+    """Have this process and its forks use the kernels in a host's folder. Call it before anything runs a kernel."""
+    other_folders.append((home / KERNELS).absolute())
+
+
+def compile_lacking(home: Path, parts: Sequence[str], announce: Callable[[str], None]) -> None:
+    """Compile the kernels that neither the cache nor the host's folder has. Say why, and how others can share them.
+
+    Raises:
+        CompilationFailed: it cannot be done.
+    """
+    if are_compiled(parts):
+        return
+    kind, brought = host_kind(), _list_kinds(home / KERNELS)
+    if kind in brought:
+        announce(f"Some kernels in {home / KERNELS} are missing, damaged, or of another version of Sightline.")
+    else:
+        others = f", only for {' and '.join(brought)}" if brought else ""
+        announce(f"{home} has no kernels for this kind of host ({kind}){others}.")
+    warm_up(announce, parts)
+    kept = next((folder / kind for folder in kernel_folders() if os.access(folder / kind, os.W_OK)), None)
+    if kept is not None and are_compiled(parts):
+        announce(
+            f"The kernels are compiled. To spare other hosts of this kind the wait, copy the folder {kept} into "
+            "~/.cache/sightline/kernels on the main host, and run `sightline prepare` again."
+        )
+
+
+def _list_kinds(folder: Path | None) -> list[str]:
+    """The kinds of hosts for which a folder has kernels."""
+    return [] if folder is None else sorted({file.parent.name for file in folder.glob("*/*.kernel")})

@@ -1,0 +1,5 @@
+"""Do the radios, barometers and processors of all hosts serve the team?
+
+Start with :mod:`launcher.run.hosts.kit.checks`. Each host makes a :mod:`~launcher.run.hosts.kit.survey`, and ``doctor``
+judges them all together.
+"""

@@ -1,0 +1,106 @@
+"""Which devices of a peer ``doctor`` opens, and what the team expects of each."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, cast
+
+from agents.driver import Driver
+from agents.hardware.checked_answers import AGENT
+from agents.hardware.loading import BUILT_IN, load, range_targets
+from agents.mission import Mission, brief
+from agents.peer.peer_sensors import needs_pressure
+from agents.peer.sensor_loading import load_sensor, offers
+from agents.uwb.kits import KITS
+from launcher.run.hosts.kit.survey import DRIVER
+from launcher.wording import in_prose
+
+
+@dataclass(frozen=True, kw_only=True)
+class Device:
+    """A peer's sensor, or the driver of its body."""
+
+    peer: str
+    name: str
+    """Of the sensor, or :data:`~launcher.run.hosts.kit.survey.DRIVER`."""
+    must_range: tuple[str, ...] = ()
+    """The real persons, or for a tag the radios, to which the team takes its ranges from this device."""
+    chooses: bool = False
+    """Whether it is a tag that is told which radios to range."""
+    at_once: int | None = None
+    """How many radios it ranges at a time, if it is a tag; None: all."""
+    has_signals: bool = False
+    """Whether its class is made for signal strengths or neighbours."""
+    has_pressure: bool = False
+
+    def __str__(self) -> str:
+        return f"the {'driver' if self.name == DRIVER else self.name} of {in_prose(self.peer)}"
+
+
+def devices_of(mission: Mission, peer: str) -> list[Device]:
+    """A peer's sensors, and its driver if that may give ranges, signals or the pressure."""
+    played = played_kits(mission, peer)
+    sensors = [_sensor(mission, peer, name) for name in mission.sensors.get(peer, {}) if name not in played]
+    driver = _driver(mission, peer, sensors) if peer in mission.drivers else None
+    return [*sensors, *([driver] if driver else [])]
+
+
+def played_kits(mission: Mission, peer: str) -> list[str]:
+    """The names of a peer's kits that a run leaves closed, because all persons are simulated."""
+    is_simulated = all(person.simulated for person in mission.person_traits.values())
+    return [name for name, line in mission.sensors.get(peer, {}).items() if is_simulated and line.driver in KITS]
+
+
+def stated_owners(mission: Mission, sensor: str) -> Mapping[str, str]:
+    """Each name and each address of the scenario by which a device may mean a peer, in lower case → that peer."""
+    lines = {peer: own[sensor] for peer, own in mission.sensors.items() if sensor in own}
+    names = {entry.name.lower(): entry.name for entry in mission.roster}
+    return names | {line.address.lower(): peer for peer, line in lines.items() if line.address}
+
+
+def _far_ends(mission: Mission, peer: str) -> list[str]:
+    """To whom the team takes ranges that this peer measures."""
+    team = brief(mission).team
+    real = [name for name, person in team.persons.items() if not person.simulated]
+    if mission.ranging.at_tag:
+        return [*team.radios] if peer in real else []
+    return real if peer in team.radios else []
+
+
+def _sensor(mission: Mission, peer: str, name: str) -> Device:
+    line = mission.sensors[peer][name]
+    made, at_once = load_sensor(line), mission.ranging.radios_at_once
+    ends = [end for end in _far_ends(mission, peer) if name in mission.sensors.get(end, {})]
+    return Device(
+        peer=peer,
+        name=name,
+        must_range=tuple(ends) if offers(made, "ranges") else (),
+        chooses=peer in mission.person_traits and offers(made, "range_only"),
+        at_once=KITS[line.driver].anchors_at_once if line.driver in KITS else at_once,
+        has_signals=offers(made, "signal_strengths") or offers(made, "neighbours"),
+        has_pressure=offers(made, "air_pressure"),
+    )
+
+
+def _driver(mission: Mission, peer: str, sensors: list[Device]) -> Device | None:
+    choice = mission.drivers[peer]
+    made, full_name = cast("type[Any]", load(choice, ())), BUILT_IN.get(choice.driver, choice.driver)
+
+    def has(method: str) -> bool:
+        return getattr(made, method, None) not in (None, getattr(Driver, method))
+
+    targets = range_targets(made, choice, peer)
+    by_sensors = {end for sensor in sensors for end in sensor.must_range}
+    ends = [end for end in _far_ends(mission, peer) if has("ranges") and end not in by_sensors]
+    device = Device(
+        peer=peer,
+        name=DRIVER,
+        must_range=tuple(end for end in ends if targets is None or {end, AGENT} & {*targets}),
+        chooses=peer in mission.person_traits and has("range_only"),
+        at_once=mission.ranging.radios_at_once,
+        has_signals=has("signal_strengths") and full_name not in BUILT_IN.values(),
+        has_pressure=has("air_pressure") and needs_pressure(mission, peer) and not any(s.has_pressure for s in sensors),
+    )
+    # Only the robot's own program knows whether it sends signals to the driver "zenoh".
+    return device if device.must_range or device.has_pressure or has("signal_strengths") else None

@@ -1,0 +1,105 @@
+"""The process that opens one peer's devices for ``doctor``, and writes a survey of them twice a second.
+
+It is a process of its own because a driver has no method to release its device, and a sensor may hang in that method.
+It reads an :class:`Errand` as one line of JSON, and ends when its input does.
+"""
+
+from __future__ import annotations
+
+import math
+import os
+import select
+import sys
+import threading
+from collections.abc import Callable
+from functools import partial
+from time import monotonic
+from typing import Any, BinaryIO, Final
+
+import msgspec
+
+from agents.hardware.checked_sensor import CheckedSensor
+from agents.mission import Mission
+from agents.peer.peer_sensors import sensor_team
+from agents.peer.sensor_loading import build_sensor
+from agents.runtime import tie_to
+from launcher.run.hosts.kit.devices import Device, devices_of, stated_owners
+from launcher.run.hosts.kit.driver_sensor import DriverSensor
+from launcher.run.hosts.kit.survey import DRIVER
+from launcher.run.hosts.kit.tally import Tally
+from protocol.messages import Point
+
+WRITES_EVERY_S: Final = 0.5
+
+CLOSES_S: Final = 1.0
+"""The sensors have so long to release their devices."""
+
+
+class Errand(msgspec.Struct, frozen=True, kw_only=True):
+    """What the process is to do."""
+
+    launcher: int
+    """The id of the process that has started it."""
+    mission: Mission
+    peer: str
+    start: Point
+    """Of the peer, in the frame of its driver; metres."""
+    settles_s: float
+    window_s: float
+    """The first survey comes after both times, and each one covers the second."""
+
+
+class _Ear:
+    """Looks at one device. A tag that ranges only some radios at a time gets each group in turn."""
+
+    def __init__(self, errand: Errand, device: Device) -> None:
+        mission, radios = errand.mission, device.must_range if device.chooses else ()
+        build: Callable[[], Any] = partial(DriverSensor, mission, device, errand.start)
+        if device.name != DRIVER:
+            choice = mission.sensors[device.peer][device.name]
+            build = partial(build_sensor, choice, device.peer, sensor_team(mission, device.name))
+        self.sensor, self.tally = CheckedSensor(str(device), build), Tally(errand.window_s, monotonic())
+        at_once = device.at_once or len(radios) or 1
+        self._groups = [radios[first : first + at_once] for first in range(0, len(radios), at_once)] or [()]
+        self._turn_s = errand.window_s / len(self._groups)
+        self._owners = {name: peer for name, peer in stated_owners(mission, device.name).items() if peer in radios}
+
+    def look(self, waits_s: float) -> None:
+        group = self._groups[math.floor(monotonic() / self._turn_s) % len(self._groups)]
+        self.sensor.ask(group)
+        if (readings := self.sensor.take(waits_s)) is not None:
+            self.tally.add(readings, [name for name, peer in self._owners.items() if peer not in group])
+
+
+def listen(errand: Errand, surveys: BinaryIO) -> None:
+    """Look at the devices as often as their peer would, until the input ends. Then release them."""
+    ears = {device.name: _Ear(errand, device) for device in devices_of(errand.mission, errand.peer)}
+    period_s = 1.0 / errand.mission.control_hz
+    due_s, writes_s = monotonic(), monotonic() + errand.settles_s + errand.window_s
+    while not select.select([sys.stdin], [], [], max(due_s - monotonic(), 0.0))[0]:
+        due_s = max(due_s + period_s, monotonic())
+        for ear in ears.values():
+            ear.look(0.5 * period_s / len(ears))
+        if monotonic() >= writes_s:
+            writes_s = monotonic() + WRITES_EVERY_S
+            surveys.write(msgspec.json.encode({name: ear.tally.survey() for name, ear in ears.items()}) + b"\n")
+            surveys.flush()
+    closing = [threading.Thread(target=ear.sensor.close, args=(CLOSES_S,)) for ear in ears.values()]
+    for thread in closing:
+        thread.start()
+    for thread in closing:
+        thread.join()
+
+
+def main() -> None:
+    """Carry out the errand, and end without waiting for a driver's threads."""
+    errand = msgspec.json.decode(sys.stdin.buffer.readline(), type=Errand)
+    tie_to(errand.launcher)
+    surveys = os.fdopen(os.dup(1), "wb")
+    os.dup2(2, 1)  # what a driver prints must not get among the surveys
+    listen(errand, surveys)
+    os._exit(0)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,47 @@
+"""Judges whether a host's processor suffices for its peers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from agents.mission import Mission
+from launcher.run.hosts.finding import Finding
+from launcher.run.hosts.kit.survey import ProcessorSurvey
+from launcher.wording import counted, in_prose
+
+WHAT: Final = "processor"
+
+PEER_CORES: Final = 0.23
+"""What a peer takes of the reference's core. Six peers take 1.6 cores (`make air`), and the leader twice."""
+
+FULL: Final = 0.7
+"""A host that is busier than this makes its peers late at times."""
+
+OVERLOADED: Final = 1.5
+"""The need is an estimate, so only this multiple of the cores is surely too much."""
+
+
+def judge_processor(mission: Mission, host: str, peers: Sequence[str], survey: ProcessorSurvey) -> Finding:
+    """The headroom of one host, if one of its peers leads. Any voter may have to."""
+    may_lead = any(peer in mission.voters.voters for peer in peers)
+    each = PEER_CORES / survey.speed
+    needs, free = each * (len(peers) + may_lead), survey.cores - survey.busy
+    who = in_prose(peers[0]) if len(peers) == 1 else f"its {counted(len(peers), 'peer')}"
+    cores = f"{survey.cores:.3g} core{'s' * (survey.cores != 1)}"
+    text = f"{host} has {cores} like a Xeon of {2.0 * survey.speed:.1f} GHz, and needs about {needs:.1f} for {who}"
+    remedy = "use a faster computer" + ", or give robots their own hosts" * (len(peers) > 1)
+    greatest = each * (1 + may_lead)  # the interpreter gives one peer little more than one core
+    if needs > OVERLOADED * survey.cores:
+        return Finding(WHAT, text, remedy)
+    if greatest > OVERLOADED:
+        return Finding(WHAT, f"{text}, but one peer cannot use more than one core", "use a faster computer")
+    if needs > FULL * survey.cores:
+        return Finding(WHAT, f"{text}, so peers may be late; {remedy}", careful=True)
+    if greatest > FULL:
+        text += ", but one peer cannot use more than one core, so it may be late; use a faster computer"
+        return Finding(WHAT, text, careful=True)
+    if needs > FULL * free:
+        text += f", but other programs take {survey.busy:.1f} now, so peers may be late; end those that `top` shows"
+        return Finding(WHAT, text, careful=True)
+    return Finding(WHAT, f"{text}, which leaves {free - needs:.1f} free")

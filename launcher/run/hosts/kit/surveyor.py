@@ -1,0 +1,144 @@
+"""Makes the survey of this host while ``doctor`` wants it, and leaves no device open afterwards."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+import sys
+import threading
+from collections.abc import Sequence
+from contextlib import suppress
+from time import monotonic
+from typing import Final
+
+import msgspec
+
+from agents.hardware.own_layer import OwnLayer
+from agents.mission import Mission
+from launcher.run.hosts.kit import listening
+from launcher.run.hosts.kit.devices import devices_of
+from launcher.run.hosts.kit.processor import survey_processor
+from launcher.run.hosts.kit.survey import DeviceSurvey, HostSurvey, ProcessorSurvey
+from planning.environment import Environment
+
+SETTLES_S: Final = 5.0
+"""A kit is set up within this time, and DDS has found its robot."""
+
+WINDOW_S: Final = 6.0
+"""The readings of so many seconds are judged."""
+
+ANSWERS_S: Final = 90.0
+"""A peer's process that has written no survey by then hangs. Its imports take long on a small computer."""
+
+_SURVEYS: Final = msgspec.json.Decoder(dict[str, DeviceSurvey])
+
+
+class Surveyor:
+    """Measures the processor, and then listens to the devices of some peers.
+
+    Args:
+        mission: names their sensors and drivers.
+        environment: its map.
+        names: of the peers of this launcher.
+    """
+
+    def __init__(self, mission: Mission, environment: Environment, names: Sequence[str]) -> None:
+        self._mission, self._environment, self._names = mission, environment, names
+        self._ends = threading.Event()
+        self._thread: threading.Thread | None = None
+        self._found: tuple[ProcessorSurvey, dict[str, _Listener]] | None = None
+
+    def work(self, working: bool) -> None:
+        """Begin the survey, or end it. After its end all devices are free."""
+        if working and self._thread is None:
+            self._ends.clear()
+            self._thread = threading.Thread(target=self._work, name="surveyor", daemon=True)
+            self._thread.start()
+        elif not working and self._thread is not None:
+            self._ends.set()
+            self._thread.join()
+            self._thread = self._found = None
+
+    def survey(self) -> HostSurvey | None:
+        """The survey of the last seconds; None until it is complete."""
+        if (found := self._found) is None:
+            return None
+        processor, listeners = found
+        failures = {peer: failure for peer, one in listeners.items() if (failure := one.failure())}
+        devices = {peer: one.surveys for peer, one in listeners.items() if peer not in failures}
+        return HostSurvey(processor=processor, devices=devices, failures=failures) if all(devices.values()) else None
+
+    def _work(self) -> None:
+        """The processes are tied to this thread, so it lives as long as they do."""
+        processor, listeners = survey_processor(), dict[str, _Listener]()
+        try:
+            for name in self._names:
+                if devices_of(self._mission, name) and not self._ends.is_set():
+                    listeners[name] = _Listener(self._errand(name))
+            self._found = processor, listeners
+            self._ends.wait()
+        finally:
+            until_s = monotonic() + 1.5 * listening.CLOSES_S
+            for listener in listeners.values():
+                listener.dismiss()
+            for listener in listeners.values():
+                listener.end(until_s)
+
+    def _errand(self, name: str) -> listening.Errand:
+        start = self._mission.entry(name).start
+        start = OwnLayer(self._environment, start, climbs=False).out_of_plane(start)
+        return listening.Errand(
+            launcher=os.getpid(), mission=self._mission, peer=name, start=start, settles_s=SETTLES_S, window_s=WINDOW_S
+        )
+
+
+class _Listener:
+    """The launcher's end of the process that reads one peer's devices."""
+
+    def __init__(self, errand: listening.Errand) -> None:
+        self.surveys: dict[str, DeviceSurvey] = {}
+        self._due_s, self._errand = monotonic() + ANSWERS_S, msgspec.json.encode(errand)
+        self._process = subprocess.Popen(
+            [sys.executable, "-P", "-m", listening.__name__], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL, env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}, process_group=0,
+        )  # fmt: skip
+        self._is_told = threading.Event()
+        self._reader = threading.Thread(target=self._converse, name=f"devices of {errand.peer}", daemon=True)
+        self._reader.start()
+
+    def failure(self) -> str:
+        """Why the process gives no survey; empty if it does, or still may."""
+        if not self._reader.is_alive():
+            return "has crashed"
+        return "hangs" if monotonic() > self._due_s else ""
+
+    def dismiss(self) -> None:
+        """Ask the process to release the devices. One that has not read its errand yet has opened none."""
+        assert self._process.stdin is not None
+        if self._is_told.is_set():
+            with suppress(OSError):
+                self._process.stdin.close()
+
+    def end(self, until_s: float) -> None:
+        """Wait until a time of the monotonic clock at most. Then end the process, and all that a driver has started."""
+        self._reader.join(max(until_s - monotonic(), 0.0))
+        with suppress(ProcessLookupError):
+            os.killpg(self._process.pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
+        with suppress(subprocess.TimeoutExpired):  # a kernel's driver may hold it
+            self._process.wait(listening.CLOSES_S)
+        self._is_told.wait(listening.CLOSES_S)
+        self.dismiss()
+
+    def _converse(self) -> None:
+        asks, answers = self._process.stdin, self._process.stdout
+        assert asks is not None
+        assert answers is not None
+        with suppress(OSError):
+            asks.write(self._errand + b"\n")
+            asks.flush()
+        self._is_told.set()
+        with answers:
+            for line in answers:
+                with suppress(msgspec.DecodeError):  # a module may print while it is imported
+                    self.surveys, self._due_s = _SURVEYS.decode(line), monotonic() + ANSWERS_S

@@ -1,0 +1,95 @@
+"""Sums up the last seconds of a device's readings. Pure: readings go in, a survey comes out."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter, defaultdict, deque
+from collections.abc import Mapping, Sequence
+from statistics import median
+from typing import Final
+
+from agents.hardware.checked_sensor import Readings
+from agents.peer.peer_sensors import STALE_S
+from launcher.run.hosts.kit.survey import DeviceSurvey, Series
+
+MOST_ENDS: Final = 64
+"""A survey names at most so many far ends. A Wi-Fi card may hear hundreds of strangers."""
+
+
+class Tally:
+    """The recent looks at one device.
+
+    Args:
+        window_s: for how long a look counts.
+        began_s: when the device was opened, by the clock of the readings.
+    """
+
+    def __init__(self, window_s: float, began_s: float) -> None:
+        self._window_s, self._looked_s = window_s, began_s
+        self._looks: deque[tuple[Readings, float, Sequence[str]]] = deque()
+        """Each with the time since the look before it, and the radios that the device was not to range."""
+        self._ranged_s: dict[str, float] = {}
+
+    def add(self, readings: Readings, left_out: Sequence[str] = ()) -> None:
+        """Take a look, during which a tag was told to leave out the radios of these names and addresses."""
+        self._looks.append((readings, readings.at_s - self._looked_s, left_out))
+        self._looked_s = readings.at_s
+        for one in readings.ranges:
+            self._ranged_s.setdefault(one.to.lower(), readings.at_s)
+        while self._looks[0][0].at_s <= readings.at_s - self._window_s:
+            self._looks.popleft()
+
+    def survey(self) -> DeviceSurvey:
+        """What the looks show. The rate of ranges counts from the first one, because a kit needs time to start."""
+        looks = [look for look, _, _ in self._looks]
+        ranges_m, signals_dbm = defaultdict[str, list[float]](list), defaultdict[str, list[float]](list)
+        for look, _, left_out in self._looks:
+            for one in look.ranges:
+                if one.age_s <= STALE_S and one.to.lower() not in left_out:
+                    ranges_m[one.to.lower()].append(one.range_m)
+            for other, signal_dbm in look.signals_dbm.items():
+                signals_dbm[other.lower()].append(signal_dbm)
+        pressures_pa = [look.pressure_pa for look in looks if look.pressure_pa is not None]
+        told = [look.neighbours for look in looks if look.neighbours is not None]
+        neighbours = Counter(other.lower() for near in told for other in near)
+        span_s = sum(for_s for _, for_s, _ in self._looks)
+        trouble = next((look.trouble for look in reversed(looks) if look.trouble), "")
+        return DeviceSurvey(
+            ranges_m={_plain(to): series(ranges_m[to], self._ranging_s(to)) for to in _commonest(ranges_m)},
+            stale=sum(one.age_s > STALE_S for look in looks for one in look.ranges),
+            signals_dbm={_plain(other): series(signals_dbm[other], span_s) for other in _commonest(signals_dbm)},
+            neighbours=tuple(_plain(other) for other, _ in neighbours.most_common(MOST_ENDS)) if told else None,
+            addresses=tuple(map(_plain, next((look.addresses for look in reversed(looks) if look.addresses), ()))),
+            pressure_pa=series(pressures_pa, span_s) if pressures_pa else None,
+            trouble=_plain(trouble, 300),
+            troubled=sum(for_s for look, for_s, _ in self._looks if look.trouble) / span_s if span_s else 0.0,
+        )
+
+    def _ranging_s(self, to: str) -> float:
+        """For how long the device was to range one far end. A last-minute start counts as half of that time."""
+        asked = [(look.at_s, for_s) for look, for_s, left_out in self._looks if to not in left_out]
+        since_first_s = sum(for_s for at_s, for_s in asked if at_s >= self._ranged_s[to])
+        return max(since_first_s, 0.5 * sum(for_s for _, for_s in asked))
+
+
+def series(values: Sequence[float], span_s: float) -> Series:
+    """Sum up at least one reading. The error of the median assumes independent readings, of any distribution."""
+    ranked, count, middle = sorted(values), len(values), median(values)
+    sure, tenth = max(math.floor(count / 2 - math.sqrt(count)), 0), count // 10
+    return Series(
+        count=count,
+        rate_hz=count / span_s if span_s > 0.0 else 0.0,
+        median=middle,
+        error=max(middle - ranked[sure], ranked[-1 - sure] - middle),
+        spread=ranked[-1 - tenth] - ranked[tenth],
+        distinct=len(set(ranked)),
+    )
+
+
+def _commonest(values: Mapping[str, Sequence[float]]) -> list[str]:
+    return sorted(values, key=lambda other: -len(values[other]))[:MOST_ENDS]
+
+
+def _plain(text: str, longest: int = 64) -> str:
+    """A device's text as JSON can hold it."""
+    return text[:longest].encode(errors="replace").decode()

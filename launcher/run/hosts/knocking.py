@@ -1,0 +1,89 @@
+"""Finds out why another host is silent: is it there, does anybody listen, and do keys fit?"""
+
+from __future__ import annotations
+
+import socket
+import ssl
+import time
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from agents.mission import Mission
+from launcher.run.hosts.finding import Finding
+from launcher.run.hosts.places import address_of, doors_of
+from protocol.credentials.certificates import AUTHORITY
+from protocol.credentials.key_folder import describe_clock
+
+SILENT_S: Final = 10.0
+"""Whoever waits for a host knocks after this time."""
+
+KNOCK_S: Final = 2.0
+
+OUT_OF_DATE: Final = (9, 10)
+"""OpenSSL's codes for a certificate that is not yet valid, and for one that has expired."""
+
+ANEW: Final = "run `sightline prepare` again, and copy the new folder to that host"
+
+
+def knock(mission: Mission, name: str) -> Finding:
+    """Find out why a peer has not joined: is its host there, and does anybody listen?"""
+    address, port = address_of(mission.entry(name).endpoint)
+    where = f"{address}, port {port}"
+    join = f"run `sightline join FOLDER {name}` there"
+    try:
+        with socket.create_connection((address, port), timeout=KNOCK_S) as door:
+            if mission.keys and (doubt := _doubt(door, Path(mission.keys))):
+                return Finding(name, f"listens at {where}, but its keys do not fit those here ({doubt})", ANEW)
+            return Finding(
+                name,
+                f"listens at {where}, but does not reach this machine",
+                "let its host connect to {}, port {}: check the firewall here, and network.address".format(
+                    *address_of(mission.meeting)
+                ),
+            )
+    except ConnectionRefusedError:
+        return Finding(name, f"has not joined, although {address} is reachable", join)
+    except OSError as problem:
+        return Finding(
+            name,
+            f"no answer from {where} ({problem.strerror or problem})",
+            f"check cable or Wi-Fi, the address in network.hosts, and the firewall there; then {join}. If it is in "
+            f"range of other hosts only, these must have joined, and their port {address_of(mission.meeting)[1]} must "
+            "be open",
+        )
+
+
+def _doubt(door: socket.socket, keys: Path) -> str:
+    """What is wrong with the certificate of whoever listens there; empty: nothing."""
+    trust = ssl.create_default_context(cafile=keys / f"{AUTHORITY}.crt")
+    trust.check_hostname = False  # certificates name peers, not addresses
+    try:
+        with trust.wrap_socket(door):
+            return ""
+    except ssl.SSLCertVerificationError as problem:
+        clock = f" {describe_clock(time.time())}" if problem.verify_code in OUT_OF_DATE else ""
+        return problem.verify_message + clock
+    except OSError:
+        return "it has none"
+
+
+def distrust(mission: Mission) -> str:
+    """Why this host cannot talk to the launcher of another one that is in range; empty if it can, or none is."""
+    if not mission.keys:
+        return ""
+    doors = doors_of(mission)
+    with ThreadPoolExecutor(len(doors)) as knocking:
+        return next(filter(None, knocking.map(partial(_distrust_at, Path(mission.keys)), doors)), "")
+
+
+def _distrust_at(keys: Path, place: str) -> str:
+    address, port = address_of(place)
+    try:
+        with socket.create_connection((address, port), timeout=KNOCK_S) as door:
+            doubt = _doubt(door, keys)
+    except OSError:
+        return ""
+    anew = "run `sightline prepare` again, and copy the new folders to the hosts"
+    return f"{address} is reachable, but its keys do not fit those here ({doubt}): {anew}" if doubt else ""

@@ -1,0 +1,103 @@
+"""Brings what a host has recorded to the one where the run was started, when the run is over."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Callable, Iterator, Sequence
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from launcher.run.hosts.host_messages import ASK_EVERY_S, LONGEST_WAIT_S
+
+FOLDERS: Final = {"recordings": "*.rrd", "logs": "*.log"}
+"""Folders in that of a run that are sent, and which of their files."""
+
+_PIECE_B: Final = 48_000
+"""Sent at a time. A piece fits into one batch of zenoh's, and holds up the reports on a slow link only briefly."""
+
+_TRIES: Final = 3
+
+_FILE: Final = re.compile(r"(recordings|logs)/[a-z][a-z0-9_]*(\.[0-9]+)?\.(rrd|log)")
+
+
+class Piece(msgspec.Struct, frozen=True, kw_only=True):
+    """A part of a file."""
+
+    file: str
+    """Relative to the folder of the run."""
+    start: int
+    content: bytes
+
+
+def parcel_key(team: str, meeting: str) -> str:
+    """The key under which pieces are taken. It names the process that takes them, so they are void in other runs."""
+    return f"host/v1/{team}/piece/{meeting}"
+
+
+def files_to_send(run: Path, peers: Sequence[str]) -> list[Path]:
+    """What a host has recorded of these peers, in the folder of its run."""
+    files = (file for folder, pattern in FOLDERS.items() for file in sorted((run / folder).glob(pattern)))
+    return [file for file in files if _belongs_to(file.relative_to(run).as_posix(), peers)]
+
+
+def send(ask: Callable[[bytes, float], bytes | None], run: Path, peers: Sequence[str]) -> bool:
+    """Send everything. Return whether it has arrived.
+
+    Args:
+        ask: sends a piece to the launcher of the run, and returns its answer, or None after so many seconds at most.
+        run: folder of the run here.
+        peers: names of those that have run here.
+    """
+    return all(_send_piece(ask, piece) for file in files_to_send(run, peers) for piece in _pieces(run, file))
+
+
+def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None]:
+    """What takes pieces into the folder of a run. Only files of these peers and their launchers are taken."""
+
+    def take(said: bytes) -> bytes | None:
+        try:
+            piece = msgspec.msgpack.decode(said, type=Piece)
+        except msgspec.DecodeError:
+            return None
+        if not _belongs_to(piece.file, peers):
+            return None
+        file = run / piece.file
+        file.parent.mkdir(exist_ok=True)
+        file.touch()
+        with file.open("r+b") as opened:  # nothing is cut off: a piece may come again, after later ones
+            opened.seek(piece.start)
+            opened.write(piece.content)
+        return b"taken"
+
+    return take
+
+
+def _belongs_to(file: str, peers: Sequence[str]) -> bool:
+    """Whether a file, relative to the folder of a run, is of these peers, of their launcher, or of their page."""
+    names = {name for peer in peers for name in (peer, f"launcher_{peer}", f"device_{peer}")}
+    if "agent" in peers:
+        names.add("device")
+    return _FILE.fullmatch(file) is not None and Path(file).name.partition(".")[0] in names
+
+
+def _pieces(run: Path, file: Path) -> Iterator[Piece]:
+    name = file.relative_to(run).as_posix()
+    with file.open("rb") as opened:
+        start = 0
+        while (content := opened.read(_PIECE_B)) or start == 0:
+            yield Piece(file=name, start=start, content=content)
+            start += max(len(content), 1)
+
+
+def _send_piece(ask: Callable[[bytes, float], bytes | None], piece: Piece) -> bool:
+    """Try several times, and for long enough to find another route."""
+    said, tries, until_s = msgspec.msgpack.encode(piece), 1, time.monotonic() + LONGEST_WAIT_S
+    while ask(said, LONGEST_WAIT_S) is None:
+        if tries >= _TRIES and time.monotonic() > until_s:
+            return False
+        tries += 1
+        time.sleep(ASK_EVERY_S)
+    return True

@@ -1,0 +1,102 @@
+"""Where each peer of a team listens: at the address of its host, at a port that all know beforehand.
+
+A host is an address. Each peer listens at one port for TCP and UDP, and no two share a port, whatever their hosts:
+then one rule opens all firewalls. The launchers of all hosts listen at the port after those of the peers.
+"""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Mapping, Sequence
+from ipaddress import ip_address
+from pathlib import Path
+from typing import Final
+
+from msgspec import structs
+
+from agents.mission import Mission
+from launcher.describe.scenario_file.network_table import HOSTS_PORT, Network
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.hosts.driver_files import driver_state
+
+_ANY_PORT: Final = 9
+"""To ask for a route a port is needed; nothing is sent there."""
+
+
+def spread(mission: Mission, network: Network) -> Mission:
+    """The mission of a team on several hosts, with endpoints. The launchers meet at the last port.
+
+    It also says in what state the drivers are, which must have been imported: hosts have copies of them.
+
+    Raises:
+        ScenarioFault: this machine has no way to another host.
+    """
+    here = network.address or own_address(next(iter(network.hosts.values())))
+    port = network.base_port or HOSTS_PORT
+    names = [entry.name for entry in mission.processes]
+    listens = {name: endpoint(network.hosts.get(name, here), port + place) for place, name in enumerate(names)}
+    roster = tuple(structs.replace(entry, endpoint=listens.get(entry.name, "")) for entry in mission.roster)
+    mission = mission.with_plug_ins(lambda choice: structs.replace(choice, state=driver_state(Path(choice.folder))))
+    return structs.replace(mission, roster=roster, meeting=endpoint(here, port + len(names)), network_kind=network.kind)
+
+
+def own_address(other: str) -> str:
+    """The address of this machine from which it would send to another one.
+
+    Raises:
+        ScenarioFault: there is no way to it.
+    """
+    family = socket.AF_INET6 if ip_address(other).version == 6 else socket.AF_INET
+    with socket.socket(family, socket.SOCK_DGRAM) as probe:
+        try:
+            probe.connect((other, _ANY_PORT))
+        except OSError as problem:
+            raise ScenarioFault(
+                f"this machine has no route to {other} ({problem.strerror}): connect it to that network, or set "
+                "network.address to an address of this machine that the other hosts can reach"
+            ) from problem
+        return str(probe.getsockname()[0])
+
+
+def endpoint(address: str, port: int) -> str:
+    """The zenoh endpoint of an address and a port."""
+    return f"tcp/[{address}]:{port}" if ":" in address else f"tcp/{address}:{port}"
+
+
+def address_of(place: str) -> tuple[str, int]:
+    """Address and port of an endpoint, ``tcp/HOST:PORT``."""
+    host, _, port = place.removeprefix("tcp/").rpartition(":")
+    return host.strip("[]"), int(port)
+
+
+def hosts_of(mission: Mission) -> Mapping[str, Sequence[str]]:
+    """Address → names of the peers there, that of ``sightline run`` first. Empty if the team runs on one machine."""
+    if not mission.meeting:
+        return {}
+    hosts: dict[str, list[str]] = {address_of(mission.meeting)[0]: []}
+    for entry in mission.processes:
+        hosts.setdefault(address_of(entry.endpoint)[0], []).append(entry.name)
+    return hosts
+
+
+def doors_of(mission: Mission) -> list[str]:
+    """The endpoints at which the launchers of all hosts listen, that of ``sightline run`` first."""
+    return [endpoint(address, address_of(mission.meeting)[1]) for address in hosts_of(mission)]
+
+
+def launcher_endpoints(mission: Mission, names: Sequence[str]) -> tuple[str | None, list[str]]:
+    """Where the launcher that joins with these peers listens, and whom it dials.
+
+    Of two launchers only one dials the other (:mod:`protocol.buses.zenoh_settings`), and that of the run dials nobody.
+    If a host has several launchers, only the one that runs its first peer listens.
+    """
+    doors = doors_of(mission)
+    for place, peers in enumerate(hosts_of(mission).values()):
+        if place and peers[0] in names:
+            return doors[place], doors[:place]
+    return None, doors
+
+
+def elsewhere(mission: Mission) -> tuple[str, ...]:
+    """Names of the peers that `sightline join` runs on other hosts."""
+    return tuple(name for names in list(hosts_of(mission).values())[1:] for name in names)

@@ -1,0 +1,136 @@
+"""Looks at the ROS 2 robots of a scenario: are they fit for it, and does a base stop when commands stay away?"""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+
+from agents.hardware.own_layer import OwnLayer
+from agents.mission import Mission
+from agents.peer.peer_sensors import senses
+from agents.ros2.middleware import NoRosDomain
+from agents.ros2.options import Ros2Options
+from agents.ros2.stopping import SILENCE_S, SPEED_M_S, Inconclusive, try_stopping
+from agents.ros2.transport import open_node
+from launcher.describe.scenario_file.drivers import checked_drivers
+from launcher.describe.scenario_file.robot_tables import ROS_2
+from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFault, read_scenario
+from launcher.run.hosts.finding import Finding
+from launcher.run.hosts.ros2.findings import judge
+from launcher.run.hosts.ros2.listening import survey_robots
+from launcher.run.hosts.ros2.survey import RobotSetup, wrong
+from planning.environment import Environment
+
+
+def check_robots(scenario: Scenario, mission: Mission, plan: Environment, wait_s: float) -> Iterator[Finding]:
+    """Listen to the ROS 2 robots whose peers run on this machine. Nothing is published, so nothing moves.
+
+    Args:
+        scenario: describes the robots and their hosts.
+        mission: has their drivers, sensors and starts.
+        plan: the team's map.
+        wait_s: longest wait for the robots to appear.
+    """
+    hosts, robots = scenario.network.hosts, []
+    for name, choice in mission.drivers.items():
+        if choice.driver not in ROS_2 or name == BASE:
+            continue
+        if name in hosts and not _is_here(hosts[name]):
+            text = f"has its peer on {hosts[name]}; to check it, run `sightline doctor` there with its prepared folder"
+            yield Finding(name, text, careful=True)
+        else:
+            robots.append(Ros2Options(name, **choice.options))
+    for options, survey in zip(robots, survey_robots(robots, wait_s), strict=True):
+        if isinstance(survey, str):
+            yield wrong(options.name, survey)
+        else:
+            yield from judge(_setup_of(scenario, mission, plan, options, robots), survey)
+    if robots:
+        text = "whether a base stops without commands is not known; test each once with --stop-test ROBOT"
+        yield Finding("robots", text, careful=True)
+
+
+def _setup_of(
+    scenario: Scenario, mission: Mission, plan: Environment, options: Ros2Options, robots: list[Ros2Options]
+) -> RobotSetup:
+    own, graph = scenario.by_robot[options.name], (options.domain, options.zenoh_router)
+    is_silent = any(not (one.simulated or one.is_announcing) for one in scenario.persons.values())
+    start = mission.entry(options.name).start
+    layer = OwnLayer(None if scenario.map is None and plan.building is None else plan, start, climbs=False)
+    return RobotSetup(
+        options=options,
+        start=layer.out_of_plane(start),
+        storey="" if layer.names is None else layer.names[0],
+        radius_m=own.robots.radius_m,
+        margin_m=own.margin_m,
+        door_width_m=2.0 * scenario.door_radii.least_m(own.clear_radius_m),
+        pose_error_m=own.robots.pose_bound_m,
+        floor=layer.plan,
+        scanner=own.robots.scanner,
+        must_range=is_silent and own.robots.ranges and not senses(mission, options.name, "ranges"),
+        teammates=[one for one in robots if one is not options and (one.domain, one.zenoh_router) == graph],
+    )
+
+
+def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
+    """Move a robot by a few centimetres, and tell whether it stops by itself.
+
+    Args:
+        file: the scenario.
+        robot: its name there.
+        wait_s: longest wait for the robot's topics.
+
+    Raises:
+        ScenarioFault: the scenario has no such ROS 2 robot, or the test cannot be made with it on this machine.
+    """
+    options = _options_of(file, robot)
+    plan = f"will be commanded on {options.commands_to} to creep forwards, at {SPEED_M_S} m/s for up to {SILENCE_S:g} s"
+    yield Finding(robot, plan, careful=True)
+    try:
+        with closing(open_node(options.domain, options.interface, options.zenoh_router, "sightline_doctor")) as node:
+            stopping = try_stopping(node, options, wait_s)
+    except (NoRosDomain, Inconclusive) as problem:
+        why, _, remedy = str(problem).partition("; ")
+        yield Finding(robot, f"is not known to stop by itself, because {why}", remedy)
+        return
+    moved = f"{100.0 * stopping.moved_m:.1f} cm"
+    if stopping.after_s is None:
+        remedy = "set the timeouts of its base and of any velocity smoother to 0.5 s, or run examples/ros2_watchdog.py"
+        yield Finding(robot, f"still drove {SILENCE_S:g} s after the last command, {moved} from its start", remedy)
+    else:
+        yield Finding(robot, f"stopped by itself {stopping.after_s:.1f} s after the last command, within {moved}")
+    if not stopping.stands_now:
+        yield Finding(robot, "was commanded to stop, but its odometry shows no standstill", "stop it by hand, now")
+
+
+def _options_of(file: Path, robot: str) -> Ros2Options:
+    scenario = read_scenario(file)
+    drivers = checked_drivers(file, scenario)
+    robots = [name for name, choice in drivers.items() if choice.driver in ROS_2 and name != BASE]
+    if robot not in robots:
+        remedy = f"name {' or '.join(robots)}" if robots else 'give a robot driver = "ros2"'
+        raise ScenarioFault(f"{file}: --stop-test {robot} names no ROS 2 robot; {remedy}")
+    # On this machine, the same topics may be those of another robot.
+    if (host := scenario.network.hosts.get(robot)) is not None and not _is_here(host):
+        raise ScenarioFault(f"{file}: the peer of {robot} runs on {host}; run this command there")
+    options = Ros2Options(robot, **drivers[robot].options)
+    if options.command == "path":
+        raise ScenarioFault(
+            f"{file}: {robot} is commanded by paths, and the test needs velocities; for the test, remove the option "
+            "command, and give the topic of its base as command_topic"
+        )
+    if not options.odometry:
+        raise ScenarioFault(f"{file}: the test needs the odometry of {robot}; name its topic by the option odometry")
+    return options
+
+
+def _is_here(address: str) -> bool:
+    """Whether an address belongs to this machine. Nothing is sent."""
+    try:
+        with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as probe:
+            probe.bind((address, 0))
+    except OSError:
+        return False
+    return True

@@ -1,0 +1,80 @@
+"""Judges the survey of one robot. A fault that hides all else, such as a wrong domain, is the only finding."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from agents.ros2.middleware import LOOPBACK
+from launcher.run.hosts.finding import Finding
+from launcher.run.hosts.ros2.map_findings import judge_grid, judge_scan_fit, judge_scan_reach
+from launcher.run.hosts.ros2.pose_findings import judge_clock, judge_pose
+from launcher.run.hosts.ros2.survey import ODOMETRY, RobotSetup, RobotSurvey, listed
+from launcher.run.hosts.ros2.topic_findings import judge_commands, judge_inputs
+
+
+def judge(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
+    """What was found and what is missing, each fault with its remedy."""
+    if fault := _find_twin(setup) or _find_silence(setup, survey) or _find_namespace(setup, survey):
+        yield fault
+        return
+    topics = {one.topic for one in survey.endpoints}
+    yield Finding(setup.options.name, f"{_describe_graph(setup, survey)} has {len(topics)} topics")
+    for check in (judge_inputs, judge_clock, judge_pose, judge_grid, judge_scan_fit, judge_scan_reach, judge_commands):
+        yield from check(setup, survey)
+
+
+def _describe_graph(setup: RobotSetup, survey: RobotSurvey) -> str:
+    options = setup.options
+    dds = "by CYCLONEDDS_URI" if survey.has_own_dds_configuration else f"on {options.interface}"
+    way = f"at the zenoh router {options.zenoh_router}" if options.zenoh_router else dds
+    return f"ROS domain {survey.domain} {way}"
+
+
+def _find_twin(setup: RobotSetup) -> Finding | None:
+    options = setup.options
+    twins = {other.name for other in setup.teammates if other.commands_to == options.commands_to}
+    if not twins:
+        return None
+    fault = f"shares {options.commands_to} with {listed(twins)}, so each would obey the other's commands"
+    return Finding(options.name, fault, "give each robot its own namespace or domain")
+
+
+def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
+    options = setup.options
+    if any(one.publishes for one in survey.endpoints):
+        return None
+    fault = f"no node publishes in {_describe_graph(setup, survey)}"
+    if survey.other_domains:
+        domains = " or ".join(map(str, sorted(survey.other_domains)))
+        return Finding(
+            options.name, f"{fault}, but nodes do in domain {domains}", f"set the option domain to {domains}"
+        )
+    remedy = "start the robot, and set the option domain to its ROS_DOMAIN_ID"
+    if options.zenoh_router:
+        remedy += "; its nodes need RMW_IMPLEMENTATION=rmw_zenoh_cpp and this router"
+    elif survey.has_own_dds_configuration:
+        remedy += "; that variable has to name the interface to the robot"
+    elif options.interface == LOOPBACK:
+        remedy += "; if it is another machine, set interface to this machine's address on the robot's network"
+        remedy += ", or zenoh_router for rmw_zenoh"
+    else:
+        remedy += "; the network has to pass multicast, and the robot must not be limited to localhost"
+        remedy += " or to a Discovery Server"
+    return Finding(options.name, fault, remedy)
+
+
+def _find_namespace(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
+    """The odometry is missing in the robot's namespace, and is in one that no teammate has."""
+    options = setup.options
+    wanted, ending = options.resolve(options.odometry), f"/{options.odometry}"
+    if not wanted or survey.publishers(wanted):
+        return None
+    taken = {other.resolve(other.odometry) for other in setup.teammates}
+    odometries = {one.topic for one in survey.endpoints if one.publishes and one.kind == ODOMETRY} - taken
+    found = {topic for topic in odometries if topic.endswith(ending)}
+    # /platform/odom beside /cmd_vel is another topic, and no namespace.
+    if not found or survey.subscriptions(options.commands_to):
+        return None
+    choices = " or ".join(f'"{topic.removesuffix(ending)}"' for topic in sorted(found))
+    fault = f"no node publishes {wanted}, but there is {listed(found)}"
+    return Finding(options.name, fault, f"if that is this robot, set the option namespace = {choices}")

@@ -1,0 +1,118 @@
+"""Writes the systemd services of a host into its folder, with the script that installs them there.
+
+Only the host knows its user, its paths and its settings of ROS. The script gives these to the services.
+"""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Sequence
+from importlib.resources import files
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from agents.hardware.profiles import PROFILES
+from agents.ros2.options import Ros2Options
+from launcher.describe.scenario_file.robot_tables import ROS_2
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.hosts.services.localiser import LAUNCH_FILE, write_localiser
+
+if TYPE_CHECKING:
+    from launcher.describe.scenario_file.preparation import Preparation
+
+SERVICES: Final = "services"
+
+_THERE: Final = f"${{SIGHTLINE_FOLDER}}/{SERVICES}"
+
+_UNIT: Final = """\
+[Unit]
+Description={name}
+Wants=network-online.target
+After=network-online.target
+StartLimitIntervalSec=0
+
+[Service]
+User=nobody
+{rights}WorkingDirectory=~
+EnvironmentFile=/etc/default/sightline
+ExecStart=/usr/bin/env {command}
+KillMode=mixed
+KillSignal=SIGINT
+SuccessExitStatus=130
+Restart=always
+RestartSec=1
+
+[Install]
+WantedBy=multi-user.target
+"""
+
+
+def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -> list[str]:
+    """Write the services of one host, in place of its former ones, and return their names.
+
+    A host with one ROS 2 robot is taken for that robot's own computer, and also starts what the robot needs.
+
+    Args:
+        home: the host's folder.
+        preparation: of the scenario.
+        peers: that run there.
+
+    Raises:
+        ScenarioFault: the files cannot be written.
+    """
+    folder, drivers = home / SERVICES, preparation.mission.drivers
+    robots = [one.name for one in preparation.mission.robots if one.name in peers and one.name in drivers]
+    in_ros = [Ros2Options(name, **drivers[name].options) for name in robots if drivers[name].driver in ROS_2]
+    commands = {"sightline": f"${{SIGHTLINE}} join ${{SIGHTLINE_FOLDER}} {' '.join(peers)}"}
+    rights = {"sightline": _rights(preparation, peers)}
+    try:
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir()
+        _copy("install.sh", folder / "install.sh")
+        if len(in_ros) == 1:
+            commands |= _equip_robot(folder, preparation, in_ros[0])
+        for name, command in commands.items():
+            unit = _UNIT.format(name=name, command=command, rights=rights.get(name, ""))
+            (folder / f"{name}.service").write_text(unit, encoding="utf-8")
+    except OSError as problem:
+        raise ScenarioFault(f"{folder} cannot be written ({problem.strerror}); make room there") from problem
+    return list(commands)
+
+
+def _rights(preparation: Preparation, peers: Sequence[str]) -> str:
+    """The lines of a unit that let the sensors of these peers read a mesh and open serial ports."""
+    sensors = [one for peer in peers for one in preparation.mission.sensors.get(peer, {}).values()]
+    needed = {
+        "AmbientCapabilities=CAP_NET_ADMIN": any(one.driver == "batman" for one in sensors),
+        "SupplementaryGroups=dialout": any(str(one.options.get("port")).startswith("/dev/") for one in sensors),
+    }
+    return "".join(f"{line}\n" for line, is_needed in needed.items() if is_needed)
+
+
+def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -> dict[str, str]:
+    """Write the files of a ROS 2 robot's other services. Returns their commands by name."""
+    scenario, plan, commands = preparation.scenario, preparation.environment, {}
+    named = scenario.by_robot[options.name].robots.profile
+    profile = None if named is None else PROFILES[named]
+    if options.domain is not None:
+        (folder / "domain").write_text(f"{options.domain}\n", encoding="utf-8")
+    if options.use_sim_time:  # a simulator brings its own nodes
+        return {}
+    if profile is not None and profile.bringup:
+        namespace = f" namespace:={options.prefix[1:]}" if options.prefix else ""
+        commands["sightline-base"] = f"ros2 launch {profile.bringup}{namespace}"
+        if options.zenoh_router:
+            commands["sightline-router"] = "ros2 run rmw_zenoh_cpp rmw_zenohd"
+    if profile is None or profile.timeout_s is None:
+        _copy("watchdog.rclpy", folder / "ros2_watchdog.py")
+        place = f"-r __ns:={options.prefix or '/'}"
+        commands["sightline-watchdog"] = f"/usr/bin/python3 {_THERE}/ros2_watchdog.py --ros-args {place}"
+    has_one_map = scenario.map is not None and plan.building is None
+    if profile is not None and has_one_map and options.scan and not options.localisation:
+        write_localiser(folder, options, profile, plan, preparation.mission.entry(options.name).start)
+        commands["sightline-localiser"] = f"ros2 launch {_THERE}/{LAUNCH_FILE}"
+    return commands
+
+
+def _copy(packaged: str, to: Path) -> None:
+    to.write_bytes(files("launcher.run.hosts.services").joinpath(packaged).read_bytes())

@@ -1,0 +1,109 @@
+"""Finds out before a run which hosts hear each other: over the same ports, and with the same settings, as their peers.
+
+An open port proves little. A firewall may let one direction pass, and a link may carry small packets and lose large
+ones; two hosts then look connected and exchange nothing. So each peer's place asks all others, and only a long answer
+counts.
+
+Each place listens with one session and dials with another. A session that dials a host out of range takes seconds to
+close, and the peer needs the port at once.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Sequence
+from typing import Final
+
+from agents.mission import Mission
+from agents.peer.team_identity import identity_of
+from launcher.run.hosts.host_messages import GaugedLink, echo_key
+from launcher.run.hosts.link_gauge import LinkGauge
+from launcher.run.hosts.places import hosts_of
+from protocol.buses.questions import QuestionBus
+
+LONG: Final = bytes(range(256)) * 16
+"""4 kB: longer than any packet of a radio."""
+
+HEARD_FOR_S: Final = 3.0
+"""An answer counts for so long."""
+
+_PERIOD_S: Final = 1.0
+_ANSWER_WITHIN_S: Final = 1.0
+
+
+class Sounding:
+    """Stands in for the peers of this host until they start.
+
+    Args:
+        mission: with endpoints.
+        names: of the peers of this host.
+
+    Raises:
+        BusUnavailable: a port is taken, or the address is not this machine's.
+    """
+
+    def __init__(self, mission: Mission, names: Sequence[str]) -> None:
+        others = [name for there in hosts_of(mission).values() for name in there if name not in names]
+        self._pairs = [(name, other) for name in names for other in others]
+        self._mission, self._names, self._gauges = mission, names, list[LinkGauge]()
+        self._heard_s: dict[tuple[str, str], float] = {}
+        self._ends, self._asks = threading.Event(), threading.Event()
+        self._asks.set()
+        self._listeners: list[tuple[str, QuestionBus]] = []
+        self._diallers: list[tuple[str, QuestionBus]] = []
+        try:
+            for name in names:
+                own, identity = mission.entry(name).endpoint, identity_of(mission, name, time.time)
+                self._listeners.append((name, QuestionBus(own, [], identity)))
+                # Of two peers, the one whose endpoint comes first dials (protocol.buses.zenoh_settings).
+                if dialled := [place for other in others if (place := mission.entry(other).endpoint) > own]:
+                    self._diallers.append((name, QuestionBus(None, dialled, identity)))
+        except ValueError:
+            self.close()
+            raise
+        for name, bus in (*self._listeners, *self._diallers):
+            bus.answer(echo_key(mission.team, name), lambda said, _: said)
+            threading.Thread(target=self._ask, args=(bus, mission.team, name), name="sounding", daemon=True).start()
+
+    def unheard(self) -> tuple[tuple[str, str], ...]:
+        """Pairs of a peer here and one of another host that has not answered it of late."""
+        now_s = time.monotonic()
+        return tuple(pair for pair in self._pairs if now_s - self._heard_s.get(pair, -HEARD_FOR_S) >= HEARD_FOR_S)
+
+    def rest(self, resting: bool) -> None:
+        """Ask nobody while nobody wants to know: robots may wait for a run for days."""
+        if resting:
+            self._asks.clear()
+        else:
+            self._asks.set()
+
+    def gauge(self, gauging: bool) -> None:
+        """Begin to measure the links over UDP, or cease. Raises BusUnavailable if a port is taken."""
+        if gauging and not self._gauges:
+            self._gauges = [LinkGauge(self._mission, name) for name in self._names]
+        while self._gauges and not gauging:
+            self._gauges.pop().close()
+
+    def links(self) -> tuple[GaugedLink, ...] | None:
+        """What the peers here have received of those on other hosts; None until that has been measured."""
+        found = [gauge.links() for gauge in self._gauges]
+        return None if not found or None in found else tuple(link for links in found for link in links or ())
+
+    def close(self) -> None:
+        """Free the ports."""
+        self.gauge(False)
+        self._ends.set()
+        self._asks.set()
+        for _, bus in self._diallers:
+            bus.close(within_s=0.0)
+        for _, bus in self._listeners:
+            bus.close()
+
+    def _ask(self, bus: QuestionBus, team: str, name: str) -> None:
+        while not self._ends.is_set():
+            for key, answer in bus.ask(echo_key(team, "*"), LONG, _ANSWER_WITHIN_S).items():
+                if answer == LONG:
+                    self._heard_s[name, key.rpartition("/")[2]] = time.monotonic()
+            self._ends.wait(_PERIOD_S)
+            self._asks.wait()

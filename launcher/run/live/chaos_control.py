@@ -1,0 +1,161 @@
+"""People cause faults in a running team by keys on its terminal, or by ``sightline fault`` from elsewhere.
+
+The launcher listens on a socket in the run's folder (:mod:`launcher.run.live.fault_order`) while the team runs.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import os
+import socket
+import sys
+import termios
+import tty
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from agents.mission import Mission
+from launcher.describe.scenario_file.fault_timetable import LEADER, describe_role
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.live.chaos import Chaos
+from launcher.run.live.fault_order import (
+    ANSWER_WITHIN_S,
+    CONTROL,
+    MOST_BYTES,
+    PAUSE_S,
+    FaultOrder,
+    FaultReply,
+    check_order,
+    describe_done,
+    faults_of,
+    role_of,
+    shortened,
+    why_no_cut,
+)
+from launcher.run.live.replacement import Replacements
+from launcher.wording import counted
+
+KEYS_FOR_S: Final = 5.0
+"""Duration of what a key causes, pauses aside."""
+
+
+def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, mission: Mission) -> FaultReply:
+    """Carry out an order. If it names a relay or an escort, and there is none, it is carried out later."""
+    try:
+        check_order(order, mission)
+    except ScenarioFault as problem:
+        return FaultReply(done=False, text=str(problem))
+    found = {name: chaos.find(name, order.person) for name in order.who}
+    if LEADER in found and found[LEADER] is None:
+        return FaultReply(done=False, text="no leader is known at the moment; try again in a second")
+    if missing := [name for name, peer in found.items() if peer is None]:
+        chaos.postpone(order.who, order.person, partial(_strike, order, chaos))
+        role = describe_role(missing[0], order.person)
+        return FaultReply(done=True, text=f"no robot is {role} at the moment; the fault waits until there is one")
+    who = [peer for peer in found.values() if peer is not None]
+    if order.action == "heal":
+        healed = chaos.heal(who[0] if who else None)
+        withdrawn = 0 if who else chaos.withdraw()
+        also = f", and {counted(withdrawn, 'waiting fault')} withdrawn" if withdrawn else ""
+        return FaultReply(done=True, text=f"{counted(healed, 'link fault')} ended{also}")
+    if order.action == "start":
+        obstacle = replacements.start(who[0], order.at)
+        return FaultReply(done=not obstacle, text=obstacle or f"{who[0]} was started")
+    obstacle = _strike(order, chaos, who)
+    return FaultReply(done=not obstacle, text=obstacle or describe_done(order, who))
+
+
+def _strike(order: FaultOrder, chaos: Chaos, who: Sequence[str]) -> str:
+    """Cause the faults of an order for the peers that it means. Return why that is impossible, or nothing."""
+    if obstacle := why_no_cut(order, who):
+        return obstacle
+    for fault in faults_of(order, who):
+        if obstacle := chaos.begin(fault, role_of(order, who)):
+            return obstacle
+    return ""
+
+
+@contextlib.asynccontextmanager
+async def listening(folder: Path, answer: Callable[[FaultOrder], FaultReply]) -> AsyncIterator[None]:
+    """Take orders on the socket in a run's folder. Raise OSError where the file system has no sockets."""
+
+    async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        # The client may be gone, or send too much. Nobody needs to be told then.
+        with contextlib.closing(writer), contextlib.suppress(OSError, ValueError, TimeoutError):
+            line = await asyncio.wait_for(reader.readline(), ANSWER_WITHIN_S)
+            try:
+                said = answer(msgspec.json.decode(line, type=FaultOrder))
+            except msgspec.DecodeError as problem:
+                said = FaultReply(done=False, text=f"not understood: {problem}")
+            writer.write(msgspec.json.encode(said) + b"\n")
+            await asyncio.wait_for(writer.drain(), ANSWER_WITHIN_S)
+
+    listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+    try:
+        with shortened(folder) as short:
+            listener.bind(str(short / CONTROL))
+        server = await asyncio.start_unix_server(serve, sock=listener, limit=MOST_BYTES)
+    except OSError:
+        listener.close()
+        raise
+    try:
+        yield
+    finally:
+        server.close()
+        (folder / CONTROL).unlink(missing_ok=True)
+
+
+def order_of_key(key: str, robots: Sequence[str]) -> FaultOrder | None:
+    """The order that a key on the run's terminal stands for; None if it stands for none."""
+    match key:
+        case "k":
+            return FaultOrder(action="kill", who=(LEADER,), for_s=KEYS_FOR_S)
+        case "p":
+            return FaultOrder(action="pause", who=(LEADER,), for_s=PAUSE_S)
+        case "c":
+            return FaultOrder(action="cut", who=(LEADER,), for_s=KEYS_FOR_S)
+        case "h":
+            return FaultOrder(action="heal")
+        case "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" if int(key) <= len(robots):
+            return FaultOrder(action="kill", who=(robots[int(key) - 1],), for_s=KEYS_FOR_S)
+    return None
+
+
+KEYS: Final = (
+    f"Keys: k kills the leader and c cuts it off, for {KEYS_FOR_S:g} s each; p pauses it for {PAUSE_S:g} s; "
+    f"h heals all links; 1 to 9 kills that robot for {KEYS_FOR_S:g} s."
+)
+
+
+@contextlib.contextmanager
+def hearing_keys(pressed: Callable[[str], None]) -> Iterator[bool]:
+    """Listen for single keys if this process is in the foreground of a terminal; yield whether it is.
+
+    Needs a running event loop, which calls ``pressed``. Ctrl-C works as usual.
+    """
+    descriptor = sys.stdin.fileno() if sys.stdin is not None and sys.stdin.isatty() else -1
+    if descriptor < 0 or os.tcgetpgrp(descriptor) != os.getpgrp():
+        yield False
+        return
+    loop = asyncio.get_running_loop()
+    before = termios.tcgetattr(descriptor)
+
+    def read() -> None:
+        typed = os.read(descriptor, 64)
+        if not typed:  # the terminal is gone
+            loop.remove_reader(descriptor)
+        for key in typed.decode("utf-8", "ignore"):
+            pressed(key)
+
+    tty.setcbreak(descriptor)
+    loop.add_reader(descriptor, read)
+    try:
+        yield True
+    finally:
+        loop.remove_reader(descriptor)
+        termios.tcsetattr(descriptor, termios.TCSADRAIN, before)

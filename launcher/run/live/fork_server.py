@@ -1,0 +1,117 @@
+"""A process that forks peers for a running launcher, with everything imported and built. Linux.
+
+A launcher whose team runs has threads, a bus and an event loop, and must not fork. Before that it forks one process
+that does nothing but fork peers on request. A restarted peer therefore begins as quickly as the first ones, and does
+not spend two seconds on imports.
+
+Each peer is forked by a process that ends at once. The launcher adopts the orphan (``PR_SET_CHILD_SUBREAPER``), can
+wait for it as for any child, and takes it along when it dies. The launcher asks for a peer in one packet; the peer
+answers with its process id once it is tied to the launcher.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import ctypes
+import json
+import os
+import signal
+import socket
+import time
+from pathlib import Path
+from typing import Final
+
+from agents.peer.composition import Casting
+from agents.runtime import call_oneself, tie_to
+from launcher.run.live.processes import be_peer, leave_launcher
+
+NAME: Final = "sightline-forks"
+"""Name of the process in ``ps``; the kernel keeps 15 characters."""
+
+ANSWER_WITHIN_S: Final = 3.0
+"""A fork takes milliseconds, but on a busy machine the process has to wait for its turn."""
+
+_PR_SET_CHILD_SUBREAPER = 36
+_MOST_BYTES = 65536
+_ADOPTION_POLL_S = 5e-4
+
+
+class ServerGone(Exception):
+    """The fork server has ended or does not answer, and has not forked."""
+
+
+class ForkServer:
+    """The launcher's end. Create it after the first peers have been forked, so that none of them holds it open.
+
+    Args:
+        casting: the team's, for all peers.
+
+    Raises:
+        OSError: the launcher cannot adopt peers, or the system has no process left.
+    """
+
+    def __init__(self, casting: Casting) -> None:
+        libc = ctypes.CDLL(None, use_errno=True)
+        if libc.prctl(_PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0:
+            raise OSError(ctypes.get_errno(), "the launcher cannot adopt processes")
+        launcher = os.getpid()
+        self._socket, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
+        self.pid = os.fork()
+        if self.pid == 0:
+            try:
+                tie_to(launcher)
+                self._socket.close()
+                leave_launcher(Path(os.devnull))
+                call_oneself(NAME)
+                _serve(theirs, launcher, casting)
+            finally:
+                os._exit(1)  # whatever happens, this is not the launcher any more
+        theirs.close()
+        self._socket.settimeout(ANSWER_WITHIN_S)
+
+    def fork_peer(self, arguments: list[str], log: Path) -> int:
+        """Fork a peer, a child of this process; see :func:`.processes.fork_peer`. Return its process id.
+
+        Raises:
+            ServerGone: the server is closed; start peers in another way from now on.
+        """
+        answer = b""
+        with contextlib.suppress(OSError):  # a timeout is one
+            self._socket.send(json.dumps([str(log), *arguments]).encode())
+            answer = self._socket.recv(_MOST_BYTES)
+        if not answer:
+            with contextlib.suppress(OSError):
+                self._socket.shutdown(socket.SHUT_RDWR)  # a late peer cannot answer any more, and ends
+                answer = self._socket.recv(_MOST_BYTES)
+        if not answer:
+            self.close()
+            raise ServerGone
+        return int(answer)
+
+    def close(self) -> None:
+        """End the process. Peers live on."""
+        if self._socket.fileno() < 0:
+            return
+        self._socket.close()
+        os.kill(self.pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
+        os.waitpid(self.pid, 0)
+
+
+def _serve(asked: socket.socket, launcher: int, casting: Casting) -> None:
+    """Fork peers until the launcher is gone or a fork fails."""
+    while packet := asked.recv(_MOST_BYTES):
+        log, *arguments = json.loads(packet)
+        between = os.fork()
+        if between == 0:
+            parent = os.getpid()
+            if os.fork() == 0:
+                while os.getppid() == parent:
+                    time.sleep(_ADOPTION_POLL_S)
+                # Not earlier: the kernel would take the end of that process for the launcher's.
+                tie_to(launcher)
+                asked.send(str(os.getpid()).encode())
+                asked.close()
+                be_peer(arguments, Path(log), casting)
+            os._exit(0)
+        if os.waitstatus_to_exitcode(os.waitpid(between, 0)[1]) != 0:
+            return

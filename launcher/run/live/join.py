@@ -1,0 +1,326 @@
+"""``sightline join``: runs some peers of a team here, for a launcher on another host.
+
+It waits for that launcher, starts the peers when the run begins, follows its clock, does what it says, and ends with
+the run. If the other host is out of reach, the peers go on: they are a team, and the launcher is none of it.
+Meanwhile it passes on the questions of hosts that do not reach that launcher themselves.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+import secrets
+import signal
+import time
+from collections.abc import Callable, Sequence
+from functools import partial
+from importlib.metadata import version
+from pathlib import Path
+from typing import Any, TypeAlias
+
+import msgspec
+from rich.console import Console
+
+from agents.hardware.loading import NEEDED, RANGES, check
+from agents.mission import Mission
+from agents.peer.composition import Casting
+from agents.peer.floor_files import load_floors
+from agents.peer.mission_clock import since_start_s
+from agents.peer.peer_sensors import sensor_team
+from agents.peer.sensor_loading import check_sensor
+from agents.plug_ins import UnfitPlugIn
+from agents.runtime import import_all
+from launcher.describe.scenario_file.preparation import rehearse_planning
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.kernels import load, warm_up
+from launcher.run.hosts.clock_match import ClockMatch
+from launcher.run.hosts.host_folder import check_keys, digest_mission, find_host_folder, read_host_folder
+from launcher.run.hosts.host_kernels import MAP_PARTS, compile_lacking, parts_of_host, use_kernels
+from launcher.run.hosts.host_messages import (
+    ANSWER_WITHIN_S,
+    ASK_EVERY_S,
+    CALM_S,
+    GONE_AFTER_S,
+    PARTING_S,
+    HostReport,
+    HostWord,
+    PeerThere,
+    meeting_key,
+)
+from launcher.run.hosts.kit.surveyor import Surveyor
+from launcher.run.hosts.knocking import SILENT_S, distrust
+from launcher.run.hosts.parcels import parcel_key, send
+from launcher.run.hosts.places import address_of, elsewhere
+from launcher.run.hosts.sounding import Sounding
+from launcher.run.hosts.uplink import Uplink
+from launcher.run.live.fork_server import ForkServer
+from launcher.run.live.guest_team import GuestTeam
+from launcher.terminal import busy, tell
+from planning.environment import Environment
+from protocol.buses.zenoh_settings import BusUnavailable
+
+LATE_S = 10.0
+"""Who hears nothing of the end of a run waits so long beyond its duration."""
+
+
+Beside: TypeAlias = Callable[[RunFolder], contextlib.AbstractContextManager[None]]
+"""Accompanies the peers of a run from their start to their end."""
+
+
+def join_team(
+    folder: Path, names: Sequence[str], console: Console, beside: Beside = lambda _: contextlib.nullcontext()
+) -> int:
+    """Run these peers of a prepared folder until the run is over, or a signal comes. Return the exit status.
+
+    ``beside`` accompanies the peers of persons, if any is among them.
+
+    Raises:
+        ScenarioFault: the folder, a name or a driver does not fit.
+        BusUnavailable: a port is taken, or the address is not this machine's.
+    """
+    home = find_host_folder(folder, names[0])
+    use_kernels(home)
+    mission = read_host_folder(home)
+    for name in names:
+        if name not in elsewhere(mission):
+            raise ScenarioFault(f"{name} is not a peer of another host: choose one of {', '.join(elsewhere(mission))}")
+    check_keys(mission, names)
+    for name in names:
+        if (choice := mission.drivers.get(name)) is not None:
+            try:
+                check(choice, name, RANGES if name == mission.base_station.name else NEEDED)
+            except UnfitPlugIn as problem:
+                raise ScenarioFault(f"{home}: the driver of {name}, '{choice.driver}', {problem}") from problem
+        for sensor, line in mission.sensors.get(name, {}).items():
+            try:
+                check_sensor(line, name, sensor_team(mission, sensor))
+            except UnfitPlugIn as problem:
+                raise ScenarioFault(f"{home}: the sensor {sensor} of {name} {problem}") from problem
+    warm_up(lambda text: tell(text, console), MAP_PARTS)
+    parts = parts_of_host(mission, load_floors(home, mission)[0], names)
+    compile_lacking(home, parts, lambda text: tell(text, console))
+    with busy("Preparing ..."):
+        casting = Casting.load(mission, home)
+        if parts != MAP_PARTS:  # else no peer here ever plans
+            rehearse_planning(mission, casting)
+        import_all()
+        load(parts)
+    forks = ForkServer(casting)  # before there are threads
+    try:
+        return asyncio.run(_Guest(home, mission, casting.environment, names, console, beside).take_part(forks, casting))
+    finally:
+        forks.close()
+
+
+class _Guest:
+    """The launcher that joins."""
+
+    def __init__(
+        self,
+        home: Path,
+        mission: Mission,
+        environment: Environment,
+        names: Sequence[str],
+        console: Console,
+        beside: Beside,
+    ) -> None:
+        self._home, self._accompany = home, beside
+        self._mission = mission
+        self._names = names
+        self._console = console
+        self._joined = secrets.token_hex(8)
+        self._digest = digest_mission(mission, environment)
+        self._clock = ClockMatch()
+        self._team: GuestTeam | None = None
+        self._sounding: Sounding | None = None
+        self._surveyor = Surveyor(mission, environment, names)
+        self._uplink: Uplink | None = None
+        self._meeting, self._reports = "", 0
+        self._answered_s = self._changed_s = -math.inf
+        self._state: object = None
+        """Of the peers here, as last reported."""
+        self._host = address_of(mission.meeting)[0]
+        self._said = ""
+        self._delivered = False
+        self._beside = contextlib.ExitStack()
+        """What accompanies the peers."""
+
+    async def take_part(self, forks: ForkServer, casting: Casting) -> int:
+        """Wait for the run, take part in it, and return the exit status."""
+        stop = asyncio.Event()
+        loop = asyncio.get_running_loop()
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            loop.add_signal_handler(number, stop.set)
+        stopping: asyncio.Future[Any] = asyncio.ensure_future(stop.wait())
+        try:
+            self._sounding = Sounding(self._mission, self._names)
+            self._uplink = Uplink(self._mission, self._names)
+            self._tell(f"Waiting for `sightline run` at {self._host}, with {' and '.join(self._names)}.")
+            knocks_s = since_start_s() + SILENT_S
+            while not stop.is_set():
+                asked_s = since_start_s()
+                asking = loop.run_in_executor(None, partial(self._ask, may_wait=True))
+                await asyncio.wait([asking, stopping], return_when=asyncio.FIRST_COMPLETED)
+                if stop.is_set():
+                    break
+                word = await asking
+                if self._sounding is not None:
+                    self._sounding.rest(word is None or word.gauges)
+                    self._gauge(self._sounding, word, asked_s)
+                if word is not None and await self._obey(word, forks, casting):
+                    return 0
+                if word is None and self._team is None and asked_s > knocks_s:
+                    knocks_s = asked_s + SILENT_S
+                    if why := await loop.run_in_executor(None, distrust, self._mission):
+                        self._tell(f"{why}.")
+                if word is None and self._is_overdue():
+                    self._tell("The run's duration is over, and its launcher is unreachable.")
+                    return 0
+                with contextlib.suppress(TimeoutError):
+                    await asyncio.wait_for(stop.wait(), max(asked_s + ASK_EVERY_S - since_start_s(), 0.01))
+            return 130
+        finally:
+            stopping.cancel()
+            self._surveyor.work(False)
+            if self._team is not None:
+                self._tell("Stopping ...")
+                await self._meanwhile(asyncio.ensure_future(self._team.stop()))
+                await self._meanwhile(loop.run_in_executor(None, self._beside.close))
+                self._tell(
+                    f"The recordings of this host are in {self._team.folder}{await self._deliver(self._team.folder)}."
+                )
+                if self._delivered:
+                    await self._stay_for_others(stop)
+            for open_one in (self._sounding, self._uplink):
+                if open_one is not None:
+                    open_one.close()
+
+    def _gauge(self, sounding: Sounding, word: HostWord | None, asked_s: float) -> None:
+        """Measure the links and the kit while ``doctor`` asks for that. One lost answer does not end it."""
+        if word is not None or asked_s > self._answered_s + GONE_AFTER_S:
+            self._surveyor.work(word is not None and word.surveys)  # so the devices are free before a run begins
+            try:
+                sounding.gauge(word is not None and word.gauges)
+            except BusUnavailable as problem:
+                self._tell(f"The links cannot be measured, because the {problem}.")
+
+    async def _deliver(self, folder: Path) -> str:
+        """Send what was recorded to the host of the run if it is in reach. Return what is to be said about it."""
+        assert self._uplink is not None
+        word = await self._ask_patiently()
+        if word is None or word.begins is None:  # or it is another run's
+            return ""
+        ask = partial(self._uplink.ask, parcel_key(self._mission.team, word.meeting))
+        sending = asyncio.get_running_loop().run_in_executor(None, send, ask, folder, self._names)
+        await self._meanwhile(sending)
+        self._delivered = sending.result()
+        return f", and at {self._host}" if self._delivered else f"; it could not be sent to {self._host}"
+
+    async def _stay_for_others(self, stop: asyncio.Event) -> None:
+        """Report the delivery. After a run, stay while other hosts send their recordings, perhaps over this one."""
+        while (word := await self._ask_patiently()) is not None and word.over and not stop.is_set():
+            await asyncio.sleep(ASK_EVERY_S if word.awaited else PARTING_S)
+            if not word.awaited:
+                return
+
+    async def _ask_patiently(self) -> HostWord | None:
+        """Report until there is an answer, as the route may just have changed; None if the launcher is out of reach."""
+        loop = asyncio.get_running_loop()
+        while (word := await loop.run_in_executor(None, self._ask)) is None:
+            if since_start_s() > self._answered_s + 2 * GONE_AFTER_S:
+                break
+            await asyncio.sleep(ASK_EVERY_S)
+        return word
+
+    async def _meanwhile(self, work: asyncio.Future[Any]) -> None:
+        """Report until something is done: who does not counts as gone."""
+        while not work.done():
+            await asyncio.wait([work], timeout=ASK_EVERY_S)
+            await asyncio.get_running_loop().run_in_executor(None, self._ask)
+        await work
+
+    async def _obey(self, word: HostWord, forks: ForkServer, casting: Casting) -> bool:
+        """Do what the launcher of the run says. Return whether the run is over."""
+        if word.refused:
+            if self._team is not None:  # this is another run
+                return True
+            self._tell(f"{self._host} refuses: {word.refused}.")
+            return False
+        if self._team is not None:
+            if word.over or word.begins is None or word.begins.run != self._team.run:
+                return True
+            self._team.follow(word, self._clock)
+        elif word.begins is not None and not word.over and self._clock.is_settled(since_start_s()):
+            assert self._sounding is not None
+            self._sounding.close()  # its ports are those of the peers
+            self._sounding = None
+            self._team = GuestTeam(
+                self._mission, word.begins, self._names, self._home, self._clock, self._console, forks, casting
+            )
+            self._team.launch()
+            self._tell(f"The run has begun, with {' and '.join(self._names)} here, for {self._team.folder}.")
+            if any(person.name in self._names for person in self._mission.persons):
+                self._beside.enter_context(self._accompany(RunFolder(self._team.folder)))
+        elif word.missing:
+            self._tell(f"{self._host} is reachable, and waits for {', '.join(word.missing)}.")
+        return False
+
+    def _ask(self, *, may_wait: bool = False) -> HostWord | None:
+        """Report to the launcher of the run, and return its answer; None if there is none. Also compares the clocks.
+
+        With ``may_wait``, the answer waits for news if the peers here have run unchanged for a while.
+        """
+        assert self._uplink is not None
+        route = self._uplink.find_route()
+        team, asked_s = self._team, since_start_s()
+        self._reports += 1
+        error_s = None
+        if self._clock.is_settled(asked_s):
+            error_s = self._clock.ahead_s(asked_s)[1] + (abs(team.behind_s) if team is not None else 0.0)
+        peers = team.peers() if team is not None else tuple(PeerThere(name=name) for name in self._names)
+        state = [(one.runs, one.gone, one.incarnation) for one in peers], None if team is None else team.done
+        if state != self._state:
+            self._state, self._changed_s = state, asked_s
+        is_calm = team is not None and asked_s - self._answered_s < ANSWER_WITHIN_S < asked_s - self._changed_s
+        report = HostReport(
+            waits_s=CALM_S if may_wait and is_calm else 0.0,
+            links=None if self._sounding is None else self._sounding.links(),
+            kit=self._surveyor.survey(),
+            joined=self._joined,
+            peers=peers,
+            version=version("sightline"),
+            mission=self._digest,
+            unix_s=time.time(),
+            clock_error_s=error_s,
+            unheard=self._sounding.unheard() if self._sounding is not None else (),
+            run=team.run if team is not None else "",
+            delivered=self._delivered or team is None,
+            done=team.done if team is not None else None,
+            over=route,
+            meeting=self._meeting,
+            number=self._reports,
+        )
+        asked_s = since_start_s()
+        question = msgspec.json.encode(report)
+        answer = self._uplink.ask(meeting_key(self._mission.team), question, ANSWER_WITHIN_S + 1.5 * report.waits_s)
+        if answer is None:
+            return None
+        self._answered_s = since_start_s()
+        try:
+            word = msgspec.json.decode(answer, type=HostWord)
+        except msgspec.DecodeError:
+            return HostWord(heard_s=0.0, said_s=0.0, refused="install the same version of Sightline on all hosts")
+        self._meeting = word.meeting
+        self._clock.learn(asked_s, word.heard_s, word.said_s, self._answered_s)
+        return word
+
+    def _is_overdue(self) -> bool:
+        return self._team is not None and self._team.is_overdue(LATE_S)
+
+    def _tell(self, text: str) -> None:
+        """Print a line, unless it is the last one again."""
+        if text != self._said:
+            self._said = text
+            tell(text, self._console)

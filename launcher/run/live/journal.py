@@ -1,0 +1,74 @@
+"""The launcher's own messages about a run, on the console and in the recording."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Final
+
+from rich.console import Console
+
+from agents.mission import Mission
+from agents.peer.recording.recorder import RerunRecorder
+from agents.records import Mishap
+from launcher.describe.scenario_file.run_folder import RECORDINGS
+from launcher.terminal import tell
+from protocol.credentials.holders import LAUNCHER
+
+OBSERVER: Final = LAUNCHER
+"""The launcher joins the bus as an operator of this name, and records under it."""
+
+
+class Journal:
+    """Prints and records. The first record creates the file, which must not exist until the team has been forked.
+
+    Args:
+        mission: gives team and time.
+        folder: of the run.
+        console: to print on.
+        now: mission time, seconds.
+        name: of the launcher, which tells those on different hosts apart.
+    """
+
+    def __init__(
+        self, mission: Mission, folder: Path, console: Console, now: Callable[[], float], name: str = OBSERVER
+    ) -> None:
+        self._name = name
+        self._mission = mission
+        self._folder = folder
+        self._console = console
+        self._now = now
+        self._recorder: RerunRecorder | None = None
+
+    def tell(self, text: str) -> None:
+        """Print a message that the recording does not need."""
+        tell(text, self._console)
+
+    def crashed(self, peer: str, text: str) -> None:
+        """Note that a process has crashed."""
+        self.note(Mishap(kind="crash", who=(peer,), text=text))
+
+    def revived(self, peer: str) -> None:
+        """Note that a peer that was killed on purpose, or given up, has a process again."""
+        self.note(Mishap(kind="kill", who=(peer,), text=f"{peer} was restarted", over=True))
+
+    def note(self, mishap: Mishap) -> None:
+        """Print and record what befell the team. Only print it where nothing can be written."""
+        now_s = self._now()
+        tell(f"{now_s:6.1f} s  {mishap.text}", self._console)
+        try:
+            if self._recorder is None:
+                self._recorder = self._open()
+            self._recorder.record(now_s, self._name, mishap)
+        except (OSError, RuntimeError) as problem:  # rerun has no exceptions of its own
+            tell(f"Warning: this event could not be recorded: {problem}", self._console, "yellow")
+
+    def close(self) -> None:
+        """Close the file, if there is one."""
+        if self._recorder is not None:
+            self._recorder.close()
+
+    def _open(self) -> RerunRecorder:
+        number = len([*(self._folder / RECORDINGS).glob(f"{self._name}.*.rrd")])
+        file = self._folder / RECORDINGS / f"{self._name}.{number}.rrd"
+        return RerunRecorder(file, team=self._mission.team, recording_id=self._mission.recording_id, peer=self._name)

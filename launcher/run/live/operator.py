@@ -1,0 +1,190 @@
+"""Sends an order to a running team, or a goal to its agent, as any operator may."""
+
+from __future__ import annotations
+
+import secrets
+import time
+from collections.abc import Callable, Collection, Generator, Sequence
+from contextlib import closing
+from itertools import count
+from typing import TYPE_CHECKING, TypeVar
+
+import msgspec
+
+from agents.mission import Mission
+from agents.peer.team_identity import identity_of
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.live.order_tally import UNANSWERED, OrderTally
+from launcher.run.live.order_words import why_no_goal
+from launcher.run.live.watching import listens
+from launcher.wording import in_prose, is_named
+from protocol.buses.bus import Received
+from protocol.buses.inbox import Inbox
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.credentials.holders import LAUNCHER
+from protocol.keys import Address, parse
+from protocol.messages import (
+    Envelope,
+    Goal,
+    GoalReply,
+    Instruction,
+    MalformedMessage,
+    OperatorOrder,
+    OrderReply,
+    Point,
+    decode,
+    encode,
+    kind_of,
+)
+
+if TYPE_CHECKING:
+    from planning.building import Building
+
+REPEAT_S = 0.25
+ANSWER_WITHIN_S = 5.0
+
+_Reply = TypeVar("_Reply", GoalReply, OrderReply)
+
+
+def send_goal(
+    mission: Mission,
+    goal: Point,
+    clock: Callable[[], float] = time.time,
+    agent: str | None = None,
+    building: Building | None = None,
+) -> GoalReply:
+    """Ask a simulated person to go somewhere, repeatedly until it answers.
+
+    Args:
+        mission: the team's.
+        goal: where to go.
+        clock: seconds since 1970 by the team's clock.
+        agent: the person of a crew who is to go; None: the first person.
+        building: in whose plane the goal is; None for a single floor, or for the storey that is listed first.
+
+    Raises:
+        KeyFault: the team has keys, and none here is for the launcher.
+        ScenarioFault: there is no such simulated person, the team does not run, or the person does not answer
+            within :data:`ANSWER_WITHIN_S`.
+    """
+    if reason := why_no_goal(mission, agent):
+        raise ScenarioFault(reason)
+    name = agent or mission.tracked_agent.name
+    request = Goal(goal=goal, correlation=secrets.token_hex(8), agent=name if is_named(name) else None)
+    with closing(_ask(mission, request, GoalReply, [name], clock, building)) as replies:
+        for waited_s, reply in replies:
+            if reply is not None:
+                return reply
+            if waited_s >= ANSWER_WITHIN_S:
+                break
+    raise ScenarioFault(
+        f"{in_prose(name, 'the simulated')} of team '{mission.team}' did not answer within "
+        f"{ANSWER_WITHIN_S:g} s; its process may be restarting: look at the run's status, and try again"
+    )
+
+
+def send_order(
+    mission: Mission,
+    order: Instruction,
+    area: Sequence[Point] | None = None,
+    clock: Callable[[], float] = time.time,
+    *,
+    keeps_walls: bool = False,
+    building: Building | None = None,
+    progress: Callable[[OrderReply], None] = lambda _: None,
+) -> OrderReply:
+    """Give the team an order, repeatedly until all voters have confirmed it, it is refused, or some seconds are over.
+
+    The result adds up all replies. If no leader has accepted the order, it still binds the voters in ``confirmed``.
+
+    Args:
+        mission: the team's.
+        order: what to do.
+        area: for ``close`` and ``open``: the 3 to 64 vertices of a polygon, metres, map frame.
+        clock: seconds since 1970 by the team's clock.
+        keeps_walls: for ``open``: the plan's walls in the area stay.
+        building: as for :func:`send_goal`.
+        progress: is told who has confirmed so far, if that takes a while.
+
+    Raises:
+        KeyFault: the team has keys, and none here is for the launcher.
+        ScenarioFault: the order does not fit its schema, the team does not run, or no peer answers.
+    """
+    fields = {
+        **msgspec.structs.asdict(order),
+        "area": area,
+        "keeps_walls": keeps_walls,
+        "correlation": secrets.token_hex(8),
+        "run": mission.recording_id,
+        "given_s": clock(),
+        "progress": True,
+    }
+    try:
+        request = msgspec.convert(fields, OperatorOrder)
+    except msgspec.ValidationError as problem:
+        raise ScenarioFault(f"this is not a valid order: {problem}") from problem
+    tally, peers = OrderTally(0.0), [entry.name for entry in mission.roster]
+    with closing(_ask(mission, request, OrderReply, peers, clock, building)) as replies:
+        for waited_s, reply in replies:
+            if reply is not None:
+                tally.hear(reply, waited_s)
+            if tally.is_over(waited_s):
+                break
+            if (news := tally.take_news(waited_s)) is not None:
+                progress(news)
+    if tally.reply is None:
+        raise ScenarioFault(f"team '{mission.team}': {UNANSWERED}")
+    return tally.reply
+
+
+def _ask(
+    mission: Mission,
+    request: Goal | OperatorOrder,
+    expected: type[_Reply],
+    speakers: Collection[str],
+    clock: Callable[[], float],
+    building: Building | None,
+) -> Generator[tuple[float, _Reply | None], None, None]:
+    """Repeat a request. Yield the mission time so far with each reply of a speaker, and with None after each round."""
+    endpoints = mission.endpoints
+    if not any(listens(endpoint, 1.0) for endpoint in endpoints):
+        raise ScenarioFault(
+            f"team '{mission.team}' does not run: none of its peers listens; start it with `sightline run`, "
+            "or name the folder of a running team with --run"
+        )
+    identity = identity_of(mission, LAUNCHER, clock)
+    name = f"{kind_of(request)}_{secrets.token_hex(4)}" if identity is None else identity.name
+    incarnation = int(1e3 * clock())
+    key = Address(mission.team, name, kind_of(request), operator=True).key
+    inbox: Inbox[None] = Inbox()
+    # It dials every peer, so that a stop gets through wherever it can. To hear only the replies keeps the radio free.
+    kinds = {f"{kind_of(request)}_reply"}
+    bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, kinds=kinds, identity=identity)
+    try:
+        begun_s, factor = time.monotonic(), mission.real_time_factor
+        for sequence in count():
+            envelope = Envelope(
+                sender=name, incarnation=incarnation, sequence=sequence, sent_at_s=clock(), body=request
+            )
+            bus.publish(key, encode(envelope, None if building is None else building.middle_x_m))
+            again_s = time.monotonic() + REPEAT_S
+            while (left_s := again_s - time.monotonic()) > 0:
+                for event in inbox.wait(left_s):
+                    reply = _reply(event, expected, speakers) if isinstance(event, Received) else None
+                    if reply is not None and reply.correlation == request.correlation:
+                        yield factor * (time.monotonic() - begun_s), reply
+            yield factor * (time.monotonic() - begun_s), None
+    finally:
+        bus.close()
+
+
+def _reply(event: Received, expected: type[_Reply], speakers: Collection[str]) -> _Reply | None:
+    """The reply of one of the speakers, if the message is one."""
+    address = parse(event.key)
+    if address is None or address.operator or address.speaker not in speakers or not address.kind.endswith("_reply"):
+        return None
+    try:
+        body = decode(event.payload).body
+    except MalformedMessage:
+        return None
+    return body if isinstance(body, expected) else None

@@ -1,0 +1,98 @@
+"""Adds up the replies to one order, and says no more than they show. Each part of a split team replies for itself."""
+
+from __future__ import annotations
+
+import math
+from typing import Final, Literal, TypeAlias
+
+from launcher.describe.scenario_file.scenario import BASE
+from protocol.messages import Instruction, OrderReply
+
+ORDER_WITHIN_S: Final = 8.0
+"""So long an order waits until somebody leads, and until a majority of the team knows it."""
+
+STRAGGLERS_S: Final = 2.0
+"""So long an accepted order waits for the voters that have not confirmed it."""
+
+TELLS_S: Final = 1.0
+"""After so long, the operator is told who has confirmed so far."""
+
+UNANSWERED: Final = (
+    f"no peer has answered within {ORDER_WITHIN_S:g} s, so it is not known whether any robot has the order; "
+    "check the link to the team, and try again"
+)
+
+Outcome: TypeAlias = Literal["confirmed", "partly", "refused"]
+"""``confirmed``: the leader has accepted the order and, for ``hold`` and ``close``, each robot concerned has confirmed
+it. ``partly``: less than that, but some voter has the order."""
+
+
+class OrderTally:
+    """The replies to one order so far.
+
+    Args:
+        now_s: when the order was first sent, by any steady clock.
+    """
+
+    def __init__(self, now_s: float) -> None:
+        self.reply: OrderReply | None = None
+        """All replies as one; None before the first."""
+        self._begun_s, self._accepted_s = now_s, math.inf
+        self._told: OrderReply | None = None
+
+    def hear(self, reply: OrderReply, now_s: float) -> None:
+        """Add a reply."""
+        before = self.reply or reply
+        confirmed = {*before.confirmed, *reply.confirmed}
+        unconfirmed = {*before.unconfirmed, *reply.unconfirmed} - confirmed
+        accepted = before.accepted or reply.accepted
+        self.reply = OrderReply(
+            correlation=reply.correlation, accepted=accepted, reason="" if accepted else before.reason or reply.reason,
+            confirmed=_in_order(confirmed), unconfirmed=_in_order(unconfirmed),
+        )  # fmt: skip
+        if accepted:
+            self._accepted_s = min(self._accepted_s, now_s)
+
+    def is_over(self, now_s: float) -> bool:
+        """Whether to stop repeating the order."""
+        if (reply := self.reply) is not None and reply.accepted:
+            return not reply.unconfirmed or now_s >= self._accepted_s + STRAGGLERS_S
+        return (reply is not None and bool(reply.reason)) or now_s >= self._begun_s + ORDER_WITHIN_S
+
+    def take_news(self, now_s: float) -> OrderReply | None:
+        """The replies so far, if the operator has waited for a while, and further voters have confirmed."""
+        reply, told = self.reply, self._told
+        if reply is None or now_s < self._begun_s + TELLS_S or (told is not None and told.confirmed == reply.confirmed):
+            return None
+        self._told = reply
+        return reply
+
+
+def _in_order(voters: set[str]) -> tuple[str, ...]:
+    """The base station first, and robot2 before robot10."""
+    return tuple(sorted(voters, key=lambda name: (len(name), name)))
+
+
+def outcome_of(order: Instruction, reply: OrderReply) -> Outcome:
+    """What has come of an order."""
+    if not reply.accepted:
+        return "partly" if reply.confirmed else "refused"
+    unbound = [voter for voter in reply.unconfirmed if voter != BASE and order.robot in (None, voter)]
+    return "partly" if unbound and order.what in ("hold", "close") else "confirmed"
+
+
+def describe_confirmations(reply: OrderReply) -> str:
+    """Who has confirmed an order and who has not, in sentences; empty if nobody has."""
+    if not reply.confirmed:
+        return ""
+    text = f"Confirmed by {', '.join(reply.confirmed)}."
+    return f"{text} Not confirmed by {', '.join(reply.unconfirmed)}." if reply.unconfirmed else text
+
+
+def describe_doubt(reply: OrderReply) -> str:
+    """Why an order is only partly confirmed, and what follows from that."""
+    text = "only those that have the order follow it, and the others get it once they are in reach"
+    text = text if reply.unconfirmed else "all have the order"
+    if reply.reason:
+        return f"{text}. Another peer has refused it: {reply.reason}"
+    return text if reply.accepted else f"{text}. No leader has accepted it"

@@ -1,0 +1,151 @@
+"""What a listener knows of a person: whether they are in contact, and where they are. Pure; times are mission time."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass, replace
+from typing import Final
+
+from agents.situation.whereabouts import PersonDisc, disc_around
+from launcher.run.live.contact_doubts import ContactDoubts
+from planning.building import Building
+from protocol.messages import ChainReport, EstimateReport, Point, ReliefReport
+
+SILENT_AFTER_S: Final = 2.0
+"""A peer that is silent for longer counts as down, even if its token is there."""
+
+REPORT_LASTS_S: Final = 4.0
+"""The chain is reported twice a second, and an election takes a second or two. An older report may be false by now."""
+
+LEADER_FIRST_S: Final = 0.8
+"""A listener that hears both sides of a gap keeps to the leader's report for so long, which is until its next one."""
+
+Report = ChainReport | EstimateReport | ReliefReport
+
+STATES: Final = {"at_risk": "at risk", "given_up": "given up", "sought": "searched for"}
+"""Words for those states of a person that an operator must be told."""
+
+
+@dataclass(frozen=True, slots=True)
+class Contact:
+    """Whether the person is joined to the base station."""
+
+    holds: bool | None
+    """None: the team cannot tell, or has not reported it lately."""
+    since_s: float
+    """Mission time from which on that has been so."""
+    by_map: bool = False
+    """Whether the team takes that from its map, for lack of a measurement."""
+    doubt: str = ""
+    """Why ``holds`` is None although the team reports a chain, as a clause; empty otherwise."""
+
+
+@dataclass(frozen=True, slots=True)
+class PersonStatus:
+    """One person at one moment. The fields without a meaning here are those of the team's ``Status``."""
+
+    name: str
+    goal: Point | None
+    whereabouts: PersonDisc | None
+    contact: Contact | None
+    state: str = "kept"
+    """As in the latest report of the chain."""
+
+
+class ContactView:
+    """Follows the reports of the chain: of the whole team, or of one person."""
+
+    def __init__(self) -> None:
+        self.chain: tuple[ChainReport, float] | None = None
+        """The latest report, and when it was heard."""
+        self._contact: Contact | None = None
+
+    def hear(self, chain: ChainReport, now_s: float) -> None:
+        """Take in a report. Contact counts from when it is shown again: a new leader may have missed the break."""
+        if not replaces(chain, self.chain, now_s) or self._is_second_voice(chain, now_s):
+            return
+        said_s, before = max(0.0, now_s - chain.since_s), self._contact
+        self.chain = chain, now_s
+        if before is None:
+            self._contact = Contact(chain.holds, said_s)
+        elif chain.holds and before.holds and said_s > before.since_s + SILENT_AFTER_S:
+            self._contact = Contact(True, said_s)  # there was a break whose reports were lost
+        elif before.holds and not chain.holds:
+            self._contact = Contact(chain.holds, max(said_s, before.since_s))
+
+    def _is_second_voice(self, chain: ChainReport, now_s: float) -> bool:
+        """Whether a report comes from a side without the leader, which is heard too. News of a break always counts."""
+        is_news = self.chain is not None and bool(self.chain[0].holds) and not chain.holds
+        return chain.leader is None and self.speaking_leader(now_s) is not None and not is_news
+
+    def speaking_leader(self, now_s: float) -> str | None:
+        """The leader whose report is the latest, unless its next one is overdue."""
+        return self.chain[0].leader if self.chain is not None and now_s < self.chain[1] + LEADER_FIRST_S else None
+
+    def at(self, now_s: float, *, base_is_lost: bool, doubt: str = "") -> Contact | None:
+        """The contact now; None before the first report. With a ``doubt``, a chain that is reported is uncertain."""
+        if self._contact is not None and self.chain is not None:
+            holds = self.chain[0].holds if now_s < self.chain[1] + REPORT_LASTS_S else None
+            if base_is_lost:  # the team takes longer to notice and report that
+                holds = False
+            holds, doubt = (None, doubt) if holds and doubt else (holds, "")
+            if holds is not self._contact.holds:
+                self._contact = Contact(holds, now_s)
+            by_map = holds is not None and holds is self.chain[0].holds and self.chain[0].rests_on == "map"
+            self._contact = replace(self._contact, by_map=by_map, doubt=doubt)
+        return self._contact
+
+
+class PersonView:
+    """Follows what a team says of one person.
+
+    Args:
+        name: of the person.
+        speed_m_s: their greatest speed.
+        announces: whether they announce their position, which makes the estimate needless.
+        building: None on a single floor.
+        hears_device: as for :class:`~launcher.run.live.contact_doubts.ContactDoubts`.
+    """
+
+    def __init__(
+        self,
+        name: str,
+        speed_m_s: float,
+        *,
+        announces: bool,
+        building: Building | None = None,
+        hears_device: bool = False,
+    ) -> None:
+        self.goal: Point | None = None
+        self.doubts = ContactDoubts(name, hears_device=hears_device)
+        self._building = building
+        self._name, self._speed_m_s, self._announces = name, speed_m_s, announces
+        self._contact = ContactView()
+        self._estimate: tuple[EstimateReport, float] | None = None
+
+    def hear(self, report: ChainReport | EstimateReport, now_s: float) -> None:
+        """Take in the team's report of the chain, or its estimate of this person."""
+        if isinstance(report, ChainReport):
+            self._contact.hear(report.for_person(self._name), now_s)
+        elif replaces(report, self._estimate, now_s):
+            self._estimate = report, now_s
+
+    def at(self, now_s: float, *, base_is_lost: bool, gone: Collection[str] = ()) -> PersonStatus:
+        """The person now. ``gone`` names the peers that have spoken, and are silent."""
+        own = () if self._contact.chain is None else self._contact.chain[0].persons
+        doubt = "" if self._contact.chain is None else self.doubts.about(self._contact.chain[0], gone, now_s)
+        contact = self._contact.at(now_s, base_is_lost=base_is_lost, doubt=doubt)
+        whereabouts = None if self._announces else self.locate(now_s)
+        return PersonStatus(self._name, self.goal, whereabouts, contact, own[0].state if own else "kept")
+
+    def locate(self, now_s: float) -> PersonDisc | None:
+        """Where the person is now, also if they announce it; None: the team has not found them."""
+        if self._estimate is None:
+            return None
+        estimate, heard_s = self._estimate
+        return disc_around(estimate, self._speed_m_s, now_s - heard_s, self._building)
+
+
+def replaces(report: Report, before: tuple[Report, float] | None, now_s: float) -> bool:
+    """Whether a report counts. One of an earlier epoch does only when the later speaker has fallen silent."""
+    return before is None or report.epoch >= before[0].epoch or now_s > before[1] + SILENT_AFTER_S

@@ -1,0 +1,109 @@
+"""Starts the process of a peer, by fork or from scratch, and notices its end. Linux.
+
+A launcher that has checked a scenario has imported almost everything that a peer needs, has loaded the compiled kernels
+and has built the planners. Its forks share all that; a process from scratch spends two seconds on it. A fork is safe
+only while the launcher runs no event loop, bus, recording or thread of its own. (The idle threads that rerun and
+pyarrow start on import handle forks themselves.) Later peers are forked by a process that has stayed so
+(:mod:`launcher.run.live.fork_server`); without it they start from scratch.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import sys
+import time
+from functools import partial
+from pathlib import Path
+from typing import NoReturn
+
+from agents import runtime
+from agents.peer.composition import Casting
+
+_LOOK_S = 0.05
+"""Time between two looks whether a process has ended, where the system does not tell."""
+
+_ENVIRONMENT = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
+"""One thread per process: a team has a process per peer already."""
+
+
+def age_s() -> float:
+    """Age of this process in seconds."""
+    started = int(Path("/proc/self/stat").read_text(encoding="ascii", errors="replace").rpartition(")")[2].split()[19])
+    return time.clock_gettime(time.CLOCK_BOOTTIME) - started / os.sysconf("SC_CLK_TCK")
+
+
+def fork_peer(arguments: list[str], log: Path, casting: Casting) -> int:
+    """Fork a peer into a session of its own. It writes only to the log. Return its process id.
+
+    Args:
+        arguments: of :func:`agents.runtime.main`.
+        log: is appended to.
+        casting: the team's, with everything that the launcher has built.
+    """
+    sys.stdout.flush()
+    sys.stderr.flush()
+    pid = os.fork()
+    if pid == 0:
+        be_peer(arguments, log, casting)
+    return pid
+
+
+def be_peer(arguments: list[str], log: Path, casting: Casting) -> NoReturn:
+    """Be a peer until it ends, in a process that has just been forked. Arguments as of :func:`fork_peer`."""
+    try:
+        leave_launcher(log)
+        runtime.main(arguments, casting)
+    finally:
+        os._exit(1)  # whatever happens, this is not the launcher any more
+
+
+def leave_launcher(log: Path) -> None:
+    """Begin a session, and write to the log instead of the launcher's terminal."""
+    os.setsid()
+    for path, flags, descriptors in (
+        (os.devnull, os.O_RDONLY, (0,)),
+        (str(log), os.O_WRONLY | os.O_APPEND | os.O_CREAT, (1, 2)),
+    ):
+        opened = os.open(path, flags, 0o644)
+        for descriptor in descriptors:
+            os.dup2(opened, descriptor)
+        os.close(opened)
+
+
+def spawn(command: list[str], log: Path) -> int:
+    """Start a program in a session of its own. It writes only to the log. Return its process id."""
+    start = partial(
+        os.posix_spawn,
+        command[0],
+        command,
+        {**os.environ, **_ENVIRONMENT},
+        file_actions=[
+            (os.POSIX_SPAWN_OPEN, 0, os.devnull, os.O_RDONLY, 0),
+            (os.POSIX_SPAWN_OPEN, 1, str(log), os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644),
+            (os.POSIX_SPAWN_DUP2, 1, 2),
+        ],
+    )
+    try:
+        return start(setsid=True)
+    except NotImplementedError:  # as in conda's Python; a group of its own keeps the terminal's signals away, too
+        return start(setpgroup=0)
+
+
+async def wait_for_end(pid: int) -> int:
+    """Wait for a child process, and return its exit status; negative: a signal's number."""
+    loop = asyncio.get_running_loop()
+    ended = asyncio.Event()
+    try:
+        descriptor = os.pidfd_open(pid)
+    except (AttributeError, OSError):  # conda's Python is built without it, and Linux has it since 5.3
+        while (found := os.waitpid(pid, os.WNOHANG))[0] == 0:
+            await asyncio.sleep(_LOOK_S)
+        return os.waitstatus_to_exitcode(found[1])
+    loop.add_reader(descriptor, ended.set)
+    try:
+        await ended.wait()
+    finally:
+        loop.remove_reader(descriptor)
+        os.close(descriptor)
+    return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])

@@ -1,0 +1,358 @@
+"""A live run: check the scenario, start the team, watch it, and stop it.
+
+Meanwhile the scenario's timetable, keys on the terminal and ``sightline fault`` can kill and pause peers and cut links.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import signal
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from msgspec import structs
+from rich.console import Console
+
+from agents.mission import Mission
+from agents.peer.mission_clock import MissionClock
+from agents.peer.team_identity import identity_of
+from agents.records import Mishap
+from agents.runtime import import_all
+from agents.simulated.body_places import BODIES, BodyPlaces
+from launcher.describe.scenario_file.drivers import check_real_time
+from launcher.describe.scenario_file.fault_timetable import FaultyTimetable, describe, read_timetable
+from launcher.describe.scenario_file.ground import Ground
+from launcher.describe.scenario_file.preparation import Preparation, kernel_parts, prepare
+from launcher.describe.scenario_file.run_folder import RUNS, RunFolder
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.kernels import load
+from launcher.run.hosts.meeting import Meeting
+from launcher.run.hosts.places import elsewhere
+from launcher.run.live.admission import check_network_table, on_network
+from launcher.run.live.all_peers import AllPeers
+from launcher.run.live.chaos import Chaos, LiveFault, check_live
+from launcher.run.live.chaos_control import KEYS, hearing_keys, listening, obey, order_of_key
+from launcher.run.live.disk_room import RoomWatch, check_room
+from launcher.run.live.fault_order import FaultOrder, FaultReply
+from launcher.run.live.fork_server import ForkServer
+from launcher.run.live.gathering import begin, dismiss, gather
+from launcher.run.live.guest_watch import GuestWatch
+from launcher.run.live.journal import OBSERVER, Journal
+from launcher.run.live.observer import HEARD_KINDS, Status, TeamView
+from launcher.run.live.processes import age_s
+from launcher.run.live.radio_process import RADIO_LOG, RadioProcess
+from launcher.run.live.real_time_factor import choose_factor, usable_cores
+from launcher.run.live.replacement import Replacements
+from launcher.run.live.status import shown
+from launcher.run.live.supervisor import PeerProcesses, Supervisor
+from launcher.run.live.true_roles import TrueRoles
+from launcher.run.live.watching import watch_team
+from launcher.terminal import busy, tell
+from launcher.wording import counted, in_prose
+from planning.environment.named_rooms import Room
+from protocol.buses.bus import Bus, Refused
+from protocol.buses.inbox import Inbox
+from protocol.buses.link_faults import LINKS, LinkTable
+
+STOPPING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+"""Each of these signals ends the run in order."""
+
+LOOK_S = 0.2
+"""Period in which the launcher processes what it has heard."""
+
+
+@dataclass
+class RunOutcome:
+    """What came of a run."""
+
+    folder: RunFolder
+    obeyed_after_s: float | None = None
+    """From the command until all robots first followed a deployment."""
+    interrupted: bool = False
+    failure: str = ""
+    """Why the run had to end early; empty if it did not."""
+
+
+def run(
+    file: Path,
+    read: tuple[Scenario, Ground],
+    name: str | None,
+    duration_s: float | None,
+    console: Console,
+    timetable: Path | None,
+    beside: Callable[[RunFolder], contextlib.AbstractContextManager[None]] = lambda _: contextlib.nullcontext(),
+    scenario_text: str | None = None,
+    real_time_factor: float | None = None,
+) -> RunOutcome:
+    """Run a scenario with real processes until its time is over, or Ctrl-C, or all persons are lost for good.
+
+    Args:
+        file: the scenario.
+        read: what it says, and its map.
+        name: of the run; None: team and time.
+        duration_s: instead of the scenario's; None: the scenario's.
+        console: to print on.
+        timetable: file of further faults, or None.
+        beside: what accompanies the team from when its processes have been started until they have ended.
+        scenario_text: what the run's folder keeps as its scenario, if ``file`` is a bare map.
+        real_time_factor: seconds of mission time in a second; None: as many as this host keeps up with.
+
+    Raises:
+        ScenarioFault: the scenario or the timetable cannot be run. Nothing has been started then.
+        FaultyTimetable: the timetable does not fit.
+    """
+    check_real_time(read[0], f"{file}: ")
+    check_network_table(file, read[0])
+    with busy("Checking ..."):
+        preparation = prepare(file, lambda text: tell(text, console), read)
+        import_all()  # before mission time begins
+        load(kernel_parts(preparation.mission, preparation.environment))
+    for warning in preparation.warnings:
+        tell(f"Warning: {warning}", console, "yellow")
+    mission, network = on_network(file, preparation), preparation.scenario.network
+    here = [entry.name for entry in mission.processes if entry.name not in elsewhere(mission)]
+    cores, has_storeys = usable_cores(), preparation.environment.building is not None
+    factor = choose_factor(mission, cores, real_time_factor, has_storeys=has_storeys)
+    mission = structs.replace(mission, duration_s=duration_s or mission.duration_s, real_time_factor=factor)
+    if factor < 1.0 and real_time_factor is None:
+        text = f"{counted(len(here), 'peer')} share {cores:g} core{'s' * (cores != 1)}, so mission time passes"
+        tell(f"{text} at {100.0 * factor:.0f} % of real time. For real time, add --real-time-factor 1.", console)
+    faults = _faults(file, preparation, timetable)
+    for fault in faults:
+        if mission.duration_s is not None and fault.at_s >= mission.duration_s:
+            text = f"the run is over at {mission.duration_s:g} s, before {describe(fault)} at {fault.at_s:g} s"
+            tell(f"Warning: {text}", console, "yellow")
+    if scarce := check_room(RUNS if RUNS.is_dir() else Path(), len(here), mission.duration_s):
+        tell(f"Warning: {scarce}", console, "yellow")
+    folder = RunFolder.create(name, mission.team)
+    meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
+    mission = structs.replace(mission, epoch_unix_s=time.time())
+    casting = preparation.casting
+    folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
+    persons = [in_prose(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"]
+    team = ", ".join(("base station", *persons, counted(len(mission.robots), "robot")))
+    tell(
+        f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",
+        console,
+    )
+    outcome = RunOutcome(folder)
+    names = [entry.name for entry in mission.roster]
+    bodies = BodyPlaces(folder.path / BODIES, mission.bodies, create=True)
+    links = LinkTable(folder.path / LINKS, names, create=True)
+    view = TeamView(mission, building=preparation.environment.building)
+    clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
+    journal = Journal(mission, folder.path, console, clock.now_s)
+    supervisor = Supervisor(
+        mission, folder.path, preparation.casting, journal.tell, journal.crashed, bodies.get, journal.revived,
+        dict.fromkeys(here, 0), forks,
+    )  # fmt: skip
+    if meeting is not None:
+        meeting.take_parcels(folder.path)
+        begin(meeting, mission, folder.path.name, clock, links, bodies)
+    stop = asyncio.Event()
+    # Between hosts the radios are real, and [radio] only tells the planner what they are like.
+    is_modelled = mission.radio.model != "ideal" and not network.hosts
+    radio = RadioProcess(casting.truth, mission, folder.path) if is_modelled else None
+    _launch(supervisor, stop)
+    tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
+    peers = supervisor if meeting is None else AllPeers(supervisor, meeting)
+    replacements = Replacements(mission, preparation.open_ground, peers, bodies.get)
+    roles = TrueRoles(mission, casting)
+    running = RunningTeam(mission, clock, view, supervisor, links, bodies, journal, replacements, roles, peers, meeting)
+    try:
+        with beside(folder):
+            asyncio.run(_accompany(running, faults, outcome, stop, console, preparation.environment.rooms))
+    finally:
+        if radio is not None and not radio.stop():
+            tell(
+                f"Warning: the simulated radio stopped, so no link changed: see {folder.path / RADIO_LOG}.",
+                console,
+                "yellow",
+            )
+        journal.close()
+    return outcome
+
+
+@dataclass(frozen=True)
+class RunningTeam:
+    """A running team with everything that the launcher has for it."""
+
+    mission: Mission
+    clock: MissionClock
+    view: TeamView
+    supervisor: Supervisor
+    links: LinkTable
+    bodies: BodyPlaces
+    journal: Journal
+    replacements: Replacements
+    roles: TrueRoles
+    peers: PeerProcesses
+    """Those of all hosts."""
+    meeting: Meeting | None
+    """With the other hosts, if there are any."""
+
+
+def _faults(file: Path, preparation: Preparation, timetable: Path | None) -> tuple[LiveFault, ...]:
+    """Read the faults of the scenario and of a file."""
+    names = [entry.name for entry in preparation.mission.processes]
+    faults: tuple[LiveFault, ...] = ()
+    place = file
+    try:
+        faults = check_live(preparation.scenario.faults)
+        if timetable is not None:
+            place = timetable
+            faults += check_live(read_timetable(timetable, names, preparation.mission.person_traits).faults)
+    except FaultyTimetable as problem:  # names its file already
+        raise ScenarioFault(str(problem)) from problem
+    except ScenarioFault as problem:
+        raise ScenarioFault(f"{place}: {problem}") from problem
+    return faults
+
+
+def _launch(supervisor: Supervisor, stop: asyncio.Event) -> None:
+    """Start the processes, and remember a signal to stop, so that everything started is stopped in order.
+
+    Signals are blocked meanwhile. A fork would inherit our handlers and lose a signal that comes before it has its own.
+    """
+    for number in STOPPING:
+        signal.signal(number, lambda *_: stop.set())
+    signal.pthread_sigmask(signal.SIG_BLOCK, STOPPING)
+    try:
+        supervisor.launch()
+    finally:
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, STOPPING)
+
+
+def _gather(
+    mission: Mission, preparation: Preparation, folder: RunFolder, console: Console
+) -> tuple[Meeting, ForkServer]:
+    """Wait for the other hosts. This process has threads from then on, so another one forks the peers here."""
+    forks = ForkServer(preparation.casting)
+    for number in STOPPING:
+        signal.signal(number, signal.default_int_handler)  # raises KeyboardInterrupt
+    try:
+        return gather(mission, preparation.environment, console), forks
+    except BaseException:
+        forks.close()
+        folder.path.rmdir()
+        raise
+
+
+async def _accompany(
+    team: RunningTeam,
+    faults: Sequence[LiveFault],
+    outcome: RunOutcome,
+    stop: asyncio.Event,
+    console: Console,
+    rooms: Sequence[Room],
+) -> None:
+    """Watch the team until its end or a signal, then stop it."""
+    loop = asyncio.get_running_loop()
+    for number in STOPPING:
+        loop.add_signal_handler(number, stop.set)
+    mission, view, supervisor, mission_time = team.mission, team.view, team.supervisor, team.clock.now_s
+    inbox: Inbox[None] = Inbox()
+    bus: Bus | None = None
+
+    def leader() -> str | None:
+        return view.leader(mission_time())
+
+    chaos = Chaos(mission, team.peers, team.links, team.bodies, leader, team.roles, mission_time, team.journal.note)
+    room = RoomWatch(outcome.folder.path, lambda text: tell(f"Warning: {text}", console, "yellow"))
+    guests = None
+    if team.meeting is not None:
+        guests = GuestWatch(
+            mission, team.meeting, team.bodies, lambda text: tell(f"{mission_time():6.1f} s  {text}", console)
+        )
+    try:
+        supervisor.watch()
+        identity = identity_of(mission, OBSERVER, team.clock.unix_s)
+        bus = watch_team(mission, OBSERVER, inbox.put, HEARD_KINDS, identity)
+        chaos.play(faults)
+        async with contextlib.AsyncExitStack() as stack:
+            await _take_orders(stack, chaos, team, outcome.folder.path, console)
+            show = stack.enter_context(shown(mission, console, rooms))
+            while not stop.is_set():
+                now_s = mission_time()
+                for event in inbox.wait(0.0):
+                    if isinstance(event, Refused):
+                        tell(f"Warning: refused a message under {event.key}: {event.why}", console, "yellow")
+                    elif event is not None:
+                        view.handle(event, now_s)
+                status = view.status(now_s)
+                show(status, now_s)
+                _note_obedience(status, mission, outcome, console)
+                room.look()
+                _note_step(team)
+                if guests is not None:
+                    guests.look()
+                outcome.failure = _irreplaceable_loss(team.peers, mission)
+                if outcome.failure or (mission.duration_s is not None and now_s >= mission.duration_s):
+                    break
+                with contextlib.suppress(TimeoutError):
+                    await asyncio.wait_for(stop.wait(), LOOK_S)
+    finally:
+        outcome.interrupted = stop.is_set()
+        chaos.close()
+        try:
+            tell("Stopping ...", console)
+        finally:  # even if nobody reads our output any more
+            # Closing the bus takes a while; the processes stop meanwhile.
+            closing = loop.run_in_executor(None, bus.close) if bus is not None else None
+            dismissing = loop.run_in_executor(None, dismiss, team.meeting, outcome.folder.path)
+            await supervisor.stop()
+            if closing is not None:
+                await closing
+            if text := await dismissing:
+                tell(f"Warning: {text}", console, "yellow")
+
+
+async def _take_orders(
+    stack: contextlib.AsyncExitStack, chaos: Chaos, team: RunningTeam, folder: Path, console: Console
+) -> None:
+    """Obey ``sightline fault`` and keys until the stack is closed."""
+    robots = [entry.name for entry in team.mission.robots]
+
+    def carry_out(order: FaultOrder) -> FaultReply:
+        return obey(order, chaos, team.replacements, team.mission)
+
+    def press(key: str) -> None:
+        order = order_of_key(key, robots)
+        if order is not None and not (answer := carry_out(order)).done:
+            tell(answer.text[:1].upper() + answer.text[1:], console)
+
+    try:
+        await stack.enter_async_context(listening(folder, carry_out))
+    except OSError as problem:
+        tell(f"Warning: `sightline fault` will not reach this run: {problem.strerror}", console, "yellow")
+    if console.is_terminal and stack.enter_context(hearing_keys(press)):
+        tell(KEYS, console)
+
+
+def _note_obedience(status: Status, mission: Mission, outcome: RunOutcome, console: Console) -> None:
+    """Print once how long it took until all robots followed a deployment."""
+    robots = {entry.name for entry in mission.robots}
+    if outcome.obeyed_after_s is None and all(peer.obeying for peer in status.peers if peer.name in robots):
+        outcome.obeyed_after_s = age_s()
+        tell(f"First deployment obeyed {outcome.obeyed_after_s:.1f} s after the command.", console)
+
+
+def _note_step(team: RunningTeam) -> None:
+    """Record that the wall clock was set, which explains times outside of the run, and changes nothing in it."""
+    step_s = team.clock.find_step_s()
+    if step_s:
+        way = "forward" if step_s > 0.0 else "back"
+        text = f"the wall clock was set {abs(step_s):.1f} s {way}; mission time is not affected"
+        team.journal.note(Mishap(kind="clock", who=(), text=text))
+
+
+def _irreplaceable_loss(peers: PeerProcesses, mission: Mission) -> str:
+    """Say so if no person will come back. A team can lose any other peer and go on."""
+    fates = {name: peers.gone(name) if traits.simulated else "" for name, traits in mission.person_traits.items()}
+    if not all(fates.values()):
+        return ""
+    why = " and ".join(f"{name} {fate}" for name, fate in fates.items())
+    return f"the run ended because {why}, so there is no person to follow"

@@ -1,0 +1,133 @@
+"""Shows a running mission in RViz, the viewer of ROS 2: its present map, its chain, and where the agent may be."""
+
+from __future__ import annotations
+
+import secrets
+import threading
+import time
+from collections.abc import Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from typing import Any, Final
+
+from agents.mission import Mission
+from agents.peer.team_identity import identity_of
+from agents.plug_ins import EXTRAS
+from agents.ros2.map_grid import map_grid
+from agents.ros2.middleware import NoRosDomain, Publisher
+from agents.ros2.mission_markers import MissionMarkers
+from agents.ros2.transport import open_node
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.live.watching import watch_team
+from launcher.terminal import tell
+from planning.environment import Environment
+from protocol.buses.bus import Received
+from protocol.buses.inbox import Inbox
+from protocol.credentials.holders import LAUNCHER
+from protocol.keys import parse
+from protocol.messages import Envelope, MalformedMessage, MapCorrections, decode
+
+MAP: Final = "/sightline/map"
+MARKERS: Final = "/sightline/markers"
+
+DRAWS_S: Final = 0.2
+"""Time between two pictures."""
+
+KINDS: Final = ("state", "intent", "estimate", "chain", "map_corrections")
+
+
+class _LatchedMap:
+    """Publishes the plan, and then each later revision. A large grid takes seconds, so another thread draws it."""
+
+    def __init__(self, publisher: Publisher, plan: Environment, frame: str, storey: int = 0) -> None:
+        self._publisher, self._plan, self._frame, self._storey = publisher, plan, frame, storey
+        self._latest = self._drawn = MapCorrections()
+        self._drawer = ThreadPoolExecutor(1, "draws the map")
+        self._drawing: Future[Any] | None = None
+        publisher.write(map_grid(plan, frame, (), storey))
+
+    def hear(self, envelope: Envelope) -> None:
+        if isinstance(envelope.body, MapCorrections) and envelope.body.revision > self._latest.revision:
+            self._latest = envelope.body
+
+    def publish(self) -> None:
+        """Publish a grid that is ready, and begin that of the latest revision."""
+        if self._drawing is not None and self._drawing.done():
+            self._publisher.write(self._drawing.result())
+            self._drawing = None
+        if self._drawing is None and self._latest is not self._drawn:
+            self._drawn = self._latest
+            self._drawing = self._drawer.submit(map_grid, self._plan, self._frame, self._drawn.areas, self._storey)
+
+    def close(self) -> None:
+        self._drawer.shutdown()
+
+
+def show_in_rviz(
+    mission: Mission,
+    environment: Environment,
+    domain: int | None,
+    interface: str,
+    frame: str,
+    ended: threading.Event,
+    zenoh_router: str = "",
+) -> None:
+    """Say on ROS topics how the mission stands, until it is enough. Each storey of a building has its own topics.
+
+    Args:
+        mission: the mission. It need not run yet.
+        environment: its plan, without corrections.
+        domain: ``ROS_DOMAIN_ID`` of RViz; None: this process's own, or 0.
+        interface: address of the network interface to RViz.
+        frame: name of the map's frame.
+        ended: set when it is enough.
+        zenoh_router: endpoint of the router if RViz uses rmw_zenoh; empty: it uses DDS.
+
+    Raises:
+        ScenarioFault: there is no such interface or router, or DDS is not installed.
+        KeyFault: the team has keys, and those of the launcher are missing or void.
+    """
+    identity = identity_of(mission, LAUNCHER, time.time)
+    try:
+        node = open_node(domain, interface, zenoh_router, "sightline_rviz")
+    except ModuleNotFoundError as problem:
+        raise ScenarioFault(f"this needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
+    except NoRosDomain as problem:
+        raise ScenarioFault(str(problem)) from problem
+    building, shown = environment.building, []
+    for storey in range(1 if building is None else len(building.storeys)):
+        what, ending = ("the mission", "") if building is None else (building.name_layer(storey), f"/storey{storey}")
+        grids = node.publisher(MAP + ending, "nav_msgs/OccupancyGrid", latched=True)
+        grid = _LatchedMap(grids, environment, frame, storey)
+        tell(f"Showing {what} on {MAP}{ending} and {MARKERS}{ending}, in the frame '{frame}'. Ctrl-C ends it.")
+        pictures = node.publisher(MARKERS + ending, "visualization_msgs/MarkerArray")
+        shown.append((grid, MissionMarkers(frame, mission.robot_radius_m, building, storey), pictures))
+    inbox: Inbox[None] = Inbox()
+    name = f"rviz_{secrets.token_hex(4)}"
+    bus = watch_team(mission, name, inbox.put, KINDS, identity)
+    try:
+        while not ended.wait(DRAWS_S):
+            heard = [*_of_the_team(inbox, mission)]
+            for grid, markers, pictures in shown:
+                for envelope in heard:
+                    markers.hear(envelope, time.monotonic())
+                    grid.hear(envelope)
+                grid.publish()
+                pictures.write(markers.draw(time.monotonic()))
+    finally:
+        bus.close()
+        for grid, _, _ in shown:
+            grid.close()
+        node.close()
+
+
+def _of_the_team(inbox: Inbox[None], mission: Mission) -> Iterator[Envelope]:
+    """The waiting messages that peers of the team have sent. Robots may drive by the map, so no operator's counts."""
+    names = {entry.name for entry in mission.roster}
+    for event in inbox.wait(0.0):
+        if isinstance(event, Received) and (address := parse(event.key)) is not None and not address.operator:
+            try:
+                envelope = decode(event.payload)
+            except MalformedMessage:
+                continue
+            if envelope.sender == address.speaker and address.speaker in names:
+                yield envelope

@@ -1,0 +1,312 @@
+"""Keeps one process per peer: starts it, restarts it after a crash, stops it in time, and leaves none behind.
+
+Each peer has a session of its own. So Ctrl-C reaches only the launcher, which stops the team in order. The kernel kills
+a peer when its launcher dies (``PR_SET_PDEATHSIG``), even one that is paused.
+
+A peer that is killed or paused on purpose (:mod:`launcher.run.live.chaos`) has not crashed, and is not given up. Any
+peer without a process can be started again (:mod:`launcher.run.live.replacement`).
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import os
+import random
+import signal
+import sys
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+from time import monotonic
+from typing import Protocol
+
+from agents.mission import Mission
+from agents.peer.composition import Casting
+from agents.peer.voter_file import VoterFile
+from agents.runtime import WOULD_JOIN_WRONGLY
+from launcher.describe.scenario_file.run_folder import RECORDINGS
+from launcher.run.live.fork_server import ForkServer, ServerGone
+from launcher.run.live.precedence import give_way, is_crowded
+from launcher.run.live.processes import fork_peer, spawn, wait_for_end
+from protocol.messages import Point
+
+RESTARTS = 3
+"""A peer that crashes more often within :data:`STEADY_S` seconds is given up."""
+STEADY_S = 60.0
+BACKOFF_S = 0.2
+"""Pause before the first restart. It doubles with each crash; a random share of up to as much is added."""
+TERMINATE_S = 2.0
+"""Processes that still run this long after the request to stop are killed."""
+
+
+@dataclass
+class Peer:
+    """The process of a peer, as the supervisor knows it."""
+
+    name: str
+    incarnation: int = 0
+    pid: int | None = None
+    """Process id; None while there is no process."""
+    crashes: list[float] = field(default_factory=list)
+    """Times of its crashes, monotonic seconds."""
+    given_up: bool = False
+    killed: Killed | None = None
+    """Set from a kill on purpose until the next process."""
+    place: Point | None = None
+    """Place of the next process' body, if it is another body."""
+    due: asyncio.Event = field(default_factory=asyncio.Event)
+    """Set when the next process, or the end, need not wait any longer."""
+
+    @property
+    def gone(self) -> bool:
+        """Whether the peer will not come back by itself."""
+        return self.given_up or (self.killed is not None and self.killed.back_after_s is None)
+
+
+@dataclass(frozen=True)
+class Killed:
+    """A kill on purpose."""
+
+    back_after_s: float | None
+    """Pause until the next process starts; None: it does not."""
+    lose_disk: bool
+    """Whether the voter's file is deleted."""
+
+
+class PeerProcesses(Protocol):
+    """What faults and replacements do to the processes of peers, wherever these run. As of :class:`Supervisor`."""
+
+    def kill(self, name: str, back_after_s: float | None, *, lose_disk: bool = False) -> bool:
+        """Kill a peer's process. Return False if it has none."""
+
+    def pause(self, name: str, for_s: float) -> bool:
+        """Pause a peer's process. Return False if it has none, or is paused."""
+
+    def start(self, name: str, place: Point | None = None) -> bool:
+        """Start a process for a peer that has none. Return False if it has one."""
+
+    def has_process(self, name: str) -> bool:
+        """Whether a peer has a process that nobody has killed."""
+
+    def gone(self, name: str) -> str:
+        """Why a peer will not come back by itself; empty if it will, or is there."""
+
+
+class Supervisor:
+    """The processes of a mission on this machine.
+
+    Use it from the main thread: the kernel ties peers to the thread that started them.
+
+    Args:
+        mission: with endpoints.
+        folder: of the run; holds ``mission.json``.
+        casting: the team's, for forks.
+        announce: takes other messages about peers.
+        crashed: takes the name of a peer that crashed, and a sentence on what follows.
+        find: returns where a peer's body is. A restarted process takes over that body.
+        revived: takes the name of a peer that runs again after it was killed on purpose or given up.
+        first: peers to start → their first incarnations; None: all of the mission.
+        forks: forks peers if this process has threads already.
+        run: names the run to `sightline fault`; None: the folder does.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        folder: Path,
+        casting: Casting,
+        announce: Callable[[str], None],
+        crashed: Callable[[str, str], None],
+        find: Callable[[str], Point | None],
+        revived: Callable[[str], None],
+        first: Mapping[str, int] | None = None,
+        forks: ForkServer | None = None,
+        run: str | None = None,
+    ) -> None:
+        if first is None:
+            first = dict.fromkeys((entry.name for entry in mission.processes), 0)
+        self.peers = {name: Peer(name, incarnation) for name, incarnation in first.items()}
+        base = mission.base_station.name
+        self._giving_way = self.peers.keys() - {base} if base in self.peers and is_crowded(len(self.peers)) else set()
+        self._folder = folder
+        self._run = run or folder
+        self._casting = casting
+        self._announce = announce
+        self._crashed = crashed
+        self._find = find
+        self._revived = revived
+        self._stopping = asyncio.Event()
+        self._watchers: list[asyncio.Task[None]] = []
+        self._paused: dict[str, asyncio.TimerHandle] = {}
+        self._forks = forks
+        """Forks peers while it works."""
+        self._may_fork = forks is None
+        """Whether this process has no event loop, bus or thread yet."""
+
+    def launch(self) -> None:
+        """Start all processes. Without a fork server, call this before there is an event loop, a bus or a thread."""
+        (self._folder / "logs").mkdir(exist_ok=True)
+        (self._folder / RECORDINGS).mkdir(exist_ok=True)
+        for peer in self.peers.values():
+            peer.pid = self.start_process(peer)
+        if self._may_fork:
+            self._may_fork, self._forks = False, ForkServer(self._casting)
+
+    def watch(self) -> None:
+        """Restart processes that crash, from now on. Needs the event loop in which :meth:`stop` will run."""
+        self._watchers = [asyncio.create_task(self._watch(peer)) for peer in self.peers.values()]
+
+    def kill(self, name: str, back_after_s: float | None, *, lose_disk: bool = False) -> bool:
+        """Kill a peer's process. Return False if it has none.
+
+        Args:
+            name: of the peer.
+            back_after_s: pause until the next process starts; None: it does not.
+            lose_disk: whether the promises that it made as a voter are deleted.
+        """
+        peer = self.peers[name]
+        if peer.pid is None:
+            return False
+        peer.killed = Killed(back_after_s, lose_disk)
+        os.kill(peer.pid, signal.SIGKILL)
+        return True
+
+    def start(self, name: str, place: Point | None = None) -> bool:
+        """Start a process for a peer that has none. Return False if it has one.
+
+        Args:
+            name: of the peer.
+            place: of the new process' body; None: that of the last one.
+        """
+        peer = self.peers[name]
+        if peer.pid is not None:
+            return False
+        peer.place = place
+        peer.crashes.clear()
+        peer.due.set()
+        return True
+
+    def pause(self, name: str, for_s: float) -> bool:
+        """Pause a peer's process. Return False if it has none, or is paused. Needs the event loop."""
+        pid = self.peers[name].pid
+        if pid is None or name in self._paused:
+            return False
+        os.kill(pid, signal.SIGSTOP)
+        self._paused[name] = asyncio.get_running_loop().call_later(for_s, self.resume, name)
+        return True
+
+    def has_process(self, name: str) -> bool:
+        """Whether a peer has a process that nobody has killed."""
+        return self.peers[name].pid is not None and self.peers[name].killed is None
+
+    def resume(self, name: str) -> None:
+        """Resume a peer's process if it is paused."""
+        timer = self._paused.pop(name, None)
+        pid = self.peers[name].pid
+        if timer is not None and pid is not None:
+            timer.cancel()
+            os.kill(pid, signal.SIGCONT)
+
+    def gone(self, name: str) -> str:
+        """Why a peer will not come back by itself; empty if it will, or is there."""
+        peer = self.peers[name]
+        return "" if not peer.gone else "crashed too often" if peer.given_up else "was killed and not restarted"
+
+    async def stop(self) -> None:
+        """Ask all processes to end, kill those that still run after :data:`TERMINATE_S`, and wait for them."""
+        self._stopping.set()
+        for peer in self.peers.values():
+            peer.due.set()
+        for name in tuple(self._paused):
+            self.resume(name)
+        self._signal(signal.SIGTERM)
+        _, late = await asyncio.wait(self._watchers, timeout=TERMINATE_S)
+        if late:
+            names = ", ".join(peer.name for peer in self.peers.values() if peer.pid is not None)
+            self._announce(f"killed, because they did not end within {TERMINATE_S:g} s: {names}")
+            self._signal(signal.SIGKILL)
+            await asyncio.wait(late)
+        if self._forks is not None:
+            self._forks.close()
+
+    def start_process(self, peer: Peer) -> int:
+        """Start the process of a peer's present incarnation, and return its id."""
+        position = (peer.place or self._find(peer.name)) if peer.incarnation else None
+        arguments = [
+            *(str(self._folder / "mission.json"), peer.name),
+            *("--incarnation", str(peer.incarnation), "--launcher", str(os.getpid())),
+            *([] if position is None else [f"--position={position[0]},{position[1]}"]),
+        ]
+        if self._may_fork and peer.incarnation == 0:
+            return fork_peer(arguments, self.log(peer), self._casting)
+        if self._forks is not None:
+            try:
+                return self._forks.fork_peer(arguments, self.log(peer))
+            except ServerGone:
+                self._forks = None
+                self._announce("the process that forks peers has ended: restarting a peer will take seconds longer")
+        # -P keeps modules in the current folder from hiding ours
+        return spawn([sys.executable, "-P", "-m", "agents.runtime", *arguments], self.log(peer))
+
+    def log(self, peer: Peer) -> Path:
+        """Output of all processes of a peer."""
+        return self._folder / "logs" / f"{peer.name}.log"
+
+    def _remedy(self, peer: Peer) -> str:
+        return f"`sightline fault {self._run} start {peer.name}`"
+
+    def _signal(self, number: signal.Signals) -> None:
+        for peer in self.peers.values():
+            if peer.pid is not None:  # not yet waited for, so the id is still its own
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(peer.pid, number)
+
+    async def _watch(self, peer: Peer) -> None:
+        """Restart a peer each time it ends, until the team stops."""
+        while peer.pid is not None:
+            giving_way = asyncio.create_task(give_way(peer.pid)) if peer.name in self._giving_way else None
+            status = await wait_for_end(peer.pid)
+            if giving_way is not None:
+                giving_way.cancel()  # the id may now become another process'
+            peer.pid = None
+            if self._stopping.is_set():
+                return
+            peer.due.clear()
+            if (timer := self._paused.pop(peer.name, None)) is not None:
+                timer.cancel()
+            if peer.killed is not None and peer.killed.lose_disk:
+                VoterFile(self._folder, peer.name).path.unlink(missing_ok=True)
+            pause_s = self._judge_crash(peer, status) if peer.killed is None else peer.killed.back_after_s
+            with contextlib.suppress(TimeoutError):
+                await asyncio.wait_for(peer.due.wait(), pause_s)
+            if self._stopping.is_set():
+                return
+            revived = peer.killed is not None or peer.given_up
+            peer.incarnation += 1
+            peer.killed, peer.given_up = None, False
+            peer.pid = self.start_process(peer)
+            peer.place = None
+            if revived:
+                self._revived(peer.name)
+
+    def _judge_crash(self, peer: Peer, status: int) -> float | None:
+        """Report a crash. Return the pause before the restart; None if only :meth:`start` restarts the peer."""
+        peer.crashes = [when for when in peer.crashes if monotonic() - when < STEADY_S] + [monotonic()]
+        how = f"was killed by {signal.Signals(-status).name}" if status < 0 else f"ended with status {status}"
+        if status == WOULD_JOIN_WRONGLY:
+            peer.given_up = True
+            said = self.log(peer).read_text(encoding="utf-8", errors="replace").rstrip().rpartition("\n")[2]
+            self._crashed(peer.name, f"{said}; given up, until {self._remedy(peer)}")
+            return None
+        if len(peer.crashes) > RESTARTS:
+            peer.given_up = True
+            self._crashed(
+                peer.name,
+                f"{peer.name} {how}, the {len(peer.crashes)}th time within {STEADY_S:g} s: given up, until "
+                f"{self._remedy(peer)}; see {self.log(peer)}",
+            )
+            return None
+        self._crashed(peer.name, f"{peer.name} {how}; restarting it ({len(peer.crashes)} of {RESTARTS})")
+        # Random pauses keep peers that crashed together from restarting together.
+        return BACKOFF_S * 2.0 ** (len(peer.crashes) - 1) * (1.0 + random.random())

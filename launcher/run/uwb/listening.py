@@ -1,0 +1,110 @@
+"""The ranges of one kit, from its port or from a file of its bytes."""
+
+from __future__ import annotations
+
+import codecs
+import difflib
+import math
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Final
+
+from agents.uwb.conversation import SILENT_S
+from agents.uwb.kit import Kit, KitRange, NoRange, Role, Said, TextKit
+from agents.uwb.kits import KITS
+from agents.uwb.serial_kit import POLLS_EVERY_S, SerialKit
+from launcher.describe.scenario_file.scenario import ScenarioFault
+
+CHUNK: Final = 65536
+"""A file is read in pieces of at most so many bytes."""
+
+
+def find_kit(name: str) -> type[Kit]:
+    """The kit of a name, in any case. Raises ScenarioFault if there is none."""
+    if name.lower() in KITS:
+        return KITS[name.lower()]
+    near = difflib.get_close_matches(name.lower(), KITS, n=1)
+    hint = f"did you mean '{near[0]}'" if near else f"choose one of {', '.join(KITS)}"
+    raise ScenarioFault(f"there is no kit '{name}'; {hint}")
+
+
+def ranges_of(
+    kit: type[Kit], port: Path, role: Role | None, baud: int | None, for_s: float | None, note: Callable[[str], None]
+) -> Iterator[KitRange]:
+    """The ranges of a kit as they come.
+
+    Args:
+        kit: its kind.
+        port: its serial device, or a file or pipe with its bytes.
+        role: to be stored in the kit; None: it keeps its own.
+        baud: None: the usual rate of its kind.
+        for_s: how long to listen to a device; None: for ever.
+        note: is told what is wrong meanwhile, and why no range has come.
+
+    Raises:
+        ScenarioFault: the port cannot be opened, or a file is to be set up.
+        OSError: the file cannot be read.
+    """
+    if not (port.is_file() or port.is_fifo()):
+        device = SerialKit(kit, str(port), role, baud, stands_alone=True)
+        hint = "; a new kit needs --set-up first" if role is None and kit.greeting else ""
+        return _from_device(device, role, math.inf if for_s is None else for_s, hint, note)
+    if role is not None:
+        raise ScenarioFault(f"{port} is a file, and --set-up needs a kit; name its port, such as /dev/ttyACM0")
+    return _from_file(kit, port, note)
+
+
+def _from_device(
+    device: SerialKit, role: Role | None, for_s: float, hint: str, note: Callable[[str], None]
+) -> Iterator[KitRange]:
+    """The ranges of a device. ``hint`` ends each note of a trouble before the first range."""
+    begun_s = ranged_s = now_s = time.monotonic()
+    noted = ""
+    try:
+        while now_s < begun_s + for_s:
+            ranges, talk = device.poll(now_s), device.conversation
+            if talk is None and now_s == begun_s:
+                raise ScenarioFault(device.trouble(now_s))
+            yield from ranges
+            if role is not None and talk is not None and talk.is_set_up:
+                note(f"The kit has been sent the role of {role.peer}.")
+                role, ranged_s = None, now_s
+            ranged_s, trouble = now_s if ranges else ranged_s, device.trouble(now_s)
+            if not trouble and talk is not None and role is None and now_s > ranged_s + SILENT_S:
+                why = talk.failure and f" ({talk.failure})"
+                trouble = f"the kit gives no range{why}; check that the other end is on, set up, and within reach"
+            if trouble != noted and (noted := trouble):
+                note(trouble + (hint if ranged_s == begun_s else ""))
+            time.sleep(POLLS_EVERY_S)
+            now_s = time.monotonic()
+        if role is not None:
+            raise ScenarioFault(f"the kit has not been set up within {for_s:g} s; give it a longer --duration")
+        if ranged_s == begun_s and not noted:
+            note(f"no range has come in {for_s:g} s; listen for longer{hint}")
+    finally:
+        device.close()
+
+
+def _from_file(kit: type[Kit], file: Path, note: Callable[[str], None]) -> Iterator[KitRange]:
+    has_range, failures = False, 0
+    for said in _said_in(kit(), file):
+        failures += isinstance(said, NoRange)
+        if isinstance(said, KitRange):
+            has_range = True
+            yield said
+    if not has_range and failures:
+        note(f"{file} holds no range, only {failures} failed; record again with the other end within reach")
+    elif not has_range:
+        note(f"{file} holds no range of a {kit.name}; check the kit's name, and that the file has the kit's own bytes")
+
+
+def _said_in(parser: Kit, file: Path) -> Iterator[Said]:
+    """What a file says. A terminal on Windows may have saved a kit's text as UTF-16."""
+    is_text = isinstance(parser, TextKit)
+    with file.open("rb") as stream:
+        is_wide = is_text and stream.peek(2).startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+        wide = codecs.getincrementaldecoder("utf-16")("replace")
+        while data := stream.read1(CHUNK):
+            yield from parser.feed(wide.decode(data).encode() if is_wide else data)
+    yield from parser.feed(b"\n" if is_text else b"")

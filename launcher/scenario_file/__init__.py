@@ -1,5 +1,0 @@
-"""What does a scenario file say, and can such a mission be run?
-
-Start with :mod:`launcher.scenario_file.scenario`. :mod:`launcher.scenario_file.preparation` turns a scenario into a
-mission.
-"""

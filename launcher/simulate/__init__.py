@@ -1,0 +1,6 @@
+"""How does a user simulate missions?
+
+:mod:`~launcher.simulate.virtual_team` runs one, which :mod:`~launcher.simulate.rules` can check at every event.
+:mod:`~launcher.simulate.workers` runs many, for :mod:`~launcher.simulate.sizing` and
+:mod:`~launcher.simulate.evaluation`. :mod:`~launcher.simulate.studies` repeats the experiments of the thesis.
+"""

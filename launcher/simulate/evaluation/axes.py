@@ -1,0 +1,99 @@
+"""What an evaluation varies besides maps and policies: how the agent walks, and how many robots there are."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from dataclasses import dataclass
+from typing import Literal, cast, get_args
+
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.scenario import ScenarioFault
+
+Roaming = Literal["tour", "wander", "evade"]
+
+_WALK = r"(tour|wander|evade)(\+announces|\+hidden)?(?:@([0-9]*\.?[0-9]+))?"
+
+
+@dataclass(frozen=True)
+class Walk:
+    """How the agent walks."""
+
+    text: str
+    """As on the command line."""
+    behaviour: Roaming
+    announces: bool
+    ratio: float
+    """Its speed, divided by that of the robots."""
+    hidden: bool = False
+    """Whether it starts far away and out of sight."""
+
+    def __str__(self) -> str:
+        words = {"tour": "visits far rooms", "wander": "explores", "evade": "hides from the team"}[self.behaviour]
+        pace = "" if self.ratio == 1.0 else f", {self.ratio:g} times as fast as the robots"
+        words = f"starts out of sight, {words}" if self.hidden else words
+        return f"{words}, {'announces the route' if self.announces else 'announces no route'}{pace}"
+
+
+def read_walk(text: str) -> Walk:
+    """Read ``tour``, ``wander`` or ``evade``, with ``+announces`` or ``+hidden``, and ``@1.5`` for its speed.
+
+    Raises:
+        ScenarioFault: it is something else.
+    """
+    found = re.fullmatch(_WALK, text)
+    if found is None or not 0.1 <= float(found[3] or 1.0) <= 10.0:
+        if (meant := _respell(text)) != text and re.fullmatch(_WALK, meant):
+            raise ScenarioFault(f"--behaviours '{text}' is unknown; did you mean '{meant}'")
+        raise ScenarioFault(
+            f"--behaviours '{text}' is unknown; write tour, wander or evade, then +announces for an announced route "
+            "or +hidden for a start out of sight, and @1.5 for 1.5 times the robots' speed (0.1 to 10)"
+        )
+    return Walk(text, cast(Roaming, found[1]), found[2] == "+announces", float(found[3] or 1.0), found[2] == "+hidden")
+
+
+def _respell(text: str) -> str:
+    """A behaviour with each word replaced by the known one that is close to it."""
+    known = (*get_args(Roaming), "announces", "hidden")
+    return re.sub(r"[a-z]+", lambda word: (difflib.get_close_matches(word[0], known) or [word[0]])[0], text.lower())
+
+
+@dataclass(frozen=True)
+class TeamSize:
+    """How many robots there are."""
+
+    text: str
+    """As on the command line."""
+    more: int
+    """So many, or so many more than the chains have."""
+    chains: int = 1
+    """How many of the longest chains that the map can need, if the text has a k."""
+
+    def robots(self, needed: int, name: str) -> int:
+        """The number on the map of this name, which needs so many at most.
+
+        Raises:
+            ScenarioFault: that is no robot, or too many.
+        """
+        count = self.more + (self.chains * needed if "k" in self.text else 0)
+        if not 1 <= count <= MOST_ROBOTS:
+            raise ScenarioFault(
+                f"--robots '{self.text}' makes {count} robots on {name}, where k is {needed}; choose a size that makes "
+                f"1 to {MOST_ROBOTS}"
+            )
+        return count
+
+
+def read_size(text: str) -> TeamSize:
+    """Read a number, or ``k``, ``k+1``, ``k-1``, ``2k+1``, where k robots form the longest chain that the map needs.
+
+    Raises:
+        ScenarioFault: it is something else, or too many.
+    """
+    found = re.fullmatch(r"([1-9])?k([+-][0-9]{1,2})?|([0-9]{1,2})", text)
+    if found is None or (found[3] and not 1 <= int(found[3]) <= MOST_ROBOTS):
+        raise ScenarioFault(
+            f"--robots '{text}' is not a team size; write a number from 1 to {MOST_ROBOTS}, or k, k+1, k-1 and so on, "
+            "where k is the number of robots in the longest chain that the map needs"
+        )
+    return TeamSize(text, int(found[2] or found[3] or 0), int(found[1] or 1))

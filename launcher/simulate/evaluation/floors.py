@@ -1,0 +1,167 @@
+"""The maps of an evaluation, and where base station and agent start on them."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import maps
+from launcher.describe.scenario_file.ground import Ground, read_with_map
+from launcher.describe.scenario_file.preparation import count_relays
+from launcher.describe.scenario_file.robot_tables import Robots
+from launcher.describe.scenario_file.scenario import (
+    Agent,
+    Base,
+    Scenario,
+    ScenarioFault,
+    find_map,
+    find_scenario,
+    packaged,
+)
+from launcher.describe.scenario_file.starts import explores
+from launcher.describe.scenario_file.true_floor import read_true_floor
+from launcher.describe.starter.first_scenario import place_team, read_bare_map
+from launcher.describe.starter.storey_chains import StoreyChains
+from planning.map_files.map_file import MAP_ENDINGS
+from planning.map_files.text_file import split_level
+from planning.map_files.zipped_file import find_units
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+
+SUFFIXES: Final = (".toml", *(ending for ending in MAP_ENDINGS if ending.startswith(".")))
+"""Of the files in a folder that are scenarios or maps. Pictures belong to a ``.yaml``."""
+
+OTHERS: Final = "others"
+"""Name of the group of maps that were named one by one."""
+
+
+@dataclass(frozen=True, eq=False)
+class Floor:
+    """A map with a base station."""
+
+    name: str
+    named: str
+    """As a command line names it."""
+    kind: str
+    """What was found under that name, in words."""
+    file: Path
+    """The scenario, or what would be its file."""
+    scenario: Scenario
+    """With any robots and any behaviour."""
+    ground: Ground
+    needed: int
+    """k: as many relays as the map can need, and one if it needs none, for a team has a robot."""
+    chains: StoreyChains | None = None
+    """In a building: they say how robots on wheels are shared among the storeys."""
+
+    @property
+    def true_floor(self) -> Environment:
+        """The floor on which its missions take place."""
+        return (read_true_floor(self.file, self.scenario) or self.ground).environment
+
+    def describe_team(self) -> str:
+        """Where its settings are from, k, its bodies and its radio, in a line."""
+        robots, body = self.scenario.robots, self.scenario.body
+        text = (
+            f"{self.name} ({self.kind}): k = {self.needed}; robots at up to {robots.speed_m_s:g} m/s, body {body}, "
+            f"radius {robots.radius_m:g} m; radio model {self.scenario.radio.model}"
+        )
+        if self.chains is not None:
+            text += "; robots that climb" if self.chains.climbs else "; robots on wheels, shared among the storeys"
+        if robots.battery_s is not None:
+            text += f"; batteries last {robots.battery_s:g} s"
+        for name, table in self.scenario.own.items():
+            if table.differences:
+                text += (
+                    f"; {name} has {', '.join(f'{key} = {value}'.lower() for key, value in table.differences.items())}"
+                )
+        crew = (
+            f"{name} with {one.stays_with}" if one.stays_with else name for name, one in self.scenario.agents.items()
+        )
+        return f"{text}; crew {', '.join(crew)}" if self.scenario.agents else text
+
+
+def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
+    """Scenarios and maps by groups: those in each folder under its path, and the single ones as :data:`OTHERS`.
+
+    A file counts once, where it comes first. In a folder, a scenario stands for the map of its own name.
+
+    Raises:
+        ScenarioFault: a folder has none, or a file is faulty or neither.
+        ValueError: a single map cannot be read, or has no room.
+    """
+    groups: dict[str, list[Floor]] = {}
+    known: set[str] = set()
+    for one in named:
+        is_folder = one not in {*packaged(), *maps.names()} and os.path.isdir(one)  # noqa: PTH112 - it raises nothing
+        is_folder = is_folder and find_units(Path(one)) is None
+        for name in _list_folder(Path(one)) if is_folder else [one]:
+            if (real := os.path.realpath(name)) in known:
+                continue
+            known.add(real)
+            try:
+                floor = read_floor(name)
+            except (ScenarioFault, ValueError) as problem:
+                if not is_folder:
+                    raise
+                remedy = f"if it is neither map nor scenario, move it out of {one}, or name the maps one by one"
+                raise ScenarioFault(f"{str(problem).rstrip('.')}; {remedy}") from problem
+            groups.setdefault(f"{Path(one)}/" if is_folder else OTHERS, []).append(floor)
+    counts = Counter(floor.name for own in groups.values() for floor in own)
+    return {
+        group: [_with_options(floor) if counts[floor.name] > 1 else floor for floor in own]
+        for group, own in groups.items()
+    }
+
+
+def _with_options(floor: Floor) -> Floor:
+    """The levels or pages of one file differ only in what follows the ``#``."""
+    options = split_level(Path(floor.named))[1]
+    return replace(floor, name=f"{floor.name}#{options}") if options else floor
+
+
+def _list_folder(folder: Path) -> list[str]:
+    """The scenarios and maps that lie directly in a folder."""
+    try:
+        files = [file for file in sorted(folder.iterdir()) if file.suffix.lower() in SUFFIXES and file.name[0] != "."]
+    except OSError as problem:
+        raise ScenarioFault(f"{folder}: cannot be read ({problem.strerror}); name a folder that you may read") from None
+    if not files:
+        raise ScenarioFault(f"{folder}: no file in this folder ends in {', '.join(SUFFIXES)}; name one with maps")
+    scenarios = {file.stem for file in files if file.suffix == ".toml"}
+    return [str(file) for file in files if file.suffix == ".toml" or file.stem not in scenarios]
+
+
+def read_floor(named: str) -> Floor:
+    """Read a scenario, or a map without one.
+
+    Of a scenario counts all but the robots' starts and how persons walk. On a bare map, the base station stands
+    where the ways to all other places are longest, and the agent starts beside it.
+
+    Raises:
+        ScenarioFault: there is no such file, or it is faulty.
+        ValueError: the map cannot be read, or has no room.
+    """
+    if named in packaged() or named.endswith(".toml"):
+        file, kind = find_scenario(named), "packaged scenario" if named in packaged() else "scenario"
+        scenario, ground = read_with_map(file)
+        for table, person in scenario.person_tables.items():
+            if not person.simulated:
+                raise ScenarioFault(
+                    f"{file}: {table}.simulated is false, but an evaluation needs a simulated person; remove it"
+                )
+    else:
+        environment, kind = read_bare_map(named), "bare map"
+        (base, start), _ = place_team(named, environment, Robots().radius_m, None, remote=True)
+        file = Path(f"{find_map(named, Path()).stem}.toml")
+        scenario = Scenario(map=named, base=Base(position=base), agent=Agent(start=start), robots=Robots(count=1))
+        ground = Ground(file, environment)
+    truth = read_true_floor(file, scenario) if explores(scenario, ground) else None
+    chains = None if ground.environment.building is None else StoreyChains(scenario, ground.environment)
+    needed = max(1, count_relays(scenario, (truth or ground).environment) if chains is None else chains.most_needed)
+    return Floor(split_level(Path(named))[0].stem, named, kind, file, scenario, ground, needed, chains)

@@ -1,0 +1,69 @@
+"""How long any team could have kept the chain at most: an upper bound, from the agent's head start.
+
+A chain ends at somebody who sees the agent. If that is not the base station or a router, it is a robot, which has to
+have got into the region from where the agent is seen. So no team has a chain while that region is farther from all
+robots' starts than they can have driven, whatever it knows. All other relays are taken for granted.
+
+It holds for this one way of the agent, for robots that keep their margin from walls, and to :data:`STEP_S` a break.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+import shapely
+
+from launcher.review.judging.report import sample
+from planning.environment.certain_sight import pulled_inside
+from planning.environment.visible_region import visible_region
+
+if TYPE_CHECKING:
+    from launcher.review.trace.mission_trace import MissionTrace
+    from planning.arrays import Floats
+    from planning.environment import Environment
+    from planning.paths.geodesic import GeodesicMap
+
+STEP_S: Final = 0.5
+"""Time between two moments that are judged."""
+
+PITCH_M: Final = 0.3
+"""Greatest distance between two places that stand for the edge of a region. Robots are granted half of it."""
+
+
+def share_at_most(
+    trace: MissionTrace, from_s: float, environment: Environment, drives: GeodesicMap, speed_m_s: float
+) -> float:
+    """The share of the time since ``from_s`` for which a team with these starts could have had a chain, from 0 to 1.
+
+    Args:
+        trace: with the agent's way, and the robots where they start.
+        from_s: mission time. Robots may have set off at 0.
+        environment: the map as drawn.
+        drives: shortest paths of the robots' centres.
+        speed_m_s: their greatest speed.
+
+    Complexity: a visible region, and shortest paths from each start to its edge, for each moment at which nobody saw
+    the agent.
+    """
+    times_s = np.arange(from_s + 0.5 * STEP_S, trace.duration_s, STEP_S)
+    if len(times_s) == 0:
+        return 1.0
+    starts = [drives.nearest(trail.positions[0]) for trail in trace.trails if trail.role == "robot"]
+    agent = [trail.role for trail in trace.trails].index("tracked_agent")
+    standing = np.reshape([*starts, *(router.positions[0] for router in trace.routers)], (-1, 2))
+    missed = 0
+    for time_s, places in zip(times_s, sample(trace, times_s)[1], strict=True):
+        eyes = np.concatenate([np.delete(places, agent, axis=0), standing])
+        if not np.any(environment.line_of_sight(places[agent], eyes)):
+            edge = _edge_of_sight(places[agent], environment, drives.environment)
+            reach_m = speed_m_s * time_s + 0.5 * PITCH_M
+            missed += not any(len(edge) and drives.lengths(start, edge).min() <= reach_m for start in starts)
+    return 1.0 - missed / len(times_s)
+
+
+def _edge_of_sight(agent: Floats, environment: Environment, free: Environment) -> Floats:
+    """Places (n, 2) along the edge of where a robot can stand and see the agent, metres."""
+    x, y = pulled_inside(environment, agent)[0].tolist()
+    region = free.free_part(visible_region(environment, (x, y)))
+    return pulled_inside(free, shapely.get_coordinates(shapely.segmentize(region, PITCH_M)))

@@ -1,0 +1,135 @@
+"""What is kept of each mission of an evaluation: a line of JSON, so that a run that was ended goes on where it was."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import msgspec
+
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.review.judging.broken_moment import BrokenMoment
+from launcher.review.judging.chain_breaks import ChainBreak
+from launcher.review.judging.report_faults import RoleFault
+from protocol.messages import Point
+
+
+class Shift(msgspec.Struct, frozen=True, kw_only=True):
+    """A decision that changed the links of the deployment."""
+
+    at_s: float
+    places: dict[str, Point]
+    """Where everybody was, by peer."""
+    goals: dict[str, Point]
+    """Where the relays were sent."""
+    before: tuple[tuple[str, str], ...]
+    """The links up to then."""
+    links: tuple[tuple[str, str], ...]
+    """The new ones."""
+
+
+class Outcome(msgspec.Struct, frozen=True, kw_only=True):
+    """A mission."""
+
+    state: str
+    """Stands for everything that decides on the mission, seed and source code included."""
+    map: str
+    policy: str
+    behaviour: str
+    team: str
+    """Its size as on the command line."""
+    robots: int
+    seed: int
+    duration_s: float
+    chain: float
+    """Share of the time since the first deployment in which lines of sight joined base station and agent, 0 to 1."""
+    visible: float
+    """The same for an agent that anybody of the team sees."""
+    hindsight: float
+    """What a team could have kept at least that knew the agent's whole way (:mod:`.hindsight`)."""
+    driven_m: float
+    walked_m: float
+    overlaps: int
+    breaks: tuple[ChainBreak, ...]
+    moment: BrokenMoment | None
+    failures: tuple[str, ...]
+    shifts: tuple[Shift, ...] = ()
+    """Some of them, of missions like those of the thesis (:mod:`launcher.simulate.evaluation.thesis_section`)."""
+    found_s: float | None = None
+    """When somebody of the team saw the agent first; None: never."""
+    away_s: float | None = None
+    """How long the farthest robot needs to where an agent starts that is hidden; None for others."""
+    at_most: float = 1.0
+    """What any team with these starts could have kept at most (:mod:`launcher.simulate.evaluation.head_start`)."""
+    first_deployment_s: float = 0.0
+    """From when on shares count."""
+    chain_made_s: float | None = 0.0
+    """When the chain joined base station and agent first; None: never."""
+    persons: dict[str, float] = {}
+    """Each person of a crew who came in → their own share. ``chain`` and ``visible`` then are about all of them."""
+    counted_s: float | None = None
+    """With a crew: the time since the first deployment in which anybody was inside."""
+    ran_empty: int = 0
+    """Number of robots whose batteries ran empty."""
+    role_faults: tuple[RoleFault, ...] = ()
+    """Which robots the scenario's faults of the relay or the escort have hit, and when."""
+    quick: bool = False
+    """True only in files of versions that made quick tours. No mission has the state of such a line."""
+
+    @property
+    def lost_s(self) -> float:
+        """Seconds without a chain since the first deployment, whatever the reason."""
+        counted_s = self.duration_s - self.first_deployment_s if self.counted_s is None else self.counted_s
+        return (1.0 - self.chain) * counted_s
+
+    @property
+    def unmade_s(self) -> float:
+        """Those of them that passed before the chain was first made."""
+        made_s = self.duration_s if self.chain_made_s is None else self.chain_made_s
+        unmade_s = max(0.0, made_s - self.first_deployment_s)
+        return min(unmade_s, self.lost_s) if self.persons else unmade_s
+
+    @property
+    def cell(self) -> tuple[str, str, str, str]:
+        """Map, behaviour, policy and team: what missions of a cell have in common."""
+        return self.map, self.behaviour, self.policy, self.team
+
+
+class OutcomeFile:
+    """Takes outcomes, a line each.
+
+    Args:
+        file: is made when the first comes.
+    """
+
+    def __init__(self, file: Path) -> None:
+        self._file = file
+
+    def read(self) -> dict[str, Outcome]:
+        """All outcomes by their state. A last line that was cut off is dropped, from the file too.
+
+        Raises:
+            ScenarioFault: the file holds something else.
+        """
+        if not self._file.exists():
+            return {}
+        whole = self._file.read_bytes()
+        if not whole.endswith(b"\n"):
+            whole = whole[: whole.rfind(b"\n") + 1]
+            self._file.write_bytes(whole)
+        return {outcome.state: outcome for outcome in self._decode(whole)}
+
+    def add(self, outcome: Outcome) -> None:
+        """Write an outcome at once."""
+        with self._file.open("ab") as stream:
+            stream.write(msgspec.json.encode(outcome) + b"\n")
+
+    def _decode(self, whole: bytes) -> Iterator[Outcome]:
+        for number, line in enumerate(whole.splitlines(), 1):
+            try:
+                yield msgspec.json.decode(line, type=Outcome)
+            except msgspec.DecodeError as problem:
+                raise ScenarioFault(
+                    f"{self._file}: line {number} is not an outcome of this version ({problem}); name another folder "
+                    "with --output, or remove the file"
+                ) from problem

@@ -1,0 +1,259 @@
+"""The report of an evaluation: one HTML file that loads nothing, with all its pictures in it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from html import escape
+from itertools import product
+from typing import TYPE_CHECKING, Final
+
+from launcher.review.pages.page_style import HUES, STYLE
+from launcher.simulate.evaluation.axes import read_walk
+from launcher.simulate.evaluation.charts import MissionRow, draw_curves, draw_missions
+from launcher.simulate.evaluation.floor_picture import FLOOR_STYLE, describe_floor, draw_floor
+from launcher.simulate.evaluation.hidden_agent import describe_searches
+from launcher.simulate.evaluation.losses import show_worst, tabulate_losses
+from launcher.simulate.evaluation.summary import (
+    Mean,
+    compare,
+    describe_crews,
+    describe_optimum,
+    distinct,
+    known_way,
+    mark_failed,
+    mean_of,
+    name_mission,
+    short_policy,
+)
+from launcher.simulate.evaluation.thesis_section import compare_with_thesis
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.simulate.evaluation.outcomes import Outcome
+    from planning.environment import Environment
+    from protocol.messages import Point
+
+MOST_SHOWN: Final = 6
+"""Failed missions that are named."""
+
+POLICIES: Final = {
+    "foresight": "Sightline's own policy, whose robots go ahead to where the person may need them",
+    "convoy": "robots follow the person, and stay behind where the chain needs them",
+    "thesis": "a deployment for each goal of the person, as in E. Stump's thesis (2009)",
+}
+
+WIDEST: Final = 0.3
+"""Of half an interval that is shown beside its mean: of few missions it says nothing."""
+
+
+class ReportPage:
+    """Writes the report.
+
+    Args:
+        outcomes: of all missions, at least one.
+        environments: by the names of their maps.
+        command: what was typed.
+        teams: a sentence about bodies and radio on each map.
+        groups: the names of the maps in each group that has rows of its own.
+        named: how a command line names each map, if not by its name.
+        starts: for each map, where ``base`` and each person start.
+    """
+
+    def __init__(
+        self,
+        outcomes: Sequence[Outcome],
+        environments: Mapping[str, Environment],
+        command: str,
+        teams: Sequence[str] = (),
+        groups: Mapping[str, Sequence[str]] | None = None,
+        named: Mapping[str, str] | None = None,
+        starts: Mapping[str, Mapping[str, Point]] | None = None,
+    ) -> None:
+        self._starts = starts or {}
+        self._described, self._groups, self._named = teams, groups or {}, named or {}
+        self._all, self._environments, self._command = outcomes, environments, command
+        self._maps, self._walks = distinct(outcomes, "map"), distinct(outcomes, "behaviour")
+        self._policies, self._teams = distinct(outcomes, "policy"), distinct(outcomes, "team")
+
+    def write(self) -> str:
+        """The whole page."""
+        seeds = sorted({outcome.seed for outcome in self._all})
+        missions, places = counted(len(self._all), "mission"), counted(len(self._maps), "map")
+        drawn = f"seeds {seeds[0]} to {seeds[-1]}" if len(seeds) > 1 else f"seed {seeds[0]}"
+        what = f"{missions} of {self._all[0].duration_s:g} s on {places}, {drawn}"
+        parts = [
+            '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
+            '<meta name="viewport" content="width=device-width, initial-scale=1">',
+            f"<style>{STYLE}{FLOOR_STYLE}</style></head><body><main><h1>How long teams keep the chain</h1><p>{what}. "
+            "Figures are shares of the time since the first deployment in which the person is in contact "
+            f"with the base station.</p><pre>{escape(self._command)}</pre>",
+            *self._legend(),
+            *self._failures(),
+            *self._floors(),
+        ]
+        for walk in self._walks:
+            parts += self._section(walk)
+        parts += [
+            *compare_with_thesis(self._all, self._environments),
+            *tabulate_losses(self._all),
+            *show_worst(self._all, self._environments, self._named),
+            "</main></body></html>",
+        ]
+        return "\n".join(parts)
+
+    def _of(self, **fields: str) -> list[Outcome]:
+        return [one for one in self._all if all(getattr(one, name) == value for name, value in fields.items())]
+
+    def _legend(self) -> Iterator[str]:
+        """What a reader needs who has not typed the command."""
+        lines = [f"{policy}: {POLICIES[policy]}" for policy in self._policies if policy in POLICIES]
+        if not all(team.isdigit() for team in self._teams):
+            lines.append("k: the number of robots in the longest chain that any position on the map needs")
+        lines.append(
+            "offline optimum: the best team that knows the person's path in advance. The lower figure is reached by "
+            "robot paths found in hindsight, where robots may pass through each other and the person. The upper figure "
+            "is the share of the time in which any robot could have come within sight of the person, and "
+            "100 % with links by radio"
+        )
+        if any(floor.building for floor in self._environments.values()):
+            lines.append(
+                "in a building, the offline optimum is not searched: it lies between what a team kept and 100 %. For "
+                "robots on wheels, k is the sum of what each storey needs"
+            )
+        if any(one.persons for one in self._all):
+            lines.append(
+                "a crew is in contact while all persons who are inside are; the lower figure of its offline optimum is "
+                "only what the team itself kept"
+            )
+        yield f"<ul class='note'>{''.join(f'<li>{escape(line)}</li>' for line in (*lines, *self._described))}</ul>"
+
+    def _failures(self) -> Iterator[str]:
+        failed = [outcome for outcome in self._all if outcome.failures]
+        if failed:
+            yield f'<div class="alarm"><b>{counted(len(failed), "mission")} failed</b><ul>'
+            for one in failed[:MOST_SHOWN]:
+                yield f"<li>{escape(name_mission(one))}: {escape('; '.join(one.failures))}</li>"
+            yield "</ul></div>"
+
+    def _floors(self) -> Iterator[str]:
+        """Each map as it was read: figures about a misread floor are worth nothing."""
+        floors = {name: self._environments[name] for name in self._maps if name in self._environments}
+        if not floors:
+            return
+        yield f"<section><h2>The {'floors as they were' if len(floors) > 1 else 'floor as it was'} read</h2>"
+        yield "<div class='cards large'>" if len(floors) > 1 else "<div>"
+        for name, floor in floors.items():
+            picture = draw_floor(floor, name, self._starts.get(name, {}), long_side=480.0 if len(floors) > 1 else 960.0)
+            text = "; ".join(describe_floor(floor))
+            yield f"<figure>{picture}<figcaption><b>{escape(name)}</b>: {escape(text)}.</figcaption></figure>"
+        yield "</div><p class='note'>B: the base station. A or a square: a person's start, unless hidden.</p></section>"
+
+    # --- How the agent walks
+
+    def _section(self, walk: str) -> Iterator[str]:
+        who = "Each person" if any(one.persons for one in self._all) else "The person"
+        yield f"<section><h2>{who} {escape(str(read_walk(walk)))}</h2>"
+        yield from self._table(walk)
+        own = self._of(behaviour=walk)
+        yield from (f"<p>{escape(text)}</p>" for text in (*describe_crews(own), *describe_searches(own)))
+        rows = list(self._rows(walk))
+        yield f"<figure><div class='wide'>{draw_missions(rows)}</div><figcaption>A dot for each mission; the line is "
+        yield "the mean with its 95&nbsp;% interval. ◇ is the lower bound of the offline "
+        yield f"optimum.</figcaption></figure><figure><div class='wide'>{draw_curves(rows)}</div><figcaption>How many "
+        yield "missions keep contact for at least a given share of the time. "
+        keys = (
+            f'<span class="{"key faint" if row.faint else "key"}" style="--c:{row.colour}">{escape(row.label)}</span>'
+            for row in rows
+        )
+        yield f"{' '.join(keys)}</figcaption></figure>"
+        yield from self._differences(walk)
+        yield "</section>"
+
+    def _table(self, walk: str) -> Iterator[str]:
+        """Mean and worst of each cell, and of all maps together."""
+        teams = self._teams
+        yield '<div class="wide"><table><thead><tr><th rowspan="2">%, mean (worst)</th>'
+        for policy in self._policies:
+            short = escape(short_policy(policy))
+            yield f'<th colspan="{len(teams)}" class="first" title="{escape(policy)}">{short}</th>'
+        yield f'<th colspan="{len(teams)}" class="first">offline optimum</th></tr><tr>'
+        for _ in range(len(self._policies) + 1):
+            yield "".join(
+                f"<th{_edge(place)}>{escape(team)}{' robots' if team.isdigit() else ''}</th>"
+                for place, team in enumerate(teams)
+            )
+        yield "</tr></thead><tbody>"
+        for title, names in self._lines():
+            single = len(names) == 1 and title == names[0]
+            kind = "" if single else ' class="all"'
+            yield f"<tr{kind}><th>{escape(title)}{self._sizes(title) if single else ''}</th>"
+            cells = [[one for one in self._of(behaviour=walk, team=team) if one.map in names] for team in teams]
+            for policy, (place, cell) in product(self._policies, enumerate(cells)):
+                own = [one for one in cell if one.policy == policy]
+                failed = f'<i class="failed">{mark}</i>' if (mark := mark_failed(own)) else ""
+                yield f"<td{_edge(place)}>{_percent(mean_of(one.chain for one in own)) if own else '–'}{failed}</td>"
+            for place, cell in enumerate(cells):
+                yield f"<td{_edge(place)}>{describe_optimum(cell) if cell else '–'}</td>"
+            yield "</tr>"
+        yield "</tbody></table></div>"
+
+    def _lines(self) -> Iterator[tuple[str, Sequence[str]]]:
+        """Title and maps of each line of a table: single maps, each group after its maps, and all."""
+        for group, names in (self._groups or {"": self._maps}).items():
+            yield from ((name, [name]) for name in names)
+            if group and len(names) > 1:
+                yield f"mean of {group}", names
+        if len(self._maps) > 1:
+            yield "all maps", self._maps
+
+    def _sizes(self, name: str) -> str:
+        """How many robots the teams have on a map."""
+        sizes = {one.team: one.robots for one in self._all if one.map == name and not one.team.isdigit()}
+        return f" <small>{', '.join(f'{team} = {robots}' for team, robots in sizes.items())}</small>" if sizes else ""
+
+    def _rows(self, walk: str) -> Iterator[MissionRow]:
+        for (place, policy), (size, team) in product(enumerate(self._policies), enumerate(self._teams)):
+            if found := self._of(behaviour=walk, policy=policy, team=team):
+                hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]  # a colour has two kinds of lines
+                yield MissionRow(
+                    f"{short_policy(policy)}, {team}", hue, size % 2 == 1, [one.chain for one in found],
+                    [f"{name_mission(one)}: {100.0 * one.chain:.1f} %" for one in found],
+                    mean_of(one.chain for one in found), known_way(self._of(behaviour=walk, team=team)).value,
+                )  # fmt: skip
+
+    def _differences(self, walk: str) -> Iterator[str]:
+        """What another policy, or another robot, changes in the same missions."""
+        lines = []
+        for team, policy in product(self._teams, self._policies[1:]):
+            one, other = (self._of(behaviour=walk, team=team, policy=it) for it in (policy, self._policies[0]))
+            found = compare(one, other, lambda it: (it.map, it.seed))
+            lines.append((f"{short_policy(policy)} instead of {short_policy(self._policies[0])}, {team}", found))
+        for policy, (before, team) in product(self._policies, zip(self._teams, self._teams[1:], strict=False)):
+            one, other = (self._of(behaviour=walk, team=it, policy=policy) for it in (team, before))
+            found = compare(one, other, lambda it: (it.map, it.seed))
+            lines.append((f"{team} robots instead of {before}, {short_policy(policy)}", found))
+        if not lines:
+            return
+        yield '<div class="wide"><table class="pairs"><thead><tr><th>same maps and seeds</th>'
+        yield "<th>gain, percentage points</th><th>95 % interval</th><th>pairs</th></tr></thead><tbody>"
+        for text, mean in lines:
+            if mean is not None:
+                kind = ("better" if mean.value > 0.0 else "worse") if mean.is_clear else "unclear"
+                yield f'<tr class="{kind}"><th>{escape(text)}</th><td>{100.0 * mean.value:+.1f}</td>'
+                yield f"<td>{_interval(mean, -1.0, '+.1f')}</td><td>{mean.number}</td></tr>"
+        yield "</tbody></table></div>"
+
+
+def _edge(place: int) -> str:
+    return ' class="first"' if place == 0 else ""
+
+
+def _percent(mean: Mean) -> str:
+    title = f"{counted(mean.number, 'mission')}, 95 % interval {_interval(mean, 0.0, '.1f')}"
+    half = "" if mean.half > WIDEST else f"<i>±{100.0 * mean.half:.1f}</i>"
+    return f'<span title="{title}"><b>{100.0 * mean.value:.1f}</b> ({100.0 * mean.least:.0f}){half}</span>'
+
+
+def _interval(mean: Mean, lowest: float, form: str) -> str:
+    ends = mean.interval(lowest)
+    return "–" if ends is None else " to ".join(format(100.0 * end, form) for end in ends)

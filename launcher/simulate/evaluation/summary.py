@@ -1,0 +1,115 @@
+"""The figures of an evaluation: means with their 95 % intervals, and differences of missions with equal seeds."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import TypeAlias
+
+import numpy as np
+from scipy.special import stdtrit
+
+from launcher.simulate.evaluation.outcomes import Outcome
+from launcher.wording import counted
+
+MissionKey: TypeAlias = tuple[object, ...]
+
+
+@dataclass(frozen=True)
+class Mean:
+    """A mean of n values, and how far off it may be."""
+
+    number: int
+    value: float
+    half: float
+    """Half the width of its 95 % interval, by Student's t; infinite for a single value."""
+    least: float
+
+    @property
+    def is_clear(self) -> bool:
+        """Whether the interval leaves out 0."""
+        return abs(self.value) > self.half
+
+    def interval(self, lowest: float) -> tuple[float, float] | None:
+        """Its ends, cut to ``lowest`` (0 for shares, -1 for differences) and 1; None for a single value."""
+        if math.isinf(self.half):
+            return None
+        return max(self.value - self.half, lowest), min(self.value + self.half, 1.0)
+
+
+def mean_of(values: Iterable[float]) -> Mean:
+    """The mean of at least one value."""
+    found = np.array(list(values), dtype=np.float64)
+    number = len(found)
+    half = math.inf
+    if number > 1:
+        half = float(stdtrit(number - 1, 0.975) * found.std(ddof=1) / math.sqrt(number))
+    return Mean(number, float(found.mean()), half, float(found.min()))
+
+
+def compare(one: Sequence[Outcome], other: Sequence[Outcome], pair_by: Callable[[Outcome], MissionKey]) -> Mean | None:
+    """How much more of the time ``one`` kept the chain, in missions that have a pair; None if none has."""
+    partners = {pair_by(outcome): outcome for outcome in other}
+    pairs = [(outcome, partners[pair_by(outcome)]) for outcome in one if pair_by(outcome) in partners]
+    return mean_of(better.chain - worse.chain for better, worse in pairs) if pairs else None
+
+
+def known_way(outcomes: Sequence[Outcome]) -> Mean:
+    """What teams of one size could have kept at least that knew the way; of each mission counts the best policy's."""
+    best: dict[MissionKey, float] = {}
+    for outcome in outcomes:
+        key = outcome.map, outcome.behaviour, outcome.team, outcome.seed
+        best[key] = max(best.get(key, 0.0), outcome.hindsight)
+    return mean_of(best.values())
+
+
+def describe_optimum(outcomes: Sequence[Outcome]) -> str:
+    """Between which percentages the best team lies that knows the way."""
+    least, most = known_way(outcomes).value, mean_of(one.at_most for one in outcomes).value
+    return " to ".join(dict.fromkeys(f"{100.0 * share:.1f}" for share in (least, max(least, most))))
+
+
+def describe_crews(outcomes: Sequence[Outcome]) -> Iterator[str]:
+    """A sentence for each cell that has a crew, with each person's mean share, robots that ran empty, or faults."""
+    cells: dict[tuple[str, ...], list[Outcome]] = {}
+    for one in outcomes:
+        cells.setdefault(one.cell, []).append(one)
+    for (name, behaviour, policy, team), found in cells.items():
+        parts = []
+        if means := person_means(found):
+            shares = (f"{person} {100.0 * it.value:.1f} ({100.0 * it.least:.0f})" for person, it in means.items())
+            parts.append(f"% of the time in contact: {', '.join(shares)}")
+        if empty := sum(bool(one.ran_empty) for one in found):
+            parts.append(f"robots ran empty in {empty} of {counted(len(found), 'mission')}")
+        if struck := sum(bool(one.role_faults) for one in found):
+            parts.append(f"faults struck in {struck} of {counted(len(found), 'mission')}")
+        if parts:
+            yield f"{name}, {behaviour}, {short_policy(policy)}, {team}: {'; '.join(parts)}."
+
+
+def person_means(outcomes: Sequence[Outcome]) -> dict[str, Mean]:
+    """The mean share of each person of a crew, over the missions in which that person came in."""
+    names = dict.fromkeys(name for one in outcomes for name in one.persons)
+    return {name: mean_of(one.persons[name] for one in outcomes if name in one.persons) for name in names}
+
+
+def distinct(outcomes: Iterable[Outcome], name: str) -> list[str]:
+    """All values of a field, in the order in which they come."""
+    return list(dict.fromkeys(str(getattr(outcome, name)) for outcome in outcomes))
+
+
+def short_policy(policy: str) -> str:
+    """The class of somebody's policy, without its module."""
+    return policy.rpartition(":")[2]
+
+
+def name_mission(one: Outcome) -> str:
+    """What tells a mission from all others."""
+    return f"{one.map}, {one.behaviour}, {short_policy(one.policy)}, {counted(one.robots, 'robot')}, seed {one.seed}"
+
+
+def mark_failed(outcomes: Sequence[Outcome]) -> str:
+    """What follows the mean of missions if some had what must not happen, such as a policy that raised."""
+    failed = sum(bool(one.failures) for one in outcomes)
+    return f" {failed} failed" if failed else ""

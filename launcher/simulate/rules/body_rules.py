@@ -1,0 +1,53 @@
+"""The rule on bodies: whatever robots are told, and whoever of them lives, their discs never overlap."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from agents.mission import Mission
+from launcher.review.trace.true_space import touch
+from launcher.simulate.rules.violation import BrokenRule
+from launcher.simulate.virtual_team import SimulatedTeam
+from planning.building import Building
+from planning.space import Space
+from protocol.messages import Point
+
+LOOK_S: Final = 0.1
+"""How often it is looked where bodies are: robots that pass through one another at 2.4 m/s overlap for longer."""
+
+ROUNDING_M: Final = 1e-6
+
+
+class BodyRules:
+    """Compares the true place of every robot that has moved with those of all others. O(m n) a look for m that have.
+
+    Args:
+        mission: of the team; says how large robots are.
+        team: has not begun.
+        building: if the floor has storeys, so that bodies meet in space.
+    """
+
+    def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
+        self._team, self._building = team, building
+        self._robots = [team.peers[robot.name] for robot in mission.robots]
+        self._radii_m = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
+        self._places: dict[str, Point] = {}
+        """When that was looked at last."""
+        team.time.call_at(LOOK_S, self._look)
+
+    def _look(self) -> None:
+        places = {peer.name: peer.place for peer in self._robots}
+        if places != self._places:
+            before, self._places = self._places, places
+            for name, place in places.items():
+                if before.get(name) != place:
+                    self._judge(name, place)
+        self._team.time.call_at(self._team.time.now_s + LOOK_S, self._look)
+
+    def _judge(self, name: str, place: Point) -> None:
+        for other, where in self._places.items():
+            touch_m = self._radii_m[name] + self._radii_m[other] - ROUNDING_M
+            if other != name and touch(place, where, touch_m, self._building):
+                apart_m = Space.of(self._building).from_above_m(place, where)
+                text = f"{name} and {other} are {apart_m:.3f} m apart, centre to centre"
+                raise BrokenRule("robots do not touch", text)

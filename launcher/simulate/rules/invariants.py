@@ -1,0 +1,220 @@
+"""What must never happen in a simulated team, looked for after every event.
+
+The rules see more than any peer does: true time, all minds, all disks. They are told by what peers say and by what they
+hold to be true; none of them asks the code that they judge whether it did right. Each kind of rule is a class of its
+own: leases and obedience here, orders and motion in :mod:`launcher.simulate.rules.order_rules`, trees in
+:mod:`launcher.simulate.rules.tree_rules`, bodies in :mod:`launcher.simulate.rules.body_rules`, lost robots in
+:mod:`launcher.simulate.rules.lost_rules`, robots that steer themselves in :mod:`launcher.simulate.rules.ground_rules`,
+what peers know of the person in :mod:`launcher.simulate.rules.set_rules`; how soon a team
+recovers is for :mod:`launcher.simulate.rules.recovery_rules` and :mod:`launcher.simulate.rules.contact_rules`.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from typing import Final, Protocol
+
+from agents.mission import Mission, brief
+from agents.peer.shell import PeerShell
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.team.allegiance import Allegiance
+from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
+from launcher.simulate.rules.body_rules import BodyRules
+from launcher.simulate.rules.ground_rules import GroundRules
+from launcher.simulate.rules.kept_memory import count_kept
+from launcher.simulate.rules.order_rules import MotionRules, OrderRules
+from launcher.simulate.rules.set_rules import SetRules, estimates_of
+from launcher.simulate.rules.tree_rules import TreeRules
+from launcher.simulate.rules.violation import BrokenRule
+from launcher.simulate.virtual_team import SimulatedTeam
+from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer, holds_lease, read_shared
+from planning.building import Building
+from protocol.buses.bus import Received
+from protocol.buses.inbox import Inbox
+from protocol.keys import route
+from protocol.messages import Envelope, Term
+
+COUNT_S: Final = 12.5
+"""How often it is counted what they keep."""
+
+MOST_KEPT: Final[Mapping[type[object], int]] = {
+    Allegiance: 200,
+    SharedEstimate: 20_000,
+    PeerShell: 30_000,
+    Inbox: 10_000,
+}
+"""Things in the containers of two parts of a mind, of a whole peer, and of what waits for one that is paused; several
+times what healthy teams keep. A peer has one estimate for each person."""
+
+JUDGED_KINDS: Final = frozenset(
+    {
+        "deployment",
+        "topology",
+        "auction",
+        "confirmation",
+        "state",
+        "grants",
+        "acting_tasks",
+        "acting_grants",
+        "vote_request",
+    }
+)
+
+
+class Rules(Protocol):
+    """Some rules. What they find they raise as a :class:`~launcher.simulate.rules.violation.BrokenRule`."""
+
+    def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
+        """Judge what a peer says, at the moment at which it decides to."""
+
+    def look(self, peer: SimulatedPeer) -> None:
+        """Judge a peer that has just handled an event."""
+
+
+class Invariants:
+    """All rules, for one team.
+
+    Args:
+        mission: of the team.
+        team: has not begun; its peers are watched from now on.
+        faults: that happen to it. Where a disk is lost, two terms may have the same epoch one after the other, and
+            what is numbered by epochs is not judged.
+        building: if the floor has storeys.
+    """
+
+    def __init__(
+        self, mission: Mission, team: SimulatedTeam, faults: Timetable, building: Building | None = None
+    ) -> None:
+        mission = mission.as_run()
+        keeps_disks = not any(isinstance(fault, Kill) and fault.disk == "lost" for fault in faults.faults)
+        self._team, self._further_persons = team, len(mission.persons) - 1
+        orders = OrderRules(keeps_disks, has_auctions=mission.topology == "auction")
+        self._rules: Sequence[Rules] = (OfficeRules(team.peers, keeps_disks), orders)
+        if keeps_disks:
+            self._rules += (TreeRules(mission.voters.voters),)
+        if mission.motion == "steering":
+            self._rules += (GroundRules(team, keeps_disks, brief(mission).drives_in_parts),)
+        elif keeps_disks:
+            from launcher.simulate.rules.lost_rules import LostRules  # it loads the thesis' motion in stages
+
+            motions = MotionRules(team.peers, dict.fromkeys(team.peers, mission.margin_m))
+            self._rules += (motions, LostRules(mission, team.peers))
+        if not mission.announces:
+            self._rules += (SetRules(mission, team, building),)
+        self._looks = [rules.look for rules in self._rules]
+        self._found: BrokenRule | None = None
+        for peer in team.peers.values():
+            peer.said, peer.watch = self._hear, self._look
+        BodyRules(mission, team, building)
+        team.time.call_at(COUNT_S, self._look_at_memory)
+
+    def _hear(self, peer: SimulatedPeer, key: str, payload: bytes) -> None:
+        """Called in the middle of an event, where whatever is raised would count as a failure of the role."""
+        if self._found is not None or route(key)[0] not in JUDGED_KINDS:
+            return
+        message = read_shared(Received(key, payload))
+        try:
+            if isinstance(message, str):
+                raise BrokenRule("messages can be decoded", f"the message of {peer.name} under {key} is {message}")
+            for rules in self._rules:
+                rules.hear(peer, message.envelope)
+        except BrokenRule as violation:
+            self._found = violation
+
+    def _look(self, peer: SimulatedPeer) -> None:
+        if self._found is not None:
+            raise self._found
+        shell = peer.shell
+        if shell is not None and shell.faults:
+            raise BrokenRule("no event makes a role fail", f"{peer.name} failed on an event: see its log")
+        for look in self._looks:
+            look(peer)
+
+    def _look_at_memory(self) -> None:
+        for peer in self._team.peers.values():
+            parts: list[tuple[type[object], object]] = [(PeerShell, peer.shell), (Inbox, peer.inbox)]
+            parts += [(Allegiance, peer.part(Allegiance)), *((SharedEstimate, one) for one in estimates_of(peer))]
+            for kind, kept in parts:
+                most = MOST_KEPT[kind] + (kind is PeerShell) * self._further_persons * MOST_KEPT[SharedEstimate]
+                if kept is not None and (count := count_kept(kept)) > most:
+                    raise BrokenRule("memory is bounded", f"{kind.__name__} of {peer.name} keeps {count} items")
+        self._team.time.call_at(self._team.time.now_s + COUNT_S, self._look_at_memory)
+
+
+_NEVER: Final = (None, math.nan, None, math.nan)
+"""Before a peer's lease and obedience have been looked at."""
+
+
+class OfficeRules:
+    """At any moment of true time at most one peer believes that it holds a lease, and all who obey obey that one.
+
+    Args:
+        peers: of the team, by name.
+        keeps_disks: whether no disk is lost, so that every term has a greater epoch than all before.
+    """
+
+    def __init__(self, peers: Mapping[str, SimulatedPeer], keeps_disks: bool) -> None:
+        self._peers, self._keeps_disks = peers, keeps_disks
+        self._known: dict[str, tuple[object, float, object, float]] = {}
+        """What each peer's lease and obedience were when they were looked at last."""
+        self._last: Term | None = None
+        """The last term that began."""
+
+    def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
+        """Nothing: what is said is for other rules."""
+
+    def look(self, peer: SimulatedPeer) -> None:
+        """Compare with all others, if lease or obedience is another. They end by themselves, and begin at events."""
+        own = peer.allegiance
+        if own is None:
+            return
+        election, obedience = own.election, own.election.obedience
+        office, lease_s, last, until_s = self._known.get(peer.name, _NEVER)
+        if (
+            until_s == obedience.until_s
+            and lease_s == election.lease_until_s
+            and last is obedience.last
+            and office is election.term
+        ):
+            return
+        self._known[peer.name] = election.term, election.lease_until_s, obedience.last, obedience.until_s
+        leads, obeyed = holds_lease(peer), _obeyed(peer)
+        if leads and election.term != self._last:
+            self._begin(election.term)
+        for other in self._peers.values():
+            if other is peer or other.allegiance is None:
+                continue
+            if leads and holds_lease(other):
+                raise BrokenRule("at most one peer leads", f"{peer.name} and {other.name} hold leases")
+            follows = _obeyed(other)
+            if leads and follows is not None and follows.leader != peer.name:
+                raise BrokenRule(
+                    "peers follow only the current leader", f"{other.name} follows {follows.leader}, {peer.name} leads"
+                )
+            if obeyed is None:
+                continue
+            if follows is not None and _process(follows) != _process(obeyed):
+                text = f"{peer.name} follows {_process(obeyed)}, {other.name} follows {_process(follows)}"
+                raise BrokenRule("all peers follow the same leader", text)
+            if holds_lease(other) and obeyed.leader != other.name:
+                raise BrokenRule(
+                    "peers follow only the current leader", f"{peer.name} follows {obeyed.leader}, {other.name} leads"
+                )
+
+    def _begin(self, term: Term | None) -> None:
+        if self._keeps_disks and self._last is not None and term is not None and term.epoch <= self._last.epoch:
+            raise BrokenRule("epochs rise", f"epoch {term.epoch} of {term.leader} after {self._last.epoch}")
+        self._last = term
+
+
+def _obeyed(peer: SimulatedPeer) -> Term | None:
+    """Whose orders are in force at a peer now."""
+    if peer.allegiance is None:
+        return None
+    obedience = peer.allegiance.election.obedience
+    return obedience.last if peer.now_s < obedience.until_s else None
+
+
+def _process(term: Term) -> tuple[str, int]:
+    return term.leader, term.incarnation

@@ -1,0 +1,70 @@
+"""The rule on lost robots: wherever the leader lets others drive, it keeps clear of where each lost robot truly is."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from itertools import pairwise
+from typing import Final
+
+from agents.hardware.path_follower import distance_off
+from agents.mission import Mission
+from agents.thesis.stages.robot import Robot
+from launcher.simulate.rules.violation import BrokenRule
+from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
+from protocol.messages import DeploymentOrder, Envelope, MemberWay, Point
+
+OFF_M: Final = 0.01
+"""A lost robot with an exact body is no farther than this from where it may be according to the leader."""
+
+
+class LostRules:
+    """Compares true places with the ways that a released motion keeps clear for robots that take no part in it.
+
+    A body may be within its margin of its way. Others keep clear of a disc that is larger by as much.
+
+    Args:
+        mission: of the team.
+        peers: by name.
+    """
+
+    def __init__(self, mission: Mission, peers: dict[str, SimulatedPeer]) -> None:
+        self._robots = {robot.name: robot.start for robot in mission.robots}
+        self._peers = peers
+        self._off_m = {name: max(OFF_M, mission.build_of(name).margin_m) for name in self._robots}
+
+    def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
+        """Judge each order that lets anybody drive."""
+        body = envelope.body
+        if not isinstance(body, DeploymentOrder) or body.motion is None:
+            return
+        motion = body.motion
+        if motion.released < motion.first_stage:
+            return
+        scheduled = {way.member for way in motion.ways if way.scheduled}
+        for robot in sorted(self._robots.keys() - scheduled):
+            ways = [way for way in motion.ways if way.member == robot or way.member.startswith(f"{robot}_")]
+            if peer.incarnation > 0 and [way.waypoints for way in ways] == [(self._robots[robot],)]:
+                continue  # a leader that has begun anew may not have heard of it: then the others object
+            if peer.incarnation > 0 and self._goes_back(robot):
+                continue  # nor which way it came
+            place = self._peers[robot].place
+            if (off_m := _distance(place, ways)) > self._off_m[robot]:
+                text = f"{peer.name} keeps clear of where {robot} may be, which is {off_m:.2f} m from there"
+                raise BrokenRule("the team keeps clear of lost robots", text)
+
+    def _goes_back(self, robot: str) -> bool:
+        body = self._peers[robot].part(Robot)
+        progress = None if body is None or body.state is None else body.state.progress
+        return progress is not None and progress.retreat is not None
+
+    def look(self, peer: SimulatedPeer) -> None:
+        """Nothing: orders are repeated often enough."""
+
+
+def _distance(place: Point, ways: Sequence[MemberWay]) -> float:
+    """Of a place from the nearest way, metres."""
+    return min(
+        (distance_off(a, b, place) for way in ways for a, b in pairwise((way.waypoints[0], *way.waypoints))),
+        default=math.inf,
+    )

@@ -1,0 +1,69 @@
+"""The rule on persons: no robot drives into one. A person may walk into a robot."""
+
+from __future__ import annotations
+
+from itertools import product
+from typing import Final
+
+from agents.briefing import Person
+from agents.mission import Mission, brief
+from agents.simulated.visit import is_there
+from launcher.review.trace.shown_positions import tell_position
+from launcher.review.trace.true_space import touch
+from launcher.simulate.rules.body_rules import LOOK_S, ROUNDING_M
+from launcher.simulate.rules.violation import BrokenRule
+from launcher.simulate.virtual_team import SimulatedTeam
+from planning.building import Building
+from planning.space import Space
+from protocol.messages import Point
+
+NEARING_M_S: Final = 0.05
+"""A robot that nears a person more slowly stands."""
+
+
+def is_inside(team: SimulatedTeam, person: Person) -> bool:
+    """Whether a simulated person truly is in the building now."""
+    return is_there(person, team.peers[person.name].place, team.time.now_s)
+
+
+class PersonRules:
+    """Compares the true positions of all robots with those of all persons who are inside.
+
+    Args:
+        mission: of the team; says how large robots and persons are.
+        team: has not begun.
+        building: if the floor has storeys, so that bodies meet in space.
+    """
+
+    def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
+        self._space = Space.of(building)
+        self._mission, self._team, self._persons = mission, team, brief(mission).team.persons
+        self._touch_m = {
+            (robot.name, person): mission.build_of(robot.name).robot_radius_m + traits.radius_m - ROUNDING_M
+            for robot, (person, traits) in product(mission.robots, mission.person_traits.items())
+        }
+        self._before: dict[str, Point] = {}
+        """Where the robots and the persons inside were at the last look."""
+        team.time.call_at(LOOK_S, self._look)
+
+    def _look(self) -> None:
+        mission, team, space = self._mission, self._team, self._space
+        names = [
+            *(robot.name for robot in mission.robots),
+            *(name for name, person in self._persons.items() if is_inside(team, person)),
+        ]
+        before, now = self._before, {name: team.peers[name].place for name in names}
+        for (robot, person), touch_m in self._touch_m.items():
+            if person not in now or person not in before:
+                continue
+            touched, touches = (
+                touch(places[robot], places[person], touch_m, space.building) for places in (before, now)
+            )
+            then_m, now_m = (space.from_above_m(places[robot], before[person]) for places in (before, now))
+            nearing_m_s = (then_m - now_m) / LOOK_S
+            if touches and not touched and nearing_m_s > NEARING_M_S:
+                where = tell_position(now[robot], space, 2, "")
+                text = f"{robot} hit {person} at {where} with {nearing_m_s:.2f} m/s"
+                raise BrokenRule("no robot drives into a person", text)
+        self._before = now
+        team.time.call_at(team.time.now_s + LOOK_S, self._look)

@@ -1,0 +1,50 @@
+"""The rule on things: a robot with a scanner never drives into one, whatever it is told."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import shapely
+
+from agents.mission import Mission
+from agents.simulated.changing_floor import ChangingFloor
+from launcher.review.trace.shown_positions import tell_position
+from launcher.simulate.rules.body_rules import LOOK_S
+from launcher.simulate.rules.violation import BrokenRule
+from launcher.simulate.virtual_team import SimulatedTeam
+
+NOTICE_S: Final = 1.0
+"""A thing counts when it has been there for so long: a robot needs that time to see it, and to brake."""
+
+
+class ThingRules:
+    """Compares the true position of every robot with the things.
+
+    Args:
+        mission: of the team; says how large robots are.
+        team: has not begun.
+        floor: has the things.
+    """
+
+    def __init__(self, mission: Mission, team: SimulatedTeam, floor: ChangingFloor) -> None:
+        self._team, self._floor = team, floor
+        self._radii_m = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
+        self._robots = [team.peers[robot.name] for robot in mission.robots]
+        self._clear: set[tuple[str, int]] = set()
+        """The pairs of a robot and a thing that were apart at the last look."""
+        team.time.call_at(LOOK_S, self._look)
+
+    def _look(self) -> None:
+        now_s, before, self._clear = self._team.time.now_s, self._clear, set()
+        things = sorted(self._floor.present(now_s) & self._floor.present(now_s - NOTICE_S))
+        for robot in self._robots:
+            x, y = robot.place
+            for thing, gap_m in zip(
+                things, shapely.distance(self._floor.shapes[things], shapely.Point(x, y)), strict=True
+            ):
+                if gap_m >= self._radii_m[robot.name]:
+                    self._clear.add((robot.name, thing))
+                elif (robot.name, thing) in before:
+                    where = tell_position((x, y), self._floor.bare.space, 2, "")
+                    raise BrokenRule("robots drive into no thing", f"{robot.name} hit thing {thing} at {where}")
+        self._team.time.call_at(now_s + LOOK_S, self._look)

@@ -1,0 +1,134 @@
+"""Other positions for a base station whose position Sightline has only suggested.
+
+The floor's geometry ranks the positions, because it costs a thousandth of a tour and has no luck in it. Tours then
+overrule the ranking only if they show clearly that another position is better.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import math
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+import shapely
+from msgspec import structs
+
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.starter.first_scenario import OpenedScenario, place_team
+from launcher.describe.starter.in_the_way import are_in_the_way
+from launcher.describe.starter.storey_ways import storey_around
+from launcher.simulate.sizing.contact import compare_teams, sum_up
+from launcher.simulate.sizing.reach import ChainReach
+from launcher.simulate.sizing.routes import TourRoutes
+from planning.arrays import Ints
+from planning.trees.deployment import NO_CHAIN
+
+if TYPE_CHECKING:
+    from launcher.simulate.sizing.answer import TourResult
+    from protocol.messages import Point
+
+OTHERS: Final = 2
+"""Positions that are tried besides the suggested one."""
+
+MOST_RANKED: Final = 200
+"""So many positions are ranked, each by its chains to twice as many spots."""
+
+OFF_WALL_M: Final = 0.5
+
+APART_M: Final = 5.0
+"""Positions that are nearer to each other are not both tried."""
+
+MOST_REFUSED: Final = 6
+"""After so many positions without room for the team, no further one is looked for."""
+
+
+class BaseSite:
+    """A scenario with its base station at one position, and what follows from that without a mission.
+
+    Raises:
+        ScenarioFault: the base station or a person has no room.
+        ValueError: the map cannot be planned on.
+    """
+
+    def __init__(self, opened: OpenedScenario) -> None:
+        self.opened, self.reach = opened, ChainReach(opened)
+        self.rough = self.reach.answer_roughly()
+        self.routes = TourRoutes(self.reach, opened.scenario)
+        self.position: Point = opened.scenario.base.position
+        self.in_swing = bool(are_in_the_way(self.reach.floor, np.array([self.position]))[0])
+
+
+def move_base(opened: OpenedScenario, position: Point, *, suggested: bool = False) -> OpenedScenario:
+    """The scenario with the base station at a position. A single person starts near it; a crew keeps its starts.
+
+    Raises:
+        ScenarioFault: there is no room for a team.
+    """
+    scenario, ground = opened.scenario, opened.ground
+    agent = scenario.agent
+    if _can_move(opened) and position != scenario.base.position:
+        ground.check_inside("the base station", position, scenario.margin_m, "the robots' margin")
+        places, _ = place_team(str(opened.file), ground.environment, scenario.clear_radius_m, None, base=position)
+        agent = structs.replace(agent, start=places.start)
+    base = structs.replace(scenario.base, position=position, suggested=position if suggested else None)
+    return replace(opened, scenario=structs.replace(scenario, base=base, agent=agent))
+
+
+def may_try_others(opened: OpenedScenario) -> bool:
+    """Whether the position of the base station is Sightline's to choose."""
+    return opened.scenario.base.is_suggested and _can_move(opened)
+
+
+def find_sites(suggested: BaseSite) -> list[BaseSite]:
+    """The suggested site and up to :data:`OTHERS` that are clear of doors, the most promising first."""
+    sites, refused = [suggested], 0
+    for position in _rank_positions(suggested.reach, suggested.position):
+        if len(sites) > OTHERS or refused >= MOST_REFUSED:
+            break
+        if all(math.dist(position, site.position) >= APART_M for site in sites[1:]):
+            refused += 1
+            with contextlib.suppress(ValueError):
+                sites.append(BaseSite(move_base(suggested.opened, position, suggested=True)))
+                refused -= 1
+    return sorted(sites, key=lambda site: (site.in_swing, _chain_cost(site.reach.robots)))
+
+
+def choose_site(tours: Sequence[Sequence[TourResult]]) -> int:
+    """The number of the site to take, given one team's tours at each site in the order of :func:`find_sites`.
+
+    The first site, which has a tour, stays unless another one is clearly better.
+    """
+    (first,) = sum_up(tours[0])
+    better = {}
+    for number, own in enumerate(tours):
+        if number and own and (gain := compare_teams(own, tours[0])) is not None:
+            (team,) = sum_up(own)
+            if not team.stalled and (first.stalled or gain.low > 0.0 or team.low > first.high):
+                better[number] = gain.gain
+    return max(better, key=better.__getitem__, default=0)
+
+
+def _can_move(opened: OpenedScenario) -> bool:
+    return opened.scenario.map is not None and not opened.scenario.agents
+
+
+def _rank_positions(reach: ChainReach, base: Point) -> Iterator[Point]:
+    """Positions that are clear of walls and doors, those with the shortest chains to all the floor first.
+
+    In a building they lie on the storey of the base station, since that is where the team comes in.
+    """
+    floor, spots = reach.floor, reach.spots[reach.robots != NO_CHAIN].round(2)
+    spots = spots[storey_around(floor, base).contains(spots)]
+    at_wall = shapely.dwithin(floor.polygon.boundary, shapely.points(spots), OFF_WALL_M)
+    is_clear = ~(at_wall | are_in_the_way(floor, spots))
+    positions, goals = spots[is_clear][:MOST_RANKED], reach.spots[: 2 * MOST_RANKED]
+    costs = [_chain_cost(reach.graph.relays_to(position, goals)) for position in positions]
+    yield from ((x, y) for x, y in positions[np.argsort(costs, kind="stable")].tolist())
+
+
+def _chain_cost(robots: Ints) -> float:
+    """The mean square of the chains (n,) to some spots, as long chains break most. No chain is worse than any."""
+    return float(np.mean(np.where(robots == NO_CHAIN, MOST_ROBOTS, robots) ** 2))

@@ -1,0 +1,24 @@
+"""Whether the radio's channel carries a team and a voice."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from launcher.simulate.sizing.answer import RadioLoad, TourResult
+from launcher.simulate.virtual_team.shared_channel import RATES, airtime_s
+
+VOICE_PER_S, VOICE_BYTES = 50, 150
+"""Packets of the pages' voice, and the length of one on the air."""
+
+MOST_LOAD: Final = 0.5
+"""The rest is left for collisions and retries, which the simulated channel lacks. Chosen, not measured."""
+
+
+def judge_load(tours: Sequence[TourResult]) -> RadioLoad | None:
+    """The load by the busiest of some tours of one team; None if they have no channel."""
+    loads = [one.load for one in tours if one.load is not None]
+    if not loads:
+        return None
+    voice = (tours[0].robots + 1) * VOICE_PER_S * airtime_s(VOICE_BYTES, RATES[-1][1])
+    return RadioLoad(team=max(loads), voice=voice, carries=max(loads) + voice <= MOST_LOAD)

@@ -1,0 +1,307 @@
+"""Says the answer in words, with no more certainty than it has."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING, Final
+
+from agents.wording import describe_place
+from launcher.describe.starter.in_the_way import SWING_M
+from launcher.describe.starter.kinds import WALKING_M_S
+from launcher.describe.starter.storey_starts import describe_shares
+from launcher.simulate.sizing.allocation import NO_GAIN, STRIDE, find_best, is_worse, suffices
+from launcher.simulate.sizing.contact import compare_sizes
+from launcher.simulate.sizing.remedies import WORTH_SAYING
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.describe.scenario_file.scenario import Scenario
+    from launcher.simulate.sizing.answer import (
+        BasePlace,
+        RoughAnswer,
+        SizeAnswer,
+        StoreyFacts,
+        TeamContact,
+        TeamGain,
+        WeakPlace,
+    )
+
+WELL_COVERED: Final = 0.5
+"""Tours that passed less of the floor are not said to go anywhere on it."""
+
+_INSTEAD: Final = {
+    "heeds": "a person who heeds the team's advice to wait (heeds = true)",
+    "faster": "faster robots (speed_m_s)",
+    "base": "a base station nearer to the middle of the floor",
+}
+"""The remedies for a missed aim."""
+
+
+def percent(share: float) -> str:
+    """A share as a whole percentage, rounded down: it shows an aim, or 100 %, only if that was reached."""
+    return f"{math.floor(100.0 * share + 1e-9)} %"
+
+
+def span_of(team: TeamContact) -> str:
+    """A team's interval, rounded outwards."""
+    return f"{math.floor(100.0 * team.low)} to {math.ceil(100.0 * team.high - 1e-9)} %"
+
+
+def describe_gain(gain: TeamGain) -> str:
+    """The interval of a gain, in points. No end is rounded to zero, because its sign tells teams apart."""
+    if gain.tours < 2:
+        return "a single tour"
+    if gain.low == gain.high:  # no scatter, usually for lack of breaks, gives no interval
+        return "the same on each tour"
+    ends = (
+        f"{100.0 * end:+.1f}" if abs(end) >= 0.0005 or not end else f"{100.0 * end:+.1g}"
+        for end in (gain.low, gain.high)
+    )
+    return " to ".join(ends)
+
+
+def state_rough(rough: RoughAnswer) -> str:
+    """The rough answer in one sentence."""
+    return f"Rough answer, not simulated: about {counted(rough.robots, 'robot')}."
+
+
+def explain_rough(rough: RoughAnswer) -> Iterator[str]:
+    """Where the rough answer comes from, and what no team can do on this floor."""
+    chain, reached = rough.chain, rough.reached
+    if rough.standing:
+        each = f" Each of the {rough.persons} persons may need as many." * (rough.persons > 1)
+        rule = ""
+        if rough.robots > rough.persons * rough.standing:
+            rule = " As a rule of thumb, a walking person needs one more on each."
+        elif rough.robots < rough.persons * rough.standing:
+            rule = f" But no single chain has more than {chain}, and storeys can share robots where links pass floors."
+        yield (
+            f"Standing chains reach {percent(reached[-1])} of the building with {counted(rough.standing, 'robot')}, "
+            f"if each storey has its own.{each}{rule}"
+        )
+    elif not chain:
+        yield f"The base station itself reaches {percent(reached[0])} of the {name_whole(rough)}."
+    else:
+        fewer = f", and a chain of {chain - 1} reaches" if chain > 1 else ", and the base station alone reaches"
+        each = f"Each of the {rough.persons} persons may need such a chain. " if rough.persons > 1 else ""
+        ahead = rough.robots - rough.persons * chain
+        yield (
+            f"A standing chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the "
+            f"{name_whole(rough)}{fewer} {percent(reached[chain - 1])}. {each}"
+            + f"As a rule of thumb, a walking person needs {ahead} more to go ahead."
+            * (ahead > 0)
+        ).rstrip()
+    yield from _limits(rough, rough.storeys or ())
+
+
+def name_whole(rough: RoughAnswer) -> str:
+    """What the answer is about: ``floor`` or ``building``."""
+    return "building" if rough.storeys else "floor"
+
+
+def _describe_storeys(storeys: Sequence[StoreyFacts]) -> Iterator[str]:
+    if shares := {one.name: one.robots for one in storeys if one.toured and one.robots is not None}:
+        yield f"Robots on wheels serve the storey on which they start: {describe_shares(shares)}."
+    if apart := [one.name for one in storeys if not one.toured]:
+        yield f"The person has no way to {' or '.join(apart)}, which does not count. Add stairs that lead there."
+    if short := [one for one in storeys if one.toured and one.reached < WORTH_SAYING]:
+        parts = ", and ".join(f"{percent(one.reached)} of {one.name}" for one in short)
+        yield (
+            f"Chains reach {parts}, however many the robots are. Check the doors on the map, or take smaller robots. "
+            "Sight passes from storey to storey only along straight stairs, and radio also passes floors."
+        )
+
+
+def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts]) -> Iterator[str]:
+    if storeys:
+        yield from _describe_storeys(storeys)
+    elif rough.reached[-1] < WORTH_SAYING:
+        yield (
+            f"No chain of these robots reaches the last {percent(1.0 - rough.reached[-1])} of the floor, however many "
+            "they are. Check the doors on the map, or take smaller robots."
+        )
+    if rough.walkable < WORTH_SAYING:
+        yield (
+            f"The person cannot get to {percent(1.0 - rough.walkable)} of the drawn floor, which is too narrow or lies "
+            "behind narrow gaps. That part does not count."
+        )
+
+
+def state_answer(answer: SizeAnswer) -> str:
+    """The answer: the team that is recommended and a larger one."""
+    if not answer.teams:
+        return state_rough(answer.rough)
+    team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
+    best = find_best(answer.teams, answer.aim)
+    who = "somebody who walks" if answer.rough.persons == 1 else "a whole crew that walks"
+    where = "anywhere in this building" if answer.storeys else "anywhere on this floor"
+    if answer.covered < WELL_COVERED or (team.pace is not None and answer.rough.reached[-1] < WORTH_SAYING):
+        where = f"tours over {percent(answer.covered)} of this {name_whole(answer.rough)}"
+    if team.stalled:
+        return (
+            f"With {counted(team.robots, 'robot')}, a person who heeds the advice did not get to the end of the tour."
+        )
+    text = (
+        f"{counted(team.robots, 'robot')} {'keeps' if team.robots == 1 else 'keep'} contact {percent(team.contact)} of "
+        f"the time (95 % interval: {span_of(team)}) with {who} {where}"
+    )
+    if team.pace is not None:
+        text += " and waits when told to"
+    if answer.places:
+        text = f"With the base station at {describe_place(_chosen(answer).position)}, {text}"
+    for other in [best] if best != team else [one for one in larger if not one.stalled][:1]:
+        text += f"; {other.robots} keep {percent(other.contact)} ({span_of(other)})"
+    if best != team:
+        text += ", but these tours cannot tell the two teams apart"
+    return f"{text}."
+
+
+def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
+    """What a reader has to know besides the headline. It names the remedies that the answer has."""
+    if not answer.teams:
+        yield from explain_rough(answer.rough)
+        if answer.ended_by == "time" and answer.spent_s:
+            whole = name_whole(answer.rough)
+            yield f"The time given is too short for this {whole}: no tour was finished. {_more_time(answer)}"
+        elif answer.ended_by == "user":
+            yield "The simulation was stopped before a tour was finished."
+        return
+    team = next(one for one in answer.teams if one.robots == answer.robots)
+    yield from _judge(answer, team)
+    yield from _judge_places(answer)
+    if team.pace is not None:
+        speed = "" if scenario.agents else f", or {team.pace * scenario.agent.speed_m_s:.2f} m/s"
+        yield f"Waiting slowed the person down to {percent(team.pace)} of their speed{speed}."
+    if stalled := [str(one.robots) for one in answer.teams if one.stalled and one is not team]:
+        yield f"With {' or '.join(stalled)} robots, the person was held back so long that a tour was not finished."
+    first = next(one for one in answer.tours if one.robots == team.robots)
+    far_end = ", and went to its far end" if first.goals_reached else ", and never got to its far end"
+    yield (
+        f"The figure rests on {counted(team.tours, 'simulated tour')} of "
+        f"{team.counted_s:.0f} s in all, which passed {percent(answer.covered)} of the "
+        f"{name_whole(answer.rough)}{far_end}."
+    )
+    yield from _limits(answer.rough, answer.storeys or ())
+    if easier := _find_easier(scenario):
+        yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
+    if not scenario.robots.scanner:
+        yield "The scenario's robots have no scanners, unlike those of field conditions (scanner = true)."
+    if failed := [one for one in answer.tours if one.failures]:
+        yield (
+            f"{counted(len(failed), 'tour')} had a failure, first with {counted(failed[0].robots, 'robot')}: "
+            f"{'; '.join(failed[0].failures)}."
+        )
+    if answer.ended_by == "user":
+        yield "The simulation was stopped early."
+    elif answer.ended_by == "time":
+        yield f"More tours narrow the intervals and cover more floor. {_more_time(answer)}"
+
+
+def _find_easier(scenario: Scenario) -> list[str]:
+    """What makes a scenario's figure better than a reader would expect of real robots and a walking person."""
+    speed_m_s = max(person.speed_m_s for person in scenario.persons.values())
+    holds = {
+        f"the person walks at {speed_m_s:g} m/s": speed_m_s < WALKING_M_S,
+        "the person announces the route": scenario.announces,
+        "the robots have no inertia": scenario.body == "disc",
+        "the team's messages pass walls": scenario.radio.model == "ideal",
+    }
+    return [text for text, is_so in holds.items() if is_so]
+
+
+def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
+    """How the team stands to the aim and to its neighbours."""
+    aim, teams = f"{100.0 * answer.aim:g} %", answer.teams
+    place, best = teams.index(team), find_best(teams, answer.aim)
+    if not suffices(best, answer.aim):
+        yield from _judge_shortfall(answer, aim)
+    elif team.low >= answer.aim:
+        yield f"This team reaches the aim of {aim}, with its whole interval."
+    else:
+        yield f"This team reached the aim of {aim} on its tours, but its interval reaches below that."
+    if not team.stalled:
+        yield from _judge_fewer(answer, team, teams[place - 1] if place else None)
+    for larger in teams[place + 1 : place + 2] if best == team else ():
+        if not (larger.stalled or is_worse(team, larger, answer.tours, answer.aim)):
+            yield f"These tours do not show that {larger.robots} robots do better than {team.robots}."
+
+
+def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | None) -> Iterator[str]:
+    """What fewer robots cost: by the tours of the next smaller team, or else by geometry."""
+    aim, fewer, best = f"{100.0 * answer.aim:g} %", team.robots - 1, find_best(answer.teams, answer.aim)
+    if smaller is not None and not smaller.stalled:
+        why = f"the aim of {aim}" if smaller.high < answer.aim <= best.contact else f"with {best.robots}"
+        verdict = f"which is clearly less than {why}"
+        if not is_worse(smaller, best, answer.tours, answer.aim):
+            verdict = f"which misses the aim of {aim}. That may be chance, so they may do as well"
+        yield f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)}), {verdict}."
+    if fewer and (smaller is None or smaller.robots < fewer):
+        reached = answer.rough.reached_by(fewer)
+        chain = f"a standing chain of {fewer} reaches {percent(reached)} of the {name_whole(answer.rough)}"
+        if answer.confirmed:
+            needs = "the whole chain" if team.pace is not None else f"{aim} of what any chain reaches"
+            yield f"A team of {fewer} is ruled out: {chain}, and these tours need {needs}."
+        else:
+            yield f"A team of {fewer} was not judged{', and may do as well' * (reached >= answer.aim)}: {chain}."
+
+
+def _judge_shortfall(answer: SizeAnswer, aim: str) -> Iterator[str]:
+    """What is known of larger teams if none has reached the aim, and what else would help."""
+    teams, largest = answer.teams, answer.teams[-1]
+    is_open = any(one.high >= answer.aim and not one.stalled for one in teams)
+    yield (
+        f"No team of up to {counted(largest.robots, 'robot')} reached the aim of {aim} on its tours"
+        f"{', though the intervals do not rule it out' * is_open}."
+    )
+    for smaller in [one for one in teams if one.robots <= largest.robots - STRIDE and not one.stalled][-1:]:
+        gain = compare_sizes(answer.tours, largest.robots, smaller.robots)
+        if gain is not None and gain.gain < NO_GAIN and gain.low <= 0.0:
+            verdict = "do not help" if gain.high < 2.0 * NO_GAIN else "did not help on these tours"
+            yield f"More robots {verdict}: {largest.robots} were no better than {smaller.robots}."
+    if remedies := [_INSTEAD[one.kind] for one in answer.remedies if one.kind in _INSTEAD]:
+        yield f"Try {', or '.join(remedies)}."
+
+
+def _chosen(answer: SizeAnswer) -> BasePlace:
+    return next(place for place in answer.places if place.chosen)
+
+
+def _judge_places(answer: SizeAnswer) -> Iterator[str]:
+    """What the position of the base station is worth, beside the suggested one or else the next best."""
+    if not answer.places:
+        return
+    chosen = _chosen(answer)
+    other = min((one for one in answer.places if not one.chosen), key=lambda one: (not one.suggested, not one.gain))
+    there = f"{'the position first suggested,' if other.suggested else 'the position'} {describe_place(other.position)}"
+    chains = f"of {counted(chosen.chain, 'robot')} here, and of {other.chain} at {there}"
+    if chosen.chain == other.chain:
+        chains = f"of {counted(chosen.chain, 'robot')} both here and at {there}"
+    text = (
+        f"Sightline chose among {len(answer.places)} positions for the base station. The floor needs a chain {chains}."
+    )
+    text += f" That position is within {SWING_M:g} m of a door post, a corner or a landing." * other.in_swing
+    if other.team is None or (gain := other.gain) is None:
+        yield f"{text} No tour has compared the two{' yet' * (not answer.finished)}."
+    elif other.team.stalled:
+        yield f"{text} With {counted(gain.over, 'robot')} there, the person was held back and did not finish a tour."
+    else:
+        yield (
+            f"{text} On {counted(gain.tours, 'tour')} with {counted(gain.over, 'robot')} and the same goals, the "
+            f"chosen position kept {abs(100.0 * gain.gain):.1f} points {'less' if gain.gain < 0.0 else 'more'} contact "
+            f"({describe_gain(gain)}){', which may be chance' * (gain.low <= 0.0 <= gain.high)}."
+        )
+
+
+def _more_time(answer: SizeAnswer) -> str:
+    takes = "" if answer.tour_cost_s is None else f"A tour takes about {answer.tour_cost_s:.0f} s on this machine. "
+    more = [f"Try {one.time_s // 60} minutes (--time {one.time_s})." for one in answer.remedies if one.time_s]
+    return f"{takes}{''.join(more)}".rstrip()
+
+
+def describe_weak_place(place: WeakPlace) -> str:
+    """Where a weak place is, and what was lost there."""
+    where = f"{f'in {place.room} ' * bool(place.room)}at {describe_place(place.position)}"
+    if place.storey:
+        where = f"on the {where[3:]}" if place.room.startswith("stairs from ") else f"on {place.storey}, {where}"
+    return f"{where}: {counted(place.breaks, 'break')}, {place.lost_s:.1f} s without contact"

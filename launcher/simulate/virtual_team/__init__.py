@@ -1,0 +1,8 @@
+"""How does the same team run in virtual time?
+
+Start with :mod:`launcher.simulate.virtual_team.simulation`.
+"""
+
+from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
+
+__all__ = ["SimulatedTeam", "simulate"]

@@ -1,0 +1,26 @@
+"""Lets a caller hear every message of a team in virtual time."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TypeAlias
+
+from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
+from launcher.simulate.virtual_team.simulation import SimulatedTeam
+from protocol.messages import Envelope, decode
+
+Listener: TypeAlias = Callable[[float, Envelope], None]
+"""Takes the mission time in seconds, and a message."""
+
+
+def run_listening(listener: Listener, team: SimulatedTeam, until_s: float) -> float:
+    """Let time go on until ``until_s``, and return that. What the listener raises is raised here."""
+
+    def hear(peer: SimulatedPeer, _key: str, payload: bytes) -> None:
+        # The listener runs as an event of its own: within the peer's, its failure would count as the peer's.
+        team.time.call_at(peer.true_s, listener, peer.true_s, decode(payload))
+
+    for peer in team.peers.values():
+        peer.said = hear
+    team.time.run_until(until_s)
+    return until_s

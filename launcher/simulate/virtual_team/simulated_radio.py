@@ -1,0 +1,73 @@
+"""Lets the links of a simulated team carry what the radio model says, as the peers move."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from itertools import combinations
+from typing import Final
+
+import numpy as np
+
+from agents.simulated.changing_floor import ChangingFloor
+from launcher.simulate.virtual_team.shared_channel import SharedChannel
+from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
+from planning.radio.coverage import Coverage
+from planning.radio.path_loss import surviving_share
+from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
+
+LOOK_S: Final = 0.2
+"""Time between two looks at where the peers are. A robot moves 0.2 m meanwhile."""
+
+RATES_S: Final = 1.0
+"""Time between two choices of each link's rate."""
+
+
+class SimulatedRadio:
+    """Looks where the peers are, and sets what passes between them.
+
+    Args:
+        time: true time, before the mission begins.
+        network: of the team.
+        peers: by name.
+        coverage: what radios carry, in true places.
+        floor: the true floor at each time.
+        channel: gets the rate of each link; None: airtime is free.
+    """
+
+    def __init__(
+        self,
+        time: VirtualTime,
+        network: SimulatedNetwork,
+        peers: Mapping[str, SimulatedPeer],
+        coverage: Coverage,
+        floor: ChangingFloor,
+        channel: SharedChannel | None = None,
+    ) -> None:
+        self._floor, self._channel = floor, channel
+        self._time, self._network, self._peers, self._coverage = time, network, peers, coverage
+        self._pairs = tuple(combinations(peers, 2))
+        self._shares = [1.0] * len(self._pairs)
+        self._rated_s = -RATES_S
+        time.call_at(0.0, self._look)
+
+    def _look(self) -> None:
+        """Set what has changed, and come back. O(n²) for n peers."""
+        now_s, places = self._time.now_s, {name: peer.place for name, peer in self._peers.items()}
+        nodes = [place for peer in self._peers.values() for place in peer.nodes.values()]
+        self._coverage = self._floor.cover(self._coverage.among(nodes), now_s)
+        starts, ends = ([places[pair[side]] for pair in self._pairs] for side in (0, 1))
+        shares = self._coverage.shares(starts, ends).round(2).tolist()  # few small changes, and 1 for hardly any loss
+        for pair, before, share in zip(self._pairs, self._shares, shares, strict=True):
+            if share != before:
+                self._set(pair, share)
+        self._shares = shares
+        if self._channel is not None and now_s >= self._rated_s + RATES_S - 0.5 * LOOK_S:
+            self._rated_s, margins_db = now_s, self._coverage.margins_db(starts, ends)
+            are_routed = np.array(shares) > surviving_share(margins_db) + 0.1
+            self._channel.set_links(zip(self._pairs, margins_db.tolist(), are_routed.tolist(), strict=True))
+        self._time.call_at(now_s + LOOK_S, self._look)
+
+    def _set(self, pair: tuple[str, str], share: float) -> None:
+        one, other = pair
+        self._network.set_passing(one, other, share)
+        self._network.set_passing(other, one, share)

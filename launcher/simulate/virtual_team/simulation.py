@@ -1,0 +1,215 @@
+"""A whole mission in virtual time, in one process: the live system's roles on a seeded network."""
+
+from __future__ import annotations
+
+import gc
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final
+
+from msgspec import structs
+
+from agents.mission import Mission
+from agents.peer.composition import Casting
+from agents.records import AnyRecord, Carried, ChannelUse
+from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.review.trace.lean_records import without_drawings
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.run.live.true_roles import TrueRoles
+from launcher.simulate.virtual_team.fault_injection import FaultInjection
+from launcher.simulate.virtual_team.ground_audit import GroundAudit
+from launcher.simulate.virtual_team.shared_channel import SharedChannel
+from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer, draw_phases_s, holds_lease
+from launcher.simulate.virtual_team.simulated_radio import SimulatedRadio
+from launcher.simulate.virtual_team.simulator_clock import keep_step
+from planning.environment import Environment
+from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
+
+if TYPE_CHECKING:
+    from agents.peer.recording.recorder import Recorder
+
+UNTIL_TOLD_S: Final = 60.0
+"""Duration of missions that set none."""
+
+COLLECTED_AFTER: Final = (50_000, 20, 100)
+"""Thresholds of the garbage collector during a mission, which keeps much and leaves little garbage in cycles."""
+
+COUNTED_S: Final = 1.0
+"""Time between two records of what the peers have sent."""
+
+WORLD: Final = "launcher"
+"""Faults are recorded under this name."""
+
+
+class SimulatedTeam:
+    """All peers of a mission on one network, before anything has happened.
+
+    Args:
+        mission: as processes would read it.
+        casting: provides roles and bodies.
+        record: takes true time, name, and record.
+        faults: checked against the roster (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
+        loss: probability that a peer misses a message.
+        watch: is called with a peer after each event that it has handled.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        casting: Casting,
+        record: Callable[[float, str, AnyRecord], None],
+        *,
+        faults: Timetable | None = None,
+        loss: float = 0.0,
+        watch: Callable[[SimulatedPeer], None] | None = None,
+    ) -> None:
+        mission = mission.as_run()
+        self.time = time = VirtualTime()
+        self.network = SimulatedNetwork(time, mission.seed, loss=loss)
+        self.carried: list[tuple[float, str, Carried]] = []
+        """The users' messages that have arrived so far, each with its true time and the peer that has it."""
+
+        def note(time_s: float, peer: str, what: AnyRecord) -> None:
+            if type(what) is Carried:
+                self.carried.append((time_s, peer, what))
+            record(time_s, peer, what)
+
+        self.physics = physics = casting.truth.physics(mission)
+        """Somebody else's simulator, if that is the world."""
+        casting = casting.staged(lambda: time.now_s, lambda name: self.peers[name].place, physics)
+        self.peers: dict[str, SimulatedPeer] = {
+            entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, note, watch)
+            for entry in mission.processes
+        }
+        persons = {person.name: self.peers[person.name] for person in mission.persons if person.name in self.peers}
+        for peer in self.peers.values():
+            peer.persons = persons
+        self.faults = FaultInjection(
+            time,
+            self.network,
+            self.peers,
+            faults or Timetable(),
+            self.leader,
+            TrueRoles(mission, casting, None if physics is None else physics.sees),
+            lambda mishap: record(time.now_s, WORLD, mishap),
+        )
+        if physics is not None:
+            keep_step(
+                time,
+                physics,
+                mission.control_hz,
+                lambda: (
+                    {name: person.place for name, person in persons.items()}
+                    | casting.truth.bystanders_at(mission.seed, time.now_s)
+                ),
+                lambda: [peer.place for peer in self.peers.values()],
+            )
+        self._channel = SharedChannel() if mission.radio.model == "path-loss" else None
+        if self._channel is not None:
+            self.network.channel = self._channel.send
+        if mission.radio.model != "ideal":
+            coverage = casting.truth.coverage(mission)
+            SimulatedRadio(time, self.network, self.peers, coverage, casting.truth.changing, self._channel)
+        if self._channel is not None or mission.talks:
+            time.call_at(COUNTED_S, self._count, record)
+        self.breaches: Mapping[tuple[str, str], str] = {}
+        """Robot and rule → how it has first broken the argument against collisions, so far."""
+        if mission.motion == "steering":
+            building = casting.environment.building
+            audit = GroundAudit(mission, time, self.peers, has_pushes=physics is not None, building=building)
+            self.breaches = audit.ledger.breaches
+        for name, phase_s in draw_phases_s(mission).items():
+            time.call_at(phase_s, self._begin, self.peers[name])
+
+    def _count(self, record: Callable[[float, str, AnyRecord], None]) -> None:
+        """Record what the peers have sent since the last time, and come back."""
+        sent, arrived = (
+            sum(counts) for counts in zip(*(one.count_voice() for one in self.peers.values()), strict=True)
+        )
+        use = ChannelUse(voice_sent=sent, voice_arrived=arrived)
+        if (channel := self._channel) is not None:
+            use = structs.replace(
+                use, frames=channel.frames, length_bytes=channel.length_bytes, airtime_s=channel.used_s
+            )
+            channel.frames, channel.length_bytes, channel.used_s = 0, 0, 0.0
+        record(self.time.now_s, WORLD, use)
+        self.time.call_at(self.time.now_s + COUNTED_S, self._count, record)
+
+    def _begin(self, peer: SimulatedPeer) -> None:
+        if not self.faults.keep_away(peer.name):  # a peer that a fault kills at time 0 starts later, or never
+            peer.start()
+
+    def leader(self) -> str | None:
+        """Who holds an unexpired lease now."""
+        return next((name for name, peer in self.peers.items() if holds_lease(peer)), None)
+
+
+def simulate(
+    mission: Mission,
+    environment: Environment,
+    *,
+    recorder: Recorder | None = None,
+    duration_s: float | None = None,
+    seed: int | None = None,
+    loss: float = 0.0,
+    faults: Timetable | None = None,
+    casting: Casting | None = None,
+    conduct: Callable[[SimulatedTeam, float], float] | None = None,
+    quick: bool = False,  # noqa: ARG001 - programs pass it
+) -> MissionTrace:
+    """Run a mission in virtual time.
+
+    Args:
+        mission: as processes would read it.
+        environment: its map.
+        recorder: takes every record; the caller closes it.
+        duration_s: instead of the mission's; 60 s if neither is given.
+        seed: instead of the mission's. Equal seeds give equal traces, to the last bit.
+        loss: probability that a peer misses a message.
+        faults: checked against the roster (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
+        casting: of a mission that differs only in seed and duration; saves building another, and
+            has the true floor and its scenery if these differ from the map.
+        conduct: lets time go on until the given end, or until somebody has seen enough, and returns when that was;
+            None: all at once.
+        quick: has no effect.
+
+    Returns:
+        What the peers recorded.
+
+    Raises:
+        ValueError: the map has no room for a peer where it starts, or cannot be planned on; or the loss is no
+            probability.
+    """
+    mission = structs.replace(mission.as_run(), seed=mission.seed if seed is None else seed)
+    ends_s = duration_s or mission.duration_s or UNTIL_TOLD_S
+    records: list[tuple[float, str, AnyRecord]] = []
+
+    def record(time_s: float, peer: str, what: AnyRecord) -> None:
+        records.append((time_s, peer, without_drawings(what)))
+        if recorder is not None:
+            recorder.record(time_s, peer, what)
+
+    casting = Casting(mission, environment) if casting is None else casting.recast(mission)
+    team = SimulatedTeam(mission, casting, record, faults=faults, loss=loss)
+    with _seldom_collected():
+        if conduct is None:
+            team.time.run_until(ends_s)
+        else:
+            ends_s = conduct(team, ends_s)
+        trace = MissionTrace.of(
+            records, mission, ends_s, casting.true_floor, casting.scenery, casting.environment.space
+        )
+        testimony = None if team.physics is None else team.physics.testimony
+        return replace(trace, testimony=testimony, breaches=tuple(team.breaches.values()))
+
+
+@contextmanager
+def _seldom_collected() -> Iterator[None]:
+    """Let the garbage collector look less often."""
+    before = gc.get_threshold()
+    gc.set_threshold(*COLLECTED_AFTER)
+    try:
+        yield
+    finally:
+        gc.set_threshold(*before)

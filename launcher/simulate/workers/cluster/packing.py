@@ -1,0 +1,74 @@
+"""Turns what jobs share into bytes that need nothing of this machine, and back."""
+
+from __future__ import annotations
+
+import io
+import pickle
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from agents.mission import Mission
+from agents.peer.composition import Casting
+from agents.simulated.scenery import Scenery
+from launcher.describe.scenario_file.ground import Ground
+from launcher.describe.scenario_file.preparation import kernel_parts
+from launcher.kernels import warm_up
+from launcher.run.hosts.driver_files import read_driver_files
+from planning.environment import Environment
+
+
+class Packed(NamedTuple):
+    """An object with its maps, and the user's modules that its missions import."""
+
+    pickled: bytes
+    files: tuple[tuple[str, bytes], ...]
+    """The path of each below a folder of modules, and its content."""
+
+
+def pack(shared: object) -> Packed:
+    """Pack an object without the tables that were built from its maps. Raises OSError if a module cannot be read."""
+    pickler = _Pickler(buffer := io.BytesIO())
+    pickler.dump(shared)
+    files = {name: content for folder in sorted(pickler.folders) for name, content in read_driver_files(folder)}
+    return Packed(buffer.getvalue(), tuple(files.items()))
+
+
+def unpack(packed: Packed, folder: Path) -> Any:
+    """The object. Its modules are written to a folder that is on the Python path."""
+    for name, content in packed.files:
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_bytes(content)
+    sys.path_importer_cache.pop(str(folder), None)
+    return pickle.loads(packed.pickled)
+
+
+class _Pickler(pickle.Pickler):
+    def __init__(self, file: io.BytesIO) -> None:
+        # Older protocols make read-only arrays writable, and each worker would compile its kernels anew for those.
+        super().__init__(file, protocol=5)
+        self.folders: set[Path] = set()
+
+    def reducer_override(self, one: Any) -> Any:
+        if isinstance(one, Ground):
+            return Ground, (one.file, one.environment)
+        if isinstance(one, Casting):
+            self.folders.update(_folders_of(one.mission, one.scenery))
+            true_floor = None if one.true_floor is one.environment else one.true_floor
+            return _cast, (one.mission, one.environment, true_floor, one.scenery)
+        return NotImplemented
+
+
+def _folders_of(mission: Mission, scenery: Scenery) -> Iterator[Path]:
+    """Where the user's modules lie: beside the scenario, or for a policy also in the present folder."""
+    choices = (*mission.drivers.values(), mission.policy, scenery.simulator)
+    yield from (Path(one.folder) for one in choices if one is not None and one.folder)
+    module = "" if mission.policy is None else mission.policy.policy.partition(":")[0]
+    if (file := getattr(sys.modules.get(module), "__file__", None)) and Path(file).is_relative_to(Path.cwd()):
+        yield Path.cwd()
+
+
+def _cast(mission: Mission, environment: Environment, true_floor: Environment | None, scenery: Scenery) -> Casting:
+    warm_up(parts=kernel_parts(mission, environment))
+    return Casting(mission, environment, true_floor=true_floor, scenery=scenery)

@@ -1,0 +1,115 @@
+"""The task that a Dask worker runs: it hands a job to a process (:mod:`launcher.simulate.workers.cluster.runner`)."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+from multiprocessing import Pipe
+from typing import Any, Final, NamedTuple
+
+from distributed import get_worker
+
+from launcher.simulate.workers.source_digest import digest_source
+
+LOOK_S: Final = 0.25
+"""Time between two looks at whether the task is still wanted, and between two reports of its progress."""
+
+IDLE_S: Final = 30.0
+"""A process that gets no job for so long is ended, to free its memory."""
+
+
+class Parcel(NamedTuple):
+    """A job on its way."""
+
+    command: str
+    """Names the command that sends it, and the topic of its progress."""
+    version: str
+    job: bytes
+    """What the process is sent."""
+
+
+class Ending(NamedTuple):
+    """How a task has ended: with a ``result``, as ``raised``, ``killed``, ``cancelled``, or for another ``version``."""
+
+    kind: str
+    pickled: bytes
+    worker: str
+    took_s: float
+    """Since its first report of progress, if it made any. Before that, a fresh process loads or compiles kernels."""
+
+
+class _Runner:
+    """The process of one thread."""
+
+    def __init__(self, command: str, scratch: str) -> None:
+        self.command, self._folder = command, tempfile.TemporaryDirectory(dir=scratch)
+        self.pipe, far = Pipe()
+        arguments = str(os.getpid()), str(far.fileno()), self._folder.name
+        self._process = subprocess.Popen(
+            [sys.executable, "-m", "launcher.simulate.workers.cluster.runner", *arguments], pass_fds=[far.fileno()]
+        )
+        far.close()
+        self._timer = threading.Timer(IDLE_S, self.end)
+
+    def rest(self) -> None:
+        self._timer = threading.Timer(IDLE_S, self.end)
+        self._timer.daemon = True
+        self._timer.start()
+
+    def wake(self, command: str) -> bool:
+        """Whether it can take a job of this command. Otherwise it is ended, since it has imported another's modules."""
+        self._timer.cancel()
+        self._timer.join()
+        if command != self.command or self._process.poll() is not None:
+            self.end()
+        return not self.pipe.closed
+
+    def end(self) -> None:
+        self._process.kill()
+        self._process.wait()
+        self.pipe.close()
+        self._folder.cleanup()
+
+
+_own: Final = threading.local()
+
+
+def run_parcel(parcel: Parcel) -> Ending:
+    """Run a job, unless this machine has another version of Sightline. The job ends if its task is cancelled."""
+    worker = get_worker()
+    runner: _Runner | None = vars(_own).pop("runner", None)
+    if runner is None or not runner.wake(parcel.command):
+        if digest_source() != parcel.version:
+            return Ending("version", b"", worker.address, 0.0)
+        runner = _Runner(parcel.command, worker.local_directory)
+    try:
+        kind, pickled, took_s = _attend(runner, parcel, worker)
+    except (EOFError, OSError):
+        kind, pickled, took_s = "killed", b"", 0.0
+    if kind in ("result", "raised"):
+        runner.rest()
+        _own.runner = runner
+    else:
+        runner.end()
+    return Ending(kind, pickled, worker.address, took_s)
+
+
+def _attend(runner: _Runner, parcel: Parcel, worker: Any) -> tuple[str, bytes, float]:
+    key, begun_s, told_s = worker.get_current_task(), time.monotonic(), 0.0
+    runner.pipe.send_bytes(parcel.job)
+    while getattr(worker.state.tasks.get(key), "state", "cancelled") != "cancelled":
+        if not runner.pipe.poll(LOOK_S):
+            continue
+        kind, told = runner.pipe.recv()
+        if kind != "share":
+            return kind, told, time.monotonic() - begun_s
+        if not told_s:
+            begun_s = time.monotonic()
+        if time.monotonic() > told_s + LOOK_S:
+            told_s = time.monotonic()
+            worker.log_event(parcel.command, (key, told))
+    return "cancelled", b"", 0.0

@@ -1,1 +1,0 @@
-"""How do missions run on other machines? By Dask. Start with :mod:`launcher.simulation.cluster.client`."""

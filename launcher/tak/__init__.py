@@ -1,5 +1,0 @@
-"""How does a mission get onto the map that rescue teams have open?
-
-:mod:`launcher.tak.events` words the team's status as Cursor on Target, and :mod:`launcher.tak.talk_events` its maydays
-and texts. :mod:`launcher.tak.feed` sends both to TAK.
-"""

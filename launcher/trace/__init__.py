@@ -1,4 +1,0 @@
-"""What happened in a mission, from records alone?
-
-A simulation and a finished run are read alike. Start with :mod:`launcher.trace.mission_trace`.
-"""

@@ -1,0 +1,58 @@
+"""Where the team believed each caller to be at their mayday, by the rule and in the words of the report."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Iterable
+
+from agents.mission import Mission
+from agents.situation.whereabouts import disc_at, tell_where
+from launcher.watch.console.frames import CallsFrame, TextLine
+from planning.building import Building
+from protocol.carrying.channels import MAYDAY
+from protocol.keys import AGENT
+from protocol.messages import Envelope, EstimateReport
+
+
+class CallPlaces:
+    """Keeps the team's estimates, because a mayday may arrive long after the call.
+
+    Args:
+        mission: the team's.
+        keeps_s: estimates that are so much older than the latest are dropped.
+    """
+
+    def __init__(self, mission: Mission, keeps_s: float = math.inf) -> None:
+        self.frame = CallsFrame(where={})
+        """What pages have been told."""
+        self._mission, self._keeps_s = mission, keeps_s
+        self._told = {name: deque[tuple[float, EstimateReport]]() for name in mission.person_traits}
+
+    def hear(self, said: Iterable[Envelope]) -> None:
+        """Take in the next messages."""
+        for envelope in said:
+            estimate, time_s = envelope.body, envelope.sent_at_s - self._mission.epoch_unix_s
+            if isinstance(estimate, EstimateReport) and estimate.center is not None and estimate.agent in self._told:
+                told = self._told[estimate.agent]
+                if not told or time_s >= told[-1][0]:
+                    told.append((time_s, estimate))
+                while told[0][0] < time_s - self._keeps_s:
+                    told.popleft()
+
+    def look(self, lines: Iterable[TextLine], building: Building | None) -> list[CallsFrame]:
+        """The frame for the open maydays among the base station's texts, if it has changed."""
+        where = {}
+        for line in lines:
+            person = line.agents[0] if line.agents else AGENT
+            if (line.channel, line.state, line.ending) != (MAYDAY, "received", None) or person not in self._told:
+                continue
+            told, speed_m_s = self._told[person], self._mission.person_traits[person].speed_m_s
+            is_forgotten = bool(told) and line.at_s < told[0][0] and line.id in self.frame.where
+            where[line.id] = (
+                self.frame.where[line.id] if is_forgotten else tell_where(disc_at(told, line.at_s, speed_m_s, building))
+            )
+        if where == self.frame.where:
+            return []
+        self.frame = CallsFrame(where=where)
+        return [self.frame]

@@ -1,0 +1,115 @@
+"""A process beside a launcher: it leaves the processors to the peers, and ends with its launcher."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
+from typing import Final
+
+from agents.runtime import call_oneself
+from launcher.describe.scenario_file.run_folder import RunFolder
+
+BEHIND: Final = 5
+"""Niceness: peers go first, and yet the operator sees what happens on a busy machine."""
+
+END_WITHIN_S: Final = 3.0
+
+REVIVES_S: Final = (0.25, 30.0)
+"""Least and greatest wait before a companion is started again. It doubles while the companion keeps dying young."""
+
+LAUNCHER: Final = "SIGHTLINE_LAUNCHER"
+"""Environment variable with the launcher's process id: it may be gone before its companion can ask for its parent."""
+
+
+class Companion:
+    """The present process as a companion of the one that started it.
+
+    Args:
+        name: that ``ps`` and ``top`` show.
+    """
+
+    def __init__(self, name: str) -> None:
+        self._launcher = int(os.environ[LAUNCHER])
+        call_oneself(name)
+        os.nice(BEHIND)
+        if os.getsid(0) == os.getpid():  # many systems share processors between sessions first
+            with contextlib.suppress(OSError):
+                Path("/proc/self/autogroup").write_text(str(BEHIND), encoding="ascii")
+
+    def is_alone(self) -> bool:
+        """Whether its launcher is gone."""
+        return os.getppid() != self._launcher
+
+
+@contextlib.contextmanager
+def companion(
+    module: str,
+    folder: RunFolder,
+    *words: str,
+    descriptors: tuple[int, ...] = (),
+    log_name: str = "",
+    environment: Mapping[str, str] | None = None,
+    revived: Callable[[int], None] | None = None,
+) -> Iterator[None]:
+    """Run a module beside this process until the block ends.
+
+    Args:
+        module: is told the run's folder and the words.
+        folder: of the run; what the module prints goes to a log there.
+        words: further arguments.
+        descriptors: open files that it inherits.
+        log_name: of its log, without the ending; empty: the last part of the module's name.
+        environment: further variables for it.
+        revived: if it is given, a process that ends is started again, and this is told its exit status from another
+            thread. The descriptors must then stay open.
+    """
+
+    def start() -> subprocess.Popen[bytes]:
+        with (folder.path / "logs" / f"{log_name or module.rpartition('.')[2]}.log").open("ab") as log:
+            return subprocess.Popen(
+                [sys.executable, "-m", module, str(folder.path), *words],
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+                pass_fds=descriptors,
+                start_new_session=True,  # Ctrl-C is for the launcher, which ends it
+                env={**os.environ, **(environment or {}), "OPENBLAS_NUM_THREADS": "1", LAUNCHER: str(os.getpid())},
+            )
+
+    process, over = start(), threading.Event()
+
+    def revive(tell: Callable[[int], None]) -> None:
+        nonlocal process
+        pause_s, started_s = 0.0, time.monotonic()
+        while not over.wait(REVIVES_S[0]):
+            if (status := process.poll()) is not None:
+                tell(status)
+                pause_s = pause_s if time.monotonic() < started_s + REVIVES_S[1] else 0.0
+                if over.wait(pause_s):
+                    return
+                with contextlib.suppress(OSError):  # such as a lack of memory: it is tried again
+                    process = start()
+                pause_s, started_s = min(max(2.0 * pause_s, REVIVES_S[0]), REVIVES_S[1]), time.monotonic()
+
+    watch = None if revived is None else threading.Thread(target=revive, args=(revived,), name=module, daemon=True)
+    if watch is not None:
+        watch.start()
+    try:
+        yield
+    finally:
+        over.set()
+        if watch is not None:
+            watch.join()
+        process.send_signal(signal.SIGTERM)
+        try:
+            process.wait(END_WITHIN_S)
+        except subprocess.TimeoutExpired:
+            process.kill()
+            process.wait()

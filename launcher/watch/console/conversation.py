@@ -1,0 +1,137 @@
+"""The texts between person and base station, as one end knows them. A pure core; times are mission time, seconds.
+
+The peer at this end keeps the texts and their states. This core adds what the peer does not have: texts that it has
+not taken yet, and texts that it has refused.
+
+An operator's answers to a mayday (:mod:`launcher.review.trace.mayday_answers`) are shown as states of that mayday. In a
+crew they go to the person who has called, and count for no other.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from typing import Final
+
+from msgspec import structs
+
+from launcher.review.trace.mayday_answers import acknowledgement_of, ending_of, is_answer
+from launcher.watch.console.frames import TextLine, TextState
+from protocol.carrying.channels import MAYDAY, TEXT
+from protocol.carrying.notices import PastText, Receipt, digest_of
+
+SHOWN_CHANNELS: Final = (TEXT, MAYDAY)
+
+MOST_LINES: Final = 200
+"""Beyond this number the oldest texts are forgotten, and maydays last."""
+
+AGAIN_S: Final = 2.0
+"""A text is put again if the peer answers, and still does not have it after so long."""
+
+
+class Conversation:
+    """The texts of one end, in the order in which they became known there.
+
+    Args:
+        sender: the name under which this end's pages send.
+    """
+
+    def __init__(self, sender: str) -> None:
+        self._sender = sender
+        self._lines: dict[str, TextLine] = {}
+        self._put_s: dict[str, float] = {}
+        """Id of a line that the peer does not have → when it was put last; minus infinity: never."""
+        self._ids: dict[tuple[str, str, float, str], str] = {}
+        """Sender, channel, time and person of each text that the peer has told last → id of its line."""
+        self.has_learnt = False
+        """Whether the peer has told its texts yet."""
+
+    @property
+    def lines(self) -> tuple[TextLine, ...]:
+        """What pages show."""
+        return fold_answers(self._lines.values())
+
+    @property
+    def is_sending(self) -> bool:
+        """Whether there are texts that the peer has neither taken nor refused."""
+        return bool(self._put_s)
+
+    def write(self, token: str, channel: str, text: str, now_s: float, agent: str = "") -> None:
+        """Take a page's text, for one person of a crew or for all. A page that repeats a token sends it only once."""
+        if token not in self._lines:
+            self._put_s[token] = -math.inf
+            self._add(
+                TextLine(
+                    id=token, sender=self._sender, channel=channel, text=text, at_s=now_s, state="sending",
+                    agents=_named(agent),
+                )
+            )  # fmt: skip
+
+    def hear(self, receipt: Receipt) -> None:
+        """Note a refusal. The peer tells all other states with its texts."""
+        if receipt.state != "refused":
+            return
+        content = receipt.sender, receipt.channel, receipt.digest
+        if line := self._find_put(*content, receipt.agent) or self._find_put(*content, ""):
+            del self._put_s[line.id]
+            agents = _named(receipt.agent)  # the others may have got a text that was for all
+            self._lines[line.id] = structs.replace(line, state="refused", reason=receipt.reason, agents=agents)
+
+    def learn(self, past: Sequence[PastText], now_s: float) -> list[TextLine]:
+        """Take in the texts that the peer has just told. Return the lines that are to be put now."""
+        known, self._ids = self._ids, {}
+        for text in past:
+            if text.channel not in SHOWN_CHANNELS:
+                continue
+            key = text.sender, text.channel, text.at_s, text.agent
+            is_new, name = key not in known, known.get(key, f"{text.sender}/{text.channel}/{text.at_s!r}{text.agent}")
+            if is_new and text.state != "received":
+                own = self._find_put(text.sender, text.channel, digest_of(text.text.encode()), text.agent)
+                if own is not None:
+                    name = own.id
+                    del self._put_s[name]
+            self._ids[key] = name
+            if is_new or name in self._lines:
+                fields = structs.asdict(text)
+                self._add(TextLine(id=name, agents=_named(fields.pop("agent")), **fields))
+        if not self.has_learnt:  # what pages wrote before the peer's first answer is newer than its past
+            self.has_learnt, told = True, set(self._ids.values())
+            self._lines = dict(sorted(self._lines.items(), key=lambda entry: entry[0] not in told))
+        due = [name for name, put_s in self._put_s.items() if now_s >= put_s + AGAIN_S]
+        self._put_s |= dict.fromkeys(due, now_s)
+        return [self._lines[name] for name in due]
+
+    def _find_put(self, sender: str, channel: str, digest: str, agent: str) -> TextLine | None:
+        """The oldest line with this content that has been put, and that the peer is not known to have."""
+        put = (self._lines[name] for name, put_s in self._put_s.items() if put_s > -math.inf)
+        alike = (one for one in put if (one.sender, one.channel, one.agents) == (sender, channel, _named(agent)))
+        return next((one for one in alike if digest_of(one.text.encode()) == digest), None)
+
+    def _add(self, line: TextLine) -> None:
+        self._lines[line.id] = line
+        if len(self._lines) > MOST_LINES:
+            settled = [one for one in self._lines.values() if one.id not in self._put_s]
+            if settled:
+                del self._lines[min(settled, key=lambda one: one.channel == MAYDAY).id]
+
+
+def _named(agent: str) -> tuple[str, ...]:
+    return (agent,) if agent else ()
+
+
+def fold_answers(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
+    """The lines without the answers to maydays; each mayday has the states of its answers instead."""
+    shown, answers = list[TextLine](), dict[tuple[str, tuple[str, ...]], TextState]()
+    for line in lines:
+        if line.channel == MAYDAY and is_answer(line.text) and line.state != "refused":  # the operator must see why
+            answers[line.text, line.agents] = line.state
+        else:
+            shown.append(line)
+    for row, line in enumerate(shown):
+        if line.channel == MAYDAY:
+            acknowledgement, ending = (
+                answers.get((text, line.agents)) or answers.get((text, ()))
+                for text in (acknowledgement_of(line.at_s), ending_of(line.at_s))
+            )
+            shown[row] = structs.replace(line, acknowledgement=acknowledgement, ending=ending)
+    return tuple(shown)

@@ -1,0 +1,247 @@
+"""A running team as pages see it: by its messages alone, as any program outside the team."""
+
+from __future__ import annotations
+
+import secrets
+import time
+from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import msgspec
+from msgspec import structs
+
+from agents.mission import Mission, read_mission
+from agents.peer.mission_clock import MissionClock
+from agents.peer.team_identity import identity_of
+from agents.situation.map_report import rebuild
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.live.fault_order import FaultOrder, give_order
+from launcher.run.live.observer import UNLINKED_S
+from launcher.run.live.order_words import why_no_goal
+from launcher.run.live.watching import watch_team
+from launcher.watch.console.call_places import CallPlaces
+from launcher.watch.console.contact_log import ContactLog
+from launcher.watch.console.feed import KINDS, PAST_S, Feed, Past, PeersUp
+from launcher.watch.console.frames import (
+    AnswerFrame,
+    Ask,
+    ConsoleFrame,
+    EndedFrame,
+    MapFrame,
+    MessagesFrame,
+    MissionFrame,
+    PastFrame,
+    PeersFrame,
+    Play,
+    WantedFault,
+    describe_mission,
+)
+from launcher.watch.console.requests import Requests
+from launcher.watch.console.revisions import RevisionLog
+from launcher.watch.console.saved_map import SavedMap, read_saved_map
+from launcher.watch.console.source import Reply
+from launcher.watch.console.talk import Talk
+from protocol.buses.inbox import Inbox
+from protocol.credentials.holders import LAUNCHER
+
+if TYPE_CHECKING:
+    from protocol.credentials.identity import Identity
+
+SILENT_S: Final = 3.0
+"""A team that nobody has been up of for so long cannot be heard any more."""
+
+
+@dataclass(frozen=True)
+class Operator:
+    """As whom to speak in a team that has keys."""
+
+    name: str = LAUNCHER
+    keys: Path | None = None
+    """Folder with its keys; None: that of the mission."""
+
+    def identity(self, mission: Mission, clock: Callable[[], float]) -> Identity | None:
+        """Its identity; None if the team has no keys. Raises KeyFault."""
+        if self.keys is not None:
+            mission = structs.replace(mission, keys=str(self.keys))
+        return identity_of(mission, self.name, clock)
+
+
+class LiveTeam:
+    """Follows a running team by its messages, as a source for the console.
+
+    See also :class:`~launcher.watch.console.source.Source`.
+
+    Args:
+        mission: the team's.
+        now_s: mission time.
+        identity: as whom to speak in a team that has keys.
+        cause: causes or ends a fault, and says what was done or raises ScenarioFault; it may take seconds. None: this
+            is not the launcher's machine.
+        saved: what the team's map file says.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        now_s: Callable[[], float],
+        identity: Identity | None,
+        cause: Callable[[FaultOrder], str] | None,
+        saved: SavedMap,
+    ) -> None:
+        self.has_keys = identity is not None
+        """Whether the team hears only those whom it knows."""
+        self._mission, self._now_s, self._cause, self._plans = mission, now_s, cause, saved.plans
+        self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
+        self._feed.map = saved.map
+        self._revisions, self._contacts = RevisionLog(PAST_S), ContactLog(mission, PAST_S)
+        self._calls = CallPlaces(mission, PAST_S)
+        self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
+        self._told_map, self._told_up = False, frozenset[str]()
+        self._gone_s: float | None = None
+        """Since when nobody has been up, if pages have not been told; None: somebody is, or they have."""
+        name = f"console_{secrets.token_hex(4)}" if identity is None else identity.name
+        self._inbox: Inbox[None] = Inbox()
+        self._bus = watch_team(mission, name, self._inbox.put, KINDS, identity)
+        self._factor = mission.real_time_factor
+        self._requests = Requests(
+            mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s(), mission.recording_id
+        )
+        has_peer = any(person in mission.processes for person in mission.persons)
+        self.talk = Talk(mission.team, mission.base_station, now_s, identity) if has_peer else None
+        """Joins pages to the base station, for texts and voice; None: no person carries a peer."""
+        self._launcher = ThreadPoolExecutor(1, "console faults")
+        self._causing: list[tuple[int, Future[str], Reply]] = []
+
+    def greeting(self) -> list[ConsoleFrame]:
+        """What a page must know to begin with."""
+        orders = ("order", *(["goal"] if self._mission.agent_simulated else []), *(["fault"] if self._cause else []))
+        return [
+            MissionFrame(mission=describe_mission(self._mission), source="live", orders=orders),
+            *([] if self._feed.map is None else [MapFrame(map=self._feed.map)]),
+            *self._plans,
+            *self._revisions.frames,
+            *self._contacts.frames,
+            self._calls.frame,
+            PastFrame(frames=tuple(self._past.frames)),
+            PeersFrame(up=tuple(sorted(self._told_up))),
+            MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values()), is_recap=True),
+        ]
+
+    def _steady_s(self) -> float:
+        """A clock that nobody sets, and that passes as mission time does."""
+        return self._factor * time.monotonic()
+
+    def look(self) -> list[ConsoleFrame]:
+        """What is new since the last look."""
+        for event in self._inbox.wait(0.0):
+            if event is not None:
+                envelope = self._feed.hear(event)
+                self._up.note(event, envelope, self._now_s())
+                if envelope is not None:
+                    self._requests.hear(envelope)
+        self._requests.repeat(self._steady_s())
+        self._answer_faults()
+        now_s, said, frames = self._now_s(), self._feed.take(), list[ConsoleFrame]()
+        self._past.keep(now_s, said)
+        if self._feed.map is not None and not self._told_map:
+            self._told_map = True
+            if self._feed.map.building is not None:
+                self._requests.building = rebuild(self._feed.map.building)
+            frames.append(MapFrame(map=self._feed.map))
+        if (revision := self._revisions.add(now_s, self._feed.corrections)) is not None:
+            frames.append(revision)
+        if (up := self._up.at(now_s, self._feed.up)) != self._told_up:
+            self._gone_s, self._told_up = None if up else now_s, up
+            frames.append(PeersFrame(up=tuple(sorted(up))))
+        self._calls.hear(said)
+        frames += self._calls.look(() if self.talk is None else self.talk.lines, self._requests.building)
+        changes = self._contacts.add(now_s, said, self._feed.up)
+        if said or changes:
+            frames += [*changes, MessagesFrame(time_s=now_s, messages=said)]
+        if self._gone_s is not None and now_s > self._gone_s + SILENT_S:
+            self._gone_s = None
+            frames.append(EndedFrame(text="No peer of the team is reachable."))
+        return frames
+
+    def ask(self, ask: Ask, reply: Reply) -> None:
+        """Ask something of the team."""
+        if ask.order is not None:
+            self._requests.order(
+                ask.id, ask.order, reply, self._steady_s(), ask.area, only_seen=ask.only_seen, ends=ask.ends
+            )
+        elif ask.goal is not None and not why_no_goal(self._mission, ask.goal.agent):
+            self._requests.send_agent(ask.id, ask.goal.position, reply, self._steady_s(), ask.goal.agent)
+        elif ask.fault is not None and self._cause is not None:
+            self._causing.append((ask.id, self._launcher.submit(self._cause, as_fault_order(ask.fault)), reply))
+        else:
+            reply(AnswerFrame(id=ask.id, accepted=False, text="this console cannot send that request"))
+
+    def play(self, wish: Play) -> None:
+        """Do nothing: time goes on by itself."""
+
+    def close(self) -> None:
+        """Leave the team."""
+        self._launcher.shutdown(wait=False, cancel_futures=True)
+        self._bus.close()
+        if self.talk is not None:
+            self.talk.close()
+
+    def _answer_faults(self) -> None:
+        """Tell the pages which faults the launcher has caused."""
+        for entry in [entry for entry in self._causing if entry[1].done()]:
+            self._causing.remove(entry)
+            number, cause, reply = entry
+            try:
+                reply(AnswerFrame(id=number, accepted=True, text=cause.result()))
+            except ScenarioFault as problem:
+                reply(AnswerFrame(id=number, accepted=False, text=str(problem)))
+
+
+def join_run(folder: RunFolder, operator: Operator, *, leads: bool) -> LiveTeam:
+    """Join the team of a run on this machine.
+
+    Args:
+        folder: of the run.
+        operator: as whom to speak in a team that has keys.
+        leads: whether the run's launcher is here, which can cause faults.
+
+    Raises:
+        ScenarioFault: it is no run.
+        KeyFault: the operator's keys are missing or void.
+    """
+    mission = folder.read_mission()
+    clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
+    cause = partial(give_order, folder, mission) if leads else None
+    saved = read_saved_map(folder.path / mission.map_path)
+    return LiveTeam(mission, clock.now_s, operator.identity(mission, clock.unix_s), cause, saved)
+
+
+def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
+    """Join a team, given a copy of its ``mission.json``. A copy of its map beside that file adds the original plan.
+
+    Args:
+        file: the copy.
+        operator: as whom to speak in a team that has keys.
+
+    Raises:
+        ScenarioFault: it is no mission.
+        KeyFault: the operator's keys are missing or void.
+    """
+    try:
+        mission = read_mission(file)
+    except (OSError, msgspec.DecodeError) as problem:
+        raise ScenarioFault(f"{file} is not a mission file of this version: {problem}") from problem
+    identity, saved = operator.identity(mission, time.time), read_saved_map(file.parent / mission.map_path)
+    factor = mission.real_time_factor
+    return LiveTeam(mission, lambda: factor * (time.time() - mission.epoch_unix_s), identity, None, saved)
+
+
+def as_fault_order(fault: WantedFault) -> FaultOrder:
+    """A page's wish as the launcher takes it."""
+    who = (fault.who,) if isinstance(fault.who, str) else fault.who or ()
+    return FaultOrder(action=fault.action, who=who, for_s=fault.for_s)

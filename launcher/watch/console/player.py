@@ -1,0 +1,202 @@
+"""Plays a simulation or a recording: at any speed, and from any moment."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from typing import Literal, Protocol
+
+from agents.mission import Mission
+from agents.situation.map_report import rebuild
+from launcher.watch.console.call_places import CallPlaces
+from launcher.watch.console.contact_log import ContactLog
+from launcher.watch.console.frames import (
+    AnswerFrame,
+    Ask,
+    ConsoleFrame,
+    EndedFrame,
+    MapFrame,
+    MessagesFrame,
+    MissionFrame,
+    PastFrame,
+    PeersFrame,
+    PlanFrame,
+    Play,
+    PlayingFrame,
+    TextLine,
+    TextsFrame,
+    TruthFrame,
+    describe_mission,
+)
+from launcher.watch.console.reel import Reel
+from launcher.watch.console.source import Reply
+from protocol.messages import MapReport
+
+TELL_S = 1.0
+"""Longest time between two ``playing`` frames."""
+
+
+class Film(Protocol):
+    """A mission that is played."""
+
+    source: Literal["simulation", "recording"]
+    mission: Mission
+    map: MapReport
+    plans: tuple[PlanFrame, ...]
+    reel: Reel
+    """What has happened so far."""
+    duration_s: float
+    """When it ends; may be later than the reel does."""
+    orders: tuple[str, ...]
+    """What may be asked."""
+
+    def go_on(self, time_s: float) -> None:
+        """Let more happen, until this time or for as long as pages can wait."""
+
+    def ask(self, ask: Ask, reply: Reply) -> None:
+        """Ask something of the team at the end of the reel."""
+
+
+class Player:
+    """Shows a film from the moment on at which the first page opens; see :class:`~.source.Source`.
+
+    Args:
+        film: to be played.
+        clock: seconds.
+    """
+
+    def __init__(self, film: Film, clock: Callable[[], float] = time.monotonic) -> None:
+        self._film, self._clock = film, clock
+        self._at_s = self._speed = 0.0
+        self._speed, self._paused = 1.0, False
+        self._wanted_s: float | None = None
+        """Where a page wants to go, while the film has not come so far."""
+        self._shown = 0
+        """Moments that pages know."""
+        self._revised = len(film.reel.revisions.frames)
+        """Revisions of the map that pages know."""
+        self._contacts, self._judged = ContactLog(film.mission), 0
+        """The changes of contact that pages know, and the number of moments that they are about."""
+        self._calls = CallPlaces(film.mission)
+        self._building = None if film.map.building is None else rebuild(film.map.building)
+        self._follow_reel()
+        self._up: frozenset[str] = frozenset()
+        self._texts: tuple[TextLine, ...] = ()
+        self._looked_s = clock()
+        self._told_s = -TELL_S
+        self._jumped = self._ended = False
+        self._watched = False
+        """Whether a page has opened yet."""
+
+    def greeting(self) -> list[ConsoleFrame]:
+        """What a page must know to begin with."""
+        self._watched = True
+        film = self._film
+        mission = MissionFrame(mission=describe_mission(film.mission), source=film.source, orders=film.orders)
+        revisions = film.reel.revisions.frames[: self._revised]
+        floor: list[ConsoleFrame] = [MapFrame(map=film.map), *film.plans]
+        past = PastFrame(frames=film.reel.thinned())
+        return [mission, *floor, *revisions, *self._contacts.frames, self._calls.frame, past, *self._all()]
+
+    def look(self) -> list[ConsoleFrame]:
+        """What is new since the last look."""
+        now_s = self._clock()
+        passed_s, self._looked_s = now_s - self._looked_s, now_s
+        aim_s = self._at_s + (passed_s * self._speed if self._watched and not self._paused else 0.0)
+        if self._wanted_s is not None:
+            aim_s = self._wanted_s
+        aim_s = min(aim_s, self._film.duration_s)
+        self._film.go_on(aim_s)
+        reel = self._film.reel
+        self._at_s = min(aim_s, reel.ends_s)
+        if self._wanted_s is not None and self._at_s >= min(self._wanted_s, self._film.duration_s) - 1e-6:
+            self._wanted_s = None
+        count = reel.count(self._at_s)
+        revisions, self._revised = reel.revisions.frames[self._revised :], len(reel.revisions.frames)
+        changes = [*revisions, *self._follow_reel(), *self._calls.look(reel.texts(self._at_s), self._building)]
+        if self._jumped:
+            self._jumped = False
+            self._shown = count
+            return [*changes, *self._all()]
+        frames = [*changes, *self._news(count)]
+        ended = self._at_s >= self._film.duration_s - 1e-6
+        if now_s >= self._told_s + TELL_S or ended is not self._ended:
+            frames.append(self._playing())
+        if ended and not self._ended:
+            frames.append(EndedFrame(text=f"The {self._film.source} is over."))
+        self._ended = ended
+        return frames
+
+    def ask(self, ask: Ask, reply: Reply) -> None:
+        """Ask something of the team, which is at the end of the reel."""
+        behind_s = self._film.reel.ends_s - self._at_s
+        if not self._film.orders:
+            reply(AnswerFrame(id=ask.id, accepted=False, text="a recording takes no orders"))
+        elif behind_s > 1.0:
+            text = f"you are viewing the past; go to {self._film.reel.ends_s:.0f} s to give orders"
+            reply(AnswerFrame(id=ask.id, accepted=False, text=text))
+        else:
+            self._film.ask(ask, reply)
+
+    def play(self, wish: Play) -> None:
+        """Go elsewhere, or on at another speed."""
+        if wish.at_s is not None:
+            self._jumped = wish.at_s < self._film.reel.ends_s
+            self._wanted_s = wish.at_s
+        self._speed = self._speed if wish.speed is None else wish.speed
+        self._paused = self._paused if wish.paused is None else wish.paused
+        self._told_s = -TELL_S
+
+    def close(self) -> None:
+        """Do nothing."""
+
+    def _follow_reel(self) -> list[ConsoleFrame]:
+        """Take in the moments that the reel has gained. Return their changes of contact."""
+        moments = self._film.reel.moments
+        new, self._judged = moments[self._judged :], len(moments)
+        self._calls.hear(said for one in new for said in one.said)
+        return [frame for one in new for frame in self._contacts.add(one.time_s, one.said, one.up)]
+
+    def _news(self, count: int) -> list[ConsoleFrame]:
+        """What has happened in the moments that pages do not know."""
+        frames: list[ConsoleFrame] = []
+        if count > self._shown:
+            said, last = self._film.reel.between(self._shown, count), self._film.reel.moments[count - 1]
+            if last.up != self._up:
+                frames.append(self._peers(last.up))
+            frames.append(MessagesFrame(time_s=last.time_s, messages=said))
+            if last.agent is not None:
+                frames.append(TruthFrame(time_s=last.time_s, agent=last.agent, crew=dict(last.crew)))
+            self._shown = count
+        if self._film.reel.texts(self._at_s) != self._texts:
+            frames.append(self._arrived())
+        return frames
+
+    def _all(self) -> list[ConsoleFrame]:
+        """All that is true at the present moment."""
+        frames: list[ConsoleFrame] = [self._playing()]
+        if self._texts or self._film.reel.texts(self._at_s):
+            frames.append(self._arrived())
+        if self._shown:
+            moment = self._film.reel.moments[self._shown - 1]
+            frames += [
+                self._peers(moment.up),
+                MessagesFrame(time_s=moment.time_s, messages=self._film.reel.latest(self._shown), is_recap=True),
+            ]
+            if moment.agent is not None:
+                frames.append(TruthFrame(time_s=moment.time_s, agent=moment.agent, crew=dict(moment.crew)))
+        return frames
+
+    def _peers(self, up: frozenset[str]) -> PeersFrame:
+        self._up = up
+        return PeersFrame(up=tuple(sorted(up)))
+
+    def _arrived(self) -> TextsFrame:
+        self._texts = self._film.reel.texts(self._at_s)
+        return TextsFrame(lines=self._texts)
+
+    def _playing(self) -> PlayingFrame:
+        self._told_s = self._clock()
+        return PlayingFrame(
+            at_s=round(self._at_s, 3), duration_s=self._film.duration_s, speed=self._speed, paused=self._paused
+        )

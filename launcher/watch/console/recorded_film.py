@@ -1,0 +1,48 @@
+"""The recording of a run or of a simulation as pages see it."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Literal
+
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.review.judging.conclusion import recorded
+from launcher.review.judging.recorded_setting import Setting
+from launcher.review.judging.recordings import read_records, read_setting
+from launcher.watch.console.frames import Ask
+from launcher.watch.console.original_plan import frames_of
+from launcher.watch.console.recorded_messages import make_reel
+from launcher.watch.console.source import Reply
+from planning.environment import Environment
+
+
+class RecordedFilm:
+    """See :class:`~launcher.watch.console.player.Film`. Nobody hears what pages ask.
+
+    Args:
+        folder: of the run, or the file of a simulation; nothing changes there.
+
+    Raises:
+        ValueError: recording, mission or map are missing or damaged.
+    """
+
+    source: Literal["simulation", "recording"] = "recording"
+    orders: tuple[str, ...] = ()
+
+    def __init__(self, folder: RunFolder | Path) -> None:
+        if isinstance(folder, Path):
+            setting = read_setting(folder)
+            self.reel = make_reel(read_records(folder), setting.mission)
+        else:
+            mission = folder.read_mission()
+            setting = Setting.of(mission, Environment.load(folder.path / mission.map_path))
+            with recorded(folder) as recording:
+                self.reel = make_reel(read_records(recording), mission)
+        self.mission, self.map, self.plans = setting.mission, setting.map, frames_of(setting.pictures)
+        self.duration_s = self.reel.ends_s
+
+    def go_on(self, time_s: float) -> None:
+        """Do nothing: all has happened."""
+
+    def ask(self, ask: Ask, reply: Reply) -> None:
+        """Do nothing."""

@@ -1,0 +1,199 @@
+"""Makes the messages of a mission again from its records.
+
+Recordings hold what operators were told as it was said. Of recordings from before that was so, chain and region are
+made again from what the peers knew. Simulated bodies are at their true positions, where messages held what the robots
+believed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import groupby
+from typing import Final
+
+from msgspec import structs
+
+from agents.mission import Mission
+from agents.records import (
+    Advised,
+    AnyRecord,
+    Carried,
+    Charge,
+    Connectivity,
+    Decision,
+    Estimate,
+    Mishap,
+    Ordered,
+    TermChange,
+    Told,
+    TopologyChange,
+    Track,
+)
+from agents.situation.situation_words import describe_chain
+from launcher.watch.console.reel import MOMENT_S, Instant, Reel
+from launcher.watch.console.worded_estimates import worded
+from protocol.messages import (
+    Advice,
+    AnyBody,
+    Authority,
+    BatteryReport,
+    ChainLink,
+    ChainReport,
+    DeploymentOrder,
+    Envelope,
+    EstimateReport,
+    Intent,
+    MapCorrections,
+    MemberTree,
+    State,
+    Topology,
+    Warrant,
+)
+
+PRESENT_S: Final = 2.0
+"""A peer that has recorded nothing for so long was down."""
+
+UNTIL_NEXT_S: Final = 86400.0
+"""Only changes of the advice are recorded, so each stays valid for the longest mission."""
+
+DEADLY: Final = ("kill", "crash")
+"""Mishaps that end a process."""
+
+
+def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission) -> Reel:
+    """The moments of a recorded mission.
+
+    Args:
+        records: by time: mission time in seconds, peer, record.
+        mission: the mission.
+    """
+    known = list(records)
+    remade = _Remade(mission, complete=any(isinstance(record, Told) for _, _, record in known))
+    reel, names, seen_s = Reel(), {entry.name for entry in mission.roster}, dict[str, float]()
+    persons, number = mission.person_traits, 0
+    for moment, group in groupby(known, key=lambda entry: int(entry[0] / MOMENT_S)):
+        at_s = round((moment + 1) * MOMENT_S, 3)
+        tracks: dict[str, Track] = {}
+        said: list[Envelope] = []
+        for time_s, peer, record in group:
+            if peer in names:
+                seen_s[peer] = time_s
+            if isinstance(record, Track):
+                tracks[peer] = record
+                continue
+            if isinstance(record, Told) and isinstance(record.body, MapCorrections):
+                reel.revisions.add(at_s, record.body)
+                continue
+            if isinstance(record, Carried):
+                reel.add_arrival(time_s, peer, record, mission)
+            if isinstance(record, Mishap) and record.kind in DEADLY and not record.over:
+                for name in record.who:
+                    seen_s.pop(name, None)
+            for speaker, body in remade.bodies(time_s, peer, record):
+                number += 1
+                said.append(_envelope(speaker, number, mission.epoch_unix_s + time_s, body))
+        for peer, track in tracks.items():
+            if (state := _report(track, announces=peer in persons and persons[peer].announces)) is not None:
+                number += 1
+                said.append(_envelope(peer, number, mission.epoch_unix_s + at_s, state))
+        up = frozenset(peer for peer, last_s in seen_s.items() if last_s > at_s - PRESENT_S)
+        places = {name: tracks[name].position for name in persons if name in tracks and persons[name].simulated}
+        reel.add(Instant.of(at_s, tuple(said), up, places))
+    return reel
+
+
+class _Remade:
+    """Remembers what later messages repeat.
+
+    Args:
+        mission: the mission.
+        complete: whether the recording holds what operators were told.
+    """
+
+    def __init__(self, mission: Mission, *, complete: bool) -> None:
+        self._base, self._agent = mission.base_station.name, mission.tracked_agent.name
+        self._complete = complete
+        self._order: DeploymentOrder | None = None
+        self._persons = mission.person_traits.keys()
+        self._advice: dict[str, Advice] = {}
+        """The latest on the device of each person."""
+        self._leader: str | None = None
+        self._epoch = 0
+        self._holds: tuple[bool | None, float] = (None, 0.0)
+        """Whether the chain holds, and since when."""
+
+    def bodies(self, time_s: float, peer: str, record: AnyRecord) -> Iterator[tuple[str, AnyBody]]:
+        """The messages that a record stands for, each with its speaker."""
+        match record:
+            case Told(body=body):
+                yield peer, body
+            case Advised(what=what, text=text):
+                epoch, agent = 0 if record.is_own else self._epoch, peer if peer in self._persons else self._agent
+                self._advice[agent] = Advice(epoch=epoch, what=what, valid_for_s=UNTIL_NEXT_S, text=text, agent=agent)
+                yield peer, self._advice[agent]
+            case Mishap(over=False) if record.kind in DEADLY:
+                for agent in self._advice.keys() & record.who:
+                    yield agent, structs.replace(self._advice[agent], valid_for_s=0.0)
+            case Charge(charge=charge, endurance_s=endurance_s, charging=charging):
+                yield peer, BatteryReport(charge=charge, endurance_s=endurance_s, charging=charging)
+            case Decision(deployment=order):
+                self._order = order
+                yield peer, order
+            case Ordered(motion=motion) if self._order is not None:
+                self._order = structs.replace(self._order, motion=motion)
+                yield peer, self._order
+            case TopologyChange(committed=True):
+                yield peer, _topology(peer, record)
+            case TermChange(leads=leads):
+                if leads is not None:
+                    self._leader, self._epoch = peer, leads.epoch
+                elif self._leader == peer:
+                    self._leader = None
+            case Connectivity() if not self._complete:
+                yield self._leader or self._base, self._chain(time_s, record)
+            case Estimate() if not self._complete and peer == self._base:
+                yield (
+                    peer,
+                    EstimateReport(
+                        epoch=self._epoch, agent=self._agent, center=record.center, area_m2=record.area_m2,
+                        outline=record.rings, age_s=record.age_s,
+                    ),
+                )  # fmt: skip
+
+    def _chain(self, time_s: float, seen: Connectivity) -> ChainReport:
+        if seen.chain_connected is not self._holds[0]:
+            self._holds = seen.chain_connected, time_s
+        holds, since_s = self._holds[0], time_s - self._holds[1]
+        edges = () if self._order is None else self._order.edges
+        sights = {frozenset(link) for link in seen.links}
+        known = len(edges) == len(seen.tree_links)
+        links = tuple(
+            ChainLink(ends=edge, sees=frozenset(places) in sights if known else None, since_s=0.0)
+            for edge, places in zip(edges, seen.tree_links if known else [()] * len(edges), strict=True)
+        )
+        return ChainReport(
+            epoch=self._epoch, leader=self._leader, holds=holds, since_s=since_s, links=links,
+            text=describe_chain(holds, since_s, links, self._agent, None),
+        )  # fmt: skip
+
+
+def _report(track: Track, *, announces: bool) -> State | Intent | None:
+    """What a peer said of its own body. An agent that announces nothing said nothing."""
+    if track.role != "tracked_agent":
+        return State(
+            position=track.position, velocity=track.velocity, mode=track.mode, target=track.target, path=track.path,
+            heading_rad=track.heading_rad, driving=track.driving,
+        )  # fmt: skip
+    if not announces:
+        return None
+    return Intent(position=track.position, velocity=track.velocity, mode=track.mode, goal=track.target, path=track.path)
+
+
+def _topology(leader: str, change: TopologyChange) -> Topology:
+    tree = MemberTree(number=change.number, members=change.members, edges=change.edges, reason=change.reason)
+    authority = Authority(epoch=change.number[0], leader=leader, sequence=0)
+    return Topology(authority=authority, warrant=Warrant(lease_s=0.0, marks=()), committed=tree)
+
+
+def _envelope(speaker: str, number: int, sent_at_s: float, body: AnyBody) -> Envelope:
+    return worded(Envelope(sender=speaker, incarnation=0, sequence=number, sent_at_s=sent_at_s, body=body))

@@ -1,0 +1,137 @@
+"""What a team has said in a simulation or a recording, moment by moment, so that it can be played from anywhere."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Final
+
+from msgspec import structs
+
+from agents.mission import Mission
+from agents.records import Carried
+from launcher.watch.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_answers
+from launcher.watch.console.feed import Gathered, gather
+from launcher.watch.console.frames import MessagesFrame, TextLine
+from launcher.watch.console.revisions import RevisionLog
+from launcher.wording import named_persons
+from protocol.keys import AGENT
+from protocol.messages import Envelope, Point
+
+MOMENT_S: Final = 0.1
+"""Time between two moments."""
+
+SNAP: Final = 100
+"""Moments between two notes of all that was true."""
+
+MOST_PAST: Final = 600
+"""Longer missions are told of in larger steps than a second."""
+
+
+@dataclass(frozen=True, slots=True)
+class Instant:
+    """What happened until a moment, since the one before."""
+
+    time_s: float
+    """Mission time."""
+    said: tuple[Envelope, ...]
+    up: frozenset[str]
+    """Whose processes were up."""
+    agent: Point | None
+    """Where the agent truly was, or the first person of ``crew``; None: nobody knows."""
+    crew: Mapping[str, Point] = field(default_factory=dict)
+    """The same for each person of a crew."""
+
+    @classmethod
+    def of(cls, time_s: float, said: tuple[Envelope, ...], up: frozenset[str], places: Mapping[str, Point]) -> Instant:
+        """A moment at which the persons truly were at these positions, metres, map frame."""
+        return cls(time_s, said, up, next(iter(places.values()), None), {} if AGENT in places else places)
+
+
+@dataclass
+class Reel:
+    """The moments of a mission in their order."""
+
+    moments: list[Instant] = field(default_factory=list)
+    revisions: RevisionLog = field(default_factory=RevisionLog)
+    """Of the team's map."""
+    _latest: Gathered = field(default_factory=dict)
+    _snaps: list[Gathered] = field(default_factory=list)
+    _texts: list[tuple[float, TextLine]] = field(default_factory=list)
+
+    def add(self, moment: Instant) -> None:
+        """Add the next moment."""
+        if len(self.moments) % SNAP == 0:
+            self._snaps.append(dict(self._latest))
+        self.moments.append(moment)
+        gather(self._latest, moment.said, replies=False)
+
+    def add_arrival(self, time_s: float, peer: str, arrived: Carried, mission: Mission) -> None:
+        """Add the next message that has arrived at a peer of a mission."""
+        at_base = peer == mission.base_station.name
+        person = arrived.sender if at_base else peer
+        self.add_text(
+            time_s, arrived, at_base=at_base, agents=(person,) if person in named_persons(mission.person_traits) else ()
+        )
+
+    def add_text(self, time_s: float, arrived: Carried, *, at_base: bool, agents: tuple[str, ...] = ()) -> None:
+        """Add the next message that has arrived at an end of the chain; pages see it as the base station did."""
+        if arrived.channel in SHOWN_CHANNELS:
+            line = TextLine(
+                id=str(len(self._texts)), sender=arrived.sender, channel=arrived.channel, text=arrived.text,
+                at_s=time_s - arrived.took_s, state="received" if at_base else "delivered", agents=agents,
+            )  # fmt: skip
+            self._texts.append((time_s, line))
+
+    def texts(self, time_s: float) -> tuple[TextLine, ...]:
+        """The latest texts that have arrived until a time."""
+        count = bisect_right(self._texts, time_s, key=lambda entry: entry[0])
+        return _merged(fold_answers(line for _, line in self._texts[max(count - MOST_LINES, 0) : count]))
+
+    @property
+    def ends_s(self) -> float:
+        """Time of the last moment."""
+        return self.moments[-1].time_s if self.moments else 0.0
+
+    def count(self, time_s: float) -> int:
+        """How many moments there are until a time. O(log n)."""
+        return bisect_right(self.moments, time_s + 1e-6, key=lambda moment: moment.time_s)
+
+    def latest(self, count: int) -> tuple[Envelope, ...]:
+        """The latest message of each speaker and kind after so many moments."""
+        if not count:
+            return ()
+        snap = (count - 1) // SNAP
+        known = dict(self._snaps[snap])
+        for moment in self.moments[snap * SNAP : count]:
+            gather(known, moment.said, replies=False)
+        return tuple(known.values())
+
+    def between(self, first: int, last: int) -> tuple[Envelope, ...]:
+        """What was said from one moment until before another, of most kinds the latest only."""
+        return _said(self.moments[first:last])
+
+    def thinned(self) -> tuple[MessagesFrame, ...]:
+        """All that was said, a frame a second, or fewer of a long mission."""
+        step = max(round(1.0 / MOMENT_S), -(-len(self.moments) // MOST_PAST))
+        parts = (self.moments[begin : begin + step] for begin in range(0, len(self.moments), step))
+        return tuple(MessagesFrame(time_s=part[-1].time_s, messages=_said(part)) for part in parts)
+
+
+def _merged(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
+    """The lines with one for each message, however many persons of a crew it has reached."""
+    merged: dict[object, TextLine] = {}
+    for line in lines:
+        is_copy = line.agents and line.state == "delivered"
+        key = (line.sender, line.channel, line.text, round(line.at_s, 1)) if is_copy else line.id
+        first = merged.setdefault(key, line)
+        merged[key] = structs.replace(first, agents=tuple(dict.fromkeys((*first.agents, *line.agents))))
+    return tuple(merged.values())
+
+
+def _said(moments: Iterable[Instant]) -> tuple[Envelope, ...]:
+    gathered: Gathered = {}
+    for moment in moments:
+        gather(gathered, moment.said)
+    return tuple(gathered.values())

@@ -1,0 +1,167 @@
+"""Asks the team as an operator does: again and again until it answers."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Final
+
+from msgspec import structs
+
+from launcher.run.live.order_tally import UNANSWERED, OrderTally, describe_confirmations, describe_doubt, outcome_of
+from launcher.run.live.order_words import describe_order, describe_place
+from launcher.watch.console.frames import AnswerFrame
+from launcher.watch.console.source import Reply
+from planning.building import Building
+from planning.space import Space
+from protocol.keys import Address
+from protocol.messages import (
+    Envelope,
+    Goal,
+    GoalReply,
+    Instruction,
+    OperatorOrder,
+    OrderReply,
+    Point,
+    encode,
+    kind_of,
+)
+
+REPEAT_S: Final = 0.25
+
+GOAL_WITHIN_S: Final = 8.0
+"""So long a goal waits for its person's reply."""
+
+
+@dataclass
+class _Request:
+    id: int
+    body: Goal | OperatorOrder
+    done: str
+    """What to tell the page if the team accepts."""
+    reply: Reply
+    begun_s: float
+    next_s: float
+    tally: OrderTally | None = None
+    """The replies to an order; None for a goal."""
+
+
+class Requests:
+    """What pages have asked and the team has not answered.
+
+    Args:
+        team: its name.
+        operator: as whom to speak.
+        publish: sends a message under a key.
+        unix_s: seconds since 1970 by the team's clock.
+        run: names the run that the orders are for.
+    """
+
+    def __init__(
+        self,
+        team: str,
+        operator: str,
+        publish: Callable[[str, bytes], None],
+        unix_s: Callable[[], float],
+        run: str | None = None,
+    ) -> None:
+        self._team, self._operator, self._publish, self._unix_s = team, operator, publish, unix_s
+        self.building: Building | None = None
+        """In which the team is; None: on a single floor, or the map is not known yet."""
+        self._run, self._sequence, self._now_s = run, 0, 0.0
+        self._open: dict[str, _Request] = {}
+
+    def order(
+        self,
+        number: int,
+        order: Instruction,
+        reply: Reply,
+        now_s: float,
+        area: tuple[Point, ...] | None = None,
+        *,
+        only_seen: bool = False,
+        ends: tuple[str, ...] = (),
+    ) -> None:
+        """Give the team an order. ``area`` is the polygon to close or open, metres, map frame."""
+        body = OperatorOrder(
+            **structs.asdict(order), area=area, only_seen=only_seen, ends=ends, correlation=secrets.token_hex(8),
+            run=self._run, given_s=self._unix_s(), progress=True,
+        )  # fmt: skip
+        place, layer = (None, "") if order.place is None else self._locate(order.place)
+        done = describe_order(structs.replace(order, place=place)) + layer
+        self._add(_Request(number, body, done, reply, now_s, now_s, OrderTally(now_s)))
+
+    def send_agent(self, number: int, goal: Point, reply: Reply, now_s: float, agent: str | None = None) -> None:
+        """Send a simulated person somewhere: the one of a crew that ``agent`` names, or else the first."""
+        body = Goal(goal=goal, correlation=secrets.token_hex(8), agent=agent)
+        place, layer = self._locate(goal)
+        done = f"{agent or 'the person'} walks to {describe_place(place)}{layer}"
+        self._add(_Request(number, body, done, reply, now_s, now_s))
+
+    def hear(self, envelope: Envelope) -> None:
+        """Tell the page, if the message settles a request."""
+        body = envelope.body
+        if not isinstance(body, OrderReply | GoalReply) or (request := self._open.get(body.correlation)) is None:
+            return
+        if isinstance(body, OrderReply) and request.tally is not None:
+            request.tally.hear(body, self._now_s)
+            self._follow(request)
+        else:
+            self._close(request, AnswerFrame(id=request.id, accepted=body.accepted, text=body.reason or request.done))
+
+    def repeat(self, now_s: float) -> None:
+        """Say again what is not settled, and give up what has not been for long."""
+        self._now_s = now_s
+        for request in list(self._open.values()):
+            self._follow(request)
+        for request in self._open.values():
+            if now_s >= request.next_s:
+                request.next_s = now_s + REPEAT_S
+                self._say(request.body)
+
+    def _follow(self, request: _Request) -> None:
+        """Tell the page who has confirmed so far, or what has come of a request whose time is over."""
+        tally, number, now_s = request.tally, request.id, max(self._now_s, request.begun_s)
+        if tally is None or not isinstance(request.body, OperatorOrder):
+            if now_s >= request.begun_s + GOAL_WITHIN_S:
+                text = f"the person has not answered within {GOAL_WITHIN_S:g} s: try again"
+                self._close(request, AnswerFrame(id=number, accepted=False, text=text))
+        elif tally.is_over(now_s):
+            self._close(request, _conclude(number, request.body, tally.reply, request.done))
+        elif (news := tally.take_news(now_s)) is not None:
+            who, text = describe_confirmations(news), "waiting for the rest of the team"
+            request.reply(AnswerFrame(id=number, accepted=False, text=text, doubt="waiting", who=who))
+
+    def _close(self, request: _Request, answer: AnswerFrame) -> None:
+        del self._open[request.body.correlation]
+        request.reply(answer)
+
+    def _locate(self, position: Point) -> tuple[Point, str]:
+        """A position as operators know it, and the words for its storey that follow it."""
+        space = Space.of(self.building)
+        return space.in_frame(position), (storey := space.name_storey(position)) and f" on storey {storey}"
+
+    def _add(self, request: _Request) -> None:
+        self._open[request.body.correlation] = request
+
+    def _say(self, body: Goal | OperatorOrder) -> None:
+        now_s = self._unix_s()
+        # Other programs may speak with the same keys, and peers take only what is later than the last word of a name.
+        # So the time counts at which this is said, not that at which the console was started.
+        envelope = Envelope(
+            sender=self._operator, incarnation=int(1e3 * now_s), sequence=self._sequence, sent_at_s=now_s, body=body
+        )
+        self._sequence += 1
+        payload = encode(envelope, None if self.building is None else self.building.middle_x_m)
+        self._publish(Address(self._team, self._operator, kind_of(body), operator=True).key, payload)
+
+
+def _conclude(number: int, order: Instruction, reply: OrderReply | None, done: str) -> AnswerFrame:
+    """The last answer to a page's order."""
+    if reply is None:
+        return AnswerFrame(id=number, accepted=False, text=UNANSWERED, doubt="unknown")
+    outcome, who = outcome_of(order, reply), describe_confirmations(reply)
+    if outcome == "partly":
+        return AnswerFrame(id=number, accepted=False, text=describe_doubt(reply), doubt="partly", who=who)
+    return AnswerFrame(id=number, accepted=outcome == "confirmed", text=reply.reason or done, who=who)

@@ -1,0 +1,65 @@
+"""Serves a source in this process until a signal ends it."""
+
+from __future__ import annotations
+
+import asyncio
+import signal
+import socket
+import ssl
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from launcher.watch.console.door import Door
+from launcher.watch.console.server import PAGE, ConsoleServer
+from launcher.watch.console.source import Source
+
+if TYPE_CHECKING:
+    from launcher.watch.console.talk import Talk
+
+
+def serve_until_told(
+    source: Source,
+    door: Door,
+    listener: socket.socket,
+    *,
+    protection: ssl.SSLContext | None = None,
+    enough: Callable[[], bool] = lambda: False,
+    farewell: str = "",
+    talk: Talk | None = None,
+    folders: Sequence[Path] = (PAGE,),
+) -> None:
+    """Show a source until a signal ends this process.
+
+    Args:
+        source: is shown, and closed in the end.
+        door: where the server listens.
+        listener: bound to that.
+        protection: encrypts what is said.
+        enough: ends it, too; asked once a second.
+        farewell: tells the pages why it ended; empty: they try to connect again.
+        talk: joins the pages to an end of the chain.
+        folders: hold the page's files.
+    """
+
+    async def run() -> None:
+        ended = set_by_signals()
+
+        async def watch() -> None:
+            while not enough():
+                await asyncio.sleep(1.0)
+            ended.set()
+
+        watching = asyncio.create_task(watch())
+        await ConsoleServer(source, door, protection, talk=talk, folders=folders).run(listener, ended, farewell)
+        watching.cancel()
+
+    asyncio.run(run())
+
+
+def set_by_signals() -> asyncio.Event:
+    """An event of the running loop that is set when this process is told to end."""
+    ended = asyncio.Event()
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        asyncio.get_running_loop().add_signal_handler(number, ended.set)
+    return ended

@@ -1,0 +1,151 @@
+"""Joins pages to one end of the chain: texts, maydays and voice, and what the chain can carry."""
+
+from __future__ import annotations
+
+import math
+import threading
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Final
+
+from agents.mission import RosterEntry
+from launcher.review.trace.mayday_answers import acknowledgement_of, ending_of
+from launcher.watch.console.conversation import SHOWN_CHANNELS, Conversation
+from launcher.watch.console.frames import Acknowledge, CapacityFrame, ConsoleFrame, TextLine, TextsFrame, Write
+from protocol.buses.data_client import ANSWER_WITHIN_S, DataClient, Tidings
+from protocol.carrying.channels import MAYDAY, VOICE
+from protocol.carrying.notices import Capacity, Receipt
+
+if TYPE_CHECKING:
+    from protocol.credentials.identity import Identity
+
+ASK_S: Final = 2.0
+HURRY_S: Final = 0.25
+"""Time between two queries for the peer's texts; the second while texts wait for the peer, or it does not answer.
+Each arrival and each receipt causes a query at once."""
+
+STANDS_S: Final = 3.0
+"""The peer repeats its capacity, and a refusal of voice, once a second. Pages are not told older ones."""
+
+PAUSE_S: Final = 0.3
+"""A speaker who is silent for so long leaves the turn to others."""
+
+
+class SpeakersTurn:
+    """Lets one speaker through at a time, because a decoder cannot take the packets of two."""
+
+    def __init__(self) -> None:
+        self._speaker: object = None
+        self._until_s = -math.inf
+
+    def speaker(self, now_s: float) -> object:
+        """Who has the turn; None if nobody has."""
+        return self._speaker if now_s < self._until_s else None
+
+    def take(self, speaker: object, now_s: float) -> bool:
+        """Whether a packet of this speaker passes now."""
+        if speaker != self._speaker and now_s < self._until_s:
+            return False
+        self._speaker, self._until_s = speaker, now_s + PAUSE_S
+        return True
+
+
+class Talk:
+    """The link of a server's pages to the base station or to the person's peer. Any thread may call it.
+
+    Args:
+        team: its name.
+        peer: the end of the chain.
+        now_s: mission time.
+        identity: as whom to send in a team that has keys.
+    """
+
+    def __init__(self, team: str, peer: RosterEntry, now_s: Callable[[], float], identity: Identity | None) -> None:
+        self.play: Callable[[bytes], None] = lambda _: None
+        """Is called from another thread with each packet of voice that arrives."""
+        self._now_s = now_s
+        self._lock, self._changed, self._open = threading.Lock(), threading.Event(), True
+        self._conversation = Conversation(peer.name if identity is None else identity.name)
+        self._speaking, self._hearing = SpeakersTurn(), SpeakersTurn()
+        self._capacities: dict[str, tuple[Capacity, float]] = {}
+        """Person of a crew, or "" → the latest capacity, and when it came. Replaced whole, for other threads."""
+        self._refusal = "", -math.inf
+        self._told: list[ConsoleFrame] = []
+        self._client = DataClient(team, peer.name, peer.endpoint, self._hear, identity, (*SHOWN_CHANNELS, VOICE))
+        self._following = threading.Thread(target=self._follow_texts, name="talk", daemon=True)
+        self._following.start()
+
+    @property
+    def lines(self) -> tuple[TextLine, ...]:
+        """The latest texts of this end, the oldest first."""
+        with self._lock:
+            return self._conversation.lines
+
+    def greeting(self) -> list[ConsoleFrame]:
+        """What a page must know to begin with."""
+        now_s, (refusal, refusal_s) = self._now_s(), self._refusal
+        since_s, speaker = now_s - STANDS_S, self._hearing.speaker(now_s)
+        fresh = {agent: capacity for agent, (capacity, at_s) in self._capacities.items() if at_s > since_s}
+        with self._lock:
+            texts = TextsFrame(lines=self._conversation.lines, is_whole=self._conversation.has_learnt)
+        return [
+            texts,
+            CapacityFrame(
+                capacity=min(fresh.values(), key=lambda one: (not one.route, one.at_least_bit_s), default=None),
+                voice_refusal=refusal if refusal_s > since_s else "",
+                crew={agent: capacity for agent, capacity in fresh.items() if agent},
+                speaker=str(speaker) if speaker in fresh else "",
+            ),
+        ]
+
+    def look(self) -> list[ConsoleFrame]:
+        """What has changed since the last look."""
+        before, self._told = self._told, self.greeting()
+        return [frame for frame in self._told if frame not in before]
+
+    def write(self, wish: Write | Acknowledge) -> None:
+        """Send a page's text, or its answer to a mayday. It waits here while the peer is down."""
+        if isinstance(wish, Write):
+            channel, text = str(wish.channel), wish.text
+        else:
+            channel, text = MAYDAY, (ending_of if wish.ends else acknowledgement_of)(wish.at_s)
+        with self._lock:
+            self._conversation.write(wish.token, channel, text, self._now_s(), wish.agent or "")
+        self._changed.set()
+
+    def speak(self, page: object, packet: bytes, agent: str = "") -> None:
+        """Send a packet of a page's voice, to all or to one person, unless another page is speaking. Never waits."""
+        if self._speaking.take(page, self._now_s()):
+            self._client.put(VOICE, packet, agent)
+
+    def close(self) -> None:
+        """Leave."""
+        self._open = False
+        self._changed.set()
+        self._client.close()
+        self._following.join(ANSWER_WITHIN_S)  # it may be in zenoh, where no thread must be when the process ends
+
+    def _hear(self, tidings: Tidings) -> None:
+        now_s = self._now_s()
+        if isinstance(tidings, Capacity):
+            self._capacities = self._capacities | {tidings.agent: (tidings, now_s)}
+        elif tidings.channel != VOICE:
+            if isinstance(tidings, Receipt):
+                with self._lock:
+                    self._conversation.hear(tidings)
+            self._changed.set()
+        elif isinstance(tidings, Receipt):
+            self._refusal = tidings.reason, now_s
+        elif self._hearing.take(tidings.sender, now_s):
+            self.play(tidings.payload)
+
+    def _follow_texts(self) -> None:
+        """Ask the peer for its texts, and put those that it lacks, until the end."""
+        while self._open:
+            past = self._client.past_texts()
+            with self._lock:
+                due = [] if past is None else self._conversation.learn(past, self._now_s())
+                hurries = past is None or self._conversation.is_sending
+            for line in due:
+                self._client.put(line.channel, line.text.encode(), *line.agents)
+            self._changed.wait(HURRY_S if hurries else ASK_S)
+            self._changed.clear()

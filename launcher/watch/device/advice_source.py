@@ -1,0 +1,96 @@
+"""What the person's page is shown besides the talk: the advice that the person's own peer publishes."""
+
+from __future__ import annotations
+
+import math
+import secrets
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Final
+
+from msgspec import structs
+
+from agents.mission import Mission
+from launcher.watch.console.feed import Feed
+from launcher.watch.console.frames import AnswerFrame, Ask, BuildingFrame, ConsoleFrame, MessagesFrame, OwnerFrame, Play
+from launcher.watch.console.source import Reply
+from launcher.watch.console.talk import Talk
+from protocol.buses.inbox import Inbox
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.messages import Advice, MapBuilding
+
+if TYPE_CHECKING:
+    from protocol.credentials.identity import Identity
+
+TELL_S: Final = 1.0
+"""Longest time between two frames, so that a page can tell a silent peer from a broken connection."""
+
+
+class AdviceSource:
+    """A :class:`~launcher.watch.console.source.Source` that shows nothing else of the team, and takes no orders.
+
+    Args:
+        mission: the team's.
+        name: of the person.
+        now_s: mission time.
+        identity: opens the link in a team that has keys.
+        building: in which the mission is; None: on a single floor.
+    """
+
+    def __init__(
+        self,
+        mission: Mission,
+        name: str,
+        now_s: Callable[[], float],
+        identity: Identity | None,
+        building: MapBuilding | None = None,
+    ) -> None:
+        self._building, self._owner = building, OwnerFrame(mission=f"{mission.recording_id}/{name}")
+        person = mission.entry(name)
+        self._person, self._epoch_unix_s, self._now_s = person.name, mission.epoch_unix_s, now_s
+        self._factor = mission.real_time_factor  # the page counts by the wall clock
+        self._feed, self._told_s = Feed([person.name]), -math.inf
+        self._inbox: Inbox[None] = Inbox()
+        self._bus = ZenohBus.open(
+            mission.team, f"device_{secrets.token_hex(4)}", None, [person.endpoint], self._inbox.put,
+            operator=True, kinds={"advice"}, identity=identity,
+        )  # fmt: skip
+        self.talk = Talk(mission.team, person, now_s, identity)
+        """Joins pages to the person's peer, for texts and voice."""
+
+    def greeting(self) -> list[ConsoleFrame]:
+        """Whose page it is, the building if there is one, and the advice in force."""
+        building = [] if self._building is None else [BuildingFrame(building=self._building)]
+        return [self._owner, *building, *self._in_force()]
+
+    def _in_force(self) -> list[ConsoleFrame]:
+        """The advice in force, with the time for which it is still valid; a frame without messages if there is none."""
+        now_s = self._now_s()
+        for envelope in self._feed.latest.values():
+            if isinstance(advice := envelope.body, Advice) and advice.agent == self._person:
+                left_s = advice.valid_for_s - max(self._epoch_unix_s + now_s - envelope.sent_at_s, 0.0)
+                if left_s > 0.0:
+                    aged = structs.replace(envelope, body=structs.replace(advice, valid_for_s=left_s / self._factor))
+                    return [MessagesFrame(time_s=now_s, messages=(aged,))]
+        return [MessagesFrame(time_s=now_s, messages=())]
+
+    def look(self) -> list[ConsoleFrame]:
+        """The advice in force, whenever the peer has spoken, and once a second."""
+        for event in self._inbox.wait(0.0):
+            if event is not None:
+                self._feed.hear(event)
+        if not self._feed.take() and self._now_s() < self._told_s + TELL_S:
+            return []
+        self._told_s = self._now_s()
+        return self._in_force()
+
+    def ask(self, ask: Ask, reply: Reply) -> None:
+        """Refuse."""
+        reply(AnswerFrame(id=ask.id, accepted=False, text="the person's page gives no orders; use the console"))
+
+    def play(self, wish: Play) -> None:
+        """Do nothing: time goes on by itself."""
+
+    def close(self) -> None:
+        """Leave."""
+        self._bus.close()
+        self.talk.close()

@@ -1,0 +1,53 @@
+"""Serves the person's page beside a launcher."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+
+from agents.mission import Mission, RosterEntry
+from agents.peer.led_clock import LED_CLOCK
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.hosts.places import address_of, elsewhere
+from launcher.terminal import err, tell
+from launcher.watch.console.door import LOOPBACK, is_own_address
+from launcher.watch.device.phone_door import PhoneDoor
+from launcher.watch.device.phone_page import page_served
+from launcher.wording import in_prose
+from protocol.credentials.certificate_files import CertificateBundle
+from protocol.credentials.holders import KeyFault, is_exposed
+
+
+@contextlib.contextmanager
+def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None) -> Iterator[None]:
+    """Print the address of each person's page, and serve each page in a companion process until the block ends.
+
+    A person gets a page if they carry a device and their peer runs on this host. The page listens on that peer's
+    address if other machines can reach it and the team has keys, and else on 127.0.0.1. If it cannot listen, a warning
+    is printed and the run goes on.
+
+    Args:
+        folder: of the run on this host.
+        certificate: the user's own; None: the one that the pages had before.
+    """
+    mission = folder.read_mission()
+    with contextlib.ExitStack() as stack:
+        for person in mission.persons:
+            if not (mission.person_traits[person.name].device and _runs_here(mission, person, folder)):
+                continue
+            name = person.name
+            host = address_of(person.endpoint)[0] if mission.keys and is_exposed(person.endpoint) else LOOPBACK
+            try:
+                stack.enter_context(page_served(PhoneDoor(folder, mission.team, name, host), None, certificate))
+            except (ScenarioFault, KeyFault, OSError) as problem:
+                tell(f"Warning: {in_prose(name)} has no page: {problem}; `sightline device` serves it", err, "yellow")
+        yield
+
+
+def _runs_here(mission: Mission, person: RosterEntry, folder: RunFolder) -> bool:
+    """Whether a person's peer runs on the host of this folder."""
+    has_joined = (folder.path / LED_CLOCK).exists()
+    if person.name not in elsewhere(mission):
+        return not has_joined
+    return has_joined and is_own_address(address_of(person.endpoint)[0])

@@ -1,0 +1,132 @@
+"""The address and the certificate of a person's page. Both outlast a run, so that a phone can keep a bookmark."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import socket
+import ssl
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import msgspec
+from msgspec import structs
+
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.terminal import err, tell
+from launcher.watch.console.door import Door, open_door
+from launcher.watch.console.showing import protect, tell_fingerprint
+from protocol.credentials.certificate_files import read_own_certificate
+from protocol.credentials.holders import KeyFault
+from protocol.credentials.web_certificate import check_dates, load_page_certificate, names_for
+from protocol.keys import AGENT
+
+if TYPE_CHECKING:
+    from protocol.credentials.certificate_files import CertificateBundle
+
+PASSWORD: Final = "SIGHTLINE_CERTIFICATE_PASSWORD"
+"""Environment variable with the password of the user's certificate."""
+
+
+def read_certificate(file: Path | None, key_file: Path | None) -> CertificateBundle | None:
+    """The certificate that the options ``--certificate`` and ``--key`` name; None if they are not given.
+
+    Raises:
+        ScenarioFault: only the key is given.
+        KeyFault: the files cannot be used, or the certificate is not valid now.
+    """
+    if file is None:
+        if key_file is not None:
+            raise ScenarioFault("--key belongs to a certificate: give --certificate too")
+        return None
+    bundle = read_own_certificate(file, key_file, [os.environ.get(PASSWORD, "")], PASSWORD)
+    check_dates(bundle, str(file))
+    return bundle
+
+
+@dataclass(frozen=True)
+class PhoneDoor:
+    """Where the page of one person of a team is served, in this run and in those beside it.
+
+    Args:
+        folder: of the run.
+        team: its name.
+        person: whose page it is.
+        host: IP address of this machine. The caller checks that a team without keys stays on loopback.
+    """
+
+    folder: RunFolder
+    team: str
+    person: str
+    host: str
+
+    def open(self, port: int | None = None, certificate: CertificateBundle | None = None) -> tuple[Door, socket.socket]:
+        """Listen for the person's phone, and print the address.
+
+        Args:
+            port: to listen on from now on; None: the one that the page had before, or a free one.
+            certificate: the user's own, to be used from now on; None: the one that the page had before.
+
+        Raises:
+            ScenarioFault: there is no such address, or the given port is taken.
+            KeyFault: the given certificate names no address for the page.
+            OSError: the folder of the runs cannot be written.
+        """
+        self.folder.device.mkdir(mode=0o700, exist_ok=True)
+        names = self._choose_certificate(certificate)
+        door, listener = self._listen(port)
+        door = structs.replace(door, names=names)
+        tell(f"Device     {door.address}" + ("" if self.person == AGENT else f"  for {self.person}"))
+        if not names:
+            tell_fingerprint(protect(door, self._made_certificate)[1])
+        return door, listener
+
+    def protection(self, door: Door) -> ssl.SSLContext | None:
+        """What encrypts a door that :meth:`open` has returned; None if nobody else can listen."""
+        if door.names:
+            return load_page_certificate(self._own_certificate)[0]
+        return protect(door, self._made_certificate)[0]
+
+    @property
+    def _made_certificate(self) -> Path:
+        """A phone connects again by itself only to a server with the certificate that its user has accepted."""
+        return self.folder.device / f"{self.host}.pem"
+
+    @property
+    def _own_certificate(self) -> Path:
+        return self.folder.device / f"{self.host}.own.pem"
+
+    def _choose_certificate(self, given: CertificateBundle | None) -> tuple[str, ...]:
+        """The names in the user's certificate; empty if the page has to make its own."""
+        file = self._own_certificate
+        if given is not None:
+            names = names_for(given, self.host)
+            given.write(file)
+            return names
+        if file.exists():
+            try:
+                kept = read_own_certificate(file, None, (), PASSWORD)
+                check_dates(kept, str(file))
+                return names_for(kept, self.host)
+            except KeyFault as problem:
+                tell(f"Warning: {problem.fault}, so it is not used; give a new one with --certificate", err, "yellow")
+        return ()
+
+    def _listen(self, port: int | None) -> tuple[Door, socket.socket]:
+        note, known = self.folder.device / f"{self.team}.{self.person}.{self.host}.json", None
+        with contextlib.suppress(OSError, msgspec.DecodeError):
+            known = msgspec.json.decode(note.read_bytes(), type=Door)
+        if known is not None and port is None:
+            try:
+                return known, open_door(self.host, known.port)[1]
+            except ScenarioFault:  # the note stays, for the next run
+                door, listener = open_door(self.host)
+                tell(f"Warning: the page's usual port {known.port} is taken, so it has another address", err, "yellow")
+                return door, listener
+        door, listener = open_door(self.host, port)
+        door = door if known is None else structs.replace(door, secret=known.secret)
+        with os.fdopen(os.open(note, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
+            file.write(msgspec.json.encode(door))
+        return door, listener

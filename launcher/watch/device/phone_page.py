@@ -1,0 +1,93 @@
+"""Serves a person's page in a process of its own, which is started again if it dies."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import msgspec
+
+from agents.peer.mission_clock import MissionClock
+from agents.peer.team_identity import identity_of
+from agents.situation.map_report import describe_building
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.terminal import err, tell
+from launcher.watch.console.companion import companion
+from launcher.watch.console.door import Door
+from launcher.watch.console.saved_map import read_saved_building
+from launcher.watch.console.server import PAGE
+from launcher.watch.console.serving import serve_until_told
+from launcher.watch.device.advice_source import AdviceSource
+from launcher.watch.device.phone_door import PhoneDoor
+from launcher.wording import in_prose
+from protocol.keys import AGENT
+
+if TYPE_CHECKING:
+    from protocol.credentials.certificate_files import CertificateBundle
+
+FOLDERS: Final = (Path(__file__).resolve().parent / "page", PAGE)
+"""Where the page's files are looked for."""
+
+DOOR: Final = "SIGHTLINE_DOOR"
+"""Environment variable that tells the server its door. Other users can read a process's arguments, but not this."""
+
+
+@contextlib.contextmanager
+def page_served(
+    place: PhoneDoor, port: int | None = None, certificate: CertificateBundle | None = None
+) -> Iterator[None]:
+    """Print the page's address, and serve the page until the block ends. This process keeps the port meanwhile.
+
+    The arguments, and what is raised, are those of :meth:`PhoneDoor.open`.
+    """
+    log_name = "device" if place.person == AGENT else f"device_{place.person}"
+
+    def warn(status: int) -> None:
+        log, whose = place.folder.path / "logs" / f"{log_name}.log", in_prose(place.person)
+        tell(
+            f"Warning: the page server of {whose} ended with status {status}, and starts again: see {log}",
+            err,
+            "yellow",
+        )
+
+    door, listener = place.open(port, certificate)
+    with (
+        listener,
+        companion(
+            "launcher.watch.device", place.folder, str(listener.fileno()), place.person,
+            descriptors=(listener.fileno(),),
+            log_name=log_name, environment={DOOR: msgspec.json.encode(door).decode()}, revived=warn,
+        ),
+    ):  # fmt: skip
+        yield
+
+
+def serve_phone(
+    folder: RunFolder, person: str, door: Door, listener: socket.socket, enough: Callable[[], bool]
+) -> None:
+    """Serve the person's page until a signal ends this process. In a team with keys it speaks as the person's peer.
+
+    Args:
+        folder: of the run.
+        person: whose page it is.
+        door: of :meth:`PhoneDoor.open`.
+        listener: bound to that.
+        enough: ends it, too; asked once a second.
+
+    Raises:
+        ScenarioFault: the folder is no run.
+        KeyFault: the key of the person's peer is missing or void.
+    """
+    mission = folder.read_mission()
+    clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
+    protection = PhoneDoor(folder, mission.team, person, door.host).protection(door)
+    floor = read_saved_building(folder.path / mission.map_path)
+    building = None if floor is None or floor.building is None else describe_building(floor.building)
+    source = AdviceSource(mission, person, clock.now_s, identity_of(mission, person, clock.unix_s), building)
+    serve_until_told(
+        source, door, listener, protection=protection, enough=enough, farewell="Sightline has ended on your radio.",
+        talk=source.talk, folders=FOLDERS,
+    )  # fmt: skip

@@ -1,0 +1,150 @@
+"""Robots with profiles in simulated missions through doors that are too narrow for their whole margin."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+import numpy as np
+import pytest
+import shapely
+
+from launcher.describe.scenario_file.fleet_reach import describe_reach
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team import simulate
+from tests.launcher.describe.starter.test_places import floor_of
+from tests.launcher.describe.starter.test_profiles import read
+from tests.launcher.describe.starter.test_ros_profiles import with_one_line
+
+pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
+
+PUSHED_S = 0.25
+
+SCENARIO = """
+map = "plan.json"
+duration_s = {duration_s}
+world.map = "true.json"
+base.position = [0.6, 0.6]
+agent = {{ start = [2.45, 4.0], behaviour = "script", goals = [{goal}], speed_m_s = 0.6, start_after_s = 0 }}
+[robots]
+starts = [[2.45, 1.3], [1.3, 1.3], [3.6, 1.3]]
+profile = "{profile}"
+scanner = true
+pose_noise_m = 0.02
+pose_jump_m = 0.2
+{robots}
+[planning]
+motion = "steering"
+{more}
+"""
+
+
+def rooms(door_m, aside_m=0.0):
+    """Three rooms in a row from south to north. The middle of the first door is at (2.45, 2.3) m, plus ``aside_m``."""
+    doors = [shapely.Point(x + aside_m, y).buffer(0.5 * door_m, cap_style="square") for x, y in ((2.45, 2.3), (1, 4.7))]
+    return shapely.union_all([*(shapely.box(0.0, south, 5.0, south + 2.2) for south in (0.0, 2.4, 4.8)), *doors])
+
+
+def prepared(folder, profile, plan, true=None, more="", duration_s=14.0, goal=(4.4, 5.9), robots=""):
+    floor_of(plan).save(folder / "plan.json")
+    floor_of(true or plan).save(folder / "true.json")
+    (folder / "doors.toml").write_text(
+        SCENARIO.format(profile=profile, duration_s=duration_s, more=more, goal=list(goal), robots=robots)
+    )
+    return prepare(folder / "doors.toml", lambda _: None)
+
+
+class Passage(NamedTuple):
+    passed: bool
+    """Whether a robot has left the first door behind."""
+    gap_m: float
+    """The least distance between a robot's disc and a true wall."""
+    fastest_m_s: float
+    """Of a robot whose centre was in the first door."""
+
+
+def drive(ready, **more) -> Passage:
+    trace = simulate(ready.mission, ready.environment, seed=1, casting=ready.casting, **more)
+    metrics = measure(trace, ready.environment)
+    assert (metrics.wall_contacts, metrics.failures, metrics.errors) == ((), (), 0)
+    passed, gap_m, fastest_m_s = False, np.inf, 0.0
+    for trail in (trail for trail in trace.trails if trail.role == "robot"):
+        north_m, centres = trail.positions[:, 1], shapely.points(trail.positions)
+        passed |= north_m.max() > 2.4 + trail.radius_m
+        gap_m = min(gap_m, shapely.distance(ready.true_floor.polygon.boundary, centres).min() - trail.radius_m)
+        speeds = np.hypot(*np.diff(trail.positions, axis=0).T) / np.maximum(np.diff(trail.times_s), 1e-9)
+        is_in_door = (np.abs(north_m[1:] - 2.3) < 0.1) & (trail.times_s[:-1] > PUSHED_S)
+        fastest_m_s = max(fastest_m_s, speeds[is_in_door].max(initial=0.0))
+    return Passage(passed, gap_m, fastest_m_s)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("profile", "door_m"), [("turtlebot3", 0.8), ("turtlebot4", 0.8), ("jackal", 0.9)])
+def test_each_robot_passes_its_door_with_the_margins_of_its_ros_profile(tmp_path, profile, door_m):
+    simulated, real = read(f'profile = "{profile}"\nscanner = true'), with_one_line(profile)
+    assert simulated.door_radii == real.door_radii
+    error = f"pose_error_m = {real.robots.pose_bound_m}"
+    ready = prepared(tmp_path, profile, rooms(door_m), duration_s=14.0 if profile == "jackal" else 22.0, robots=error)
+    assert describe_reach(ready) == []
+    passage = drive(ready)
+    assert passage.passed
+    assert passage.gap_m > 0.05
+    assert 0.1 < passage.fastest_m_s < 0.5
+
+
+@pytest.mark.long
+def test_a_jackal_steers_by_the_jambs_of_a_door_that_is_not_where_the_plan_has_it(tmp_path):
+    passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.9, aside_m=0.09)))
+    assert passage.passed
+    assert passage.gap_m > 0.05, "on the plan's middle it would have 0.026 m"
+
+
+def test_a_jackal_stays_out_of_a_door_that_is_narrower_than_the_plan_has_it(tmp_path):
+    passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.72)))
+    assert (passage.passed, passage.fastest_m_s) == (False, 0.0)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "more",
+    [
+        'policy = "convoy"',
+        'placements = "cells"',
+        '[robots.robot2]\nprofile = "turtlebot3"',
+    ],
+    ids=["another policy", "cells", "mixed fleet"],
+)
+def test_a_jackal_passes_with_any_planner_and_beside_smaller_robots(tmp_path, more):
+    assert drive(prepared(tmp_path, "jackal", rooms(0.9), more=more)).passed
+
+
+def test_check_names_the_door_that_is_too_narrow_even_at_a_crawl(tmp_path):
+    _, door = describe_reach(prepared(tmp_path, "jackal", rooms(0.85), goal=(2.45, 3.0)))
+    assert "is 0.85 m wide" in door and "needs 0.87 m" in door and "widen it on the map" in door
+
+
+def test_check_does_not_blame_a_door_that_is_wide_enough_for_a_narrow_dead_end_behind_it(tmp_path):
+    _, door = describe_reach(prepared(tmp_path, "jackal", shapely.union(rooms(0.9), shapely.box(5.0, 0.5, 15.0, 1.5))))
+    assert "is 1.00 m wide. A robot could crawl through" in door
+
+
+@pytest.mark.long
+def test_a_robot_that_was_pushed_into_a_door_crawls_out_of_it(tmp_path):
+    ready = prepared(tmp_path, "jackal", rooms(0.9))
+
+    def push(team, ends_s):
+        team.time.run_until(PUSHED_S)
+        team.peers["robot1"]._body._place = (2.48, 2.25)
+        team.time.run_until(ends_s)
+        return ends_s
+
+    passage = drive(ready, conduct=push)
+    assert passage.passed and passage.gap_m > 0.05 and passage.fastest_m_s < 0.5
+
+
+@pytest.mark.long
+def test_a_jackal_whose_driver_takes_paths_passes_too(tmp_path, monkeypatch):
+    monkeypatch.setattr("agents.hardware.differential.DifferentialDriver.wheel_limits", None)
+    passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.9, aside_m=0.09)))
+    assert passage.passed and passage.fastest_m_s < 0.5
+    assert passage.gap_m > 0.026, "so much it has on the plan's middle, if its driver does not stray at all"

@@ -1,0 +1,97 @@
+"""The key ``profile``: what it sets, what overrides it, and which doors its robots pass."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from agents.mission import brief
+from agents.peer.planners import roadmap_for
+from launcher.describe.scenario_file.ground import Ground
+from launcher.describe.scenario_file.preparation import make_mission, prepare
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, parse_scenario
+from planning.world.world import World
+from tests.launcher.describe.starter.test_places import offices
+from tests.places import ROOT
+
+FILE = Path("trial.toml")
+HEAD = (
+    'map = "floor.json"\nbase.position = [1, -1]\nagent = { start = [9, -1], speed_m_s = 1.3 }\n[robots]\ncount = 3\n'
+)
+
+
+def read(robots: str) -> Scenario:
+    return parse_scenario(HEAD + robots, FILE)
+
+
+def test_a_robots_keys_go_before_its_profile_and_that_before_the_teams() -> None:
+    scenario = read(
+        'profile = "jackal"\nspeed_m_s = 1.2\n[robots.robot2]\nprofile = "turtlebot3"\n'
+        '[robots.robot3]\nprofile = "turtlebot4"\nspeed_m_s = 0.46\n'
+    )
+    mission = make_mission(scenario, ((1.0, 1.0), (2.0, 1.0), (3.0, 1.0)), None, {}, None)
+    robots = [mission.build_of(f"robot{number}") for number in (1, 2, 3)]
+    sizes = [(one.robot_radius_m, one.robot_speed_m_s) for one in robots]
+    assert sizes == [
+        (0.334, 1.2),
+        (0.105, 0.205),
+        (0.175, 0.46),
+    ]
+    assert robots[2].braking_m == pytest.approx(0.46 * 0.14 + 0.46**2 / (2 * 0.9))
+
+
+def test_a_profile_fits_robots_with_and_without_drivers() -> None:
+    assert read('[robots.robot2]\nprofile = "turtlebot4"\ndriver = "ros2"\n').body == "differential"
+    assert read('profile = "jackal"\ndriver = "ros2"\ndeceleration_m_s2 = 1\n').robots.deceleration_m_s2 == 1.0
+
+
+@pytest.mark.parametrize(
+    ("robots", "said"),
+    [
+        ('profile = "turtlebot"', "robots.profile is 'turtlebot'; did you mean 'turtlebot"),
+        ('[robots.robot1]\nprofile = "husky"', "robots.robot1.profile is 'husky'; choose one of turtlebot3,"),
+        ("profile = [1]", "robots.profile is a list"),
+        ("door_margin_m = 0.1", "robots.door_margin_m is given, and only a scanner finds the jambs"),
+        ("[robots.robot2]\ndoor_margin_m = 0.1", "robots.robot2.door_margin_m is given, and only a scanner"),
+        ("scanner = true\ndoor_margin_m = 0.05", "robots.door_margin_m is out of range; it must be at least 0.1"),
+        ('profile = "jackal"\ndeceleration_m_s2 = 9', "no robot has a driver"),
+    ],
+)
+def test_faults_are_named(robots: str, said: str) -> None:
+    with pytest.raises(ScenarioFault, match=re.escape(said)):
+        read(robots)
+
+
+def test_robots_pass_the_doors_that_the_manual_names_and_no_narrower_ones() -> None:
+    page = (ROOT / "docs" / "fleets.md").read_text(encoding="utf-8")
+    rows = re.findall(r'^\| `"(\w+)"` \|.* \| ([\d.]+) m \| ([\d.]+) m \|$', page, re.MULTILINE)
+    assert len(rows) == 3
+    for profile, *doors_m in rows:
+        for scanner, door_m in zip(("true", "false"), map(float, doors_m), strict=True):
+            scenario = read(f'profile = "{profile}"\nscanner = {scanner}')
+            assert scenario.door_width_m == pytest.approx(door_m, abs=0.005)
+            mission = make_mission(scenario, ((2.0, -1.0), (3.0, -1.0), (4.0, -1.0)), None, {}, None)
+            for more_m in (-0.01, 0.01):
+                free = roadmap_for(brief(mission), World(offices(door_m + more_m, rooms=1), (1.0, -1.0))).graph.free
+                assert free.contains([(3.0, 3.0)])[0] == (more_m > 0.0)
+
+
+@pytest.mark.parametrize(
+    ("keys", "door_m"),
+    [
+        ("tracking_error_m = 0.15", 2 * (0.334 + 0.1 + 0.05)),
+        ("pose_noise_m = 0.1", 2 * (0.334 + 0.1 + 0.2)),  # a scanner does not correct noise
+        ("tracking_error_m = 0.15\ndoor_margin_m = 0.12", 2 * (0.334 + 0.12)),
+        ("door_margin_m = 1", 2 * (0.334 + 0.2)),
+    ],
+)
+def test_larger_errors_than_those_of_the_profile_need_wider_doors(keys: str, door_m: float) -> None:
+    assert read(f'profile = "jackal"\nscanner = true\n{keys}').door_width_m == pytest.approx(door_m)
+
+
+def test_a_team_that_is_much_slower_than_the_person_is_warned_of() -> None:
+    scenario = read('profile = "turtlebot4"\nscanner = true')
+    (warning,) = prepare(FILE, lambda _: None, (scenario, Ground(FILE, offices(0.8)))).warnings
+    assert "no robot drives faster than 0.306 m/s" in warning and "agent.heeds = true" in warning

@@ -1,0 +1,126 @@
+"""A finished recording tells a mission by itself, and says the same as the review's figures."""
+
+from itertools import groupby
+
+import numpy as np
+import pytest
+from msgspec import structs
+
+from agents.peer.recording.recorder import RerunRecorder
+from agents.records import MaydaySent, Mishap, Told
+from launcher.review.judging.account import record_account
+from launcher.review.judging.chain_breaks import describe_cause
+from launcher.review.judging.report import measure
+from launcher.review.trace.mission_trace import MissionTrace
+from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
+from protocol.messages import ChainReport, EstimateReport
+from tests.agents.peer.recording.test_recorder import rows
+from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house, walks
+from tests.missions import make_mission
+
+CORNER = Environment([(0, 0), (10, 0), (10, 10), (8, 10), (8, 2), (0, 2)])
+BASE, PERSON, BEND = (1.0, 1.0), (9.0, 9.0), (9.0, 1.0)
+
+
+def finish(folder, mission, floor, records):
+    file, trace = folder / "run.rrd", MissionTrace.of(records, mission, 10.0)
+    recorder, metrics = RerunRecorder(file, team="team", recording_id="run", peer="simulation"), measure(trace, floor)
+    recorder.know(mission, floor)
+    recorder.know_truth(mission, None, draws=False)
+    for record in sorted(records, key=lambda entry: entry[0]):
+        recorder.record(*record)
+    record_account(recorder, mission, floor, trace, metrics)
+    recorder.close()
+    return file, metrics
+
+
+def texts(file, entity, component="StateChange:state"):
+    return [(at_s and round(at_s, 2), text) for at_s, row in rows(file, entity, component) for text in row or ()]
+
+
+def events(file, kind):
+    """The rows of one moment are one event."""
+    moments = groupby(texts(file, f"/events/{kind}", "TextLog:text"), key=lambda row: row[0])
+    return [(at_s, " ".join(text.strip() for _, text in lines)) for at_s, lines in moments]
+
+
+def test_a_dead_relay_is_an_event_with_its_cause_and_who_mended_it(tmp_path):
+    """robot1 dies in the bend of a corridor at 3 s, and robot2 drives there. At 9 s the base station dies."""
+    records = [
+        *walks(3.0, robot1=BEND),
+        *walks(9.0, base=BASE),
+        *walks(agent=PERSON, robot2=lambda t: (min(9.0, 2.0 + t), 1.0)),
+        (3.05, "world", Mishap(kind="kill", who=("robot1",), text="robot1 is killed")),
+        (9.05, "world", Mishap(kind="kill", who=("base",), text="base is killed")),
+    ]
+    file, metrics = finish(tmp_path, make_mission(BASE, PERSON, [BEND, (2.0, 1.0)]), CORNER, records)
+    first, last = metrics.chain_breaks
+    began, broke, back, again = events(file, "contact")
+    assert began == (0.0, "Contact began.")
+    assert broke[0] == pytest.approx(first.at_s + 0.05) and describe_cause(first) in broke[1]
+    assert "robot1 was down" in broke[1]
+    assert back[0] == pytest.approx(5.9, abs=0.11) and "robot2 moved" in back[1]
+    assert again[1].startswith(f"Contact broke at {last.at_s:.1f} s")
+    assert (3.05, f"Setback: {metrics.setbacks[0].text}.") in events(file, "setback")
+    assert again[1].endswith("it did not come back.")
+    assert events(file, "summary") == [(at_s, f"The longest break: {broke[1]}") for at_s in (0.0, 10.0)]
+    assert events(file, "fault")[0] == (3.05, "Fault: robot1 is killed.")
+
+    changes_s, states = zip(*texts(file, "/contact/person"), strict=True)
+    assert states == ("in contact", "no contact") * 2 and changes_s[1:] == (broke[0], back[0], again[0])
+    chains = rows(file, "/world/chain/to_person", "LineStrips2D:strips")
+    assert chains[0][1] == [[[*BASE], [*BEND], [*PERSON]]]
+    assert [at_s for at_s, lines in chains if not lines] == pytest.approx([broke[0], again[0]])
+    assert texts(file, "/team/robot2") == [(0.05, "linked"), (9.15, "cut off")]
+    for peer, at_s in (("robot1", 3.15), ("base", 9.15)):
+        assert texts(file, f"/world/peers/{peer}/body", "Points2D:labels")[-1] == (at_s, f"{peer} (down)")
+        assert texts(file, f"/mode/{peer}")[-1] == (at_s, "down")
+        colours = rows(file, f"/world/peers/{peer}/body", "Points2D:colors")
+        assert colours[0][0] is not None, "a static colour would hide all later ones"
+        assert colours[-1][1] != colours[0][1]
+    assert "Breaks" in texts(file, "/verdict", "TextDocument:text")[0][1]
+
+
+def test_a_peer_that_comes_back_is_alive_again(tmp_path):
+    paused = [one for one in walks(robot1=BEND) if not 2.0 < one[0] < 5.0]
+    records, mission = [*paused, *walks(base=BASE, agent=PERSON)], make_mission(BASE, PERSON, [BEND])
+    file, _ = finish(tmp_path, mission, CORNER, records)
+    assert [text for _, text in texts(file, "/team/robot1")] == ["linked", "down", "linked"]
+    assert [text for _, text in texts(file, "/mode/robot1")] == ["moving", "down", "moving"]
+
+
+def test_upstairs_by_radio_the_person_is_linked_but_not_visible_and_the_published_region_is_shown(tmp_path):
+    lies, radio = at(10.0, 6.0, FIRST), RadioModel(model="path-loss", links="radio", shadowing_db=0.0)
+    _, _, own = estimate(4.0, lies, ("first",), [(10.0, 6.0)])
+    told = EstimateReport(
+        epoch=2, agent="agent", center=lies, area_m2=1.0, outline=own.rings[:1], age_s=0.1, storeys=("first",),
+        text="First storey, A*t*tic.",
+    )  # fmt: skip
+    rivals = structs.replace(told, epoch=1, text="Former"), structs.replace(told, age_s=3.0, text="Stale")
+    chain = ChainReport(epoch=2, leader="base", holds=True, since_s=0.0, links=(), text="")
+    records = [
+        *walks(base=(10.0, 5.0), agent=lambda t: (10.0, 6.0) if t < 2.5 else lies),
+        (4.0, "base", own),
+        *((4.0, "base", Told(body=body)) for body in (chain, told, *rivals)),
+        (4.2, "agent", MaydaySent(sender="agent", text="My leg")),
+    ]
+    file, metrics = finish(tmp_path, make_mission((10.0, 5.0), (10.0, 6.0), [], radio=radio), house(), records)
+    visible, in_contact, _ = np.mean([row for _, row in rows(file, "/connected", "Scalars:scalars")], axis=0)
+    assert (visible, in_contact) == pytest.approx((metrics.whole_run.agent_visible, 1.0), abs=0.011)
+    assert visible == pytest.approx(0.25, abs=0.011)
+    assert np.allclose(rows(file, "/world/chain/to_person", "LineStrips3D:strips")[-1][1], [(10, 5, 0.3), (10, 6, 3.3)])
+
+    ((_, corners),) = rows(file, "/world/published/person/area", "Mesh3D:vertex_positions")
+    assert np.array(corners)[:, 2] == pytest.approx(3.0, abs=0.05)
+    assert rows(file, "/published/area/person", "Scalars:scalars")[0] == (4.0, [1.0])
+    assert texts(file, "/storey/shown/person") == [(4.0, "first")]
+    assert texts(file, "/published/where", "TextDocument:text")[1:] == [
+        (4.0, r"**First storey, A\*t\*tic.**"),
+        (6.0, r"**Nothing was published after 4.0 s. Then: First storey, A\*t\*tic.**"),
+    ]
+    assert texts(file, "/published/contact/person") == [(4.0, "in contact"), (6.0, "unknown")]
+
+    ((at_s, call),) = events(file, "mayday")
+    assert at_s == 4.2 and "In truth, the person was in Attic, at (10.0, 6.0) m on storey first." in call
+    assert np.allclose(rows(file, "/world/maydays/0", "Points3D:positions")[0][1], [(10.0, 6.0, 3.3)])

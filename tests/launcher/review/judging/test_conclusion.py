@@ -1,0 +1,117 @@
+"""A run is measured alike whatever became of its launcher and its folder, and a review leaves it as it is."""
+
+from __future__ import annotations
+
+import json
+import tempfile
+from pathlib import Path
+from typing import Any
+
+import msgspec
+import pytest
+from rerun.chunk import RrdReader
+from typer.testing import CliRunner
+
+from agents.mission import Mission
+from agents.peer.recording.recorder import RerunRecorder
+from agents.records import Connectivity
+from launcher.cli import app
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.review.judging.conclusion import conclude_run, files_to_view, review_run
+from launcher.review.judging.recordings import merge, read_records
+from tests.agents.peer.recording import synthetic_mission as synthetic
+
+
+@pytest.fixture
+def silent() -> Mission:
+    """The synthetic mission, with an agent that announces nothing: only the review knows who saw it."""
+    return msgspec.structs.replace(synthetic.mission(), announces=False)
+
+
+def leave_run(folder: Path, mission: Mission, stranger: str = "") -> RunFolder:
+    """Make the folder as it is while a run lasts, and after its launcher was killed.
+
+    The peer ``stranger`` records under an id of its own.
+    """
+    folder.mkdir()
+    (folder / "mission.json").write_bytes(msgspec.json.encode(mission))
+    synthetic.environment().save(folder / "map.json")
+    for name, _, _ in synthetic.ROSTER:
+        file, recording_id = folder / "recordings" / f"{name}.0.rrd", mission.recording_id
+        recorder = RerunRecorder(
+            file, team=mission.team, recording_id="another" if name == stranger else recording_id, peer=name
+        )
+        for time_s, track in synthetic.tracks(name):
+            recorder.record(time_s, name, track)
+        recorder.close()
+    return RunFolder(folder)
+
+
+def contents(folder: Path) -> dict[str, tuple[int, bytes]]:
+    """All files below a folder: when each was written, and what is in it."""
+    return {
+        str(file.relative_to(folder)): (file.stat().st_mtime_ns, file.read_bytes())
+        for file in folder.rglob("*")
+        if file.is_file()
+    }
+
+
+def review(folder: Path) -> dict[str, Any]:
+    done = CliRunner().invoke(app, ["review", str(folder), "--json"])
+    assert done.exit_code == 0, done.output
+    figures: dict[str, Any] = json.loads(done.stdout)
+    return figures
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("merged", [False, True])
+def test_a_review_changes_nothing_and_knows_all(tmp_path: Path, silent: Mission, merged: bool) -> None:
+    run = leave_run(tmp_path / "run", silent)
+    if merged:
+        conclude_run(run)
+    renamed = run.path.rename(tmp_path / "renamed")
+    before = contents(renamed)
+    first, second = review(renamed), review(renamed)
+    assert contents(renamed) == before
+    assert first == second
+    assert Path(first["recording"]).exists()
+    assert first["distance_m"]["robot_1"] > 1.0
+    assert first["whole_run"] == msgspec.to_builtins(conclude_run(RunFolder(renamed)).metrics.whole_run)
+
+
+def test_verdicts_of_the_referee_join_the_recording_of_the_peers(tmp_path: Path, silent: Mission) -> None:
+    run = leave_run(tmp_path / "run", silent)
+    renamed = RunFolder(run.path.rename(tmp_path / "renamed"))
+    conclude_run(renamed)
+    assert len(RrdReader(renamed.recording).recordings()) == 1
+    assert any(isinstance(record, Connectivity) for _, _, record in read_records(renamed.recording))
+
+
+def test_a_killed_run_is_shown_with_its_account_and_its_folder_stays_as_it_is(
+    tmp_path: Path, silent: Mission, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    run = leave_run(tmp_path / "run", silent)
+    before = contents(run.path)
+    pieces, account = files_to_view(run, review_run(run))
+    assert contents(run.path) == before and pieces == run.path / "recordings"
+    assert [one.recording_id for one in RrdReader(account).recordings()] == [silent.recording_id]
+    assert {"/events/contact", "/verdict"} <= {chunk.entity_path for chunk in RrdReader(account).stream()}
+
+
+def test_a_file_with_several_recordings_is_read_whole(tmp_path: Path, silent: Mission) -> None:
+    """Runs were left so that were reviewed under another name, or had a peer on another machine."""
+    whole = review_run(leave_run(tmp_path / "run", silent)).metrics
+    run = leave_run(tmp_path / "other", silent, stranger="agent")
+    merge(run.path)
+    assert len(RrdReader(run.recording).recordings()) == 2
+    assert review_run(run).metrics == whole
+
+
+def test_the_latest_run_was_renamed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "runs").mkdir()
+    (tmp_path / "runs" / "latest").symlink_to("gone")
+    done = CliRunner().invoke(app, ["review"])
+    assert done.exit_code != 0
+    assert "removed or renamed" in done.output

@@ -1,0 +1,45 @@
+"""The names of rooms stay text in reports, in pictures and on the terminal."""
+
+from __future__ import annotations
+
+import io
+from pathlib import Path
+
+import pytest
+from rich.console import Console
+
+from launcher.plan.picture import draw_map
+from launcher.review.judging.conclusion import MeasuredRun
+from launcher.review.judging.report import measure
+from launcher.review.judging.report_table import render
+from launcher.review.judging.verdict import tell_verdict
+from launcher.review.pages.run_page import RunPage
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.run.live.observer import PeerStatus, Status
+from launcher.run.live.status import draw
+from planning.environment.named_rooms import Room
+from tests.agents.conftest import make_mission
+from tests.launcher.review.judging.test_report import CORNER
+from tests.launcher.review.pages.test_run_page import a_mission
+from tests.launcher.review.pages.whole_page import WholePage
+from tests.named_floor import ODD_NAMES, named_floor
+
+
+@pytest.mark.parametrize("given", ODD_NAMES, ids=["markup", "controls", "long"])
+def test_a_break_and_the_status_name_the_room(given: str) -> None:
+    floor, mission = CORNER.with_rooms([Room(given, CORNER.outer)]), make_mission()
+    name, trace = floor.rooms[0].name, MissionTrace.of(a_mission(), mission, 12.0)
+    metrics = measure(trace, floor)
+    assert dict(tell_verdict({1: metrics}))["Breaks"].endswith(f"base was down while the person was in {name}")
+    page = WholePage(RunPage("run", MeasuredRun(mission, floor, trace, metrics), complete=True).write())
+    assert name in " ".join(page.texts[page.texts.index("Paths") : page.texts.index("Why the chain broke")])
+    assert any(f"while the person was in {name};" in text for text in page.texts)
+    peers = tuple(PeerStatus(entry.name, True, "holding", (1.0, 1.0), True) for entry in mission.processes)
+    for table in render(metrics), draw(Status(peers, (1.0, 1.0), None, None, None, None), mission, 1.0, floor.rooms):
+        Console(file=(terminal := io.StringIO()), width=400).print(table)
+        assert f" in {name}" in terminal.getvalue()
+
+
+def test_a_picture_takes_no_name_for_a_formula(tmp_path: Path) -> None:
+    draw_map(named_floor(*ODD_NAMES), None, tmp_path / "map.svg", "")
+    assert r"$\x$" in (tmp_path / "map.svg").read_text(encoding="utf-8")

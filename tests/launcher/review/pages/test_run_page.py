@@ -1,0 +1,110 @@
+"""The report of a run says what its summary says, takes names and texts for text, and leaves out what nobody knows."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+from msgspec import structs
+from typer.testing import CliRunner
+
+from agents.mission import Mission
+from agents.records import LogLine, Mishap
+from launcher.cli import app
+from launcher.review.judging.conclusion import MeasuredRun
+from launcher.review.judging.report import measure
+from launcher.review.pages.run_page import MOST_PICTURED, RunPage
+from launcher.review.trace.mission_trace import MissionTrace
+from tests.agents.conftest import make_mission
+from tests.launcher.review.judging.test_report import CORNER, Records, decide, shown, tracks
+from tests.launcher.review.judging.test_report_estimate import an_estimate
+from tests.launcher.review.pages.whole_page import WholePage
+from tests.launcher.review.trace.test_leader_terms import killed_leader
+
+HOSTILE = "</style><script>alert(1)</script><img src=x onerror=alert(1)>"
+
+
+def a_mission() -> Records:
+    """The leader is killed from 5 s to 9 s, which breaks the chain, and somebody's texts are hostile."""
+    records = [*killed_leader(), *tracks("base", (3.0, 9.0), end_s=4.9), *tracks("base", (3.0, 9.0), 9.0, 12.0)]
+    records += tracks("agent", lambda time_s: (1.0 + 0.1 * time_s, 1.0), end_s=12.0)
+    records += [*tracks("robot1", (2.0, 9.0), end_s=12.0), *tracks("robot2", (3.0, 8.0), end_s=12.0)]
+    records += [decide(2.0, 1, ("robot1",), changed=True)]
+    records += [(0.5 * beat, "robot1", an_estimate(0.5 * beat)) for beat in range(1, 24)]
+    records += [(8.0, "robot1", LogLine(level="error", text=HOSTILE))]
+    return [*records, (9.0, "launcher", Mishap(kind="crash", who=("robot2",), text=HOSTILE))]
+
+
+def a_run(records: Records, mission: Mission | None = None) -> MeasuredRun:
+    mission = mission or structs.replace(make_mission(), announces=False)
+    trace = MissionTrace.of(records, mission, 12.0)
+    return MeasuredRun(mission, CORNER, trace, measure(trace, CORNER))
+
+
+def test_the_page_says_what_the_summary_says_and_takes_all_else_for_text() -> None:
+    run = a_run(a_mission())
+    source = RunPage(HOSTILE, run, complete=True).write()
+    page = WholePage(source)
+    assert page.texts.count(HOSTILE) >= 3  # title, heading, and what failed
+    summary = " ".join(shown(run.metrics).split())
+    told = page.texts[page.texts.index("All figures") + 1 :]
+    assert len(told) > 50
+    for text in told:
+        if len(text) < 60 and text != "Decisions that changed the links":
+            assert text in summary
+    assert f"{100 * run.metrics.since_first_deployment.chain_connected:.1f} %" in page.texts
+    assert "all other peers followed robot1 after 1.20 s; base was back after 4.0 s" in page.texts
+    assert {*page.links} == {"break1"}
+    assert 'class="base gone"' in source
+    assert "break1" in page.ids
+    assert "Base was down; no single robot could have closed the gap." in " ".join(page.texts)
+
+
+def test_the_strip_is_as_long_as_the_chain_held() -> None:
+    run = a_run(a_mission())
+    page = RunPage("one", run, complete=True).write()
+    held = sum(map(float, re.findall(r'class="held" style="left:[\d.]*%;width:([\d.]*)%', page)))
+    assert held == pytest.approx(100.0 * run.metrics.whole_run.chain_connected, abs=0.1)
+    assert page.count('class="led"') == 2
+    assert page.count('class="fault"') == 2
+
+
+@pytest.mark.parametrize(
+    ("changes", "records", "says"),
+    [
+        ({"announces": False}, a_mission()[:0], "No peer ever measured a range to the person"),
+        ({"announces": False}, [*tracks("base", (3.0, 9.0))], "The chain was never made."),
+        ({"announces": True}, [*tracks("base", (3.0, 9.0)), *tracks("agent", (1.0, 1.0))], "announced their position"),
+        (
+            {"announces": False, "agent_simulated": False},
+            [entry for entry in a_mission() if entry[1] != "agent"],
+            "Dashed: the person's estimated path.",
+        ),
+    ],
+    ids=["nothing recorded", "no agent", "announces", "person without a program"],
+)
+def test_what_is_missing_is_said(changes: dict[str, bool], records: Records, says: str) -> None:
+    run = a_run(records, structs.replace(make_mission(), **changes))
+    source = RunPage("run", run, complete=False).write()
+    text = " ".join(WholePage(source).texts)
+    assert says in text
+    assert "these are the figures so far" in text
+    assert not re.search(r"\b(nan|None|inf)\b", source)
+
+
+def test_of_many_breaks_the_longest_have_pictures_and_all_are_told() -> None:
+    run = a_run(a_mission())
+    (one,) = run.metrics.chain_breaks
+    breaks = tuple(structs.replace(one, at_s=0.2 * place, lasted_s=0.15 + 0.001 * place) for place in range(40))
+    run = MeasuredRun(run.mission, CORNER, run.trace, structs.replace(run.metrics, chain_breaks=breaks))
+    page = WholePage(RunPage("run", run, complete=True).write())
+    assert {*page.links} == {f"break{number}" for number in range(1, 41)} <= {*page.ids}
+    assert f"{40 - MOST_PICTURED} shorter breaks" in page.texts
+
+
+def test_a_page_that_cannot_be_written_is_refused_first(tmp_path: Path) -> None:
+    for page, says in (("page.pdf", "cannot write '.pdf'; use .html"), ("no/page.html", "there is no folder")):
+        done = CliRunner().invoke(app, ["review", "no-such-run", "--report", str(tmp_path / page)])
+        assert done.exit_code == 2
+        assert says in " ".join(done.output.split())

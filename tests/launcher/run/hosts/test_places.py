@@ -1,0 +1,45 @@
+"""Where peers of several hosts listen, and which tables of hosts do not fit."""
+
+from __future__ import annotations
+
+import pytest
+
+from launcher.describe.scenario_file.network_table import HOSTS_PORT, Network, misplaced
+from launcher.run.hosts.places import address_of, elsewhere, endpoint, hosts_of, spread
+from tests.missions import make_mission
+
+MISSION = make_mission((0.0, 0.0), (1.0, 0.0), [(2.0, 0.0), (3.0, 0.0), (4.0, 0.0)])
+
+
+def test_each_peer_listens_at_the_address_of_its_host_at_a_port_of_its_own() -> None:
+    hosts = {"robot1": "10.0.0.11", "robot3": "10.0.0.11", "robot2": "10.0.0.10"}
+    mission = spread(MISSION, Network(address="10.0.0.10", hosts=hosts))
+    assert hosts_of(mission) == {"10.0.0.10": ["base", "agent", "robot2"], "10.0.0.11": ["robot1", "robot3"]}
+    assert elsewhere(mission) == ("robot1", "robot3"), "robot2 is where `sightline run` is"
+    places = [address_of(place) for place in (*mission.endpoints, mission.meeting)]
+    assert [port for _, port in places] == list(range(HOSTS_PORT, HOSTS_PORT + 6))
+    assert places[-1][0] == "10.0.0.10"
+    assert hosts_of(MISSION) == {}
+
+
+def test_the_address_of_this_machine_is_found() -> None:
+    mission = spread(MISSION, Network(hosts={"robot1": "127.0.0.2"}))
+    assert address_of(mission.meeting)[0] == "127.0.0.1"
+
+
+def test_addresses_of_both_kinds_become_endpoints_and_back() -> None:
+    for address in ("10.0.0.11", "fd00::11"):
+        assert address_of(endpoint(address, 17447)) == (address, 17447)
+
+
+@pytest.mark.parametrize(
+    ("network", "said"),
+    [
+        (Network(hosts={"robot9": "10.0.0.11"}), "not a peer of this team"),
+        (Network(hosts={"robot1": "robot1.local"}), "IP address"),
+        (Network(hosts={"robot1": "0.0.0.0"}), "not the address of one host"),
+        (Network(address="10.0.0.10"), "remove address"),
+    ],
+)
+def test_tables_that_do_not_fit(network: Network, said: str) -> None:
+    assert said in misplaced(network, ["base", "agent", "robot1"])

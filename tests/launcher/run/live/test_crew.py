@@ -1,0 +1,63 @@
+"""What a listener makes of a crew, and how orders name its persons."""
+
+from __future__ import annotations
+
+from xml.etree.ElementTree import fromstring
+
+import pytest
+
+from agents.mission import GeographicAnchor
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.live.observer import Status, TeamView
+from launcher.run.live.order_words import addressed, choose_person, read_order
+from launcher.run.live.status import describe, draw
+from launcher.watch.console.feed import Feed
+from launcher.watch.console.worded_estimates import worded
+from launcher.watch.tak.events import describe_status
+from protocol.messages import Instruction
+from tests.launcher.crew_messages import CREW, HEARD, NAMES, SAID
+
+
+@pytest.fixture
+def status() -> Status:
+    view = TeamView(CREW)
+    for event in HEARD:
+        view.handle(event, 20.0)
+    return view.status(20.0)
+
+
+def test_the_table_has_each_person_and_each_battery(status: Status) -> None:
+    assert describe(status, CREW, 20.0).startswith("NO CONTACT since 13.0 s")
+    assert [str(cell) for cell in draw(status, CREW, 20.0).columns[-1].cells][1:] == [
+        "in contact: Within 0.5 m of (6.0, 6.0). Last range 0.1 s ago.",
+        "OUT OF CONTACT (given up): Within 3.0 m of (8.5, 3.5). Last range 0.1 s ago.",
+        "outside",
+        "battery 80 %",
+        "going home, battery 14 %",
+    ]
+
+
+def test_tak_gets_each_person_who_is_inside(status: Status) -> None:
+    anchor = GeographicAnchor(latitude_deg=50.0, longitude_deg=8.0)
+    events = [fromstring(event) for event in describe_status(status, CREW, anchor, 1e9)]
+    persons = [(one[1][0].get("callsign"), one[0].get("ce")) for one in events if one.get("type") == "a-f-G-U-C"]
+    assert persons == [(f"{CREW.team} anna: IN CONTACT", "0.5"), (f"{CREW.team} ben: NO CONTACT, given up", "3.0")]
+
+
+def test_no_message_about_one_person_replaces_that_about_another() -> None:
+    feed = Feed([entry.name for entry in CREW.roster])
+    for event in HEARD:
+        feed.hear(event)
+    assert feed.take() == tuple(map(worded, SAID))
+
+
+def test_an_order_is_about_a_person_if_it_names_one() -> None:
+    for what in ("prefer", "leave", "go_on"):
+        assert addressed(read_order(what, ["ben"])[0], CREW) == Instruction(what=what, agent="ben")
+    assert addressed(read_order("leave", ["robot1"])[0], CREW) == Instruction(what="leave", robot="robot1")
+    with pytest.raises(ScenarioFault, match="ben is a person"):
+        addressed(read_order("hold", ["ben"])[0], CREW)
+    with pytest.raises(ScenarioFault, match="no person 'robot1'; choose one of anna, ben, carl"):
+        addressed(read_order("prefer", ["robot1"])[0], CREW)
+    with pytest.raises(ScenarioFault, match="add --person"):
+        choose_person(CREW, None, NAMES)

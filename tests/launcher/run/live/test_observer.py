@@ -1,0 +1,251 @@
+"""The view of a team that only listens: who is up, whether the chain holds, what is not believed."""
+
+from __future__ import annotations
+
+import io
+
+import pytest
+from msgspec import structs
+from rich.console import Console
+
+from agents.mission import Mission
+from agents.situation.advice.advice_words import INTERRUPTED
+from launcher.run.live.observer import REPORT_LASTS_S, SILENT_AFTER_S, UNLINKED_S, TeamView
+from launcher.run.live.status import describe, draw
+from protocol.buses.bus import PeerAppeared, PeerVanished, Received
+from protocol.election import LEASE_S
+from protocol.keys import Address
+from protocol.messages import (
+    Advice,
+    AnyBody,
+    Authority,
+    ChainLink,
+    ChainReport,
+    DeploymentOrder,
+    DrivingReport,
+    Envelope,
+    EstimateReport,
+    Intent,
+    Placement,
+    Point,
+    State,
+    VoteRequest,
+    Warrant,
+    encode,
+    kind_of,
+)
+
+
+def said(name: str, body: AnyBody, sequence: int = 0, incarnation: int = 0, key_of: str | None = None) -> Received:
+    envelope = Envelope(sender=name, incarnation=incarnation, sequence=sequence, sent_at_s=0.0, body=body)
+    return Received(Address("team", key_of or name, kind_of(body)).key, encode(envelope))
+
+
+def state(position: Point) -> State:
+    return State(position=position, velocity=(0.0, 0.0), mode="moving")
+
+
+def intent(position: Point, goal: Point | None = None) -> Intent:
+    return Intent(position=position, velocity=(0.0, 0.0), mode="moving", goal=goal)
+
+
+def place_of(name: str, view: TeamView) -> Point | None:
+    return next(peer.position for peer in view.status(0.0).peers if peer.name == name)
+
+
+def deployment(sequence: int, epoch: int = 1) -> DeploymentOrder:
+    return DeploymentOrder(
+        authority=Authority(epoch=epoch, leader="base", sequence=sequence),
+        warrant=Warrant(lease_s=0.8, marks=()),
+        decision=sequence,
+        placements=(
+            Placement(robot="robot1", position=(4.5, 3.5), cell=0),
+            Placement(robot="robot2", position=(1.0, 1.0), spare=True),
+        ),
+        edges=(("base", "robot1"), ("robot1", "agent")),
+        cost=2.0,
+        relays_needed=1,
+        reason="the agent left",
+    )
+
+
+@pytest.fixture
+def view(mission: Mission) -> TeamView:
+    view = TeamView(mission)
+    for entry in mission.roster:
+        view.handle(PeerAppeared(entry.name), 0.0)
+    return view
+
+
+def chain(holds: bool | None, since_s: float, epoch: int = 1) -> ChainReport:
+    return ChainReport(
+        epoch=epoch, leader=None, holds=holds, rests_on="measurements", since_s=since_s, links=(), text=""
+    )
+
+
+def test_the_line_begins_with_contact_and_since_when(view: TeamView, mission: Mission) -> None:
+    def begins(now_s: float, report: ChainReport | None = None, speaker: str = "base") -> str:
+        view.handle(said("base", state((1.0, 1.0)), round(20 * now_s)), now_s)
+        if report is not None:
+            view.handle(said(speaker, report, round(20 * now_s) + 1), now_s)
+        return describe(view.status(now_s), mission, now_s).partition(" · ")[0]
+
+    assert begins(0.5) == "NO CONTACT yet"
+    assert begins(2.0, chain(True, 1.0)) == "IN CONTACT since 1.0 s"
+    assert begins(3.0, chain(False, 0.2)) == "NO CONTACT since 2.8 s"
+    assert begins(4.0, chain(True, 3.0, epoch=2), "robot1") == "IN CONTACT since 4.0 s", "robot1 missed the break"
+    assert begins(5.0, chain(False, 2.2)) == "IN CONTACT since 4.0 s", "base does not know yet who leads"
+    assert begins(7.5, chain(True, 0.5, epoch=2), "robot1") == "IN CONTACT since 7.0 s", "reports of a break were lost"
+    assert begins(8.0 + REPORT_LASTS_S) == "CONTACT UNKNOWN since 12.0 s"
+    assert begins(13.0, chain(True, 6.0, epoch=2), "robot1") == "IN CONTACT since 13.0 s"
+    view.handle(PeerVanished("base"), 13.1)
+    assert describe(view.status(13.2), mission, 13.2).startswith("NO CONTACT since 13.2 s · now 13.2 s")
+
+
+@pytest.mark.parametrize(
+    ("event", "doubt"),
+    [
+        (PeerVanished("robot2"), ""),
+        (PeerVanished("robot1"), "robot1 is silent"),
+        (said("agent", Advice(epoch=0, what="wait", valid_for_s=1.0, text=INTERRUPTED)), "device reports no contact"),
+        (said("agent", Advice(epoch=1, what="go", valid_for_s=0.05, text="Go on.")), "the person's device is silent"),
+        (said("base", Advice(epoch=1, what="back", valid_for_s=1.0, text="Go back."), 2), "is still to go back"),
+        (said("base", Advice(epoch=1, what="back", valid_for_s=0.05, text="Go back."), 2), ""),
+    ],
+)
+def test_a_reported_chain_is_uncertain_while_another_source_says_otherwise(
+    view: TeamView, mission: Mission, event: PeerVanished | Received, doubt: str
+) -> None:
+    links = tuple(ChainLink(ends=ends, sees=True, since_s=1.0) for ends in (("base", "robot1"), ("robot1", "agent")))
+    for robot in ("robot1", "robot2"):
+        view.handle(said(robot, state((1.0, 2.0))), 1.0)
+    view.handle(said("base", structs.replace(chain(True, 1.0), links=links), 1), 1.0)
+    view.handle(event, 1.0)
+    begins = describe(view.status(1.1), mission, 1.1).partition(" · ")[0]
+    assert begins.startswith("CONTACT UNKNOWN since 1.1 s, " if doubt else "IN CONTACT") and begins.endswith(doubt)
+
+
+def test_a_peer_of_another_host_is_up_while_it_is_heard_over_others(mission: Mission) -> None:
+    view = TeamView(structs.replace(mission, meeting="tcp/10.0.0.1:17451"))
+    view.handle(said("robot1", state((1.0, 2.0)), 1), 1.0)
+    assert view.status(1.1).up == 1, "it has never been in range of the launcher"
+    view.handle(PeerAppeared("robot1"), 1.1)
+    view.handle(PeerVanished("robot1"), 1.2)
+    assert view.status(1.3).up == 1, "it may have driven round a corner"
+    assert view.status(1.0 + UNLINKED_S).up == 0
+
+
+def test_a_robot_that_does_not_know_where_it_is_is_named(view: TeamView, mission: Mission) -> None:
+    view.handle(said("base", deployment(1), 1), 1.0)
+    view.handle(said("robot1", structs.replace(state((1.0, 2.0)), lost=True), 1), 1.1)
+    status = view.status(1.1)
+    assert (status.up, status.peers[2].mode) == (2, "lost")
+    assert "robot1 without a position (see logs/)" in describe(status, mission, 1.1)
+
+
+def test_whoever_is_silent_is_not_up_whatever_the_token_says(view: TeamView) -> None:
+    view.handle(said("robot1", state((1.0, 2.0))), 0.0)
+    assert view.status(SILENT_AFTER_S - 0.1).up == 1
+    assert view.status(SILENT_AFTER_S + 0.1).up == 0
+    view.handle(said("robot1", state((1.0, 2.5)), sequence=1), SILENT_AFTER_S + 0.2)
+    assert view.status(SILENT_AFTER_S + 0.3).up == 1
+    assert place_of("robot1", view) == (1.0, 2.5)
+
+
+def test_late_messages_and_those_of_earlier_incarnations_change_nothing(view: TeamView) -> None:
+    view.handle(said("robot1", state((2.0, 2.0)), sequence=5, incarnation=1), 0.0)
+    view.handle(said("robot1", state((3.0, 3.0)), sequence=4, incarnation=1), 0.1)
+    view.handle(said("robot1", state((3.0, 3.0)), sequence=9, incarnation=0), 0.1)
+    assert place_of("robot1", view) == (2.0, 2.0)
+
+
+def request(epoch: int, *, in_office: bool) -> VoteRequest:
+    return VoteRequest(epoch=epoch, correlation="1", warrant=Warrant(lease_s=0.8, marks=()) if in_office else None)
+
+
+def test_who_leads_is_who_speaks_in_office_in_the_highest_epoch_and_not_for_long(view: TeamView) -> None:
+    assert view.leader(0.0) is None
+    view.handle(said("robot1", request(1, in_office=False)), 0.0)
+    assert view.leader(0.0) is None
+    view.handle(said("base", request(1, in_office=True)), 0.1)
+    assert view.leader(0.1 + 0.9 * LEASE_S) == "base"
+    assert view.leader(0.1 + LEASE_S) is None
+    view.handle(said("robot1", request(2, in_office=True), sequence=1), 2.0)
+    view.handle(said("base", request(1, in_office=True), sequence=1), 2.1)  # went on after a pause
+    assert view.status(2.2).leader == "robot1"
+
+
+def test_an_independent_agent_is_where_the_team_says(mission: Mission) -> None:
+    mission = structs.replace(mission, announces=False)
+    view = TeamView(mission)
+    view.handle(said("base", state((1.0, 1.0))), 1.0)
+    view.handle(said("base", EstimateReport(epoch=1, agent="agent"), sequence=1), 1.0)
+    view.handle(said("base", deployment(1), sequence=2), 1.0)
+    assert describe(view.status(1.0), mission, 1.0).endswith("person not found yet")
+    corridor = ((1.0, 0.9), (5.0, 0.9), (5.0, 1.1), (1.0, 1.1))
+    known = EstimateReport(epoch=1, agent="agent", center=(2.0, 1.0), area_m2=0.8, outline=(corridor,))
+    view.handle(said("base", known, sequence=3), 1.0)
+    view.handle(said("robot1", EstimateReport(epoch=0, agent="agent", center=(9.0, 1.0)), sequence=1), 1.0)
+    assert describe(view.status(1.0), mission, 1.0).endswith("person: Within 3.1 m of (2.0, 1.0).")
+    later = view.status(3.0).whereabouts
+    assert later is not None
+    assert later.radius_m == pytest.approx(3.0 + 2.0 * mission.agent_speed_m_s, abs=0.01)
+
+
+def test_what_is_malformed_or_under_a_foreign_key_is_not_believed(view: TeamView) -> None:
+    view.handle(Received("team/v1/robot1/state", b"{"), 0.0)
+    view.handle(said("robot1", state((2.0, 2.0)), key_of="robot2"), 0.0)
+    view.handle(said("stranger", state((2.0, 2.0))), 0.0)
+    view.handle(Received("else/where", b""), 0.0)
+    assert view.status(0.0).up == 0
+
+
+def test_the_latest_authority_is_the_standing_order(view: TeamView) -> None:
+    view.handle(said("base", deployment(3), sequence=0), 0.0)
+    view.handle(said("base", deployment(2), sequence=1), 0.0)
+    view.handle(said("base", deployment(1, epoch=2), sequence=2), 0.0)
+    status = view.status(0.0)
+    assert status.deployment is not None
+    assert status.deployment.authority == Authority(epoch=2, leader="base", sequence=1)
+    assert status.relays == 1
+
+
+def test_a_robot_that_steers_itself_obeys_with_its_first_task_and_says_for_whom_it_waits(
+    view: TeamView, mission: Mission
+) -> None:
+    unled = structs.replace(state((1.0, 2.0)), mode="waiting", driving=DrivingReport(activity="resting", limit="lease"))
+    view.handle(said("robot1", unled), 0.0)
+    assert not any(peer.obeying for peer in view.status(0.0).peers)
+    assert "waits" not in describe(view.status(0.0), mission, 0.0)
+    driving = DrivingReport(activity="waiting", limit="ground", waits_for="robot2", in_door=True, escorts="agent")
+    view.handle(said("robot1", structs.replace(unled, mode="yielding", driving=driving), sequence=1), 0.0)
+    status = view.status(0.0)
+    assert [peer.name for peer in status.peers if peer.obeying] == ["robot1"]
+    assert describe(status, mission, 0.0).endswith(" · robot1 waits for robot2 in the door")
+    console = Console(width=100, record=True, file=io.StringIO())
+    console.print(draw(status, mission, 1.0))
+    assert "escorts the person, waits for robot2 in the door" in console.export_text()
+    assert "waits" not in describe(view.status(2.0 * SILENT_AFTER_S), mission, 9.0), "a silent robot says nothing"
+
+
+def test_the_display_says_it_in_a_line_and_in_a_table(view: TeamView, mission: Mission) -> None:
+    view.handle(said("base", state((1.0, 1.0))), 0.0)
+    view.handle(said("agent", intent((2.0, 1.0), goal=(8.0, 2.0))), 0.0)
+    view.handle(said("base", deployment(1), sequence=1), 0.0)
+    view.handle(said("base", chain(True, 0.0), sequence=2), 0.0)
+    status = view.status(0.0)
+    assert describe(status, mission, 12.34) == (
+        "IN CONTACT since 0.0 s · now 12.3 s · 2/4 up, base leads, 1 relay, person walks to (8.0, 2.0)"
+    )
+    console = Console(width=100, record=True, file=io.StringIO())
+    console.print(draw(status, mission, 1.0))
+    text = console.export_text()
+    for word in ("IN CONTACT", "robot1", "relay", "spare", "base station", "walks to (8.0, 2.0)", "the agent left"):
+        assert word in text
+    view.handle(PeerVanished("base"), 0.1)
+    assert view.leader(0.1) == "base", "its lease runs"
+    nobody = "no leader (0 of 3 voters up; it takes 2)"
+    assert nobody in describe(view.status(0.1), mission, 0.1)
+    for robot in ("robot1", "robot2"):
+        view.handle(said(robot, state((1.0, 2.0))), 0.1)
+    assert ", no leader, 1 relay" in describe(view.status(0.1), mission, 0.1), "they will elect one of them"

@@ -1,0 +1,44 @@
+"""Which real-time factor a run gets."""
+
+import pytest
+from msgspec import structs
+
+from agents.plug_ins import DriverChoice
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.run.live.real_time_factor import choose_factor
+
+
+@pytest.fixture(scope="module")
+def demo():
+    return prepare(find_scenario("rescue"), print).mission
+
+
+@pytest.mark.parametrize(("cores", "factor"), [(64, 1.0), (4, 1.0), (3, 0.75), (2, 0.5), (1.5, 0.35), (0.1, 0.25)])
+def test_each_of_the_eight_peers_gets_half_a_core(demo, cores, factor):
+    assert choose_factor(demo, cores) == factor
+
+
+def test_in_a_building_each_peer_gets_a_whole_core(demo):
+    assert choose_factor(demo, 4, has_storeys=True) == 0.5
+
+
+def test_the_user_has_the_last_word(demo):
+    assert (choose_factor(demo, 2, 1.0), choose_factor(demo, 64, 0.3)) == (1.0, 0.3)
+
+
+@pytest.mark.parametrize(
+    "real",
+    [
+        {"keys": "keys"},
+        {"meeting": "tcp/10.0.0.1:17446"},
+        {"drivers": {"robot1": DriverChoice(driver="zenoh")}},
+        {"agent_simulated": False},
+        {"agent_device": True},
+    ],
+)
+def test_nothing_real_is_slowed(demo, real):
+    mission = structs.replace(demo, **real)
+    assert choose_factor(mission, 1) == choose_factor(mission, 1, 1.0) == 1.0
+    with pytest.raises(ScenarioFault, match="so it runs in real time"):
+        choose_factor(mission, 1, 0.5)

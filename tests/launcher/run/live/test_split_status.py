@@ -1,0 +1,59 @@
+"""The terminal of a live run tells of a gap."""
+
+from __future__ import annotations
+
+import io
+
+import pytest
+from rich.console import Console
+
+from launcher.run.live.observer import Status, TeamView
+from launcher.run.live.person_view import ContactView
+from launcher.run.live.status import describe, draw
+from protocol.buses.bus import BusEvent, Received
+from protocol.keys import Address
+from protocol.messages import ChainReport, Envelope, Heartbeat, encode
+from tests.split_team import DIES_S, MISSION, split_mission
+
+
+def status_at(events: list[tuple[float, BusEvent]], now_s: float) -> Status:
+    view = TeamView(MISSION)
+    for at_s, event in events:
+        if at_s <= now_s:
+            view.handle(event, at_s)
+    return view.status(now_s)
+
+
+@pytest.mark.long
+def test_line_and_table_name_the_silent_robot_its_closers_and_who_acts() -> None:
+    run, now_s = split_mission(), DIES_S + 4.0
+    assert "cannot do without robot1, robot2 and robot3" in describe(status_at(run.events, 5.0), MISSION, 5.0)
+    at_base = status_at(run.events_at_base(), now_s)
+    line = describe(at_base, MISSION, now_s)
+    for words in ("base acts as leader", "robot2 is silent, last heard: (8.", "beyond the gap: robot3", "should be"):
+        assert words in line
+    console = Console(file=(table := io.StringIO()), width=200)
+    console.print(draw(at_base, MISSION, now_s))
+    assert table.getvalue().count("cut off") == 5 and "logs/robot3" not in table.getvalue()
+    line = describe(status_at(run.events, now_s), MISSION, now_s)
+    assert "robot3 leads" in line and "the gap in about" in line and "beyond" not in line
+
+
+def test_a_listener_that_hears_both_sides_keeps_to_the_leader_until_that_is_silent() -> None:
+    led, alone = (ChainReport(epoch=2, leader=one, holds=False, since_s=1.0, links=(), text="") for one in ("a", None))
+    view, kept = ContactView(), []
+    for now_s, chain in ((0.0, led), (0.3, alone), (0.5, led), (0.8, alone), (1.4, alone)):
+        view.hear(chain, now_s)
+        kept.append(view.chain and view.chain[0])
+    assert kept == [led, led, led, led, alone]
+
+
+def test_a_report_counts_although_a_later_message_of_another_kind_has_overtaken_it() -> None:
+    held, broken = (
+        ChainReport(epoch=1, leader="base", holds=one, since_s=0.0, links=(), text="") for one in (True, False)
+    )
+    view = TeamView(MISSION)
+    for sequence, body in ((5, Heartbeat(role="base_station", mode="holding")), (4, broken), (3, held)):
+        envelope = Envelope(sender="base", incarnation=0, sequence=sequence, sent_at_s=1.0, body=body)
+        view.handle(Received(Address("team", "base", envelope.kind).key, encode(envelope)), 1.0)
+    assert view.status(1.0).chain == broken

@@ -1,0 +1,218 @@
+"""Whole missions in virtual time, judged by what their traces must satisfy."""
+
+from __future__ import annotations
+
+import hashlib
+
+import msgspec
+import numpy as np
+import pytest
+from msgspec import structs
+
+import maps
+from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
+from agents.mission import Behaviour, Mission, Scripted, Wandering
+from agents.records import AnyRecord, Connectivity
+from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
+from launcher.review.judging.report import measure
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.virtual_team import simulate
+from planning.environment import Environment
+from protocol.messages import Point
+from tests.hash_seeds import printed_with_other_hashes
+from tests.missions import WHOLE_DEPLOYMENTS, make_mission
+
+CORNER = Environment([(0, 0), (12, 0), (12, 3), (3, 3), (3, 12), (0, 12)], name="corner")
+"""Two corridors that meet at a right angle: from the end of one to the end of the other takes one relay."""
+
+
+def team(behaviour: Behaviour, base: Point, agent: Point, robots: list[Point], seed: int = 1) -> Mission:
+    return make_mission(
+        base, agent, robots, behaviour=behaviour, robot_speed_m_s=1.2, agent_speed_m_s=0.8, duration_s=30.0, seed=seed
+    )
+
+
+def around_the_corner(behaviour: Behaviour | None = None) -> Mission:
+    walk = Scripted(goals=((11.0, 1.5),), pause_s=1.0, start_after_s=3.0)
+    return team(behaviour or walk, (1.5, 11.0), (1.5, 9.0), [(0.7, 11.0), (2.3, 11.0)])
+
+
+def digest(trace: MissionTrace) -> str:
+    content = hashlib.sha256()
+    for trail in trace.trails:
+        content.update(trail.times_s.tobytes() + trail.positions.tobytes())
+    content.update(msgspec.json.encode((trace.decisions, trace.planned, trace.motions, trace.logs)))
+    return content.hexdigest()
+
+
+class Keeper:
+    """A recorder in memory."""
+
+    def __init__(self) -> None:
+        self.records: list[tuple[float, str, AnyRecord]] = []
+
+    def record(self, time_s: float, peer: str, record: AnyRecord) -> None:
+        self.records.append((time_s, peer, record))
+
+    def close(self) -> None:
+        pass
+
+
+@pytest.mark.long
+def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
+    mission = around_the_corner()
+    trace = simulate(mission, CORNER)
+    trails = {trail.peer: trail for trail in trace.trails}
+    assert tuple(trails["agent"].positions[-1]) == pytest.approx((11.0, 1.5))
+    _, last = trace.decisions[-1]
+    relays = [place for place in last.deployment.placements if not place.spare]
+    assert len(relays) == 1
+    for relay in relays:
+        assert tuple(trails[relay.robot].positions[-1]) == pytest.approx(relay.position, abs=1e-3)
+        assert CORNER.line_of_sight(relay.position, mission.base_station.start)
+        assert CORNER.line_of_sight(relay.position, (11.0, 1.5))
+    metrics = measure(trace, CORNER)
+    assert metrics.errors == 0
+    assert metrics.first_deployment_s is not None
+    assert metrics.first_deployment_s < 1.0
+    assert metrics.since_first_deployment is not None
+    assert metrics.since_first_deployment.chain_connected > 0.97
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("announces", "seeds"), [(True, 1), (False, 2)])
+def test_robots_that_know_their_places_inexactly_hold_the_chain_as_well(announces: bool, seeds: int) -> None:
+    """With errors of 2 cm, jumps of 10 cm, and a bound of 15 cm: judged by where the bodies truly are.
+
+    An agent that announces nothing is lost for a second at the corner or not, by chance; so several missions count.
+    """
+    shares = []
+    for seed in range(1, 1 + seeds):
+        mission = structs.replace(
+            around_the_corner(), announces=announces, pose_error_m=0.15, tracking_error_m=0.05, pose_noise_m=0.02,
+            pose_jump_m=0.1, seed=seed,
+        )  # fmt: skip
+        metrics = measure(simulate(mission, CORNER), CORNER)
+        assert metrics.errors == 0 and metrics.overlaps == ()
+        assert metrics.since_first_deployment is not None
+        shares.append(metrics.since_first_deployment.chain_connected)
+        assert (metrics.estimate is None) is announces
+        assert metrics.estimate is None or metrics.estimate.contained == 1.0
+    assert np.mean(shares) > 0.97, shares
+
+
+@pytest.mark.long
+def test_robots_with_wheels_follow_the_agent_around_a_corner_and_keep_apart() -> None:
+    """They come later than exact discs, by a tenth of this short mission."""
+    speed_m_s = around_the_corner().robot_speed_m_s
+    mission = structs.replace(
+        around_the_corner(), announces=False, pose_error_m=0.1, tracking_error_m=OFF_M, pose_noise_m=0.02, slip=0.02,
+        body="differential", braking_s=braking_s(speed_m_s), braking_m=braking_m(speed_m_s),
+    )  # fmt: skip
+    metrics = measure(simulate(mission, CORNER), CORNER)
+    assert metrics.errors == 0 and metrics.failures == ()
+    assert metrics.since_first_deployment is not None
+    assert metrics.since_first_deployment.chain_connected > 0.85
+
+
+@pytest.mark.long
+def test_what_the_base_believes_of_the_chain_is_what_the_tracks_say() -> None:
+    keeper = Keeper()
+    trace = simulate(around_the_corner(), CORNER, recorder=keeper)
+    believed = [record.chain_connected for _, _, record in keeper.records if isinstance(record, Connectivity)]
+    assert np.mean(believed) == pytest.approx(measure(trace, CORNER).whole_run.chain_connected, abs=0.02)
+    assert [record for _, peer, record in keeper.records if peer == "base"]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("name", "seed"), [("office", 1), ("room3", 2), ("maze", 3)])
+def test_bodies_keep_to_free_space_and_to_their_speed(name: str, seed: int) -> None:
+    environment = Environment.load(maps.path(name))
+    free = environment.inflated(0.2)
+    chance = np.random.default_rng(seed)
+    west, south, east, north = free.bounds
+    places = chance.uniform((west, south), (east, north), (4000, 2))
+    base, *others = map(tuple, places[free.contains(places)].tolist())
+    near = [place for place in others if environment.line_of_sight(base, place)][:5]
+    mission = team(Wandering(start_after_s=1.0), base, near[0], near[1:], seed)
+    if seed % 2 == 0:
+        mission = structs.replace(mission, **WHOLE_DEPLOYMENTS)
+    trace = simulate(mission, environment, duration_s=20.0)
+    room = environment.inflated(0.2 - 2e-3, containing=base)
+    assert not [line for _, _, line in trace.logs if line.level == "error"]
+    for trail in trace.trails:
+        limit_m_s = {"robot": 1.2, "tracked_agent": 0.8, "base_station": 0.0}[trail.role]
+        assert len(trail.times_s) == pytest.approx(200, abs=2)
+        if trail.role != "base_station":
+            assert room.contains(trail.positions).all(), f"{trail.peer} on {name}, seed {seed}"
+        steps_m = np.hypot(*np.diff(trail.positions, axis=0).T)
+        assert (steps_m <= limit_m_s * np.diff(trail.times_s) + 1e-6).all()
+    metrics = measure(trace, environment)
+    assert metrics.agent_distance_m > 5.0
+    assert metrics.total_distance_m > 2.0
+
+
+def test_equal_seeds_give_equal_traces_to_the_last_bit() -> None:
+    mission = around_the_corner(Wandering(start_after_s=0.5))
+    traces = [simulate(mission, CORNER, duration_s=10.0, seed=seed) for seed in (5, 5, 6)]
+    assert digest(traces[0]) == digest(traces[1]) != digest(traces[2])
+
+
+def short_walk() -> MissionTrace:
+    return simulate(around_the_corner(Wandering(start_after_s=0.5)), CORNER, duration_s=4.0)
+
+
+@pytest.mark.long
+def test_the_seed_decides_and_not_the_hashes_of_python() -> None:
+    program = "from tests.launcher.simulate.virtual_team.test_simulation import *; print(digest(short_walk()))"
+    assert printed_with_other_hashes(program) == digest(short_walk())
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("loss", "seeds", "least"), [(0.1, 1, 0.95), (0.3, 6, 0.93)])
+def test_a_chain_stands_though_messages_are_lost(loss: float, seeds: int, least: float) -> None:
+    """At 0.3 single missions differ much, 0.87 to 1, by what is lost when; so the mean of several is judged."""
+    shares = []
+    for seed in range(3, 3 + seeds):
+        metrics = measure(simulate(structs.replace(around_the_corner(), seed=seed), CORNER, loss=loss), CORNER)
+        assert metrics.errors == 0
+        assert metrics.since_first_deployment is not None
+        shares.append(metrics.since_first_deployment.chain_connected)
+    assert np.mean(shares) > least, shares
+
+
+def test_robots_that_hear_nothing_stay_where_they_are() -> None:
+    mission = around_the_corner()
+    trace = simulate(mission, CORNER, loss=1.0, duration_s=5.0)
+    assert not trace.decisions
+    for trail, entry in zip(trace.trails, mission.roster, strict=True):
+        if trail.role == "robot":
+            assert (trail.positions == entry.start).all()
+
+
+def test_lasts_as_long_as_it_is_told() -> None:
+    mission = structs.replace(around_the_corner(), duration_s=4.0)
+    assert simulate(mission, CORNER).duration_s == 4.0
+    trace = simulate(mission, CORNER, duration_s=2.0)
+    assert trace.duration_s == 2.0
+    assert max(float(trail.times_s[-1]) for trail in trace.trails) <= 2.0
+
+
+@pytest.mark.parametrize("late_s", [8.0, None])
+def test_a_robot_that_is_away_from_the_start_joins_when_it_comes_and_never_where_it_does_not(
+    late_s: float | None,
+) -> None:
+    away = Timetable(faults=(Kill(at_s=0.0, for_s=late_s, who="robot2"),))
+    trace = simulate(around_the_corner(), CORNER, duration_s=12.0, faults=away)
+    trail = next(trail for trail in trace.trails if trail.peer == "robot2")
+    placed = [(at_s, {one.robot for one in decision.deployment.placements}) for at_s, decision in trace.decisions]
+    planned = [at_s for at_s, robots in placed if "robot2" in robots]
+    assert "robot1" in placed[0][1]
+    if late_s is None:
+        assert len(trail.times_s) == 0
+        assert planned == []
+    else:
+        assert late_s <= trail.times_s[0] <= late_s + 0.2
+        tasked = [at_s for at_s, track in trace.steered["robot2"] if track.mode not in ("waiting", "holding")]
+        assert late_s <= tasked[0] <= late_s + 2.0, "the leader counts on it"
+        assert all(late_s <= at_s for at_s in planned)
