@@ -48,8 +48,8 @@ def forbid_computing(monkeypatch: pytest.MonkeyPatch) -> None:
     def refuse(*_: object, **__: object) -> None:
         raise AssertionError("computed again")
 
-    monkeypatch.setattr(Environment, "inflated", refuse)
     for module, name in (
+        ("placements.compiled_map", "_pack_rings"),  # of a space that has just been inflated
         ("placements.compiled_map", "decompose"),
         ("cells.mutual_visibility", "_find_visible"),
         ("placements.placement_graph", "choose_points"),
