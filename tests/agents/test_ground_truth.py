@@ -104,6 +104,7 @@ def test_robots_stop_at_a_wall_that_their_map_lacks_and_that_is_counted(body):
     assert "first robot1 at" in dict(tell_figures(figures))["robots that hit a wall"]
 
 
+@pytest.mark.long
 def test_a_true_floor_like_the_map_changes_nothing():
     mission = structs.replace(MISSION, announces=False, behaviour=Scripted(goals=((8.5, 9.0),), start_after_s=1.0))
     plain = measure(simulate(mission, MAP, duration_s=7.0), MAP)

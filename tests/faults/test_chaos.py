@@ -208,6 +208,7 @@ def test_where_radio_ends_at_walls_no_rule_is_broken_and_lost_parts_come_back() 
         assert verdict.led_after_s > case.retreat_after_s
 
 
+@pytest.mark.long
 def test_a_majority_that_hears_neither_base_station_nor_agent_finds_both_again() -> None:
     case = draw_walled_case(HEARS_NO_BASE_STATION)
     verdict = run_chaos(case, keep=False)

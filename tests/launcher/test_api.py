@@ -76,6 +76,7 @@ def test_the_recording_has_each_cost_term_of_each_chosen_move(write, tmp_path):
     assert {"driving", "broken_links", "chain_lateness"} <= planned[-1].costs["robot1"].keys()
 
 
+@pytest.mark.long
 def test_a_true_floor_is_measured_and_travels_with_the_run(write, tmp_path):
     file = write(box_at=6.0)
     figures = simulate_scenario(file)
@@ -143,6 +144,7 @@ def test_an_evaluation_counts_robots_and_hindsight_at_the_reach(write):
     assert moment_at(trace, 0.5, ready.environment).links == (("base", "robot1"),)
 
 
+@pytest.mark.long
 def test_quick_is_accepted_and_changes_nothing_also_with_faults_and_messages(write):
     file, heard = write('[[faults]]\nkind = "kill"\nwho = "robot1"\nat_s = 1.0\n'), []
     figures = simulate_scenario(file, duration_s=2.0, quick=True, on_message=lambda _, one: heard.append(one.sender))

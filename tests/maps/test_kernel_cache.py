@@ -151,6 +151,7 @@ def test_a_damaged_kernel_is_compiled_again(package: Path, tmp_path: Path, forks
     assert forks.use(package, tmp_path / "cache") == ["9.0"]
 
 
+@pytest.mark.long
 def test_a_kernel_of_another_processor_is_not_loaded_from_any_place(
     package: Path, tmp_path: Path, forks: Forks
 ) -> None:
@@ -163,6 +164,7 @@ def test_a_kernel_of_another_processor_is_not_loaded_from_any_place(
     assert forks.use(package, tmp_path / "cache") == ["9.0", "outer", "inner"]
 
 
+@pytest.mark.long
 def test_a_callee_is_compiled_once_for_all_constants_and_callers(package: Path, tmp_path: Path, forks: Forks) -> None:
     inner, outer = package / "inner.py", package / "outer.py"
     inner.write_text(inner.read_text().replace("import kernel", "import callee").replace("@kernel", "@callee"))

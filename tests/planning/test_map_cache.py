@@ -69,6 +69,7 @@ def test_arrays_are_computed_once(folder: Path) -> None:
         np.testing.assert_array_equal(archive["numbers"], ARRAYS["numbers"])
 
 
+@pytest.mark.long
 def test_a_flipped_bit_anywhere_changes_nothing(folder: Path) -> None:
     fetch("sample", "key", Maker(), silent)
     (file,) = folder.iterdir()

@@ -90,6 +90,7 @@ def test_a_first_meeting_and_restarts_out_of_range_under_loss_leave_no_link_deaf
         assert {b"word 1", b"word 2", b"word 3"} <= set(pair.heard)
 
 
+@pytest.mark.long
 def test_a_fade_needs_no_new_session():
     with ExitStack() as stack:
         pair = Pair(stack, 0.0)

@@ -94,6 +94,7 @@ def test_a_program_at_one_end_gets_a_kind_that_no_peer_there_needs_as_signed_jso
     assert not [event for peer in peers.values() for event in peer.heard if isinstance(event, Received | Refused)]
 
 
+@pytest.mark.long
 def test_the_launcher_listens_to_the_base_station_and_to_a_robot_only_while_that_is_gone(row):
     (mission, peers, visitor), watched = row, []
     state = Address(mission.team, "robot2", "state").key

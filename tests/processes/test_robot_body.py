@@ -57,6 +57,7 @@ def rest(robot: ZenohDriver) -> Pose:
     return said[-1]
 
 
+@pytest.mark.long
 def test_the_body_follows_its_way_and_stands_when_nobody_speaks(driver: tuple[ZenohDriver, str]) -> None:
     robot, endpoint = driver
     with pytest.raises(LookupError, match=f"nothing arrives on body/v1/robot2/pose; connect .* to {endpoint}"):

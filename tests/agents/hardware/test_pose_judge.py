@@ -106,6 +106,7 @@ def test_a_robot_that_is_carried_away_stops_within_two_seconds_until_it_gets_its
     assert abs(complex(*peer.body.place) - peer.robot.base.at) < 0.2
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("deep_m", [0.4, 0.6])
 @pytest.mark.parametrize("start", [(6.0, 1.5), (1.5, 1.5)], ids=["beside them", "driving up to them"])
 def test_a_row_of_cabinets_is_not_taken_for_the_wall(deep_m, start):

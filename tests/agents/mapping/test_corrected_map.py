@@ -164,6 +164,7 @@ def test_ranges_that_contradict_a_wall_raise_an_alarm_and_the_set_holds_the_pers
     assert len(late) > 15
 
 
+@pytest.mark.long
 def test_scanners_find_a_door_that_the_plan_lacks_before_the_person_takes_it():
     team = through_the_wall().until(2.0)
     assert team.tables().world.free.line_of_sight((0.5, 2.1), (7.0, 2.1))

@@ -170,6 +170,7 @@ def test_an_operator_cannot_shadow_a_peer_of_the_same_name(stage: Stage) -> None
     assert [envelope.kind for envelope in stage.heard] == ["goal", "heartbeat"]
 
 
+@pytest.mark.long
 @settings(deadline=None)
 @given(st.text(max_size=60), st.binary(max_size=200))
 def test_any_bytes_under_any_key_are_survived(key: str, payload: bytes) -> None:

@@ -32,6 +32,7 @@ def stop_hard(body, brake_m_s2, seed, *, pushed_m=0.0):
     return watch, motions
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("body", [BODY, steered_body(MISSION)], ids=["velocities", "paths"])
 @pytest.mark.parametrize("brake_m_s2", [0.75, 1.5])
 def test_one_hard_stop_shows_weak_brakes_and_never_flatters_them(body, brake_m_s2):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 import shapely
 
 from agents.situation.agent_in_view import AgentRegion
@@ -29,6 +30,7 @@ def test_a_room_is_closed_and_opened_and_alarms_still_name_rooms() -> None:
         assert team.shape("closed", "opened").is_empty
 
 
+@pytest.mark.long
 def test_a_robot_behind_a_closed_door_is_said_to_get_no_task_for_that_reason() -> None:
     team = MappedTeam(named_floor("Office 3", "Lab"), (0.5, 1.0), (4.0, 1.0), [(1.5, 1.0), (9.0, 6.0)], scanner=False)
     door = (9.8, 1.9), (11.2, 1.9), (11.2, 2.3), (9.8, 2.3)

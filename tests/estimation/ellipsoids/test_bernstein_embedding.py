@@ -94,6 +94,7 @@ def test_the_start_contains_the_lifted_box(seed: int, dimension: int, degree: in
     assert start.contains(states, 1e-6).all()
 
 
+@pytest.mark.long
 def test_degree_one_starts_with_the_smallest_ellipse() -> None:
     start = BernsteinEmbedding([2.0], [6.0], 1).start()  # type: ignore[arg-type]
     assert start.bounding_box() == (pytest.approx([2.0]), pytest.approx([6.0]))

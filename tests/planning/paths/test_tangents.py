@@ -30,6 +30,7 @@ def test_each_triangle_lists_all_legs_of_places_in_it(seed: int) -> None:
         assert set(legs) <= set(possible[possible[t] : possible[t + 1]]), f"{environment.name} from ({x}, {y})"
 
 
+@pytest.mark.long
 def test_lengths_among_pillars_are_those_by_walls() -> None:
     """Some places there can have so many legs that none are listed."""
     low = 3.0 * np.argwhere(np.ones((9, 9))) + 1.0

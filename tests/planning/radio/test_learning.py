@@ -41,6 +41,7 @@ def measured(seed, wall_db, lossy=(), bounds=lambda loss_db: (loss_db, loss_db))
     return [Reading(tuple(a), tuple(b), *bounds(loss_db)) for a, b, loss_db in zip(p, q, losses_db, strict=True)]
 
 
+@pytest.mark.long
 def test_the_loss_of_a_wall_is_learned_within_its_doubt_and_no_place_is_blamed():
     maps = [learn(BELIEVED, HALLS, BELIEVED.known, measured(seed, 12.0)) for seed in range(12)]
     errors = np.array([(one.wall_db - 12.0) / one.wall_doubt_db for one in maps])
@@ -50,6 +51,7 @@ def test_the_loss_of_a_wall_is_learned_within_its_doubt_and_no_place_is_blamed()
     assert not any(one.lossy_places for one in maps)
 
 
+@pytest.mark.long
 def test_it_is_learned_from_links_that_only_work_or_fail():
     def bounds(loss_db):
         return (-math.inf, 85.0) if loss_db < 85.0 else (85.0, math.inf)
@@ -59,6 +61,7 @@ def test_it_is_learned_from_links_that_only_work_or_fail():
         assert known.offset_db + 2.0 * known.wall_db == pytest.approx(24.0, abs=4.0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(8))
 def test_a_steel_door_is_found_where_it_is(seed):
     known = learn(BELIEVED, HALLS, BELIEVED.known, measured(seed, 7.0, ((DOOR, 25.0),)))

@@ -71,6 +71,7 @@ THREE = "starts = [[10.5, 1.5], [2.5, 0.6], [2.5, 2.4]]"
 KILL_LEADER = '[[faults]]\nkind = "kill"\nat_s = 2.5\nfor_s = 1.0\nwho = "leader"'
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("more", ["", '[planning]\npolicy = "convoy"', KILL_LEADER], ids=["default", "convoy", "kill"])
 def test_a_relay_is_relieved_at_its_post_and_charges(tmp_path, more):
     heard, contact = run(tmp_path, 21.0, THREE, 0.4, more)

@@ -120,6 +120,7 @@ def test_a_new_cost_is_one_new_term(monkeypatch):
     assert result.costs["robot1"]["keep_north"] == 0.0 < result.costs["robot1"]["driving"]
 
 
+@pytest.mark.long
 def test_every_voter_follows_the_person_so_a_new_leader_has_a_track_at_its_first_plan():
     mission = structs.replace(MISSION, announces=False)
     team = SimulatedTeam(mission, Casting(mission, BENDS), lambda *_: None)

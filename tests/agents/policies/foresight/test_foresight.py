@@ -100,6 +100,7 @@ def test_nobody_drives_where_the_base_station_sees_everything():
     assert measure(simulate(STAGED, hall, duration_s=6.0), hall).total_distance_m == 0.0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("fault", [Kill, Stuck])
 @pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_the_others_take_over_from_the_robot_in_front(fault, motion):

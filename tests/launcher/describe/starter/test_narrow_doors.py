@@ -99,6 +99,7 @@ def test_a_jackal_steers_by_the_jambs_of_a_door_that_is_not_where_the_plan_has_i
     assert passage.gap_m > 0.05, "on the plan's middle it would have 0.026 m"
 
 
+@pytest.mark.long
 def test_a_jackal_stays_out_of_a_door_that_is_narrower_than_the_plan_has_it(tmp_path):
     passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.72)))
     assert (passage.passed, passage.fastest_m_s) == (False, 0.0)

@@ -84,6 +84,7 @@ def test_each_host_is_said_to_be_there_or_missing() -> None:
     assert "sightline join FOLDER robot2" in found["robot2"].remedy
 
 
+@pytest.mark.long
 def test_a_host_that_is_reached_over_another_is_named_and_is_no_fault(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("launcher.run.hosts.network_checks.SETTLE_S", 0.0)
     found, _ = examine(2, {"robot1": [], "robot2": []}, within_s=30.0)

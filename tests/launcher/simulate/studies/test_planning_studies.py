@@ -162,6 +162,7 @@ def test_the_complexity_study_in_short(tmp_path, monkeypatch):
     assert told[-1] == "figures"
 
 
+@pytest.mark.long
 @pytest.mark.timeout(180)  # some seconds on an idle machine, most of it figures
 def test_the_weights_study_in_short(tmp_path, monkeypatch):
     monkeypatch.setattr(weights, "ROWS", (ROWS[0], ROWS[-1]))

@@ -57,6 +57,7 @@ def parting() -> MissionTrace:
     return run({"anna": walker(WEST), "ben": walker(EAST, announces=True)}, 4, 22.0)
 
 
+@pytest.mark.long
 def test_two_who_part_stay_in_contact_over_a_tree_with_a_trunk():
     trace = parting()
     metrics = measure(trace, FORK)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 import numpy as np
+import pytest
 from msgspec import structs
 
 from agents.peer.composition import Casting
@@ -31,6 +32,7 @@ def run(duration_s: float, **changes: object) -> MissionTrace:
     return simulate(mission, environment, duration_s=duration_s, casting=casting)
 
 
+@pytest.mark.long
 def test_the_example_of_the_manual_drives_with_the_team() -> None:
     trace = run(8.0)
     metrics = measure(trace, example().environment)
@@ -42,6 +44,7 @@ def test_the_example_of_the_manual_drives_with_the_team() -> None:
     assert metrics.warnings == 0
 
 
+@pytest.mark.long
 def test_bad_drivers_are_named_and_the_others_go_on() -> None:
     bad = {
         f"robot{number}": DriverChoice(
@@ -61,6 +64,7 @@ def test_bad_drivers_are_named_and_the_others_go_on() -> None:
     assert np.ptp(robot1.positions[robot1.times_s > 3.0], axis=0).max() == 0.0
 
 
+@pytest.mark.long
 def test_where_a_person_without_a_program_is_stays_unknown() -> None:
     tag = DriverChoice(driver="tests.launcher.simulate.virtual_team.tag_driver:TagDriver")
     robots = [robot.name for robot in example().mission.robots]

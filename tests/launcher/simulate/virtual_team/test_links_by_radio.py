@@ -96,6 +96,7 @@ def test_each_person_of_a_crew_gets_a_chain_through_walls(run):
     assert not complaints(done.trace)
 
 
+@pytest.mark.long
 def test_what_a_leader_has_learned_of_the_walls_outlives_it(run):
     faults = Timetable(faults=(Kill(at_s=8.0, who="base"),))
     trace = run("[world.radio]\nwall_db = 2", duration_s=14.0, faults=faults).trace

@@ -79,6 +79,7 @@ def mission():
     return trace, MissionTrace.of(journal, told.as_run(), DURATION_S, casting.true_floor, SCENERY), garbage
 
 
+@pytest.mark.long
 def test_plans_and_old_revisions_of_the_map_are_freed_at_once(mission):
     trace, _, garbage = mission
     assert len(trace.corrections) > KEPT and len(trace.planned) > 5

@@ -53,6 +53,7 @@ def play(folder, postures, seconds, person="", robots="", ranging="", announces=
     )
 
 
+@pytest.mark.long
 def test_a_robot_stops_a_body_s_length_behind_a_fallen_person_and_follows_again(tmp_path):
     metrics, places, gap_m = play(tmp_path, FALLS, 16.0)
     assert places["agent"](6.5) == pytest.approx(places["agent"](10.9))

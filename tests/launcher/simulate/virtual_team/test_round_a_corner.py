@@ -97,6 +97,7 @@ def test_each_person_of_a_crew_is_kept_in_contact(tour):
     assert not figures.failures
 
 
+@pytest.mark.long
 def test_a_radio_that_passes_walls_needs_no_links(tour):
     _, figures = tour(('model = "sight"', 'model = "ideal"'), duration_s=4.0)
     assert figures.first_deployment_s < 1.0

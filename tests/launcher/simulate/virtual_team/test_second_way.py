@@ -59,6 +59,7 @@ def test_the_chain_outlives_its_relay(motion: str) -> None:
     assert figures.two_ways is None
 
 
+@pytest.mark.long
 def test_a_router_can_be_either_way() -> None:
     trace, _ = run(2, routers=((3.5, 3.5),))
     last = trace.decisions[-1][1].deployment

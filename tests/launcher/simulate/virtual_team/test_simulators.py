@@ -121,6 +121,7 @@ def test_in_mujoco_things_and_walls_stop_a_robot_and_no_thing_appears_on_it():
     assert drive(world, 2.0, 9.0, 1.0).x_m == pytest.approx(9.8, abs=0.01) and world.contacts() == [("robot1", "wall")]
 
 
+@pytest.mark.long
 @needs_mujoco
 def test_a_team_keeps_contact_round_a_corner_in_mujoco(write):
     file = write('world.simulator = "mujoco"\nrobots.scanner = true')

@@ -48,6 +48,7 @@ def test_changes_follow_on_each_other(trace: MissionTrace, method: TreeMethod) -
         before = change
 
 
+@pytest.mark.long
 def test_the_chain_grows_by_a_relay_and_another_leader_goes_on_with_it(trace: MissionTrace) -> None:
     made = [(at_s, leader, change) for at_s, leader, change in trace.trees if change.committed]
     assert made[0][2].edges == (("base", "agent"),)

@@ -42,6 +42,7 @@ def test_the_chain_is_made_to_an_announcing_agent_that_starts_where_nobody_hears
     assert STAIRS.line_of_sight(robot, [(0.5, 0.5), (8.5, 7.0)]).all()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_a_slow_robot_drives_on_after_an_announcing_agent_has_walked_out_of_hearing(motion):
     walk = {

@@ -117,6 +117,7 @@ class Asking(Killable):
         return [*super().greeting(), RevisionFrame(time_s=0.0, removed=(), added=self.AREAS)]
 
 
+@pytest.mark.long
 def test_the_operator_is_asked_about_each_place_that_scanners_see_through(page: Page, tmp_path: Path) -> None:
     team = Asking()
     with serving(team, tmp_path / "address") as door:

@@ -174,6 +174,7 @@ class Killable(Broken):
         reply(AnswerFrame(id=ask.id, accepted=True, text="done"))
 
 
+@pytest.mark.long
 def test_a_robot_of_a_live_team_is_killed_only_after_a_confirmation(page: Page, tmp_path: Path) -> None:
     team = Killable()
     with serving(team, tmp_path / "address") as door:
