@@ -16,7 +16,7 @@ The command ends with status 1 if the cases that are complete miss an aim.
 from __future__ import annotations
 
 import argparse
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 from functools import cache, partial
@@ -36,6 +36,7 @@ from launcher.simulate.sizing.contact import sum_up
 from launcher.simulate.sizing.search import SizeSearch
 from launcher.simulate.sizing.tours import PATIENCE, compile_for_tours, prepare_team, rehearse_tour
 from launcher.simulate.workers.machines import Job
+from launcher.wording import counted
 from tests.campaigns.sizing_tours import KeptTours, NotKept
 from tests.places import SHARED
 
@@ -78,8 +79,8 @@ def judge_team(tour: Callable[[int], TourResult], longest_s: Sequence[float]) ->
     return team
 
 
-def find_reference(case: str, kept: KeptTours) -> list[TeamContact]:
-    """The teams up to the first that reaches the aim. The smallest has fallen short, unless it is a single robot."""
+def find_reference(case: str, kept: KeptTours) -> Iterator[TeamContact]:
+    """One team after the other, until two neighbours lie on both sides of the aim."""
     site = find_sites(BaseSite(open_case(case, REFERENCE_SEED)))[0]
     routes = [site.routes[number] for number in range(REFERENCE_TOURS)]
     longest_s = [PATIENCE * route.seconds for one in routes for route in one.values()]
@@ -96,17 +97,17 @@ def find_reference(case: str, kept: KeptTours) -> list[TeamContact]:
 
         return judge_team(tour, longest_s)
 
-    teams = [judge(max(1, site.rough.chain - (site.opened.scenario.radio.links == "radio")))]
-    while teams[0].contact >= AIM and teams[0].robots > 1:
-        teams.insert(0, judge(teams[0].robots - 1))
-    while teams[-1].contact < AIM and teams[-1].robots < MOST_ROBOTS:
-        teams.append(judge(teams[-1].robots + 1))
-    return teams
+    yield (team := judge(max(1, site.rough.chain - (site.opened.scenario.radio.links == "radio"))))
+    is_enough = team.contact >= AIM
+    for robots in range(team.robots - 1, 0, -1) if is_enough else range(team.robots + 1, MOST_ROBOTS + 1):
+        yield (team := judge(robots))
+        if (team.contact >= AIM) != is_enough:
+            return
 
 
 def name_team(teams: Sequence[TeamContact]) -> int | None:
     """The smallest team that reaches the aim; None if none does."""
-    return next((team.robots for team in teams if team.contact >= AIM), None)
+    return min((team.robots for team in teams if team.contact >= AIM), default=None)
 
 
 # --- The search
@@ -184,8 +185,8 @@ def find_misses(references: dict[str, int], answers: dict[str, list[int]]) -> li
     return [aim for aim, is_missed in missed.items() if is_missed]
 
 
-def _describe(teams: Sequence[TeamContact]) -> str:
-    return ", ".join(f"{team.robots}: {team.contact:.1%} of {team.tours}" for team in teams)
+def _describe(team: TeamContact) -> str:
+    return f"{team.robots} kept {team.contact:.1%} of {counted(team.tours, 'tour')}"
 
 
 def main(words: Sequence[str] | None = None) -> int:
@@ -206,17 +207,21 @@ def main(words: Sequence[str] | None = None) -> int:
     for case in options.cases:
         for seed in [*[None] * (not options.no_reference), *range(options.seeds)]:
             title = f"{case:15} {'reference' if seed is None else f'seed {seed}':10}"
+            teams: list[TeamContact] = []
             try:
                 if seed is None:
-                    robots, told = name_team(teams := find_reference(case, kept)), ""
+                    for team in find_reference(case, kept):
+                        teams.append(team)  # noqa: PERF402
+                    robots, told = name_team(teams), ""
                     references |= {} if robots is None else {case: robots}
                 else:
                     answer = replay_search(case, seed, kept, options.time)
-                    robots, teams, told = answer.robots, answer.teams, " (unconfirmed)" * (not answer.confirmed)
+                    robots, teams, told = answer.robots, [*answer.teams], " (unconfirmed)" * (not answer.confirmed)
                     answers.setdefault(case, []).append(robots)
-                print(f"{title} {robots or 'no team'}{told}; contact and tours: {_describe(teams)}", flush=True)
+                verdict = f"{robots or 'no team'}{told}"
             except NotKept as lack:
-                print(f"{title} incomplete: it lacks {lack}", flush=True)
+                verdict = f"incomplete, without {lack}"
+            print(f"{title} {'; '.join([verdict, *map(_describe, teams)])}", flush=True)
     for aim in (missed := find_misses(references, answers)):
         print(f"Missed: {aim}.")
     return int(bool(missed))
