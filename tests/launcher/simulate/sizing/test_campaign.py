@@ -9,7 +9,7 @@ import pytest
 from launcher.simulate.sizing.answer import TourResult
 from launcher.simulate.sizing.routes import TourRoute
 from launcher.simulate.workers.machines import Job
-from tests.campaigns.sizing import ReplayedMachine, find_misses, judge_team
+from tests.campaigns.sizing import ReplayedMachine, find_map, find_misses, judge_team, main
 from tests.campaigns.sizing_tours import KeptTours, NotKept
 
 
@@ -47,3 +47,13 @@ def test_a_tour_is_simulated_once_and_another_route_anew(tmp_path: Path, monkeyp
     assert get((1.0, 2.0), simulates=True).result == result == get((1.0, 2.0), simulates=False).result
     with pytest.raises(NotKept):
         get((2.0, 1.0), simulates=False)
+
+
+@pytest.mark.long
+def test_the_search_on_kept_tours_names_the_team_of_the_reference(capsys: pytest.CaptureFixture[str]) -> None:
+    if not find_map(case := "floor11/2.4ghz").exists():
+        pytest.skip("shared data not present (set SIGHTLINE_DATA)")
+    assert main([case, "--seeds", "1"]) == 0
+    if "incomplete" in (told := capsys.readouterr().out):
+        pytest.skip(f"other tours are needed now: python -m tests.campaigns.sizing {case} --simulate")
+    assert "reference  2; 1 kept" in told and "seed 0     2" in told
