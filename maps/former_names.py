@@ -258,6 +258,7 @@ FORMER_NAMES: Final = {
     "launcher.set_rules": "launcher.simulate.rules.set_rules",
     "launcher.simulated_peer": "launcher.simulate.virtual_team.simulated_peer",
     "launcher.simulation": "launcher.simulate.virtual_team",
+    "launcher.simulation.simulation": "launcher.simulate.virtual_team.simulation",
     "launcher.studies.ranges.data": "launcher.simulate.studies.ranges.data",
     "launcher.tree_rules": "launcher.simulate.rules.tree_rules",
     "launcher.violation": "launcher.simulate.rules.violation",
@@ -297,7 +298,7 @@ FORMER_NAMES: Final = {
 
 FORMER_FOLDERS: Final = {"launcher.studies", *(former.rpartition(".")[0] for former in FORMER_NAMES)} - {
     "agents", "agents.hardware", "agents.leading", "agents.policies", "agents.thesis.deployments",
-    "estimation", "launcher", "launcher.review", "planning", "planning.map_files", "protocol",
+    "estimation", "launcher", "launcher.review", "planning", "planning.map_files", "protocol", *FORMER_NAMES,
 }  # fmt: skip
 """Packages that are gone. They import as empty ones, so that the former names in them do."""
 

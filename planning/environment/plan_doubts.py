@@ -13,6 +13,9 @@ DoubtKind: TypeAlias = Literal[
     "unsupported", "element", "storey", "flight", "entrance", "lift", "drop", "apart",
 ]  # fmt: skip
 
+OPEN_STAIRS: Final = "these stairs have no door, and were taken to be open towards the corridor"
+"""The detail of a doubt about an ``entrance`` that has no other."""
+
 _SENTENCES: Final[dict[DoubtKind, str]] = {
     "line": "a line of {:.1f} m may be a wall, and was taken for floor",
     "stairs": "{:.0f} m² look like stairs, and were taken for floor",
@@ -27,7 +30,7 @@ _SENTENCES: Final[dict[DoubtKind, str]] = {
     "element": "{detail} may stand in the way, and was taken for floor",
     "storey": "no stairs and no lift lead to this storey of {:.0f} m² from the first one",
     "flight": "stairs were left out, as {detail}",
-    "entrance": "these stairs have no door, and were taken to be open towards the corridor",
+    "entrance": "{detail}",
     "lift": "a lift was left out, as {detail}",
     "drop": "{:.0f} m² of {detail} have no floor at the height of this storey, and were left out",
     "apart": "{:.0f} m² of floor are not connected to the rest, and were left out",
@@ -70,7 +73,7 @@ class PlanDoubt:
     @property
     def text(self) -> str:
         """The doubt as a sentence without its position, and without a full stop."""
-        return _SENTENCES[self.kind].format(self.size, detail=self.detail)
+        return _SENTENCES[self.kind].format(self.size, detail=self.detail) or OPEN_STAIRS
 
 
 def describe_doubts(doubts: Sequence[PlanDoubt]) -> list[str]:

@@ -54,6 +54,9 @@ STARTING_S: Final = 1.0
 TRAIL_S: Final = 5.0
 """So much of a person's path is drawn behind them."""
 
+ON_CHAIN_M: Final = 0.1
+"""A robot that is so near to a joint of the chain is that joint."""
+
 _GREEN, _RED, _GREY, _BLUE, _PERSON, _INK = "#00775a", "#c0272d", "#5d6772", "#1f5fa8", "#a1217c", "#1d2329"
 _THING = "#96642a"
 
@@ -191,9 +194,12 @@ class MovingPicture:
         for thing in self._trace.scenery.things:
             if thing.span_s[0] <= moment.time_s < thing.span_s[1]:
                 yield f'<path class="thing" d="{sheet.outline(shapely.Polygon(thing.outline))}"/>'
+                if len(self._trace.scenery.things) == 1 and sheet.has(corner := max(thing.outline, key=lambda p: p[1])):
+                    x, y = sheet.point(corner)
+                    yield _text("obstacle", x, y - 8.0, f"fill:{_THING};text-anchor:middle", "label")
         for link in (link for chain in moment.chains for link in pairwise(chain) if any(map(sheet.has, link))):
             yield f'<path class="chain" d="{sheet.line(link)}"/>'
-        broken, symbols = self._break_at(moment), []
+        broken, symbols, chained = self._break_at(moment), [], [place for chain in moment.chains for place in chain]
         closers = broken.closed_by if broken is not None and describe_closers(broken) else ()
         for trail in sorted(self._trails, key=lambda one: one.role == "tracked_agent"):
             until = int(np.searchsorted(trail.times_s, moment.time_s, side="right"))
@@ -204,7 +210,9 @@ class MovingPicture:
             if trail.role == "tracked_agent":
                 since = int(np.searchsorted(trail.times_s, moment.time_s - TRAIL_S))
                 yield f'<path class="trail" d="{sheet.way(trail.positions[since:until])}"/>'
-            symbols.append(f'<g transform="translate({x:.1f} {y:.1f})">{_draw_symbol(trail, condition == "down")}</g>')
+            relays = any(math.dist(place, trail.positions[until - 1]) < ON_CHAIN_M for place in chained)
+            symbol = _draw_symbol(trail, condition == "down", relays)
+            symbols.append(f'<g transform="translate({x:.1f} {y:.1f})">{symbol}</g>')
             if label := _label_of(trail, condition == "down", trail.peer in closers):
                 text, colour, down = label
                 half = 4.6 * len(text)  # of the label's width, which has to stay in the picture
@@ -248,8 +256,8 @@ def _text(text: str, x: float, y: float, style: str, kind: str = "") -> str:
     return f'<text class="{kind}" x="{x:.1f}" y="{y:.1f}" style="{style}">{escape(printable(text))}</text>'
 
 
-def _draw_symbol(trail: Trail, is_down: bool) -> str:
-    """A peer or a router, around the origin."""
+def _draw_symbol(trail: Trail, is_down: bool, relays: bool) -> str:
+    """A peer or a router, around the origin. A robot that relays has the colour of the chain."""
     edge = 'stroke="#fff" stroke-width="1.5"'
     if is_down:
         cross = '<path d="M-4 -4l8 8m0 -8l-8 8" stroke="#fff" stroke-width="2.5"/>'
@@ -260,7 +268,7 @@ def _draw_symbol(trail: Trail, is_down: bool) -> str:
     if trail.role == "robot":
         number = "".join(sign for sign in trail.peer if sign.isdigit())
         style = "fill:#fff;font-size:11px;font-weight:bold;text-anchor:middle"
-        return f'<circle r="9" fill="{_BLUE}" {edge}/>{_text(number, 0, 4, style)}'
+        return f'<circle r="9" fill="{_GREEN if relays else _BLUE}" {edge}/>{_text(number, 0, 4, style)}'
     half = 10 if trail.role == "base_station" else 5
     return f'<rect x="-{half}" y="-{half}" width="{2 * half}" height="{2 * half}" rx="3" fill="{_INK}" {edge}/>'
 

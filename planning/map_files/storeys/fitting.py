@@ -46,8 +46,8 @@ def add_joints(site: Site, stairways: Sequence[Stairway], cabins: Sequence[Cabin
         if not _is_laid(site, it) and not (it.closed and _is_closed_already(site, it.closed))
     ]
     site.close_wings()
-    for stairway in (it for it in laid if it.is_open_by_guess):
-        site.doubt("entrance", stairway.shape, stairway.levels)
+    for stairway in (it for it in laid if it.doubt):
+        site.doubt("entrance", stairway.shape, stairway.levels, stairway.doubt)
     said = [*filter(None, dict.fromkeys(guess for it in laid for guess in it.guesses))]
     if site.wings:
         said.append(f"parts of a level that have their own stairs or lift are storeys too: {', '.join(site.wings)}")
@@ -99,23 +99,24 @@ def _add_flights(site: Site, stairways: Sequence[Stairway]) -> list[Stairway]:
         is_above = bool(well) and well[-1].levels[1] == stairway.levels[0]
         if not (is_above and shapely.intersects(well[-1].shape, stairway.shape)):
             well, before = [], site.drawn
-        if not _add_flight(site, stairway):
+        if (fit := _add_flight(site, stairway)) is None:
             so_far, site.drawn = site.drawn, before
-            if not (well and all(_add_flight(site, it) for it in (stairway, *well[::-1]))):
+            fit = _add_flight(site, stairway) if well else None
+            if fit is None or not all(_add_flight(site, it) for it in well[::-1]):
                 site.drawn = so_far
                 continue
         well.append(stairway)
-        laid.append(stairway)
+        laid.append(replace(stairway, guesses=(*stairway.guesses, fit.guess)))
     return laid
 
 
-def _add_flight(site: Site, stairway: Stairway) -> bool:
+def _add_flight(site: Site, stairway: Stairway) -> Fit | None:
     foot, head = stairway.levels
-    for flight, added, _ in (fit for fit in stairway.fits if _stays_on_floor(site, fit, stairway.levels)):
-        stairs = draw_flight(flight, site.storey(foot).name, site.storey(head).name)
+    for fit in (it for it in stairway.fits if _stays_on_floor(site, it, stairway.levels)):
+        stairs, added = draw_flight(fit.flight, site.storey(foot).name, site.storey(head).name), fit.added
         if site.take(replace(site.drawn, stairs=(*site.drawn.stairs, stairs)), {foot: added[0], head: added[1]}):
-            return True
-    return False
+            return fit
+    return None
 
 
 def _is_laid(site: Site, stairway: Stairway) -> bool:

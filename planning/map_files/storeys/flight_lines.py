@@ -99,8 +99,9 @@ def reach_floors(
             stretches = (-before_m, 0.0), *flight.landings_m, (flight.length_m, flight.length_m + after_m)
             landings_m = tuple((a + before_m, b + before_m) for a, b in stretches if b > a)
             longer = replace(flight, path=make_flight(path, flight.width_m).path, landings_m=landings_m)
-            fits.append(Fit(longer, fit.added, (fit.longer_m[0] * (not before_m), fit.longer_m[1] * (not after_m))))
-    return replace(stairway, fits=[*stairway.fits, *fits], guesses=(*stairway.guesses, _ONWARD if fits else ""))
+            longer_m = fit.longer_m[0] * (not before_m), fit.longer_m[1] * (not after_m)
+            fits.append(Fit(longer, fit.added, longer_m, _ONWARD))
+    return replace(stairway, fits=[*stairway.fits, *fits])
 
 
 def _measure_gap(

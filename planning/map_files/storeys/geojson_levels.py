@@ -107,7 +107,9 @@ def read_levels(
             of_kind += found
         shafts += find(_find_lifts(file, conversion, on_it))
     called = {id_: name for id_, name in called.items() if name in elevations_m}
-    ways = MappedWays(_list_ways(file, conversion), called, elevations_m, spaces, wells[Climb.STAIRS])
+    lines = _list_ways(file, conversion)
+    obstacles = {name: _find_obstacles(drawing) if lines else [] for name, drawing in drawings.items()}
+    ways = MappedWays(lines, called, elevations_m, spaces, wells[Climb.STAIRS], obstacles)
     cabins = [*find_cabins(shafts, elevations_m), *_lifts_without_cabins(file, conversion, shafts)]
     said = [*file.assumptions, *_tell_of_unknown_levels(file, ids)]
     if count := sum(len(it.polygons) for it in features[names[0]] if not it.levels):
@@ -161,6 +163,14 @@ def _find_corridors(
 ) -> shapely.Geometry:
     corridors = (it for it in features if it.role is FeatureRole.AREA or it.category == "walkway")
     return shapely.union_all([shape for it in corridors for shape in _shapes_of(file, conversion, it)])
+
+
+def _find_obstacles(drawing: LevelDrawing) -> list[shapely.Geometry]:
+    """The walls of a level without their doorways, and its areas that are no floor."""
+    shapes = [(role, shape_of(it)) for role, it in drawing.polygons if role in (FeatureRole.ROOM, FeatureRole.SOLID)]
+    walls = [*map(shapely.LineString, drawing.walls), *(it.boundary for role, it in shapes if role is FeatureRole.ROOM)]
+    doors = shapely.union_all([shapely.LineString(it).buffer(WALL_THICKNESS_M) for it in find_openings(drawing)])
+    return [*(shapely.difference(it, doors) for it in walls), *(it for role, it in shapes if role is FeatureRole.SOLID)]
 
 
 def _shapes_of(file: FeatureFile, conversion: Conversion | None, feature: FloorFeature) -> list[shapely.Polygon]:

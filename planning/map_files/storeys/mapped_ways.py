@@ -23,7 +23,7 @@ from planning.map_files.feature_roles import Climb
 from planning.map_files.geojson import FloorFeature
 from planning.map_files.level_spellings import read_level_number
 from planning.map_files.storeys.flight_lines import as_ramp, follow_line, reach_floors
-from planning.map_files.storeys.joints import SILL_M
+from planning.map_files.storeys.joints import RAIL_M, SILL_M
 from planning.map_files.storeys.shafts import CLOSED_KINDS, WALL_M, Shaft
 from planning.map_files.storeys.shown_joints import Cabin, Fit, Stairway
 from planning.map_files.storeys.stacking import LANDING_M
@@ -34,7 +34,8 @@ _DEEPEST_LANDING_M: Final = 3.0
 _MOST_RUNS: Final = 6
 """Of one flight."""
 
-_TURNED: Final = "stairs whose incline contradicts the floors at both their ends were taken to lead the other way"
+_TURNED: Final = "these stairs lead to no floor in the direction of their incline, and were turned round"
+_UNDRAWN: Final = "these stairs end short of their floor, and were given a landing that the file lacks"
 
 
 @dataclass(frozen=True, eq=False)
@@ -63,6 +64,7 @@ class MappedWays:
         elevations_m: of these levels, by name.
         spaces: the floor of those that are chosen.
         wells: the areas of stairs.
+        obstacles: of the chosen levels: their walls as lines, and the areas that are no floor.
     """
 
     def __init__(
@@ -72,7 +74,9 @@ class MappedWays:
         elevations_m: Mapping[str, float],
         spaces: Mapping[str, shapely.Geometry],
         wells: Sequence[Shaft],
+        obstacles: Mapping[str, Sequence[shapely.Geometry]],
     ) -> None:
+        self._obstacles = obstacles
         self._called, self._elevations_m, self._spaces, self._wells = called, elevations_m, spaces, wells
         self._runs = [it for it in ways if it.feature.climb not in (None, Climb.LIFT) and len(it.line) > 1]
         self._levels_at: Counter[tuple[Position, str]] = Counter()
@@ -151,13 +155,12 @@ class MappedWays:
         if feature.climb in (Climb.STAIRS, Climb.RAMP):
             lines = [way.line, way.line[::-1]] if feature.incline else self._find_directions(way, levels)
             found = [self._with_landings(follow_line(it, levels, feature.width_m, way.landings)) for it in lines]
-            possible = [it for it in found if it.fits and self._has_floor(it.fits[0], levels)]
-            if not possible:  # mappers end a way at the last step, and may not draw the landing behind it
-                floors, around = [self._spaces[it] for it in levels], shape.buffer(2.0 * _DEEPEST_LANDING_M)
-                found = [reach_floors(it, floors, [around, around]) for it in found]
-                possible = [it for it in found if any(self._has_floor(fit, levels) for fit in it.fits)] or found[:1]
-            if feature.incline and possible[0] is not found[0]:
-                possible = [replace(possible[0], guesses=(*possible[0].guesses, _TURNED))]
+            if feature.incline:
+                found[1] = replace(found[1], doubt=_TURNED)
+            drawn = [it for it in found if it.fits and self._has_floor(it.fits[0], levels)]
+            if feature.incline and not (drawn and drawn[0] is found[0]):  # a landing is likelier than a wrong incline
+                drawn = self._reach_floors(found[:1], shape, levels) or drawn
+            possible = drawn or self._reach_floors(found, shape, levels) or found[:1]
             unknown = Stairway(shape, levels, fault="the way has no incline=up or incline=down")
             stairway = possible[0] if len(possible) == 1 or feature.incline else unknown
         else:
@@ -172,6 +175,18 @@ class MappedWays:
         }
         stairway = replace(stairway, closed=Cabin(steps, doorways, kind=CLOSED_KINDS[feature.climb]))
         return as_ramp(stairway) if feature.climb is Climb.RAMP else stairway
+
+    def _reach_floors(
+        self, found: Sequence[Stairway], way: shapely.LineString, levels: tuple[str, str]
+    ) -> list[Stairway]:
+        """Those of some stairs that a landing joins to both floors. Mappers may draw none behind the last step."""
+        around, middle = way.buffer(2.0 * _DEEPEST_LANDING_M), way.interpolate(0.5, normalized=True)
+        floors, grounds = [self._spaces[level] for level in levels], []
+        for level in levels:  # the area in which the way lies is its own well
+            near = [it for it in self._obstacles[level] if it.intersects(around) and not it.covers(middle)]
+            grounds.append(shapely.difference(around, shapely.union_all(shapely.buffer(near, RAIL_M))))
+        longer = (replace(reach_floors(it, floors, grounds), doubt=it.doubt or _UNDRAWN) for it in found)
+        return [it for it in longer if any(self._has_floor(fit, levels) for fit in it.fits)]
 
     def _find_directions(self, way: MappedWay, levels: tuple[str, str]) -> list[Floats]:
         """The line of a way from its foot up, by the levels of what meets its ends; both directions if nothing does."""
@@ -197,7 +212,7 @@ class MappedWays:
                 return [well.shape.buffer(-WALL_M, join_style="mitre").intersection(near), *well.doorways(near)]
         return []
 
-    def _has_floor(self, fit: Fit, levels: tuple[str, str]) -> bool:
+    def _has_floor(self, fit: Fit, levels: Sequence[str]) -> bool:
         """Whether the lower level has floor in front of a flight's foot, and the upper one in front of its head."""
         return all(
             shapely.intersects([self._spaces[level], *added], front.interpolate(0.7 * LANDING_M)).any()

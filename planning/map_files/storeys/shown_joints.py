@@ -26,6 +26,8 @@ class Fit(NamedTuple):
     """Landings and doorways that become floor with it, on the lower and on the upper level."""
     longer_m: tuple[float, float] = (0.0, 0.0)
     """How far it reaches beyond its first and its last step, over what has to be floor."""
+    guess: str = ""
+    """What is taken for granted if it is laid."""
 
 
 @dataclass(frozen=True)
@@ -41,8 +43,8 @@ class Stairway:
     """Why they are left out if none fits."""
     guesses: tuple[str, ...] = ()
     """What is taken for granted if one does."""
-    is_open_by_guess: bool = False
-    """Whether the file shows walls and no door where one enters them."""
+    doubt: str = ""
+    """What a user should check at their place if one does."""
     is_ramp: bool = False
     closed: Cabin | None = None
     """What they are if none fits: a way that only persons take."""
@@ -52,7 +54,7 @@ class Stairway:
         """That of their likeliest flight, or else of the way for persons. It is empty if they are neither."""
         if not self.fits:
             return self.closed.doorways if self.closed else {}
-        flight, added, _ = self.fits[0]
+        flight, added, *_ = self.fits[0]
         ends = (shapely.Point(end).buffer(LANDING_M / 2) for end in (flight.path[0], flight.path[-1]))
         reach = (shapely.union_all([end, *more]) for end, more in zip(ends, added, strict=True))
         return dict(zip(self.levels, reach, strict=True))

@@ -19,6 +19,7 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.building import Flight, Position
+from planning.environment.plan_doubts import OPEN_STAIRS
 from planning.map_files.feature_roles import Climb
 from planning.map_files.storeys.flight_lines import BETWEEN_LEGS_M, LEAST_WIDTH_M, MOST_WIDTH_M, as_ramp, make_flight
 from planning.map_files.storeys.shafts import CLOSED_KINDS, WALL_M, Shaft, stack_shafts
@@ -126,9 +127,9 @@ def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
         return Stairway(common, levels, fault="the file does not show which end is the lower one")
     fits = [*(fits or ()), *(search_well(whole, lower, upper) if climb is Climb.STAIRS else ())]
     fits.sort(key=lambda it: it.flight.length_m < _STEEP_M and may_search)
-    is_guess = lower.is_open_by_guess or upper.is_open_by_guess
+    doubt = OPEN_STAIRS if lower.is_open_by_guess or upper.is_open_by_guess else ""
     fault = "no flight fits between the entrances of the stairwell"
-    return Stairway(common, levels, fits, fault, (_GUESS, _NO_DOOR if is_guess else ""), is_guess)
+    return Stairway(common, levels, fits, fault, (_GUESS, _NO_DOOR if doubt else ""), doubt)
 
 
 def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> list[Fit] | None:

@@ -330,7 +330,32 @@ def test_the_floors_overrule_an_incline_that_leads_from_nothing_to_nothing(tmp_p
     halls = corridor("0"), corridor("1", translate(HALL, 26))
     floor = read_building(write(tmp_path, *halls, steps((20, 5), (26, 5), incline="down")))
     assert can_climb(floor, (2, 2), (40, 2))
-    assert "incline contradicts" in said(floor)
+    assert ["were turned round" in it.text for it in floor.drawn[0].doubts] == [True]
+
+
+def test_a_landing_goes_before_a_wrong_incline_and_is_a_doubt(tmp_path: Path) -> None:
+    """Turned round, these stairs would fit too, and their top step would be the edge of the opening."""
+    upper = corridor("1", HALL.difference(shapely.box(5, 4, 11, 6)))
+    floor = read_building(write(tmp_path, corridor("0"), upper, steps((5, 5), (10, 5), incline="up")))
+    (flight,) = floor.building.flights
+    assert np.array(flight.path) == pytest.approx(np.array([[5, 5], [11, 5]]), abs=0.11)
+    assert ["a landing that the file lacks" in it.text for it in floor.drawn[0].doubts] == [True]
+
+
+@pytest.mark.parametrize(
+    "behind",
+    [
+        [corridor("1", shapely.box(11, 0, 20, 10)), (shapely.LineString([(11, 0), (11, 10)]), {"indoor": "wall"})],
+        [(shapely.box(11, 0, 15, 10), {"indoor": "room"}), corridor("1", shapely.box(15, 0, 20, 10)), door(15, 5, "1")],
+        [corridor("1", shapely.box(12, 0, 20, 10)), (shapely.box(10.2, 4, 12, 6), {"room": "elevator"})],
+    ],
+    ids=["wall", "room", "lift"],
+)
+def test_no_landing_leads_through_a_wall_or_a_shaft(tmp_path: Path, behind: list) -> None:
+    upper = [(shape, tags | {"level": "1"}) for shape, tags in behind]
+    floor = read_building(write(tmp_path, corridor("0"), *upper, steps((5, 5), (10, 5), incline="up")))
+    assert not floor.building.flights
+    assert "flight" in {it.kind for it in floor.drawn[0].doubts}
 
 
 @pytest.mark.parametrize("tags", [{"building:part": "elevator"}, {"stairwell": "flight_of_stairs"}])
