@@ -44,6 +44,8 @@ WIDEST_M: Final = 0.75
 STEP_M: Final = 0.2
 """A gap of more than this between neighbouring hits begins a new run."""
 
+SILENT_S: Final = 2.0
+"""A worn tag may miss its answers for so long in full sight. Its wearer must not enter the map meanwhile."""
 
 FRESH_S: Final = 0.35
 FARTHEST_M: Final = 7.0
@@ -58,6 +60,7 @@ class LocatedPerson(NamedTuple):
     own_range: Callable[[], TimedRange | None]
     """Returns the robot's last range to the person; None if there is none."""
     may_lie: Callable[[float], bool] = lambda _: False
+    wears_tag: bool = False
 
 
 class KnownBodies:
@@ -146,7 +149,8 @@ class KnownBodies:
 
 def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfolding | None) -> Bools:
     person, known = located.person, located.source.where(now_s)
-    circle = None if known is None or located.source.is_out_of_sight(now_s) else known[0].circle
+    is_gone = located.source.is_out_of_sight(now_s - SILENT_S * located.wears_tag)
+    circle = None if known is None or is_gone else known[0].circle
     if known is None or circle is None or not len(hits):
         return np.zeros(len(hits), dtype=np.bool_)
     centre, radius_m = circle

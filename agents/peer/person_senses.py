@@ -158,4 +158,5 @@ class PersonSenses:
     def located(self) -> LocatedPerson:
         """What tells this person's hits in a scan."""
         own_range = self.estimate.own_range if self.estimate else lambda: None
-        return LocatedPerson(self.person, self.source, own_range, self.lying.may_lie)
+        wears_tag = self._briefing.ranging.tag is not None
+        return LocatedPerson(self.person, self.source, own_range, self.lying.may_lie, wears_tag)

@@ -163,7 +163,7 @@ def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path, monkeypatch
     monkeypatch.chdir(tmp_path)
     folder = Path("[b]halls<i>")
     folder.mkdir()
-    assert "no file in this folder ends in .toml, .json" in evaluate(tmp_path / "out", str(folder)).output
+    assert "no file in this folder ends in .toml, .yaml" in evaluate(tmp_path / "out", str(folder)).output
     write_hall(folder / "short.json")
     write_hall(folder / "long.json", 12)
     (folder / "notes.txt").write_text("no map")

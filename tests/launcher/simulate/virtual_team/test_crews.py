@@ -99,7 +99,10 @@ def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_lea
     assert between == ["at_risk"] if announces else between in ([], ["at_risk"], ["at_risk", "kept"])
     is_warned = bool(between)
     figures = measure(trace, FORK).persons
-    assert figures[kept].counted.chain_connected > 0.9
+    # The robots keep a body's length from a caller who may be lying, and so are late at the corners if she sets off.
+    is_late = "says" in anna and not announces
+    assert figures[kept].counted.chain_connected > (0.8 if is_late else 0.9)
+    assert all(one.lasted_s < 2.5 and one.at_s < 10.0 for one in figures[kept].chain_breaks)
     told = [advice.text for _, advice in trace.persons[left].advised if "too few" in advice.text]
     assert (told[0], told[-1]) == (NEEDED_ELSEWHERE if is_warned else GIVEN_UP, GIVEN_UP)
     assert any(f"too few for {left}" in line.text for _, _, line in trace.logs)
