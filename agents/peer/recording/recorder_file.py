@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ctypes
 import time
 from pathlib import Path
 from typing import Any, Final, NamedTuple
@@ -28,6 +29,9 @@ PAUSE_S: Final = 0.02
 DRAW_PERIOD_S: Final = 2.0
 """Wall time between two writes of the drawings in a file. A write costs the same for few rows as for many, and a peer
 has a dozen."""
+
+STALLED_S: Final = 5.0
+"""Wall time. A file that is being closed and does not grow for so long is given up."""
 
 
 class Served(NamedTuple):
@@ -68,7 +72,7 @@ class RecordingFile:
         """Whether the file is still open for writing."""
         self.is_cut_short = False
         """Whether the file could not take all, as on a full disk. That is known once it is closed."""
-        self._has_file = isinstance(file, Path)
+        self._file = file
         self.space = FlatSpace()
         """Says where positions are drawn, and with which shapes."""
         self._lanes: dict[str, str] = {}
@@ -136,9 +140,32 @@ class RecordingFile:
         if self.open:
             self.open = False
             self.flush(now=True)
+            # A viewer is not waited for: a frozen one would block.
+            self.is_cut_short = isinstance(self._file, Path) and not self._write_rest(self._file)
+            if self.is_cut_short:
+                # If rerun's writer fails during a flush, whoever disconnects waits for ever. Rerun does so at exit
+                # and when the stream is collected, so the stream is kept for good.
+                rr.unregister_shutdown()
+                ctypes.pythonapi.Py_IncRef(ctypes.py_object(self._stream))
+            else:
+                self._stream.disconnect()
+
+    def _write_rest(self, file: Path) -> bool:
+        """Wait for rerun as long as the file grows, and say whether it has written all."""
+        while True:
+            size = _size(file)
             try:
-                if self._has_file:  # a frozen viewer would block
-                    self._stream.flush()
+                self._stream.flush(timeout_sec=STALLED_S)
             except RuntimeError:  # rerun reports a failed write nowhere else
-                self.is_cut_short = True
-            self._stream.disconnect()
+                if _size(file) == size:
+                    return False
+            else:
+                return True
+
+
+def _size(file: Path) -> int:
+    """In bytes; 0 if somebody has removed the file."""
+    try:
+        return file.stat().st_size
+    except OSError:
+        return 0

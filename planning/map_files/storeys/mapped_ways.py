@@ -183,7 +183,7 @@ class MappedWays:
         around, middle = way.buffer(2.0 * _DEEPEST_LANDING_M), way.interpolate(0.5, normalized=True)
         floors, grounds = [self._spaces[level] for level in levels], []
         for level in levels:  # the area in which the way lies is its own well
-            near = [it for it in self._obstacles[level] if it.intersects(around) and not it.covers(middle)]
+            near = [it for it in self._obstacles[level] if around.intersects(it) and not middle.covered_by(it)]
             grounds.append(shapely.difference(around, shapely.union_all(shapely.buffer(near, RAIL_M))))
         longer = (replace(reach_floors(it, floors, grounds), doubt=it.doubt or _UNDRAWN) for it in found)
         return [it for it in longer if any(self._has_floor(fit, levels) for fit in it.fits)]
