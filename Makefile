@@ -26,11 +26,11 @@ unexport PYTHONDONTWRITEBYTECODE
 demo: $(READY)
 	$(BIN)/sightline demo
 
-# Every kind of test, one live team included: about ten minutes on two cores, once the kernels are compiled.
+# Every kind of test, one live team included: about six minutes on two cores.
 test: $(DEVELOPED)
 	$(PYTEST) -m "not long"
 
-# All other tests: about forty minutes.
+# All other tests: about 25 minutes.
 test-long: $(DEVELOPED)
 	$(PYTEST) -m long
 
