@@ -202,7 +202,7 @@ def _faults(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
 
 
 def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    """A line if a fault took a leader away, or the leader changed without one."""
+    """A line if a fault took a leader away, or the leader changed for another reason, such as a gap in the chain."""
     takeovers = [takeover for metrics in missions.values() for takeover in metrics.takeovers]
     took_s = [takeover.took_s for takeover in takeovers if takeover.took_s is not None]
     if len(takeovers) == 1:
@@ -222,7 +222,7 @@ def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         for before, after in pairwise(metrics.reigns)
         if before.peer != after.peer
     ]:
-        yield "Leader", f"changed {counted(len(changes), 'time')} without a fault, first {changes[0]}"
+        yield "Leader", f"changed {counted(len(changes), 'time')} though no fault struck it, first {changes[0]}"
 
 
 def _takeover(metrics: Metrics) -> str:

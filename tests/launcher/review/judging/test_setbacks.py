@@ -134,7 +134,7 @@ def test_a_change_of_leader_without_a_fault_is_told():
         for epoch, peer in enumerate(("base", "base", "robot2"))
     )
     verdict = dict(tell_verdict({1: structs.replace(judge(team(), 40.0), reigns=reigns)}))
-    assert verdict["Leader"] == "changed 1 time without a fault, first from base to robot2 at 10.0 s"
+    assert verdict["Leader"] == "changed 1 time though no fault struck it, first from base to robot2 at 10.0 s"
 
 
 def test_peers_that_stop_one_after_the_other_break_no_chain():
