@@ -67,6 +67,15 @@ class Outcome(NamedTuple):
     def contact(self) -> float:
         return counted_shares(self.metrics)[0].chain_connected
 
+    @property
+    def longest_hold_s(self) -> float:
+        """The longest time for which the person stayed within 2 m of one place. They rest for 1 s at a goal."""
+        (trail,) = (one for one in self.trace.trails if one.role == "tracked_agent")
+        places = np.array([self.building.in_frame(one) for one in trail.positions.tolist()])
+        has_left = (np.hypot(*(places[begin:] - place).T) > 2.0 for begin, place in enumerate(places))
+        steps = max(int(np.argmax(np.append(one, True))) for one in has_left)
+        return steps * float(np.median(np.diff(trail.times_s)))
+
     def flights_taken(self, role: str) -> list[int]:
         """How often each body of a role has come onto a storey other than its last."""
         layers = (self.building.layers_of(one.positions) for one in self.trace.trails if one.role == role)
@@ -132,6 +141,7 @@ def tell(one: Outcome) -> str:
     breaks_s, estimate = [round(each.lasted_s, 1) for each in one.metrics.chain_breaks], one.metrics.estimate
     return (
         f"{one.name}: in contact {one.contact:.1%} ({one.staying:.0%} with robots that stay), breaks {breaks_s} s; "
+        f"longest hold {one.longest_hold_s:.0f} s; "
         f"flights: person {one.flights_taken('tracked_agent')[0]}, robots {one.flights_taken('robot')}; right storey "
         f"{estimate.right_storey:.0%}, inside the set {estimate.contained:.1%}; limits: {bound}"
     ) + "".join(f"\n  FAILED: {text}" for text in (*one.metrics.failures, *one.metrics.first_errors))
