@@ -17,6 +17,9 @@ from planning.building import OVERLAP_M, Building
 NOTICE_S: Final = 1.0
 """A robot has to know of a person who has been on the first steps for longer. Before, it may be too near to stop."""
 
+STAYS_ON_M: Final = 0.1
+"""A robot whose centre gets no farther off a flight has not left it. Its pose may be no more exact."""
+
 
 class StairConduct(NamedTuple):
     """What the robots of one mission did at stairs and lifts."""
@@ -86,6 +89,10 @@ def _shared_flights(
     for row in np.flatnonzero((np.diff(layers) != 0) & (layers[1:] >= len(building.storeys))) + 1:
         at_s, flight, found = float(robot.times_s[row]), int(layers[row]), []
         gate = min(building.gates_of[flight], key=lambda one: one.storey != layers[row - 1])
+        if len(before := np.flatnonzero(layers[:row] == flight)):
+            meanwhile = shapely.points(robot.positions[before[-1] + 1 : row])
+            if shapely.within(meanwhile, gate.strip(gate.storey, -STAYS_ON_M, STAYS_ON_M)).all():
+                continue
         steps = gate.strip(flight, 0.0, building.first_steps_m(gate))
         for person, own in persons:
             count = int(np.searchsorted(person.times_s, at_s, side="right"))

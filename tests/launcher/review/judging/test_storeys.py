@@ -77,6 +77,12 @@ def test_a_shared_flight_is_a_failure_after_a_second_on_the_first_steps(enters_s
     assert metrics.failures == (text,) * fails
 
 
+@pytest.mark.parametrize(("back_x", "shared"), [(3.97, 0), (3.7, 1)])
+def test_a_robot_that_stays_on_the_edge_of_a_flight_does_not_enter_it_again(back_x, shared):
+    metrics = measured(at(5.5, 2.0, FLIGHT), lambda t: upwards(back_x if 3.0 < t < 5.0 else 4.03))
+    assert (metrics.shared_flights, len(metrics.failures)) == (shared, shared)
+
+
 def test_a_robot_in_a_lift_is_a_failure():
     metrics = measured(AWAY, lambda t: at(max(3.03 - t, 1.0), 7.0, FIRST))
     assert metrics.failures == ("robot1 was in a lift, first at 1.1 s, at (1.9, 7.0) m on storey first",)
