@@ -29,6 +29,8 @@ TILTS_M: Final = 0.4
 GAP_M, WIDEST_M, STANDS_OUT_M, LEAST_HITS = 0.2, 0.75, 0.3, 3
 """A body is a run of hits without a larger gap, and no wider. The scan passes one of its sides by so much."""
 
+DEEPER, NOISE_M = 2.0, 0.06
+"""A run that is so many times as deep as it is wide, beyond this noise, is a step seen from its end, as on winders."""
 
 MOVES_M: Final = 0.45
 """A body is so near to where the scan before has shown it. A robot that tips during a sweep sees a piece of a step like
@@ -84,13 +86,13 @@ def find_floor_hits(
     if tilt is not None:
         may_be |= above_m - (hits - around.position) @ tilt >= LOWEST_M
     is_open = find_clear(there, walls, PLAN_GATE_M)
-    is_body = _find_bodies(hits, ranges_m, is_open)
+    is_body = _find_bodies(hits, ranges_m, angles_rad, is_open)
     may_be &= ~(is_body & find_near(hits, around.bring(earlier), MOVES_M))
     is_floor[rows] = may_be & (is_open | find_near(hits, hits[may_be & is_open], GAP_M))  # a step ends at the walls
     return FloorHits(is_floor, hits[is_body])
 
 
-def _find_bodies(hits: Floats, ranges_m: Floats, is_open: Bools) -> Bools:
+def _find_bodies(hits: Floats, ranges_m: Floats, angles_rad: Floats, is_open: Bools) -> Bools:
     """Which hits (m, 2) stand out from what is behind them. A step reaches from one side of its flight to the other."""
     begins = (np.hypot(*(hits - np.roll(hits, 1, axis=0)).T) > GAP_M) | (is_open != np.roll(is_open, 1))
     is_body, firsts = np.zeros(len(hits), np.bool_), np.flatnonzero(begins)
@@ -98,5 +100,8 @@ def _find_bodies(hits: Floats, ranges_m: Floats, is_open: Bools) -> Bools:
         if is_open[first] and end - first >= LEAST_HITS:
             run = np.arange(first, end) % len(hits)
             passed_m = max(ranges_m[first - 1] - ranges_m[first], ranges_m[end % len(hits)] - ranges_m[run[-1]])
-            is_body[run] = passed_m >= STANDS_OUT_M and np.hypot(*np.ptp(hits[run], axis=0)) <= WIDEST_M
+            turned = hits[run] @ (1.0, 1.0j) * np.exp(-1j * angles_rad[run[ranges_m[run].argmax()]])
+            is_edge_on = np.ptp(turned.real) > DEEPER * np.ptp(turned.imag) + NOISE_M
+            is_slim = np.hypot(*np.ptp(hits[run], axis=0)) <= WIDEST_M
+            is_body[run] = passed_m >= STANDS_OUT_M and is_slim and not is_edge_on
     return is_body

@@ -123,6 +123,17 @@ def test_a_body_on_the_steps_is_no_floor(aside_m):
     assert (ranges_m < bare).sum() > 10 and not is_floor_in_scan(floor, origin, ranges_m)[ranges_m < bare].any()
 
 
+@pytest.mark.parametrize("y", [4.2, 4.6, 4.9, 5.1])
+def test_the_first_step_after_a_corner_is_floor_for_a_robot_that_sees_it_from_its_end(y):
+    ends, turns = ((3, 3, "a"), (6.9, 3, "b")), ((3, 6.25), (6.9, 6.25))
+    floor = build((DrawnStairs(ends=ends, turns=turns, width_m=1.5, landings=((0.0, 2.87),)),))
+    origin = floor.building.place((3.3, y), FLIGHT)
+    ranges_m = find_ranges(origin, 0.0, floor.walls, (), floor.building)
+    is_step = np.isfinite(ranges_m) & (ranges_m == cast_on_floor(floor.building, origin, ANGLES_RAD))
+    is_step &= y + ranges_m * np.sin(ANGLES_RAD) < 6.7
+    assert is_step.any() and is_floor_in_scan(floor, origin, ranges_m)[is_step].all()
+
+
 def test_the_piece_of_a_step_that_a_robot_sees_as_it_tips_is_floor():
     floor = build((DOG_LEG,))
     origins = [floor.building.place((5, y), layer) for y, layer in ((2.99, 0), (3.01, FLIGHT))]
