@@ -9,12 +9,16 @@ from __future__ import annotations
 
 import math
 from functools import cached_property, lru_cache
+from typing import Final
 
 import numpy as np
 
 from planning.arrays import Floats, Ints
 from planning.building import Building, Gate, Position
 from planning.plane import APART_M, PITCH_M, all_beside, into_layer_of
+
+ON_GATE_M: Final = 0.1
+"""The part of a region that lies beyond a gate may begin so far before it."""
 
 
 class Unfolding:
@@ -61,12 +65,21 @@ class Unfolding:
         """Points (..., 2) where they lie as seen from above, in this position's layer."""
         return all_beside(points, self.position)
 
-    def beyond(self, points: Floats, reach_m: float) -> Floats:
-        """Those of some points (n, 2) that lie in other layers within a walk of this length, brought into this one."""
+    def beyond(self, points: Floats, reach_m: float, *, is_straight: bool = False) -> Floats:
+        """Those of some points (n, 2) that lie in other layers within a walk of this length, brought into this one.
+
+        With ``is_straight``, these are only the ones to which a straight line leads over gates. The floor beside a
+        flight is left out then.
+        """
         if not self.gates_within(reach_m):
             return points[:0]
         others = points[self.building.layers_of(points) != self.layer]
-        return self.bring(others[self.walks_m(others) <= reach_m])
+        brought = self.bring(others := others[self.walks_m(others) <= reach_m])
+        if not is_straight:
+            return brought
+        arms, starts = brought - self.position, np.full_like(brought, self.position)
+        layers = self.follow_rays(starts, np.arctan2(arms[:, 1], arms[:, 0]), np.hypot(*arms.T) + ON_GATE_M)
+        return np.asarray(brought[layers == self.building.layers_of(others)])
 
     def soon_met(self, points: Floats, reach_m: float, stairs_pace: float) -> Floats:
         """Positions (n, 2) of a person: in this layer if they are within a walk of this length, and else far away.

@@ -127,6 +127,7 @@ class Surveyor:
             is_floor, self._on_steps = find_floor_hits(
                 around, scan.starts, scan.angles_rad, scan.ranges_m, self._tables.plan_walls, self._on_steps
             )
+            self._view.floor_arms = scan.hits[is_floor[np.isfinite(scan.ranges_m)]] - scan.origin
             scan = replace(scan, ranges_m=np.where(is_floor, np.nan, scan.ranges_m)) if is_floor.any() else scan
         team, kinds, ranges_m = self._bodies.teammates(now_s), grid.classify(scan.hits), scan.ranges_m
         if around is not None:

@@ -90,6 +90,11 @@ class Sweep(NamedTuple):
     """(l, 2): those of them that lie on no wall and no teammate."""
 
     @property
+    def origin(self) -> Floats:
+        """(2,): where the scanner was in the middle of the sweep, which must have rays."""
+        return np.asarray(self.starts[len(self.starts) // 2])
+
+    @property
     def is_all_round(self) -> bool:
         """Whether no sector is left out that is wide enough to hide a person nearby."""
         return self.blind_rad is None
@@ -97,12 +102,18 @@ class Sweep(NamedTuple):
     @property
     def blind_rad(self) -> float | None:
         """The direction of the middle of the widest such sector; None if there is none."""
+        first_rad, width_rad = max(self.blind_sectors, key=lambda one: one[1], default=(None, 0.0))
+        return None if first_rad is None else first_rad + 0.5 * width_rad
+
+    @property
+    def blind_sectors(self) -> list[tuple[float, float]]:
+        """The first direction and the width of each such sector, counter-clockwise; radians."""
         arms = self.ends - self.starts
         if not len(angles_rad := np.sort(np.arctan2(arms[:, 1], arms[:, 0]))):
-            return 0.0
+            return [(-math.pi, math.tau)]
         widths_rad = np.diff(angles_rad, append=angles_rad[0] + math.tau)
-        widest = int(widths_rad.argmax())
-        return float(angles_rad[widest] + 0.5 * widths_rad[widest]) if widths_rad[widest] >= BLIND_RAD else None
+        is_blind = widths_rad >= BLIND_RAD
+        return [*zip(angles_rad[is_blind].tolist(), widths_rad[is_blind].tolist(), strict=True)]
 
     def shows_free(self, points: Floats, margin_m: float) -> Bools:
         """Which points (p, 2) it shows free, with a margin around each."""

@@ -18,7 +18,8 @@ sight, the person is no nearer than its own ranges allow, less the most that the
 the person comes round the corners, past which the robot may creep. It creeps into the part in sight only if it hears
 nothing, and the person is lost. A scanner that has shown the person before rules out the floor that it sees free.
 
-In a building, no wall protects the robot from the part of the set that lies beyond a gate.
+In a building, no wall protects the robot from the part of the set that lies beyond a gate, unless its scanner has shown
+the person. Near stairs, that scanner never rules out the places at the steps and behind them.
 """
 
 from __future__ import annotations
@@ -43,6 +44,7 @@ from agents.scene.hazards import (
     gaps_m,
     is_expected_at,
 )
+from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.scanned_person import ScannedPerson
 from agents.scene.vicinity import Vicinity
@@ -120,12 +122,14 @@ class _Case(NamedTuple):
     region: WalkedRegion
     age_s: float
     reach_m: float
+    is_level: bool
+    """Whether no stairs are within that reach."""
     beyond: Floats
     """(k, 2): the points of its outline that lie beyond a gate and within reach, where they truly are."""
     is_silent: bool
     """Whether this robot would range the person if it saw them."""
     has_scans: bool
-    """Whether its scanner would show them."""
+    """Whether its scanner would show them. Near stairs it may look at the steps, or over heads."""
     now_s: float
 
 
@@ -172,16 +176,16 @@ class RangedHazards(HazardFinder):
         self._note_leaving(position, now_s)
         region, age_s = known[0], now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
-        scans = scans if is_level else None  # on stairs a scanner looks at the steps, or over heads
-        mover = None if scans is None else self._scanned.identify(scans, region, age_s, now_s)
-        if scans is not None and mover is not None:
-            return PersonHazards(self._scanned.hazards_of(mover, scans, position, now_s), mover)
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
+        has_scans = is_level and scans is not None and scans.watch.latest is not None
+        case = _Case(near, body, region, age_s, reach_m, is_level, beyond, is_silent, has_scans, now_s)
+        at_stairs = None if is_level else beyond
+        if scans is not None and (mover := self._scanned.identify(scans, region, age_s, now_s, at_stairs)) is not None:
+            shown = self._scanned.hazards_of(mover, scans, position, now_s)
+            return PersonHazards(shown if is_level else (*shown, *self._if_mistaken(case, mover, scans)), mover)
         if not (len(beyond) or region.is_near(reach_m, position)) or self._is_on_other_storey(position, now_s):
             return PersonHazards()
-        has_scans = scans is not None and scans.watch.latest is not None
-        case = _Case(near, body, region, age_s, reach_m, beyond, is_silent, has_scans, now_s)
-        found = self._of_tag(case, scans) if self._has_tag else self._of_sight(case)
+        found = self._of_tag(case, scans) if self._has_tag else self._of_sight(case, scans)
         return PersonHazards(tuple(one for one in found if len(one.places)))
 
     def may_be_within(self, distance_m: float, near: Vicinity, now_s: float) -> bool:
@@ -199,11 +203,23 @@ class RangedHazards(HazardFinder):
         region, own_m = None if known is None else known[0].shape, self._read_own_m(position, now_s)
         return may_be_ranged_on(building, gate, region, heights_m, position, own_m)
 
-    def _of_sight(self, case: _Case) -> tuple[Hazard, ...]:
+    def _if_mistaken(self, case: _Case, mover: Mover, scans: ScanView) -> tuple[Hazard, ...]:
+        """The hazard of a person whom a scan near stairs does not show, in case the mover is somebody else."""
+        places = self._scanned.if_mistaken(mover, scans, self._find_unshown(case, scans), case.near.position)
+        if not len(places):
+            return ()
+        return (self._ranged(case, places, is_inside=False) or self._walking(places, case.age_s),)
+
+    def _of_sight(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
         """The hazards of a person whose ranges have a bound on both sides."""
         near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
         is_inside = bool(shapely.contains_xy(region.shape, *near.position))
-        if (ranged := self._ranged(case, np.vstack([outline, case.beyond]), is_inside=is_inside)) is not None:
+        left = self._narrow_at_stairs(case, scans)
+        if left is not None and len(left):  # a range proves that they are in sight somewhere
+            ranged = self._ranged(case, left, is_inside=False)
+        else:
+            ranged = self._ranged(case, np.vstack([outline, case.beyond]), is_inside=is_inside)
+        if ranged is not None:
             return (ranged,)
         if case.is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(region, now_s)):
             corners = near.blind_corners(case.reach_m)
@@ -219,15 +235,35 @@ class RangedHazards(HazardFinder):
         near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
         seen, corners = near.sees(outline), near.blind_corners(case.reach_m)
         hidden = () if seen.all() else self._hidden(case, corners, gaps_m(corners, outline[~seen]))
-        left = None if scans is None else self._scanned.narrow(scans, region, outline[seen], case.age_s, now_s)
+        if scans is not None and case.is_level:
+            left = self._scanned.narrow(scans, region, outline[seen], case.age_s, now_s)
+        else:
+            left = self._narrow_at_stairs(case, scans)
+        beyond = case.beyond if left is None else case.beyond[:0]
         is_inside = left is None and bool(shapely.contains_xy(region.shape, *near.position))
         places = outline[seen] if left is None else left
-        if (ranged := self._ranged(case, np.vstack([places, case.beyond]), is_inside=is_inside)) is not None:
+        if (ranged := self._ranged(case, np.vstack([places, beyond]), is_inside=is_inside)) is not None:
             return ranged, *hidden
         is_lost = self._is_lost(region, now_s) if self._is_asked else self._estimate.is_out_of_sight(now_s)
         creeps = case.is_silent and not self._estimate.sees(now_s) and is_lost
         places = near.position + AROUND if is_inside else places
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
+
+    def _narrow_at_stairs(self, case: _Case, scans: ScanView | None) -> Floats | None:
+        """Where the last scan leaves the person in sight near stairs, on any level: (k, 2). Else None.
+
+        A scanner that tilts with a flight looks over somebody who lies on it.
+        """
+        if scans is None or case.is_level or self._lies:
+            return None
+        near, outline = case.near, self._outline(case.region)
+        seen = outline[near.sees(outline)]
+        left = self._scanned.narrow_at_stairs(scans, case.region, seen, near, case.age_s, case.now_s)
+        return None if left is None else np.vstack([left, self._find_unshown(case, scans)])
+
+    def _find_unshown(self, case: _Case, scans: ScanView) -> Floats:
+        ahead = case.near.beyond_gates(self._outline(case.region), case.reach_m, is_straight=True)
+        return self._scanned.find_unshown(scans, case.region, ahead, case.near, case.now_s)
 
     def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard | None:
         """The hazard of points (n, 2) in sight at the time of this robot's last range; None unless that is fresh.

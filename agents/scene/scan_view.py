@@ -105,6 +105,8 @@ class ScanView:
         self.shift: Point = (0.0, 0.0)
         """What matching the last scan with the walls adds to the robot's pose."""
         self.watch = MoverWatch(min(robot.pose_error_m, MATCHED_M))
+        self.floor_arms: Floats = np.empty((0, 2))
+        """(f, 2): from the scanner to the ends of the rays that the last scan has left out as steps or floor."""
         self._needs_scans, self._robot = needs_scans, robot
         self._scan: _Scan | None = None
         self._scanned_s, self._sweep_s = -math.inf, SWEEP_S

@@ -1,6 +1,7 @@
 """Finds a ranged person in a robot's own scans, which show them far more exactly than a range does.
 
-After a wrong guess the person counts as a passer-by, and has the right of way as such.
+After a wrong guess the person counts as a passer-by, and has the right of way as such. Near stairs, a scan may not show
+them, so the robot also minds the places where it would not (:mod:`agents.scene.behind_steps`).
 Positions are metres in the map frame.
 """
 
@@ -13,8 +14,10 @@ import numpy as np
 import shapely
 
 from agents.briefing import Person
-from agents.scene.passers_by import DEPTH_M, Mover
+from agents.scene.behind_steps import OVER_HEADS_M, find_unshown
+from agents.scene.passers_by import DEPTH_M, Mover, Sweep
 from agents.scene.scan_view import WALKS_M_S, ScanView
+from agents.scene.vicinity import Vicinity
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.walked_region import WalkedRegion
@@ -37,6 +40,9 @@ AHEAD_S: Final = np.array([-0.1, 0.1, 0.3])
 UNSURE_M_S: Final = 0.2
 """So much of the speed at which the scans show the person leaving may be noise."""
 
+BEHIND_RAD: Final = 0.6
+"""A place is behind a body if its direction differs by no more."""
+
 
 class ScannedPerson:
     """Tells which of the bodies in one robot's scans is one person.
@@ -51,15 +57,22 @@ class ScannedPerson:
         self._person, self._estimate = person, estimate
         self._top_m_s = max(float(person.speed_m_s), WALKS_M_S * has_tag)
         self._mover: Mover | None = None
+        self._margin_m = 0.5 * person.radius_m
+        self._is_proven = False
+        """Whether the set has shown that no body near stairs is the person but that mover."""
         self._checked_s = -math.inf
         """The time of the scan that the guess is from."""
         self._is_visible = False
         """Whether the scanner has ever shown the person. It shows none who is simulated among real robots."""
 
-    def identify(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> Mover | None:
+    def identify(
+        self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float, beyond: Floats | None
+    ) -> Mover | None:
         """The only body that has walked, lies in the set of that age, and fits the robot's last range; else None.
 
-        Once found, a body stays the person for as long as it fits.
+        Once found, a body stays the person for as long as it fits. ``beyond`` is None on a level floor. Near stairs it
+        has the points (k, 2) of the set's outline beyond a gate. Steps hide a person now and then, so a body that is
+        very near only has to move there.
         """
         if (sweep := scans.watch.latest) is None or now_s > sweep.time_s + FRESH_S:
             return None
@@ -68,13 +81,26 @@ class ScannedPerson:
             fitting = [
                 one
                 for one in scans.watch.movers
-                if one.has_walked and one.seen_s == sweep.time_s and self._fits(one, now_s)
-                if region.is_near(slack_m, one.centre)
+                if one.seen_s == sweep.time_s and self._fits(one, now_s)
+                if one.has_walked or (beyond is not None and _stirs_nearby(one, sweep))
+                if region.is_near(slack_m, one.centre) or (beyond is not None and _is_at(one, beyond, slack_m))
             ]
             if self._mover not in fitting:
-                self._mover = fitting[0] if len(fitting) == 1 else None
+                self._mover, self._is_proven = fitting[0] if len(fitting) == 1 else None, False
             self._is_visible |= self._mover is not None
         return self._mover
+
+    def if_mistaken(self, mover: Mover, scans: ScanView, unshown: Floats, position: Point) -> Floats:
+        """Where the person may be near stairs if the mover is somebody else, of the ``unshown`` places (u, 2).
+
+        Once no such place was left, the mover is the person until another body moves. A robot that retreats from the
+        mover also retreats from the places behind it.
+        """
+        arms, arm = (unshown - position) @ (1.0, 1.0j), complex(*np.subtract(mover.centre, position))
+        is_behind = (np.abs(np.angle(arms * arm.conjugate())) < BEHIND_RAD) & (np.abs(arms) > abs(arm) - DEPTH_M)
+        is_alone = all(one is mover or not one.has_walked for one in scans.watch.movers)
+        self._is_proven = is_alone and (self._is_proven or bool(is_behind.all()))
+        return unshown[:0] if self._is_proven else unshown[~is_behind]
 
     def hazards_of(self, mover: Mover, scans: ScanView, position: Point, now_s: float) -> tuple[Hazard, ...]:
         """The hazards of the person as the scans show them, for a robot at a position."""
@@ -96,15 +122,39 @@ class ScannedPerson:
         These are the points of the set's outline in sight (n, 2) that the scan does not show free, and the places just
         behind its hits within the set.
         """
-        if not self._is_visible or (sweep := scans.watch.latest) is None or now_s > sweep.time_s + FRESH_S:
+        if (sweep := self._proof(scans, now_s)) is None or not sweep.is_all_round:
             return None
-        if not sweep.is_all_round:
-            return None
-        arms = sweep.loose - sweep.starts[len(sweep.starts) // 2]
-        behind = sweep.loose + arms * (DEPTH_M / np.maximum(np.hypot(*arms.T), DEPTH_M))[:, None]
-        slack_m = SLACK_M + self._person.speed_m_s * age_s
+        behind, slack_m = _behind_hits(sweep), SLACK_M + self._person.speed_m_s * age_s
         is_in_set = shapely.dwithin(shapely.points(behind), region.shape, slack_m)
-        return np.vstack([seen[~sweep.shows_free(seen, 0.5 * self._person.radius_m)], behind[is_in_set]])
+        return np.vstack([seen[~sweep.shows_free(seen, self._margin_m)], behind[is_in_set]])
+
+    def narrow_at_stairs(
+        self, scans: ScanView, region: WalkedRegion, seen: Floats, near: Vicinity, age_s: float, now_s: float
+    ) -> Floats | None:
+        """As :meth:`narrow` near stairs, but for the places of :meth:`find_unshown`.
+
+        Somebody who is very near is at one of those, or behind a hit.
+        """
+        if (sweep := self._proof(scans, now_s)) is None:
+            return None
+        behind, slack_m = _behind_hits(sweep), SLACK_M + self._person.speed_m_s * age_s
+        is_in_set = shapely.dwithin(shapely.points(near.space.settle_all(behind)), region.shape, slack_m)
+        far = seen[np.hypot(*(seen - near.position).T) > OVER_HEADS_M]
+        return np.vstack([far[~sweep.shows_free(far, self._margin_m)], behind[is_in_set]])
+
+    def find_unshown(
+        self, scans: ScanView, region: WalkedRegion, beyond: Floats, near: Vicinity, now_s: float
+    ) -> Floats:
+        """As :func:`agents.scene.behind_steps.find_unshown`, for a robot that has a scan."""
+        sweep = scans.watch.latest
+        assert sweep is not None
+        walked_m = self._person.speed_m_s * scans.age_s(sweep.time_s, now_s)
+        return find_unshown(sweep, scans.floor_arms, near, region.shape, beyond, self._margin_m, walked_m)
+
+    def _proof(self, scans: ScanView, now_s: float) -> Sweep | None:
+        """The last scan, if it is fresh and the scanner can show the person."""
+        sweep = scans.watch.latest
+        return sweep if self._is_visible and sweep is not None and now_s <= sweep.time_s + FRESH_S else None
 
     def _fits(self, mover: Mover, now_s: float) -> bool:
         own = self._estimate.own_range()
@@ -113,6 +163,20 @@ class ScannedPerson:
         slack_m = SLACK_M + self._person.speed_m_s * (abs(own.time_s - mover.seen_s) + 0.5 * FRESH_S)
         least_m, most_m = read_least(own, self._estimate.radios), own.range_m + float(np.max(own.bound_m))
         return least_m - slack_m <= math.dist(mover.centre, own.anchor) <= most_m + slack_m
+
+
+def _stirs_nearby(mover: Mover, sweep: Sweep) -> bool:
+    return not mover.stands and math.dist(mover.centre, sweep.origin) < OVER_HEADS_M
+
+
+def _is_at(mover: Mover, points: Floats, within_m: float) -> bool:
+    return bool((np.hypot(*(points - mover.centre).T) <= within_m).any())
+
+
+def _behind_hits(sweep: Sweep) -> Floats:
+    """Where the centre of a body would be for each loose hit: (l, 2)."""
+    arms = sweep.loose - sweep.origin if len(sweep.loose) else sweep.loose
+    return np.asarray(sweep.loose + arms * (DEPTH_M / np.maximum(np.hypot(*arms.T), DEPTH_M))[:, None])
 
 
 def _passes(mover: Mover, position: Point, apart_m: float) -> bool:

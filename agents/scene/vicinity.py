@@ -55,6 +55,6 @@ class Vicinity:
         """The corners (c, 2) within a distance that hide something from the position."""
         return find_blind_corners(*self.position, reach_m, self.floor.corners, self.floor.possible.triangles)
 
-    def beyond_gates(self, points: Floats, reach_m: float) -> Floats:
-        """Those of some points (n, 2) that lie on other levels within a walk of this length, where they truly are."""
-        return points[:0] if self.unfolding is None else self.unfolding.beyond(points, reach_m)
+    def beyond_gates(self, points: Floats, reach_m: float, *, is_straight: bool = False) -> Floats:
+        """As :meth:`planning.unfolding.Unfolding.beyond`; none on a single floor."""
+        return points[:0] if self.unfolding is None else self.unfolding.beyond(points, reach_m, is_straight=is_straight)

@@ -14,6 +14,7 @@ import pytest
 from agents.hardware.own_layer import OwnLayer
 from agents.scene import announced_hazards, measured_motion
 from agents.scene.brake_check import BrakeCheck
+from agents.scene.ranged_hazards import RangedHazards
 from agents.scene.vicinity import Vicinity
 from agents.steering import ground_accounts
 from agents.steering.driver_seat import DriverSeat
@@ -53,13 +54,18 @@ def _without_passers_by(patch: pytest.MonkeyPatch) -> None:
 def _with_a_strip_of_the_landing(patch: pytest.MonkeyPatch) -> None:
     """Beyond a gate, a robot minds only a person in the strip that both layers share."""
 
-    def beyond_gates(near, points, _reach_m):
+    def beyond_gates(near, points, _reach_m, **_):
         if near.unfolding is None:
             return points[:0]
         mirrored = near.unfolding.building.mirror(points, near.unfolding.layer)
         return mirrored[(mirrored != points).any(axis=1)]
 
     patch.setattr(Vicinity, "beyond_gates", beyond_gates)
+
+
+def _with_no_doubt_at_stairs(patch: pytest.MonkeyPatch) -> None:
+    """A robot that has taken a passer-by for the person forgets that steps may hide the person."""
+    patch.setattr(RangedHazards, "_if_mistaken", lambda *_: ())
 
 
 def _with_ground_by_layers(patch: pytest.MonkeyPatch) -> None:
@@ -124,6 +130,7 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     **{name: partial(_without, name) for name in ("walls", "scan", "person", "stairs", "ground")},
     "passers_by": _without_passers_by,
     "strip_of_landing": _with_a_strip_of_the_landing,
+    "no_doubt_at_stairs": _with_no_doubt_at_stairs,
     "ground_by_layers": _with_ground_by_layers,
     "jump_over_gate": _with_gates_crossed_only_slowly,
     "bump_erases_speed": _with_a_bump_that_erases_the_speed,

@@ -28,6 +28,7 @@ FOUND_OUT = {
     "ground": ("teammate", (170, 22, 181)),
     "passers_by": ("passer-by", (82, 59, 85)),
     "strip_of_landing": ("person", (20471, 25355, 13892, 10334)),
+    "no_doubt_at_stairs": ("person", (4920,)),
     "ground_by_layers": ("teammate", (209, 123, 277)),
     "jump_over_gate": ("pace", (404, 1164, 845)),
     "bump_erases_speed": ("wall", (30188, 16598, 14296)),
@@ -92,6 +93,10 @@ def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant)
         found = next((seed for seed in seeds if promise in broken_in(seed)), None)
     assert found is not None
     assert not broken_in(found)
+
+
+def test_a_robot_allows_for_a_person_who_has_come_down_the_steps_since_its_last_scan():
+    assert not judge(play(draw_scene(5924))).breaches
 
 
 def test_a_scene_is_the_same_each_time():
