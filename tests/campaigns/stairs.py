@@ -71,8 +71,9 @@ class Outcome(NamedTuple):
     def longest_hold_s(self) -> float:
         """The longest time for which the person stayed within 2 m of one place. They rest for 1 s at a goal."""
         (trail,) = (one for one in self.trace.trails if one.role == "tracked_agent")
-        places = np.array([self.building.in_frame(one) for one in trail.positions.tolist()])
-        has_left = (np.hypot(*(places[begin:] - place).T) > 2.0 for begin, place in enumerate(places))
+        from_above = [self.building.in_frame(one) for one in trail.positions.tolist()]
+        places = np.column_stack([from_above, self.building.elevations_m(trail.positions)])
+        has_left = (np.linalg.norm(places[begin:] - place, axis=1) > 2.0 for begin, place in enumerate(places))
         steps = max(int(np.argmax(np.append(one, True))) for one in has_left)
         return steps * float(np.median(np.diff(trail.times_s)))
 
