@@ -47,6 +47,7 @@ def report_driving(
             in_door=is_held_up and any(is_in_door(near.floor.possible, place) for place in (position, *mates)),
             escorts=None if task is None else task.escorts,
             intention=() if manoeuvre.intention is None else _points(manoeuvre.intention),
+            clears=manoeuvre.clears,
         ),
     )
 

@@ -18,6 +18,7 @@ from agents.steering.commander import TURNS_RAD_S, Command, Options
 from agents.steering.course import Course, CourseKeeper
 from agents.steering.flank import find_flank
 from agents.steering.snapshot import Snapshot
+from agents.steering.stairs import in_mouth_m
 from agents.steering.terms import PROGRESS_MOMENTS, TERM_NAMES, Rollouts, add_up, price
 from planning.arrays import Floats
 from planning.guard.limits import CRAWL_M_S
@@ -25,7 +26,7 @@ from planning.guard.stopping import STANDS_M_S
 from planning.paths.polyline import length, walk_points
 from planning.segments import NO_CAPSULES
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT, measure_rollout, roll_out, sample_aims
-from protocol.messages import Point, RobotTask
+from protocol.messages import FlightCleared, Point, RobotTask
 
 TRIES: Final = (100, 50)
 """The number of rollouts of a robot that is near a person, and of any other."""
@@ -95,7 +96,8 @@ class Manoeuvre(NamedTuple):
     left_m: float = 0.0
     """How far it still has to drive to be where it should."""
     waits_for: str | None = None
-    """The person on a flight, if it stays in front of that."""
+    """The person on a flight, if it stays in front of that or in a bay."""
+    clears: FlightCleared | None = None
     costs: Mapping[str, float] = {}
     """Of its wish, by the name of the term."""
 
@@ -141,10 +143,11 @@ class Pilot:
     def propose(self, snapshot: Snapshot, haste: float = 1.0) -> Options:
         """The options of this period. ``haste`` above 1 makes progress count more against links and room."""
         body, task = self.body, snapshot.task
-        goal, enough_m = self._find_goal(snapshot, task)
+        bay = _find_bay(snapshot, body)
+        goal, enough_m = self._find_goal(snapshot, task if bay is None else RobotTask(robot=task.robot, goal=bay))
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
         aims, tracks, commands, crashes = self._roll_out(snapshot, course)
-        haste = max(haste, INSISTENCE if task.insists else PURSUIT if _pursues(snapshot) else 1.0)
+        haste = max(haste, INSISTENCE if task.insists or bay else PURSUIT if _pursues(snapshot) else 1.0)
         costs = price(Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste), len(self._kept), OPTIONS)
         totals = add_up(costs.values())
         totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
@@ -167,12 +170,15 @@ class Pilot:
         stays = self._stays = farthest_m < 0.02 or fastest_m_s <= STANDS_M_S  # it would be told to stand
         is_held = command.limit and math.hypot(*drive.velocity) < 0.3 * self.body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
+        clearing = snapshot.clearing
+        waits_for = course.waits_for if clearing is None else clearing.who
         manoeuvre = Manoeuvre(
             intention=None if stays else wish[_DELAYED_STEPS[self._delay], :2],
             claim=None if stays else self._claim(snapshot, path, length_m, far_m, first_m_s),
             path=course.path,
             left_m=left_m,
-            waits_for=course.waits_for if stays else None,
+            waits_for=waits_for if stays else None,
+            clears=None if clearing is None else clearing.said,
             costs=costs,
         )
         is_alone = not (snapshot.scene.persons or snapshot.passers_by)
@@ -229,6 +235,16 @@ class Pilot:
         wanted_m = min(wanted_m, length_m)
         pieces = min(math.ceil(wanted_m / CLAIM_PITCH_M), 12)
         return walk_points(path, np.arange(pieces + 1, dtype=np.float64) * (wanted_m / max(pieces, 1)))
+
+
+def _find_bay(snapshot: Snapshot, body: SteeredBody) -> Point | None:
+    """Where a robot goes that clears a flight; None if it clears none, or its own goal is out of the way."""
+    if (clearing := snapshot.clearing) is None:
+        return None
+    task = snapshot.task
+    if task.escorts or not snapshot.floor.possible.space.share_level(task.goal, clearing.bay):
+        return clearing.bay
+    return clearing.bay if in_mouth_m(clearing.gate, np.array([task.goal]), body.clear_m).any() else None
 
 
 def _find_followed(snapshot: Snapshot, task: RobotTask) -> tuple[Floats, float] | None:

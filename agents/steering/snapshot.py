@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from agents.steering.stairs import Stairs
+from agents.steering.stairs import Clearing, Stairs
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.guard.body import BodyState
@@ -19,7 +19,7 @@ from planning.paths.geodesic import GeodesicMap
 from planning.segments import NO_CAPSULES
 from planning.steering.rollouts import MOMENTS
 from planning.world.doorways import Doors
-from protocol.messages import Point, RobotTask
+from protocol.messages import FlightCleared, Point, RobotTask
 
 
 @lru_cache(maxsize=64)
@@ -69,6 +69,7 @@ class Teammate(NamedTuple):
     task: RobotTask | None
     goes_first: bool
     """Whether it has the right of way before this robot."""
+    clears: FlightCleared | None = None
 
 
 class PersonForecast(NamedTuple):
@@ -105,6 +106,7 @@ class Snapshot:
     passers_by: Sequence[PersonForecast] = ()
     stairs: Stairs | None = None
     """None on a single floor."""
+    clearing: Clearing | None = None
     things: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(t, 5): the hits of the last scan that are neither on the map nor on a known or moving body, without a radius."""
     may_part: bool = False

@@ -12,6 +12,7 @@ from agents.scene.passers_by import DEPTH_M, Mover
 from agents.scene.scan_view import WALKS_M_S, ScanView
 from agents.scene.scene_maker import GATE_M, MindedPerson, Surroundings
 from agents.scene.vicinity import Vicinity
+from agents.steering.flight_clearing import FlightClearing
 from agents.steering.lookout import PersonLookout
 from agents.steering.pilot import LEADING
 from agents.steering.snapshot import PersonForecast, Snapshot, SteeredFloor, Teammate
@@ -49,7 +50,7 @@ class SnapshotMaker:
         self, base: Point, persons: Mapping[str, MindedPerson],
         lookouts: Mapping[str, PersonLookout], scans: ScanView, *, drives_in_parts: bool = False,
     ) -> None:  # fmt: skip
-        self._base, self._scans = base, scans
+        self._base, self._scans, self._clearing = base, scans, FlightClearing()
         self._persons, self._lookouts, self._drives_in_parts = persons, lookouts, drives_in_parts
         self._silent: tuple[Floats, Floats] | None = None
         """The ground of silent robots, and the same as it was last met in a building."""
@@ -71,13 +72,14 @@ class SnapshotMaker:
         forecasts: dict[str, PersonForecast] = {}
         within_m = FORECAST_M + _flight_ahead_m(near.unfolding, task)
         for name, person in self._persons.items():
-            is_followed = task.escorts == name and task.behind < LEADING
+            is_followed = (task.escorts == name and task.behind < LEADING) or self._clearing.who == name
             if person.is_near(now_s) and (is_followed or person.hazards.may_be_within(within_m, near, now_s)):
                 forecast = self._lookouts[name].forecast(body, destinations, now_s)
                 forecasts |= {} if forecast is None else {name: forecast}
-        stairs = None
+        stairs = clearing = None
         if (unfolding := near.unfolding) is not None:
             building, layer = unfolding.building, unfolding.layer
+            clearing = self._clearing.update(unfolding, body, floor.routes, forecasts, teammates, now_s)
             stairs = Stairs(building, layer, _find_waits(unfolding, around.barred, forecasts))
             silent = self._met(unfolding, silent)
             if unfolding.gates_within(GATE_M):
@@ -89,7 +91,7 @@ class SnapshotMaker:
             time_s=now_s, position=near.position, state=state, scene=around.scene, floor=floor, base=base,
             task=task, teammates=teammates, silent=silent, forecasts=forecasts, stairs=stairs, things=around.things,
             passers_by=[self._forecast(one, body, now_s) for one in around.passers_by],
-            may_part=self._drives_in_parts,
+            clearing=clearing, may_part=self._drives_in_parts,
         )  # fmt: skip
 
     def _met(self, unfolding: Unfolding, silent: Floats) -> Floats:

@@ -2,14 +2,15 @@
 
 A robot steers within its own layer, whose floor reaches a little beyond each gate. It follows its path up to the first
 gate. It follows a person onto the flight, but waits in front of the gate while it expects the person to be in its way.
-So does a robot on wheels whose person has taken the stairs.
+So does a robot on wheels whose person has taken the stairs. :mod:`agents.steering.flight_clearing` decides when it
+leaves a flight to a person.
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Mapping
-from typing import Final, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 import numpy as np
 
@@ -18,7 +19,7 @@ from planning.building import Building, Gate
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length
 from planning.space import Space
-from protocol.messages import Point
+from protocol.messages import FlightCleared, Point
 
 BEYOND_M: Final = 0.7
 """A robot heads for a position so far beyond a gate, until it has crossed."""
@@ -28,6 +29,21 @@ WAITS_M: Final = 1.3
 
 COMES_M: Final = 0.4
 """A person whose forecast gets so much nearer to a gate is coming towards it."""
+
+MOUTH_M: Final = (3.0, 1.2)
+"""The *mouth* of a gate reaches so far in line with the flight, and so far in any other direction."""
+
+
+class Clearing(NamedTuple):
+    """A flight that a robot leaves, or stays away from, so that a person can pass."""
+
+    gate: Gate
+    """The one by which the person will come out."""
+    who: str
+    bay: Point
+    """Where the robot waits, on that gate's storey; metres."""
+    said: FlightCleared | None
+    """What it tells its teammates; None unless it has noticed the person itself, or they would echo it for ever."""
 
 
 class Stairs(NamedTuple):
@@ -59,15 +75,42 @@ def is_in_the_way(building: Building, gate: Gate, paths: Floats) -> bool:
     """
     flight = building.flight_of(gate.flight)
     assert flight is not None
-    ends = paths[building.layers_of(paths[:, 0]) == gate.flight][:, [0, -1]]
-    is_head, points = gate.storey == flight.head, ends.reshape(-1, 2)
-    along_m, layers = building.along_m(gate.flight, points), building.layers_of(points)
-    inside_m = flight.length_m - along_m if is_head else along_m
-    now_m, later_m = (
-        np.where(layers == gate.flight, inside_m, np.where(layers == gate.storey, 0.0, math.inf)).reshape(-1, 2).T
-    )
+    on_flight, is_head = paths[building.layers_of(paths[:, 0]) == gate.flight], gate.storey == flight.head
+    now_m, later_m = (depths_m(building, gate, on_flight[:, moment]) for moment in (0, -1))
     kept_m = building.straight_m(gate) if is_head and not flight.is_ramp else building.first_steps_m(gate)
     return 2 * int(np.count_nonzero((now_m <= kept_m) | (later_m <= now_m - COMES_M))) >= len(paths)
+
+
+def depths_m(building: Building, gate: Gate, positions: Floats) -> Floats:
+    """How far positions (n, 2) lie behind a gate, along its flight and on over the next storey: (n,), metres.
+
+    That is negative on the gate's own storey, and NaN in any layer that the flight does not join.
+    """
+    flight, layers = building.flight_of(gate.flight), building.layers_of(positions)
+    assert flight is not None
+    (other,) = {*building.gates_of[gate.flight]} - {gate}
+    along_m = building.along_m(gate.flight, positions)
+    return np.select(
+        [layers == gate.storey, layers == gate.flight, layers == other.storey],
+        [
+            -np.hypot(*(positions - gate.at(gate.storey)).T),
+            along_m if gate.storey == flight.foot else flight.length_m - along_m,
+            flight.length_m + np.hypot(*(positions - other.at(other.storey)).T),
+        ],
+        math.nan,
+    )
+
+
+def direction_to(building: Building, gate: Gate) -> Literal["down", "up"]:
+    """The direction in which a robot on a flight gets to one of its gates."""
+    return "down" if gate == building.gates_of[gate.flight][0] else "up"
+
+
+def in_mouth_m(gate: Gate, positions: Floats, clear_m: float) -> Floats:
+    """How deep a robot with this clearance is in a gate's mouth, at positions (n, 2) of its storey: (n,), metres."""
+    arms, (u, v) = positions - gate.at(gate.storey), gate.inward
+    is_in_line = (np.abs(arms @ (-v, u)) < 0.5 * gate.width_m + clear_m) & (arms @ (u, v) < clear_m)
+    return np.asarray(np.maximum(np.where(is_in_line, *MOUTH_M) - np.hypot(*arms.T), 0.0))
 
 
 def nearest_goal(routes: GeodesicMap, stairs: Stairs, position: Point, goal: Point) -> Point:

@@ -83,8 +83,7 @@ class SteeredRobot:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take note of the teammates' intentions; steer and report once in each control period."""
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
-            intention = () if state.driving is None else state.driving.intention
-            self._seat.teammates.hear(event.envelope.sender, state.position, intention, now_s)
+            self._seat.teammates.hear(event.envelope.sender, state.position, state.driving, now_s)
             self._seat.strangers.hear(event.envelope.sender, state, now_s)
         elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
             if self.said is not None and now_s < self._steered_s + 0.5 * self._period_s:

@@ -12,13 +12,15 @@ import numpy as np
 from agents.steering.snapshot import Teammate, standing_at
 from planning.arrays import Floats
 from planning.steering.rollouts import MOMENT_S, shift_intention
-from protocol.messages import Point, RobotTask
+from protocol.messages import DrivingReport, Point, RobotTask
 
 FOLLOWED_S: Final = 0.9
 """A robot that is not heard any more follows its intention for so long, until its ground ends."""
 
 REMEMBERED_S: Final = 8.0
 """For so long the others try to regain their links with it."""
+
+_RESTING: Final = DrivingReport(activity="resting")
 
 
 class Teammates:
@@ -31,12 +33,12 @@ class Teammates:
 
     def __init__(self, name: str, grounds_m: Mapping[str, float]) -> None:
         self._name, self._grounds_m = name, grounds_m
-        self._heard: dict[str, tuple[Point, tuple[Point, ...], float]] = {}
+        self._heard: dict[str, tuple[Point, DrivingReport, float]] = {}
 
-    def hear(self, robot: str, position: Point, intention: tuple[Point, ...], now_s: float) -> None:
-        """Take a robot's position, and where it wants to be at each moment from now on."""
+    def hear(self, robot: str, position: Point, driving: DrivingReport | None, now_s: float) -> None:
+        """Take a robot's position, and what it says of its driving. Without that, it stands."""
         if robot in self._grounds_m:
-            self._heard[robot] = position, intention, now_s
+            self._heard[robot] = position, driving or _RESTING, now_s
 
     def now(self, tasks: Sequence[RobotTask], now_s: float) -> list[Teammate]:
         """The teammates that were heard lately, given the tasks of all robots by falling right of way."""
@@ -44,10 +46,11 @@ class Teammates:
         own = ranks.get(self._name, (math.inf,))[0]
         return [
             Teammate(
-                name, _shifted(position, intention, now_s - heard_s), self._grounds_m[name], not intention,
+                name, _shifted(position, said.intention, now_s - heard_s), self._grounds_m[name], not said.intention,
                 ranks[name][1] if name in ranks else None, name not in ranks or ranks[name][0] < own,
+                said.clears if now_s < heard_s + FOLLOWED_S else None,
             )
-            for name, (position, intention, heard_s) in self._heard.items()
+            for name, (position, said, heard_s) in self._heard.items()
             if now_s < heard_s + REMEMBERED_S
         ]  # fmt: skip
 

@@ -16,6 +16,8 @@ from agents.scene.hazards import is_expected_at
 from agents.steering.course import Course
 from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
 from planning.arrays import Floats, Ints
+from planning.guard.stopping import STANDS_M_S
+from planning.guard.tracks import AWAY
 from planning.steering.costs import (
     find_entries,
     measure_breaks,
@@ -26,7 +28,7 @@ from planning.steering.costs import (
     measure_wall_nearness,
     measure_way_left,
 )
-from planning.steering.rollouts import MOMENT_S, MOMENTS
+from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S
 
 PROGRESS_S: Final = 2.25
 """The cost of each second that the robot still has to drive."""
@@ -66,6 +68,9 @@ DOORWAY, STAYS_MOMENT, LANE_ROOM_M = 4.0, 3, 0.15
 AT_DOOR_M: Final = 2.5
 LEAVES_M, LEAVES_STEPS = 0.4, 10
 """A person who is so near to a door may want to pass, unless they get so much farther from the robot so soon."""
+
+VERY_NEAR_M, SETS_OFF_STEPS, REFUSED = 0.7, 2, 1.0
+"""The cost of not driving away, within so many steps, from a place so near where somebody may be."""
 
 PASSER_BY: Final = ((0.35, 4.0),)
 """As :data:`PERSON`, for a passer-by."""
@@ -160,8 +165,14 @@ def detour(rollouts: Rollouts) -> Floats | None:
 
 
 def near_person(rollouts: Rollouts) -> Floats | None:
-    """Coming near to a path on which a person may walk. So a person who turns round sweeps the robots aside."""
-    return _price_nearness(rollouts, rollouts.snapshot.forecasts.values(), PERSON)
+    """Coming near to a path on which a person may walk. So a person who turns round sweeps the robots aside.
+
+    A robot that clears a flight keeps to its middle. Beside the person, it could no longer drive away from them.
+    """
+    snapshot = rollouts.snapshot
+    if snapshot.clearing is not None and snapshot.floor.possible.space.is_on_stairs(snapshot.position):
+        return None
+    return _price_nearness(rollouts, snapshot.forecasts.values(), PERSON)
 
 
 def in_doorway(rollouts: Rollouts) -> Floats | None:
@@ -181,6 +192,24 @@ def in_doorway(rollouts: Rollouts) -> Floats | None:
         return None
     lanes = doors.lanes(rollouts.body.radius_m + LANE_ROOM_M)[is_wanted]
     return DOORWAY * measure_depths(rollouts.tracks, lanes, STAYS_MOMENT)
+
+
+def past_person(rollouts: Rollouts) -> Floats | None:
+    """For a robot that clears a flight: setting off in a direction that does not lead away from somebody very near.
+
+    The guard would refuse that. So the robot turns on the spot first.
+    """
+    snapshot, scene = rollouts.snapshot, rollouts.snapshot.scene
+    if snapshot.clearing is None:
+        return None
+    hazards = (*scene.persons, *(() if scene.scan is None else scene.scan.passers_by))
+    arms = [one.places - snapshot.position for one in hazards if not one.creep_m_s]
+    near = np.vstack([np.empty((0, 2)), *arms]) @ (1.0, 1.0j)
+    near = near[np.abs(near) < VERY_NEAR_M]
+    steps = np.diff(rollouts.tracks[:, : SETS_OFF_STEPS + 1, :2], axis=1) @ (1.0, 1.0j)
+    is_away = (np.cos(np.angle(steps)[..., None] - np.angle(near)) < AWAY).all(axis=2)
+    is_refused = (~is_away & (np.abs(steps) > STANDS_M_S * STEP_S)).any(axis=1)
+    return np.where(is_refused, rollouts.haste * REFUSED, 0.0)
 
 
 def near_passer_by(rollouts: Rollouts) -> Floats | None:
@@ -230,6 +259,7 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     detour,
     near_person,
     in_doorway,
+    past_person,
     near_passer_by,
     near_blind_corner,
 )

@@ -44,6 +44,15 @@ class Heartbeat(MessageBody, frozen=True, kw_only=True, tag="heartbeat"):
     mode: Mode
 
 
+class FlightCleared(msgspec.Struct, frozen=True, kw_only=True):
+    """How a robot makes way on the flight that it is on, or in front of."""
+
+    direction: Literal["down", "up"]
+    """In which the robots leave."""
+    person: Name
+    """Who wants to pass."""
+
+
 class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """What a robot that steers itself is doing, and why it is not faster."""
 
@@ -64,6 +73,8 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     """The person whom the robot's task tells it to stay with; null if it drives to a goal, or holds."""
     intention: Annotated[tuple[Point, ...], msgspec.Meta(max_length=16)] = ()
     """Where the robot wants to be after 0.3 s, 0.6 s and so on; empty if it wants to stay. It binds nobody."""
+    clears: FlightCleared | None = None
+    """Null unless the robot leaves a narrow flight to a person, or has left it. Robots in its way then leave too."""
 
 
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):

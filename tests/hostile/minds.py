@@ -92,7 +92,7 @@ class RobotMind:
         if isinstance(event, Heard):
             self._heard_s[event.envelope.sender] = now_s
             if isinstance(state := event.envelope.body, State):
-                self.seat.teammates.hear(event.envelope.sender, state.position, (), now_s)
+                self.seat.teammates.hear(event.envelope.sender, state.position, None, now_s)
         parts = (one for one in self._parts if isinstance(event, Woken) or event.address.kind in one.hears)
         return [body for part in parts for body in _published(part.handle(event, now_s))]
 

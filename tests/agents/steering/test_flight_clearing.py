@@ -1,0 +1,96 @@
+"""When a robot leaves a narrow flight to a person, by which end, and where it waits."""
+
+from functools import cache
+from types import SimpleNamespace
+
+import numpy as np
+import pytest
+
+from agents.steering.flight_clearing import FlightClearing
+from agents.steering.snapshot import PersonForecast, Teammate, standing_at
+from agents.steering.stairs import in_mouth_m
+from planning.paths.geodesic import GeodesicMap
+from planning.steering.rollouts import MOMENT_S, MOMENTS
+from planning.unfolding import Unfolding
+from protocol.messages import FlightCleared
+from tests.small_building import HOUSE, house_floor
+
+BODY = SimpleNamespace(clear_m=0.3, ground_m=0.3)
+FOOT, HEAD = HOUSE.gates
+DOWN = FlightCleared(direction="down", person="agent")
+
+
+def at(y, x=8.0):
+    """The position in line with the flight, which rises from y = 2 to y = 6."""
+    return HOUSE.place((x, y), 0 if y < 2.0 else 1 if y > 6.0 else 2)
+
+
+def person(y, speed_m_s=0.0, radius_m=0.25):
+    path = [at(y + speed_m_s * MOMENT_S * moment) for moment in range(MOMENTS)]
+    return {"agent": PersonForecast(np.array([path]), np.empty((0, 8)), radius_m)}
+
+
+def mate(position, clears=None):
+    return Teammate("mate", standing_at(position), 0.3, True, None, False, clears)
+
+
+@cache
+def routes():
+    return GeodesicMap(house_floor().inflated(0.3))
+
+
+def decide(clearing, position, forecasts, now_s=0.0, mates=()):
+    return clearing.update(Unfolding(HOUSE, position), BODY, routes(), forecasts, mates, now_s)
+
+
+@pytest.mark.parametrize(
+    ("robot_y", "forecasts", "gate"),
+    [
+        pytest.param(5.0, person(8.0, -1.3), FOOT, id="coming to the head"),
+        pytest.param(3.0, person(5.0, -0.6), FOOT, id="coming down"),
+        pytest.param(5.0, person(3.0, 0.6), HEAD, id="coming up"),
+        pytest.param(1.0, person(4.0, -0.6), FOOT, id="the robot is in the mouth"),
+        pytest.param(3.0, person(5.0, 0.6), None, id="leaving"),
+        pytest.param(3.0, person(7.0), None, id="waiting at the top"),
+        pytest.param(3.0, person(9.8, -0.4), None, id="far away"),
+        pytest.param(3.0, person(5.0, -0.6, radius_m=0.1), None, id="able to pass"),
+    ],
+)
+def test_a_robot_leaves_by_the_end_that_is_away_from_a_person_who_comes(robot_y, forecasts, gate):
+    found = decide(FlightClearing(), at(robot_y), forecasts)
+    assert (found and found.gate) == gate
+    assert found is None or (found.said.direction, HOUSE.layer_of(found.bay)) == (
+        ("down", 0) if gate == FOOT else ("up", 1)
+    )
+
+
+def test_a_robot_goes_on_for_a_person_who_is_held_up_and_takes_the_flight_again_if_they_stay():
+    clearing = FlightClearing()
+    decide(clearing, at(5.5), person(7.0, -1.3))
+    assert all(decide(clearing, at(5.5), person(6.2), now_s) for now_s in np.arange(0.5, 30.0, 0.5))
+    waits = [bool(decide(clearing, (6.5, 1.0), person(6.2), now_s)) for now_s in np.arange(30.0, 40.0, 0.5)]
+    assert waits == sorted(waits, reverse=True) and 4.0 <= 0.5 * sum(waits) <= 7.0
+
+
+def test_a_robot_turns_round_for_a_person_who_has_passed_it_and_comes_back():
+    clearing = FlightClearing()
+    decide(clearing, at(4.5), person(5.5, -0.6))
+    found = [decide(clearing, at(4.5), person(3.0, 0.6), now_s) for now_s in np.arange(0.5, 8.0, 0.5)]
+    assert found[-1].gate == HEAD
+
+
+def test_only_the_robots_in_the_way_of_a_teammate_follow_it_and_none_repeats_what_it_has_heard():
+    leaving = [mate(at(4.0), DOWN)]
+    below, clearing = decide(FlightClearing(), at(3.0), {}, mates=leaving), FlightClearing()
+    assert (below.gate, below.who, below.said) == (FOOT, "agent", None)
+    assert decide(FlightClearing(), at(5.0), {}, mates=leaving) is None
+    assert decide(clearing, at(1.5), {}, mates=leaving) and decide(clearing, at(1.5), {}, 1.5) is None
+
+
+def test_a_robot_drives_straight_off_the_flight_and_then_aside_to_where_no_teammate_is():
+    coming = person(4.0, -0.6)
+    assert decide(FlightClearing(), at(1.8), coming).bay == pytest.approx((8.0, 0.7))
+    first = decide(FlightClearing(), at(0.8), coming).bay
+    second = decide(FlightClearing(), at(0.8), coming, mates=[mate(first)]).bay
+    assert not in_mouth_m(FOOT, np.array([first, second]), BODY.clear_m).any()
+    assert np.hypot(*np.subtract(first, second)) > 2.0 * BODY.ground_m
