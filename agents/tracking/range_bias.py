@@ -89,7 +89,7 @@ def fit_range(
     density = hidden + np.where(in_sight, 1.0 - MISTAKEN, MISTAKEN) * (seen - hidden) + UNLIKELY / (1.0 + errors_m**2)
     likelihood = density
     if before is not None:
-        moved_m = math.dist(one.anchor, before.anchor) + (one.time_s - before.time_s) * np.hypot(*velocities.T)
+        moved_m = math.dist(one.anchor, before.anchor) + abs(one.time_s - before.time_s) * np.hypot(*velocities.T)
         lasts = MOST_LASTING * np.exp(-moved_m / LASTS_M) * (before.densities > 0.0)
         repeated = np.exp(-0.5 * ((errors_m - before.errors_m) / REPEATS_M) ** 2) / (REPEATS_M * math.sqrt(math.tau))
         likelihood = lasts * repeated * np.sqrt(density / np.maximum(before.densities, 1e-12)) + (1.0 - lasts) * density

@@ -32,3 +32,9 @@ def test_a_repeated_range_counts_again_only_after_a_move(speed_m_s, least, most)
     again, _ = fit("helmet", False, speed_m_s, bias, RANGE._replace(time_s=1.25))
     usual, far = np.searchsorted(ERRORS_M, (0.5, 3.0))
     assert least <= (again[usual] - again[far]) / (first[usual] - first[far]) <= most
+
+
+def test_a_range_that_arrives_late_counts_as_one_that_is_as_much_newer():
+    bias = fit("helmet", False, 1.3)[1]
+    older, newer = (fit("helmet", False, 1.3, bias, RANGE._replace(time_s=at_s))[0] for at_s in (0.75, 1.25))
+    assert np.isfinite(older).all() and older == pytest.approx(newer)
