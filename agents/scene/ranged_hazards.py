@@ -176,6 +176,7 @@ class RangedHazards(HazardFinder):
         self._note_leaving(position, now_s)
         region, age_s = known[0], now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
+        scans = scans if is_level or not self._lies else None  # a tilted scanner looks over somebody who lies
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
         has_scans = is_level and scans is not None and scans.watch.latest is not None
         case = _Case(near, body, region, age_s, reach_m, is_level, beyond, is_silent, has_scans, now_s)
@@ -250,11 +251,8 @@ class RangedHazards(HazardFinder):
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
 
     def _narrow_at_stairs(self, case: _Case, scans: ScanView | None) -> Floats | None:
-        """Where the last scan leaves the person in sight near stairs, on any level: (k, 2). Else None.
-
-        A scanner that tilts with a flight looks over somebody who lies on it.
-        """
-        if scans is None or case.is_level or self._lies:
+        """Where the last scan leaves the person in sight near stairs, on any level: (k, 2). Else None."""
+        if scans is None or case.is_level:
             return None
         near, outline = case.near, self._outline(case.region)
         seen = outline[near.sees(outline)]

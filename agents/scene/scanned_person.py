@@ -15,7 +15,7 @@ import shapely
 
 from agents.briefing import Person
 from agents.scene.behind_steps import OVER_HEADS_M, find_unshown
-from agents.scene.passers_by import DEPTH_M, Mover, Sweep
+from agents.scene.passers_by import DEPTH_M, Mover, Sweep, is_one_body
 from agents.scene.scan_view import WALKS_M_S, ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.latest_ranges import read_least
@@ -106,6 +106,8 @@ class ScannedPerson:
         """The hazards of the person as the scans show them, for a robot at a position."""
         arms = mover.hits - position
         away_m_s = arms @ mover.velocity / np.maximum(np.hypot(*arms.T), 1e-6) - UNSURE_M_S * (not mover.stands)
+        if not is_one_body(mover.hits, self._person.radius_m):  # somebody else may be in it, and walk another way
+            away_m_s[:] = -self._top_m_s
         touch_m, age_s = np.full(len(arms), scans.touch_m()), scans.age_s(mover.seen_s, now_s)
         seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, self._top_m_s)
         if mover.stands:

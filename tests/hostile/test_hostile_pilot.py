@@ -95,8 +95,15 @@ def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant)
     assert not broken_in(found)
 
 
-def test_a_robot_allows_for_a_person_who_has_come_down_the_steps_since_its_last_scan():
-    assert not judge(play(draw_scene(5924))).breaches
+@pytest.mark.parametrize(
+    "seed",
+    [
+        pytest.param(5924, id="the person has come down the steps since the last scan"),
+        pytest.param(31971, id="the person and a passer-by look like one body"),
+    ],
+)
+def test_a_scan_does_not_mislead_a_robot_about_the_person(seed):
+    assert not judge(play(draw_scene(seed))).breaches
 
 
 def test_a_scene_is_the_same_each_time():
