@@ -2,7 +2,8 @@
 
 A flight is *narrow* if a person cannot pass a robot in its middle. A person who is held up stands, and then no forecast
 shows what they want. So a robot that has seen a person come remembers that. It leaves by the other end, and says so.
-The robots in its way then leave too, as a file. Each waits in a *bay*, aside from those who come off the flight.
+The robots in its way then leave too, as a file. Each waits in a *bay*, aside from those who come off the flight
+(:mod:`agents.steering.bays`).
 
 Positions are metres in the plane. These are preferences: the guard keeps the robot safe.
 """
@@ -17,9 +18,9 @@ from typing import Final
 import numpy as np
 
 from agents.scene.body import SteeredBody
+from agents.steering.bays import choose_bay, list_bays
 from agents.steering.snapshot import PersonForecast, Teammate
-from agents.steering.stairs import BEYOND_M, COMES_M, WAITS_M, Clearing, depths_m, direction_to, in_mouth_m
-from planning.arrays import Floats
+from agents.steering.stairs import BEYOND_M, COMES_M, WAITS_M, Clearing, depths_m, direction_to
 from planning.building import Building, Gate
 from planning.paths.geodesic import GeodesicMap
 from planning.unfolding import Unfolding
@@ -41,16 +42,13 @@ PRESENT: Final = 0.25
 """A person is still there if that is so likely."""
 
 THERE_M: Final = 0.4
-"""A robot that has come off a flight turns towards its bay so far before it has got straight out."""
+"""A robot is so near to its bay, or to the end of its way straight off the flight, when it counts as there."""
 
-BAY_PITCH_M, FARTHEST_M = 0.4, 5.0
-"""Bays are chosen from a grid of this pitch, within so long a walk from the gate."""
+AT_GATE_M: Final = 0.8
+"""A person on a storey wants a flight only if their path comes so near to its gate. Others walk past."""
 
-APART_M: Final = 0.3
-"""The room wanted between the grounds of two robots in their bays."""
-
-TOO_NEAR, BAY_S = 4.0, 1.0
-"""Each metre that a bay lacks counts as so many metres of driving. A robot chooses its bay anew after so long."""
+BAY_S: Final = 1.0
+"""A robot chooses its bay anew after so long."""
 
 
 @dataclass(slots=True)
@@ -75,6 +73,8 @@ class FlightClearing:
         self._reason: _Reason | None = None
         self._bay: tuple[Point, float] | None = None
         """Its bay, and when it chose that."""
+        self._is_aside = True
+        """Whether it has no bay left to drive to."""
 
     @property
     def who(self) -> str | None:
@@ -95,11 +95,13 @@ class FlightClearing:
             or now_s > max(reason.seen_s, reason.told_s) + HOLDS_S
             or around.layer not in (reason.gate.flight, reason.gate.storey)
         ):
-            self._reason = self._bay = None
+            self._reason, self._bay, self._is_aside = None, None, True
             return None
         if self._bay is None or now_s >= self._bay[1] + BAY_S:
             here = around.position if around.layer == reason.gate.storey else reason.gate.at(reason.gate.storey)
-            self._bay = find_bay(routes, reason.gate, here, body, teammates), now_s
+            bays = list_bays(routes, around.building, reason.gate, body.clear_m)
+            self._bay = choose_bay(routes, bays, here, body.ground_m, teammates), now_s
+        self._is_aside = math.dist(around.position, self._bay[0]) <= THERE_M
         goal = _straight_on(routes, reason.gate, around) or self._bay[0]
         said = FlightCleared(direction=direction_to(around.building, reason.gate), person=reason.who)
         return Clearing(reason.gate, reason.who, goal, said if now_s <= reason.seen_s + HOLDS_S else None)
@@ -121,15 +123,18 @@ class FlightClearing:
         for who, forecast in forecasts.items():
             if flight.width_m >= 2.0 * (body.clear_m + 2.0 * forecast.radius_m):
                 continue
-            now_m, later_m = (depths_m(building, gate, forecast.paths[:, moment]) for moment in (0, SOON))
-            is_there = (now_m > -BEYOND_M) & (now_m < flight.length_m + NEAR_M)
-            is_ahead = is_there & (now_m > max(depth_m, 0.0)) & ((now_m < flight.length_m) | (depth_m > 0.0))
-            comes = 2 * np.count_nonzero(is_ahead & (later_m <= now_m - COMES_M)) > len(now_m)
-            reason = self._reason_for(gate, who) if comes else self._reason
+            paths_m = depths_m(building, gate, forecast.paths.reshape(-1, 2)).reshape(len(forecast.paths), -1)
+            now_m, far_m = paths_m[:, 0], flight.length_m + NEAR_M
+            is_ahead = (now_m > depth_m) & (now_m < far_m)
+            heads_on = (paths_m < flight.length_m + (AT_GATE_M if depth_m > 0.0 else 0.0)).any(axis=1)
+            comes = is_ahead & heads_on & (now_m > 0.0) & (paths_m[:, SOON] <= now_m - COMES_M)
+            reason = self._reason_for(gate, who) if comes.mean() > 0.5 else self._reason
             if reason is None or (reason.gate, reason.who) != (gate, who):
                 continue
-            if comes or (depth_m > 0.0 and now_s < reason.until_s and is_ahead.mean() >= PRESENT):
+            is_in_the_way = depth_m > 0.0 or not self._is_aside
+            if comes.mean() > 0.5 or (is_in_the_way and now_s < reason.until_s and is_ahead.mean() >= PRESENT):
                 reason.until_s = max(reason.until_s, now_s + (PATIENCE_S if depth_m > 0.0 else HOLDS_S))
+            is_there = (now_m > (min(depth_m, -BEYOND_M) if is_in_the_way else -BEYOND_M)) & (now_m < far_m)
             if now_s < reason.until_s and is_there.mean() >= PRESENT:
                 reason.seen_s = now_s
 
@@ -156,22 +161,8 @@ def _straight_on(routes: GeodesicMap, gate: Gate, around: Unfolding) -> Point | 
 
     The steps hide the person from its scanner, so its guard lets it drive only away from them.
     """
-    x, y = routes.nearest(gate.at(gate.storey, -WAITS_M)).tolist()
+    line = np.array([gate.at(gate.storey, -out_m) for out_m in np.arange(0.0, WAITS_M + 0.05, 0.1)])
+    x, y = line[max(int(np.argmin([*routes.environment.contains(line), False])) - 1, 0)].tolist()
     inside_m, left_m = gate.measure(around.position, around.layer)
     is_on_way = gate.measure((x, y), gate.storey)[0] + THERE_M < inside_m and abs(left_m) < 0.5 * gate.width_m
     return (x, y) if is_on_way and around.layer == gate.storey else None
-
-
-def find_bay(routes: GeodesicMap, gate: Gate, position: Point, body: SteeredBody, mates: Sequence[Teammate]) -> Point:
-    """The place nearest to a position on a gate's storey that is out of the gate's mouth, and clear of teammates."""
-    steps = np.arange(-FARTHEST_M, FARTHEST_M, BAY_PITCH_M)
-    start, foot = routes.nearest(position), routes.nearest(gate.at(gate.storey, -body.clear_m))
-    places: Floats = foot + np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
-    places = places[routes.environment.contains(places)]
-    places = np.vstack([start, places[routes.lengths(foot, places) <= FARTHEST_M]])
-    lacks_m = in_mouth_m(gate, places, body.clear_m)
-    for mate in mates:
-        apart_m = np.hypot(*(places - mate.intention[-1]).T)
-        lacks_m += np.maximum(body.ground_m + mate.ground_m + APART_M - apart_m, 0.0)
-    x, y = places[np.argmin(routes.lengths(start, places) + TOO_NEAR * lacks_m)].tolist()
-    return x, y

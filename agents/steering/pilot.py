@@ -171,7 +171,7 @@ class Pilot:
         is_held = command.limit and math.hypot(*drive.velocity) < 0.3 * self.body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
         clearing = snapshot.clearing
-        waits_for = course.waits_for if clearing is None else clearing.who
+        waits_for = course.waits_for if clearing is None or not _find_bay(snapshot, self.body) else clearing.who
         manoeuvre = Manoeuvre(
             intention=None if stays else wish[_DELAYED_STEPS[self._delay], :2],
             claim=None if stays else self._claim(snapshot, path, length_m, far_m, first_m_s),

@@ -6,9 +6,13 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 
+from agents.steering.bays import choose_bay, list_bays
 from agents.steering.flight_clearing import FlightClearing
 from agents.steering.snapshot import PersonForecast, Teammate, standing_at
 from agents.steering.stairs import in_mouth_m
+from planning.environment import Environment
+from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
+from planning.map_files.storeys.stacking import stack
 from planning.paths.geodesic import GeodesicMap
 from planning.steering.rollouts import MOMENT_S, MOMENTS
 from planning.unfolding import Unfolding
@@ -64,6 +68,12 @@ def test_a_robot_leaves_by_the_end_that_is_away_from_a_person_who_comes(robot_y,
     )
 
 
+def test_a_robot_stays_for_a_person_who_walks_past_the_flight():
+    path = [at(7.2, 6.0 + 0.4 * moment) for moment in range(MOMENTS)]
+    forecasts = {"agent": PersonForecast(np.array([path]), np.empty((0, 8)), 0.25)}
+    assert decide(FlightClearing(), at(4.0), forecasts) is None
+
+
 def test_a_robot_goes_on_for_a_person_who_is_held_up_and_takes_the_flight_again_if_they_stay():
     clearing = FlightClearing()
     decide(clearing, at(5.5), person(7.0, -1.3))
@@ -94,3 +104,25 @@ def test_a_robot_drives_straight_off_the_flight_and_then_aside_to_where_no_teamm
     second = decide(FlightClearing(), at(0.8), coming, mates=[mate(first)]).bay
     assert not in_mouth_m(FOOT, np.array([first, second]), BODY.clear_m).any()
     assert np.hypot(*np.subtract(first, second)) > 2.0 * BODY.ground_m
+
+
+def house_with(ground, *stairs):
+    hall = Environment([(0, -7), (14, -7), (14, 12), (0, 12)])
+    storeys = DrawnStorey("a", 0.0, Environment(ground)), DrawnStorey("b", 3.0, hall)
+    floor = stack(DrawnBuilding("", storeys, tuple(DrawnStairs(ends=ends, width_m=0.9) for ends in stairs)))
+    return floor.building, GeodesicMap(floor.inflated(0.35))
+
+
+def test_a_robot_waits_beyond_a_corridor_that_is_as_narrow_as_the_flight():
+    ground = [(0, -7), (14, -7), (14, -2), (8.45, -2), (8.45, 9), (7.55, 9), (7.55, -2), (0, -2)]
+    building, paths = house_with(ground, ((8.0, 4.0, "a"), (8.0, 8.5, "b")))
+    bays = list_bays(paths, building, building.gates[0], 0.35)
+    assert bays.places[:, 1].max() <= 4.0, "none is on the flight"
+    assert choose_bay(paths, bays, (8.0, 2.0), 0.3, [])[1] < -2.0
+
+
+def test_no_robot_waits_in_the_mouth_of_the_next_flight():
+    flights = (((x, 4.0, "a"), (x, 8.5, "b")) for x in (8.0, 9.5))
+    building, paths = house_with([(0, -7), (14, -7), (14, 12), (0, 12)], *flights)
+    bay = choose_bay(paths, list_bays(paths, building, building.gates[0], 0.35), (9.3, 3.0), 0.3, [])
+    assert not any(in_mouth_m(gate, np.array([bay]), 0.35).any() for gate in building.gates_of[0])

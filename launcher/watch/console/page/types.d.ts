@@ -138,6 +138,7 @@ export interface Driving {
   in_door?: boolean;
   escorts?: string;
   intention?: Point[];
+  clears?: { direction: "down" | "up"; person: string };
 }
 
 /** All within a radius of a segment: x and y of each end, and the radius. */

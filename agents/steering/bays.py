@@ -1,0 +1,70 @@
+"""Where robots wait while a person comes off a narrow flight. Positions are metres on the storey at one gate."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.steering.snapshot import Teammate
+from agents.steering.stairs import in_mouth_m
+from planning.arrays import Floats
+from planning.building import Building, Gate
+from planning.environment.certain_sight import pulled_inside
+from planning.paths.geodesic import GeodesicMap
+from protocol.messages import Point
+
+PITCH_M, FARTHEST_M = 0.4, 8.0
+"""Bays are chosen from a grid of this pitch, within so long a walk from the gate."""
+
+PASSES_M: Final = 0.7
+"""A person can pass a bay if a robot could be so far from it, to the side of the way from the gate."""
+
+BLOCKS_M: Final = 2.0
+"""A bay that a person cannot pass lacks so much, and more the nearer it is to the gate."""
+
+APART_M: Final = 0.3
+"""The room wanted between the grounds of two robots in their bays."""
+
+TOO_NEAR: Final = 4.0
+"""Each metre that a bay lacks counts as so many metres of driving."""
+
+
+class Bays(NamedTuple):
+    """The n places near a gate at which a robot can stand."""
+
+    places: Floats
+    """(n, 2), n ≥ 1."""
+    lacks_m: Floats
+    """(n,): by how much each is in the way; 0 if it is aside."""
+
+
+@lru_cache(maxsize=16)
+def list_bays(routes: GeodesicMap, building: Building, gate: Gate, clear_m: float) -> Bays:
+    """The bays of a robot with these routes and this clearance. None is on a flight."""
+    foot, steps = routes.nearest(gate.at(gate.storey, -clear_m)), np.arange(-FARTHEST_M, FARTHEST_M, PITCH_M)
+    grid = foot + np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
+    places = pulled_inside(routes.environment, grid)  # a narrow corridor can lie between the grid's lines
+    places = places[(np.hypot(*(places - grid).T) < PITCH_M) & routes.environment.contains(places)]
+    places = np.vstack([foot, places[building.layers_of(building.settle_all(places)) == gate.storey]])
+    walks_m = routes.lengths(foot, places)
+    places, walks_m = places[walks_m <= FARTHEST_M], walks_m[walks_m <= FARTHEST_M]
+    # Of two places beside each other, neither is much farther from the gate than the other.
+    apart_m = np.linalg.norm(places[:, None] - places, axis=2)
+    is_beside = (apart_m >= PASSES_M) & (apart_m < 2.0 * PASSES_M) & (abs(walks_m[:, None] - walks_m) < 0.5 * apart_m)
+    rows, others = np.nonzero(is_beside)
+    can_pass = np.isin(np.arange(len(places)), rows[routes.environment.line_of_sight(places[rows], places[others])])
+    lacks_m = np.max([in_mouth_m(one, places, clear_m) for one in building.gates_of[gate.storey]], axis=0)
+    return Bays(places, lacks_m + ~can_pass * (BLOCKS_M + 0.5 * (FARTHEST_M - walks_m)))
+
+
+def choose_bay(routes: GeodesicMap, bays: Bays, position: Point, ground_m: float, mates: Sequence[Teammate]) -> Point:
+    """The best bay for a robot at a position: near, aside, and clear of where its teammates want to be."""
+    lacks_m = bays.lacks_m.copy()
+    for mate in mates:
+        apart_m = np.hypot(*(bays.places - mate.intention[-1]).T)
+        lacks_m += np.maximum(ground_m + mate.ground_m + APART_M - apart_m, 0.0)
+    x, y = bays.places[np.argmin(routes.lengths(routes.nearest(position), bays.places) + TOO_NEAR * lacks_m)].tolist()
+    return x, y
