@@ -48,7 +48,7 @@ def list_bays(routes: GeodesicMap, building: Building, gate: Gate, clear_m: floa
     grid = foot + np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
     places = pulled_inside(routes.environment, grid)  # a narrow corridor can lie between the grid's lines
     places = places[(np.hypot(*(places - grid).T) < PITCH_M) & routes.environment.contains(places)]
-    places = np.vstack([foot, places[building.layers_of(building.settle_all(places)) == gate.storey]])
+    places = np.vstack([foot, places[(building.settle_all(places) == places).all(axis=1)]])
     walks_m = routes.lengths(foot, places)
     places, walks_m = places[walks_m <= FARTHEST_M], walks_m[walks_m <= FARTHEST_M]
     # Of two places beside each other, neither is much farther from the gate than the other.

@@ -142,11 +142,12 @@ class FlightClearing:
         self, building: Building, gate: Gate, depth_m: float, teammates: Sequence[Teammate], now_s: float
     ) -> None:
         """Note a teammate that leaves by a gate, if it is deeper on the flight or both are in front of the gate."""
+        flight = building.flight_of(gate.flight)
+        assert flight is not None
         for mate in teammates:
             if mate.clears is not None and mate.clears.direction == direction_to(building, gate):
-                layer = building.layer_of(mate.intention[0].tolist())
                 its_m = float(depths_m(building, gate, mate.intention[:1])[0])
-                is_ahead = its_m > depth_m if layer == gate.flight else -NEAR_M < its_m <= 0.0 and depth_m <= 0.0
+                is_ahead = depth_m < its_m <= flight.length_m if its_m > 0.0 else its_m > -NEAR_M and depth_m <= 0.0
                 if is_ahead and (reason := self._reason_for(gate, mate.clears.person)) is not None:
                     reason.told_s = now_s
 
