@@ -124,7 +124,7 @@ class ScannedPerson:
         These are the points of the set's outline in sight (n, 2) that the scan does not show free, and the places just
         behind its hits within the set.
         """
-        if (sweep := self._proof(scans, now_s)) is None or not sweep.is_all_round:
+        if (sweep := self._telling_sweep(scans, now_s)) is None or not sweep.is_all_round:
             return None
         behind, slack_m = _behind_hits(sweep), SLACK_M + self._person.speed_m_s * age_s
         is_in_set = shapely.dwithin(shapely.points(behind), region.shape, slack_m)
@@ -137,7 +137,7 @@ class ScannedPerson:
 
         Somebody who is very near is at one of those, or behind a hit.
         """
-        if (sweep := self._proof(scans, now_s)) is None:
+        if (sweep := self._telling_sweep(scans, now_s)) is None:
             return None
         behind, slack_m = _behind_hits(sweep), SLACK_M + self._person.speed_m_s * age_s
         is_in_set = shapely.dwithin(shapely.points(near.space.settle_all(behind)), region.shape, slack_m)
@@ -153,7 +153,7 @@ class ScannedPerson:
         walked_m = self._person.speed_m_s * scans.age_s(sweep.time_s, now_s)
         return find_unshown(sweep, scans.floor_arms, near, region.shape, beyond, self._margin_m, walked_m)
 
-    def _proof(self, scans: ScanView, now_s: float) -> Sweep | None:
+    def _telling_sweep(self, scans: ScanView, now_s: float) -> Sweep | None:
         """The last scan, if it is fresh and the scanner can show the person."""
         sweep = scans.watch.latest
         return sweep if self._is_visible and sweep is not None and now_s <= sweep.time_s + FRESH_S else None

@@ -48,9 +48,9 @@ class FlightCleared(msgspec.Struct, frozen=True, kw_only=True):
     """How a robot makes way on the flight that it is on, or in front of."""
 
     direction: Literal["down", "up"]
-    """In which the robots leave."""
+    """The direction in which the robots leave the flight."""
     person: Name
-    """Who wants to pass."""
+    """The person who wants to pass."""
 
 
 class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
