@@ -11,7 +11,7 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from protocol.messages import decode, encode
-from tests.promises.commits import FOLDERS
+from tests.promises.commits import FOLDERS, WITH_RUNS
 from tests.promises.data_offers import data_offers
 from tests.promises.listing import Listing, broken_promises, gather, read_listing
 from tests.promises.python_offers import describe
@@ -91,7 +91,7 @@ def test_map_and_plan_print_the_keys_of_the_listings() -> None:
     assert _printed(*plan).keys() | _printed(*plan, *robots).keys() >= _promised_keys("plan")
 
 
-@pytest.mark.parametrize("commit", FOLDERS)
+@pytest.mark.parametrize("commit", WITH_RUNS)
 def test_simulate_and_size_print_the_keys_of_the_listing_and_their_own(commit: str, tmp_path: Path) -> None:
     scenario, pinned = str(FOLDERS[commit] / "run" / "scenario.toml"), PINNED[commit]
     simulated = _printed("simulate", scenario, "--duration", "1")

@@ -19,7 +19,7 @@ from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review import read_records
 from launcher.watch.console.recorded_film import RecordedFilm
-from tests.promises.commits import FOLDERS
+from tests.promises.commits import FOLDERS, WITH_RUNS
 from tests.promises.stored_json import without_news
 
 RECORDS = {
@@ -29,7 +29,7 @@ RECORDS = {
 """Some kinds of records that the run of each commit has."""
 
 
-@pytest.fixture(params=FOLDERS)
+@pytest.fixture(params=WITH_RUNS)
 def commit(request: pytest.FixtureRequest) -> str:
     return request.param
 
