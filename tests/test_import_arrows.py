@@ -93,7 +93,7 @@ MAY_USE = {
     " protocol/election protocol/messages",
     "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
     " planning/environment planning/links planning/paths planning/radio planning/steering planning/world"
-    " protocol/election protocol/messages protocol/relaying",
+    " protocol protocol/carrying protocol/election protocol/messages protocol/relaying",
     "agents/peer": "agents/uwb"
     " agents agents/hardware agents/leading agents/mapping agents/orders agents/policies"
     " agents/sensing agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis"

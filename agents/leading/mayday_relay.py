@@ -1,4 +1,4 @@
-"""The part of the base station that turns a call for help into an instruction to keep the caller first."""
+"""The part of the base station that announces a call for help, and has a crew's caller kept first."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from protocol.messages import Instruction, Mayday
 
 
 class MaydayRelay:
-    """Passes on each call of a person for whom no mayday stands.
+    """Publishes each call of a person, and enters it in the ledger unless it stands there.
 
     Args:
-        persons: those whom an instruction can name.
+        persons: those who can call.
         instructions: returns the instructions that stand.
-        tell_own: enters a call in this voter's ledger, from where it spreads.
+        tell_own: enters a call of a crew's person in this voter's ledger, from where it spreads.
     """
 
     hears = frozenset[str]()
@@ -27,14 +27,13 @@ class MaydayRelay:
         instructions: Callable[[], Sequence[Instruction]],
         tell_own: Callable[[Mayday], None],
     ) -> None:
-        self._crew, self._instructions, self._tell_own = persons, instructions, tell_own
+        self._persons, self._instructions, self._tell_own = persons, instructions, tell_own
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002
         """Note a call, and tell programs of it."""
-        if not isinstance(event, Called) or event.person not in self._crew:
-            return ()
-        if Instruction(what="mayday", agent=event.person) in self._instructions():
+        if not isinstance(event, Called) or event.person not in self._persons:
             return ()
         mayday = Mayday(agents=(event.person,))
-        self._tell_own(mayday)
+        if Instruction(what="mayday", agent=event.person) not in self._instructions():
+            self._tell_own(mayday)
         return (Publish(mayday),)

@@ -33,6 +33,7 @@ from agents.policies.roadmap import Roadmap
 from agents.sensing.ranging import Ranger
 from agents.situation.advice.advisor import Advisor
 from agents.situation.gap_watch import GapWatch
+from agents.situation.open_calls import OpenCalls
 from agents.situation.situation_reports import SituationReports
 from agents.steering.driver_seat import DriverSeat, WatchedPerson
 from agents.steering.held_ground import HeldGround
@@ -144,6 +145,7 @@ class VoterBuilder:
             [*team.starts], reports.neighbours, self.team_links.between, self.known_radio.inform
         )
         routes = DataRoutes(team, radio, briefing.channels, name)
+        self.calls = OpenCalls(team, name, routes.past_texts)
         self.probes = Probes(team, name) if radio.is_relayed else None
         self.map_maker = MapMaker(
             team, briefing.ranging, factory.atlas, self.team_map, allegiance, self.position_of, self.link_watch,
@@ -159,7 +161,7 @@ class VoterBuilder:
         self.knowing: list[Part] = [allegiance, orders, reports]
         self.knowing += [self.team_map, self.silences, direction] if self.steers else []
         self.knowing += [part for one in senses.values() for part in one.parts]
-        self.knowing += [self.attendance, self.meter, self.team_links, routes]
+        self.knowing += [self.attendance, self.meter, self.team_links, routes, self.calls]
         self.knowing += [] if self.probes is None else [self.probes]
         if self.steers and radio.is_relayed:  # robots that drive in stages all wait for each other
             is_near = {person: one.may_be_within for person, one in senses.items() if one.person.simulated}
@@ -296,7 +298,7 @@ class VoterBuilder:
             )  # fmt: skip
             parts.append(survey)
         if name == team.base:
-            parts.append(MaydayRelay(team.named_persons, self.instructions, leadership.note_mayday))
+            parts.append(MaydayRelay(team.persons, self.instructions, leadership.note_mayday))
         parts += [leadership, *self._telling(leadership), *self._choosing_radios()]
         building = tables().world.free.building
         if self.held is not None and briefing.drives_in_parts:
@@ -351,6 +353,7 @@ class VoterBuilder:
             team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
             gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform, self.probes,
+            self.calls.alarms,
         )  # fmt: skip
         advisors = (
             Advisor(

@@ -46,6 +46,7 @@ from agents.wording import LONGEST
 from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
 from protocol.messages import (
+    Alarm,
     AlarmReport,
     ChainReport,
     Gap,
@@ -125,6 +126,7 @@ class SituationReports:
         is_inside: says whether a person is in the building at a time.
         inform: gives a link model what the team has learned of its radio.
         probes: tell from whom probes come back; None: the team sends none.
+        maydays: returns the alarms of the open calls for help at a time.
     """
 
     hears = frozenset[str]()
@@ -148,6 +150,7 @@ class SituationReports:
         is_inside: Callable[[str, float], bool] = lambda *_: True,
         inform: Callable[[LinkModel], LinkModel] = lambda links: links,
         probes: Probes | None = None,
+        maydays: Callable[[float], Sequence[Alarm]] = lambda _: (),
     ) -> None:
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
         self._environment = tables().nominal_links.sight
@@ -156,7 +159,7 @@ class SituationReports:
         self._is_inside, self._leading, self._body = is_inside, leading, body
         self._base, self._robots = team.base, tuple(team.robots)
         self._team_links, self._probes, self._changes = team_links, probes, 0
-        self._link_watch, self._inform, self._gaps = link_watch, inform, gaps
+        self._link_watch, self._inform, self._gaps, self._maydays = link_watch, inform, gaps, maydays
         self._watches = {
             name: PersonWatch(
                 team,
@@ -232,9 +235,8 @@ class SituationReports:
         if speaks and due:
             effects += (Publish(watch.report_estimate(epoch, region)) for watch, region in regions.items())
         if speaks and (due or news):
-            effects.append(
-                Publish(AlarmReport(epoch=epoch, alarms=self._alarms.lasting(now_s), over=self._alarms.over))
-            )
+            alarms = (*self._maydays(now_s), *self._alarms.lasting(now_s))
+            effects.append(Publish(AlarmReport(epoch=epoch, alarms=alarms, over=self._alarms.over)))
         return effects
 
     def _is_alone(self, now_s: float) -> bool:

@@ -12,6 +12,7 @@ from agents.role import Effect, Event
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.carrying.carrier import Arrival, Carrier, MaydayTaken
 from protocol.carrying.channels import ChannelKind
+from protocol.carrying.notices import PastText
 from protocol.carrying.routes import KnownLinks
 
 
@@ -33,6 +34,11 @@ class DataRoutes:
         self._helpers = () if radio.is_relayed else tuple(team.robots)
         self._linked = frozenset[str]()
         """The peers whose tokens are there. Replaced whole, so that other threads may read it."""
+        self._carrier: Carrier | None = None
+
+    def past_texts(self) -> tuple[PastText, ...]:
+        """A copy of the texts that this peer's carrier keeps, the oldest first."""
+        return () if self._carrier is None else self._carrier.past_texts
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - tokens do not age
         """Note who is there."""
@@ -60,7 +66,8 @@ class DataRoutes:
             return KnownLinks(self._linked if reached is None else reached(), self._helpers)
 
         is_end = self._name not in team.robots
-        return Carrier(self._name, incarnation, to, self._channels, links, probes=is_end, kept=kept)
+        self._carrier = Carrier(self._name, incarnation, to, self._channels, links, probes=is_end, kept=kept)
+        return self._carrier
 
 
 def describe_taken(taken: MaydayTaken) -> MaydaySent:

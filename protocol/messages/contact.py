@@ -85,14 +85,38 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
 
 
 class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):
-    """Says that persons of a crew have called for help. The call itself is on the channel ``mayday``."""
+    """Says that persons have called for help. The call itself is on the channel ``mayday``."""
 
     traffic = Traffic(
-        Urgency.EMERGENCY, Audience.VOTERS, "base station", "when a crew member calls for help", is_periodic=True
+        Urgency.EMERGENCY, Audience.VOTERS, "base station", "when a person calls for help", is_periodic=True
     )
 
     agents: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=8)]
-    """The persons whose calls have reached the base station. The team now keeps them first."""
+    """The persons whose calls have reached the base station. In a crew, the team now keeps them first."""
+
+
+class OpenCall(msgspec.Struct, frozen=True, kw_only=True):
+    """A call for help that has reached the base station, and that no operator has ended."""
+
+    caller: Name
+    """The person's peer, or a robot whose program has called."""
+    at_s: float
+    """Mission time of the call."""
+    text: Text
+    """The first 200 characters of the call. Show them as plain text."""
+    is_acknowledged: bool = False
+
+
+class CallReport(MessageBody, frozen=True, kw_only=True, tag="calls"):
+    """The calls for help that are open. Each of them is also in ``alarm``."""
+
+    traffic = Traffic(
+        Urgency.EMERGENCY, Audience.VOTERS, "base station", "with each call, and once a second after the first",
+        is_periodic=True,
+    )  # fmt: skip
+
+    calls: Annotated[tuple[OpenCall, ...], msgspec.Meta(max_length=64)]
+    """The latest open call of each caller, the newest first."""
 
 
 class LyingReport(MessageBody, frozen=True, kw_only=True, tag="lying"):

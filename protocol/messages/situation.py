@@ -200,7 +200,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
     ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
-    ``no_relief``, ``battery_low``, ``battery_empty`` or ``barometer_faulty``. Later versions may add more."""
+    ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty`` or ``mayday``. Later versions may add
+    more."""
     who: Name | None = None
     """The robot, the person of a crew, or the barometer's peer that has the problem; null: it concerns the team."""
     text: Text
@@ -225,9 +226,9 @@ class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):
     epoch: Count
     """As in ``estimate``."""
     alarms: Annotated[tuple[Alarm, ...], msgspec.Meta(max_length=128)]
-    """The active alarms, the newest first."""
+    """The active alarms: maydays, and then the others, each the newest first."""
     over: Annotated[tuple[Alarm, ...], msgspec.Meta(max_length=128)] = ()
-    """Alarms that have ended within the last ten seconds, the newest first."""
+    """Alarms that have ended within the last ten seconds, the newest first. Maydays are not listed."""
 
 
 class MapRoom(msgspec.Struct, frozen=True, kw_only=True):

@@ -9,12 +9,12 @@ import msgspec
 
 from agents.situation.whereabouts import PersonDisc, disc_at, tell_where
 from agents.wording import space_of
-from launcher.review.trace.mayday_answers import acknowledgement_of, ending_of, is_answer
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import in_prose
 from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
 from protocol.carrying.channels import MAYDAY
+from protocol.carrying.mayday_answers import acknowledgement_of, ending_of, is_answer
 from protocol.messages import Point
 
 LATER_S: Final = 15.0

@@ -25,6 +25,7 @@ from protocol.election import LEASE_S
 from protocol.keys import AGENT, parse
 from protocol.messages import (
     Advice,
+    CallReport,
     ChainReport,
     DeploymentOrder,
     DrivingReport,
@@ -33,6 +34,7 @@ from protocol.messages import (
     Heartbeat,
     Intent,
     MalformedMessage,
+    OpenCall,
     Point,
     ReliefReport,
     State,
@@ -50,7 +52,7 @@ UNLINKED_S = 1.0
 """On several hosts a peer whose token has gone may still be heard over others. It is down once it is silent so long."""
 
 HEARD_KINDS = frozenset(
-    {"heartbeat", "state", "intent", "vote_request", "deployment", "estimate", "chain", "relief", "advice"}
+    {"heartbeat", "state", "intent", "vote_request", "deployment", "estimate", "chain", "relief", "advice", "calls"}
 )
 """What a listener has to hear."""
 
@@ -92,6 +94,8 @@ class Status:
     """What the leader has lately said of the batteries."""
     chain: ChainReport | None = None
     """What the team has lately said of the chain: also who acts as a leader, and who closes a gap."""
+    calls: tuple[OpenCall, ...] = ()
+    """The calls for help that were open when the base station was last heard."""
 
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
@@ -144,6 +148,7 @@ class TeamView:
     """The highest epoch in which a leader has spoken, and its name."""
     _led_at_s: float = float("-inf")
     """When that leader spoke last."""
+    _calls: tuple[OpenCall, ...] = field(default=(), init=False)
 
     def __post_init__(self) -> None:
         self._known = {entry.name: _Known() for entry in self.mission.roster}
@@ -213,6 +218,8 @@ class TeamView:
                 self._contact.hear(chain, now_s)
                 for person in self._persons.values():
                     person.hear(chain, now_s)
+            case CallReport(calls=calls) if envelope.sender == self.mission.base_station.name:
+                self._calls = calls
             case Advice() as advice if advice.agent in self._persons:
                 self._persons[advice.agent].doubts.hear(envelope.sender, advice, now_s)
             case ReliefReport() as relief if replaces(relief, self._relief, now_s):
@@ -243,7 +250,7 @@ class TeamView:
         chain = told[0] if told is not None and now_s < told[1] + REPORT_LASTS_S else None
         return Status(
             peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
-            self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt), crew, relief, chain,
+            self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt), crew, relief, chain, self._calls,
         )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:

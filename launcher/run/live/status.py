@@ -13,6 +13,7 @@ from rich.text import Text
 
 from agents.gap_words import describe_closing
 from agents.mission import Mission
+from agents.situation.open_calls import alarm_of
 from agents.situation.whereabouts import tell_where
 from agents.wording import (
     describe_escort,
@@ -26,7 +27,7 @@ from agents.wording import (
 from launcher.run.live.observer import PeerStatus, Status
 from launcher.run.live.person_view import STATES, PersonStatus
 from launcher.terminal import tell
-from launcher.wording import counted, is_named, named_persons
+from launcher.wording import counted, is_named, named_persons, printable
 from planning.environment.named_rooms import Room, room_at
 from protocol.messages import Point
 
@@ -74,6 +75,7 @@ def shown(mission: Mission, console: Console, rooms: Sequence[Room] = ()) -> Ite
             status.up,
             [_standing(person) for person in status.persons],
             _silent(status).keys(),
+            status.calls,
         )
         if now_s >= said[0] + LINE_S or state != said[1]:
             said = (now_s, state)
@@ -98,7 +100,11 @@ def describe(status: Status, mission: Mission, now_s: float, rooms: Sequence[Roo
     news = [*_chain_news(status, rooms), *_waits(status, rooms)]
     if not status.crew and (known := status.persons[0].whereabouts) is not None:
         news.append(f"person: {tell_where(known)}")
-    return " · ".join((_contact(status).plain, f"now {now_s:.1f} s", ", ".join(parts), *news))
+    return " · ".join((_contact(status).plain, f"now {now_s:.1f} s", *_maydays(status, now_s), ", ".join(parts), *news))
+
+
+def _maydays(status: Status, now_s: float) -> list[str]:
+    return [printable(alarm_of(call, now_s).text) for call in status.calls]
 
 
 def _chain_news(status: Status, rooms: Sequence[Room]) -> list[str]:
@@ -172,7 +178,9 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
     table = Table(
         title=Text(" · ").join([_contact(status), Text(f"{mission.team} at {now_s:.0f}{length}"), leads]),
         title_justify="left",
-        caption=Text("\n".join((*_chain_news(status, rooms), _deployment(status), *batteries))),
+        caption=Text(
+            "\n".join((*_maydays(status, now_s), *_chain_news(status, rooms), _deployment(status), *batteries))
+        ),
         caption_justify="left",
         box=None,
         pad_edge=False,

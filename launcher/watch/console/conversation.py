@@ -3,7 +3,7 @@
 The peer at this end keeps the texts and their states. This core adds what the peer does not have: texts that it has
 not taken yet, and texts that it has refused.
 
-An operator's answers to a mayday (:mod:`launcher.review.trace.mayday_answers`) are shown as states of that mayday. In a
+An operator's answers to a mayday (:mod:`protocol.carrying.mayday_answers`) are shown as states of that mayday. In a
 crew they go to the person who has called, and count for no other.
 """
 
@@ -15,9 +15,9 @@ from typing import Final
 
 from msgspec import structs
 
-from launcher.review.trace.mayday_answers import acknowledgement_of, ending_of, is_answer
 from launcher.watch.console.frames import TextLine, TextState
 from protocol.carrying.channels import MAYDAY, TEXT
+from protocol.carrying.mayday_answers import acknowledgement_of, ending_of, is_answer
 from protocol.carrying.notices import PastText, Receipt, digest_of
 
 SHOWN_CHANNELS: Final = (TEXT, MAYDAY)

@@ -8,11 +8,11 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 
 from agents.mission import RosterEntry
-from launcher.review.trace.mayday_answers import acknowledgement_of, ending_of
 from launcher.watch.console.conversation import SHOWN_CHANNELS, Conversation
 from launcher.watch.console.frames import Acknowledge, CapacityFrame, ConsoleFrame, TextLine, TextsFrame, Write
 from protocol.buses.data_client import ANSWER_WITHIN_S, DataClient, Tidings
 from protocol.carrying.channels import MAYDAY, VOICE
+from protocol.carrying.mayday_answers import acknowledgement_of, ending_of
 from protocol.carrying.notices import Capacity, Receipt
 
 if TYPE_CHECKING:

@@ -127,7 +127,7 @@ export class Team {
       untold_s,
       persons,
       isCrew: this.#isCrew,
-      alarms: this.#alarms?.body.alarms ?? [],
+      alarms: this.#alarms?.body.alarms.filter(({ cause }) => cause !== "mayday") ?? [], // mayday.js shows those
       over: this.#alarms?.body.over ?? [],
       relief,
       coverage: this.#coverage && this.#time_s < this.#coverage.time_s + COVERS_S ? this.#coverage.body : null,

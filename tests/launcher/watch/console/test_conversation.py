@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from launcher.review.trace.mayday_answers import acknowledgement_of, ending_of
 from launcher.watch.console.conversation import AGAIN_S, MOST_LINES, Conversation
 from launcher.watch.console.talk import SpeakersTurn
 from protocol.carrying.carrier import Carrier, CarrierEffect, Handover
+from protocol.carrying.mayday_answers import acknowledgement_of, ending_of
 from protocol.carrying.notices import Receipt
 from protocol.carrying.routes import KnownLinks
 
