@@ -29,6 +29,9 @@ MOST_BEHIND: Final = 24
 MOST_CLAIMED, FARTHEST_M = 32, 30.0
 """A report has room for so many points of a claim. A claim that leads so far along an axis is nonsense."""
 
+LARGEST_M: Final = 1e7
+"""No number of a capsule in a message is larger. A faulty leader may grant such a radius."""
+
 TRAIL_PITCH_M: Final = 0.04
 """Between the positions of the trail for which it keeps ground."""
 
@@ -173,7 +176,7 @@ class HeldGround:
         held = np.vstack([(*position, *position, body.ground_m), self._kept]) + np.array([0.0, 0.0, 0.0, 0.0, 0.0013])
         return structs.replace(
             self.acknowledge(),
-            holds=tuple(map(tuple, held.round(3).tolist())),
+            holds=tuple(map(tuple, held.round(3).clip(max=LARGEST_M).tolist())),
             claim=() if claim is None else tuple(map(tuple, claim[:MOST_CLAIMED].round(2).tolist())),
         )
 
