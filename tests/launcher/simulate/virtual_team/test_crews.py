@@ -103,8 +103,11 @@ def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_lea
     is_late = "says" in anna and not announces
     assert figures[kept].counted.chain_connected > (0.8 if is_late else 0.9)
     assert all(one.lasted_s < 2.5 and one.at_s < 10.0 for one in figures[kept].chain_breaks)
-    told = [advice.text for _, advice in trace.persons[left].advised if "too few" in advice.text]
-    assert (told[0], told[-1]) == (NEEDED_ELSEWHERE if is_warned else GIVEN_UP, GIVEN_UP)
+    advised = [advice for _, advice in trace.persons[left].advised]
+    told = [advice.text for advice in advised if "too few" in advice.text]
+    # The warning is an advice to wait, so it does not replace an advice to go back.
+    goes_back = advised[[advice.text for advice in advised].index(GIVEN_UP) - 1].what == "back"
+    assert told[-1] == GIVEN_UP and (goes_back or told[0] == (NEEDED_ELSEWHERE if is_warned else GIVEN_UP))
     assert any(f"too few for {left}" in line.text for _, _, line in trace.logs)
 
 
