@@ -26,7 +26,7 @@ config.insert_json5("connect/exit_on_failure", "false")
 config.insert_json5("scouting/multicast/enabled", "false")
 
 began_ms, replies = int(time.time() * 1000), queue.SimpleQueue()
-order = {"kind": "order", "correlation": str(began_ms), "what": what}
+order = {"kind": "order", "correlation": str(began_ms), "what": what, "given_s": time.time()}
 order["robot"] = next((word for word in words if "," not in word), None)
 if points := [
     [*map(float, numbers[:2]), *map(int, numbers[2:])] for word in words if len(numbers := word.split(",")) > 1

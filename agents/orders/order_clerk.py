@@ -25,8 +25,9 @@ from agents.team.allegiance import Allegiance
 from agents.team.standing_orders import StandingOrders
 from protocol.election.membership import Presence
 from protocol.messages import MOST_SIGNED_BYTES, LedgerEntry, OperatorOrder, OrderProof, OrderReply, Point
-from protocol.orders.entering import earliest_ms, enter
+from protocol.orders.entering import Arrival, admit, enter
 from protocol.orders.notary import Notary
+from protocol.orders.subjects import is_urgent
 
 LOOKING: Final = "looking at a place"
 """Name of the job that finds out whether a robot can go somewhere, or an area can be closed."""
@@ -51,6 +52,7 @@ class _Request:
     """An order that this voter has received from an operator."""
 
     order: OperatorOrder
+    arrival: Arrival
     first_s: float
     latest_s: float
     """When it arrived first, and last."""
@@ -101,7 +103,7 @@ class OrderClerk:
             return self._receive(event, event.envelope.body, now_s)
         if isinstance(event, JobDone) and event.job == LOOKING and self._looking is not None:
             (request, given_ms, proof), self._looking = self._looking, None
-            request.refusal = event.failure or event.result or self._take(request.order, given_ms, proof)
+            request.refusal = event.failure or event.result or self._take(request, given_ms, proof)
         if now_s > self._open_until_s:
             return ()
         recent = [request for request in self._requests.values() if now_s <= request.latest_s + OPEN_S]
@@ -110,13 +112,15 @@ class OrderClerk:
     def _receive(self, heard: Heard, order: OperatorOrder, now_s: float) -> Iterator[Effect]:
         request = self._requests.get(order.correlation)
         if request is None or request.order != order:
-            request = self._requests[order.correlation] = _Request(order, now_s, now_s)
+            known = frozenset((*self._requests, *(entry.order.correlation for entry in self._book.ledger.entries)))
+            arrival = Arrival(known, self._notary.sent_ms(order, heard.envelope.sent_at_s))
+            request = self._requests[order.correlation] = _Request(order, arrival, now_s, now_s)
             if len(self._requests) > REMEMBERED:
                 del self._requests[next(iter(self._requests))]
         request.latest_s, self._open_until_s = now_s, now_s + OPEN_S
         request.is_judged = request.is_judged or bool(self._book.ledger.entries_of(order))
         is_turn = self._looking is None and now_s >= request.first_s + self._wait_s(now_s)
-        if not request.is_judged and (is_turn or _is_urgent(order)):
+        if not request.is_judged and (is_turn or is_urgent(order)):
             request.is_judged = True
             yield from self._judge(request, heard, now_s)
         yield from self._reply(request, now_s, is_asked=True)
@@ -148,7 +152,7 @@ class OrderClerk:
             self._looking = request, given, proof
             yield Compute(LOOKING, object_to_closing, (self._map.atlas, tables.corrections, order))
         else:
-            request.refusal = self._take(order, given, proof)
+            request.refusal = self._take(request, given, proof)
 
     def _object(self, order: OperatorOrder, proof: OrderProof | None) -> str:
         team = self._team
@@ -160,27 +164,19 @@ class OrderClerk:
             order, team, self._book.ledger, positions, possible
         )
 
-    def _take(self, order: OperatorOrder, given_ms: int, proof: OrderProof | None) -> str:
+    def _take(self, request: _Request, given_ms: int, proof: OrderProof | None) -> str:
         """Enter an order in the ledger. Return why that is impossible, or nothing."""
-        ledger = self._book.ledger
+        order, ledger = request.order, self._book.ledger
         if ledger.entries_of(order):  # another voter was faster than the job
             return ""
         if not self._notary.has_keys and order.given_s is None:  # its envelope may have any time
             given_ms = max(given_ms, ledger.latest_ms + 1)
-        entries = enter(ledger, order, given_ms, reopened_by(order, ledger))
-        late_ms = earliest_ms(ledger, entries) - entries[0].given_ms
-        if any(one.given_ms <= ledger.forgotten_ms(one.subject) for one in entries) and _is_urgent(order):
-            if self._notary.has_keys:  # the time is signed
-                return f"the operator's clock is at least {late_ms / 1e3:.1f} s behind: set it, and try again"
-            entries = [structs.replace(one, given_ms=one.given_ms + late_ms) for one in entries]
-        elif late_ms > 0 and not _is_urgent(order):
-            return (
-                f"the order that this one ends was given {late_ms / 1e3:.1f} s later by its operator's clock: "
-                "try again, and check the operators' clocks"
-            )
+        entries = admit(ledger, enter(ledger, order, given_ms, reopened_by(order, ledger)), request.arrival)
+        if isinstance(entries, str):
+            return entries
         blocked = order.what == "open" and (bool(entries[0].ends) or is_blocked(order, self._map.tables.corrections))
         entries = [structs.replace(entry, blocked=blocked, proof=proof) for entry in entries]
-        self._book.add(entries, is_shared=_is_urgent(order))
+        self._book.add(entries, is_shared=is_urgent(order))
         return ""
 
     def _reply(self, request: _Request, now_s: float, *, is_asked: bool) -> Iterator[Effect]:
@@ -220,8 +216,3 @@ class OrderClerk:
             return all(entry.done for entry in entries)
         deployment = self._orders.in_force(now_s)
         return deployment is not None and deployment.instructions == self._orders.instructions
-
-
-def _is_urgent(order: OperatorOrder) -> bool:
-    """Whether an order stops robots, and its form alone decides whether it can be followed."""
-    return order.what in ("hold", "leave") and order.agent is None

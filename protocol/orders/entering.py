@@ -2,17 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from typing import Final
+from collections.abc import Iterable, Sequence
+from typing import Final, NamedTuple
 
 from msgspec import structs
 
 from protocol.messages import Instruction, LedgerEntry, OperatorOrder
 from protocol.orders.ledger import Ledger
-from protocol.orders.subjects import AREAS, subject_of, subjects_of
+from protocol.orders.subjects import AREAS, is_urgent, stops_robots, subject_of, subjects_of
 
 LAST_MS: Final = 2**53 - 1
 """The latest time that a message can hold."""
+
+
+class Arrival(NamedTuple):
+    """What a voter notes when it first receives an order. It may judge the order seconds later."""
+
+    known: frozenset[str]
+    """The ids of the orders that the voter had received before."""
+    sent_ms: int | None
+    """When the operator says to have sent the order, milliseconds since 1970; None if that is unknown."""
+
+    def may_precede(self, entry: LedgerEntry) -> bool:
+        """Whether the order arrived before that of an entry, or was sent before it."""
+        return entry.order.correlation not in self.known or (self.sent_ms is not None and self.sent_ms < entry.given_ms)
 
 
 def enter(ledger: Ledger, order: OperatorOrder, given_ms: int, reopened: Iterable[str] = ()) -> list[LedgerEntry]:
@@ -38,13 +51,35 @@ def enter(ledger: Ledger, order: OperatorOrder, given_ms: int, reopened: Iterabl
     return [LedgerEntry(order=order, subject=subject, given_ms=given_ms, ends=ids) for subject, ids in ends.items()]
 
 
-def earliest_ms(ledger: Ledger, entries: Iterable[LedgerEntry]) -> int:
-    """The earliest time at which the entries of a new order are kept, and end all that they name."""
-    before_ms = [-1]
-    for entry in entries:
-        before_ms.append(ledger.forgotten_ms(entry.subject))
-        before_ms += (one.given_ms for one in ledger.about(entry.subject) if one.order.correlation in entry.ends)
-    return min(max(before_ms) + 1, LAST_MS)
+def admit(ledger: Ledger, entries: Sequence[LedgerEntry], arrival: Arrival) -> list[LedgerEntry] | str:
+    """The entries of an operator's order as the ledger may take them; or why the order is refused.
+
+    An order must not end a later one. It is refused if the operators' clocks, or the sequence of arrival, say that it
+    would. An urgent order is never refused: it leaves the later orders standing.
+
+    Args:
+        ledger: what the voter that takes the order knows.
+        entries: from :func:`enter`.
+        arrival: of the order at that voter.
+    """
+    order, given_ms = entries[0].order, entries[0].given_ms
+    ended = [one for entry in entries for one in ledger.about(entry.subject) if one.order.correlation in entry.ends]
+    later = [one.order for one in ended if not order.ends and arrival.may_precede(one)]
+    if is_urgent(order):
+        spared = {one.correlation for one in later if stops_robots(one)}
+        return [structs.replace(one, ends=tuple(name for name in one.ends if name not in spared)) for one in entries]
+    before_ms = [*(one.given_ms for one in ended), *(ledger.forgotten_ms(entry.subject) for entry in entries)]
+    if (late_ms := min(max(before_ms) + 1, LAST_MS) - given_ms) > 0:
+        return (
+            f"the order that this one ends was given {late_ms / 1e3:.1f} s later by its operator's clock: "
+            "try again, and check the operators' clocks"
+        )
+    if later:
+        return (
+            f"this order would end the order '{later[-1].what}', which may have been given after it: "
+            "try again if you mean to end that order, and check the operators' clocks"
+        )
+    return list(entries)
 
 
 def with_instruction(ledger: Ledger, instruction: Instruction, correlation: str) -> Ledger:

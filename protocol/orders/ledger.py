@@ -3,21 +3,23 @@
 An order has one entry for each subject that it touches (:mod:`protocol.orders.subjects`). The rules are:
 
 1. Merging takes the union of the entries. Two versions of one entry become one, with all ``ends`` and flags of both.
-2. Each subject keeps only its latest entries. An entry that falls out has ended.
-3. An entry has ended if a later entry of its subject names it in ``ends``. So the entry that ends another one is kept
-   for longer than that one, and an ended order never comes back.
+2. An entry has ended if a later entry of its subject names it in ``ends``.
+3. A full ledger forgets its oldest entries, but not an order that stops robots, or a mayday, while that stands. If such
+   an order returns after the entry that ended it is forgotten, it stands again: it looks like an order that nobody has
+   ended. No other order ever comes back, because the entry that ends it is kept for longer.
 4. Parts of a team that did not hear each other can leave several entries of one subject standing. Then an order that
    stops a robot counts before the others, and otherwise the latest one. A person who calls for help has not left.
 
-Merging is commutative, associative and idempotent. So voters that have received the same entries, in any sequence and
-any number of times, have equal ledgers. This is a multi-value register for each subject, with observed removal:
+Merging is commutative and idempotent, and associative but for the orders that stand again. Voters that keep merging
+each other's entries come to equal ledgers. This is a multi-value register for each subject, with observed removal:
 M. Shapiro, N. Preguiça, C. Baquero and M. Zawirski, "A comprehensive study of convergent and commutative replicated
 data types", INRIA RR-7506 (2011).
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property, lru_cache
 from hashlib import blake2b
 from typing import Final, NamedTuple
@@ -31,6 +33,13 @@ from protocol.orders.subjects import AREAS, stops_robots, subject_of
 KEPT: Final = 16
 KEPT_AREAS: Final = 1024
 """Entries that are kept of each subject, and of :data:`~protocol.orders.subjects.AREAS`."""
+
+KEPT_RECENT: Final = 256
+"""So many of the latest entries are kept whatever their subjects are. Those of areas do not count."""
+
+KEPT_STANDING: Final = 32
+"""Most stops or maydays of one subject that are kept because they stand. Several stand only if none knew the others,
+and one is enough to hold a robot. With this bound, the marks of the fullest ledger fit one message."""
 
 NAME_DIGITS: Final = 10
 """So many digits at the beginning of a mark are the same in all versions of an entry."""
@@ -52,10 +61,7 @@ class Ledger:
         for entry in entries:
             key = _key(entry)
             joined[key] = _join(joined.get(key, entry), entry)
-        subjects: dict[str, list[LedgerEntry]] = {}
-        for key in sorted(joined):
-            subjects.setdefault(joined[key].subject, []).append(joined[key])
-        self._subjects = {subject: tuple(found[-_room(subject) :]) for subject, found in subjects.items()}
+        self._subjects = _keep([joined[key] for key in sorted(joined)])
         self.entries = tuple(sorted((entry for kept in self._subjects.values() for entry in kept), key=_key))
         """The oldest first."""
 
@@ -100,13 +106,12 @@ class Ledger:
 
     def live(self, subject: str) -> list[LedgerEntry]:
         """The entries that stand under a subject, the oldest first."""
-        own = (one for one in self.about(subject) if subject_of(one.order) == subject)
-        return [one for one in own if not (one.done and one.order.what == "meet") and not self.enders_of(one)]
+        return _live(self.about(subject))
 
     def forgotten_ms(self, subject: str) -> int:
         """An entry of this subject has to be later than this time to be kept for certain."""
-        kept = self.about(subject)
-        return kept[0].given_ms if len(kept) == _room(subject) else -1
+        kept, room = self.about(subject), _room(subject)
+        return kept[-room].given_ms if len(kept) >= room else -1
 
     @cached_property
     def standing(self) -> tuple[Standing, ...]:
@@ -146,6 +151,27 @@ def _join(one: LedgerEntry, other: LedgerEntry) -> LedgerEntry:
         blocked=one.blocked or other.blocked,
         proof=min(proofs, key=structs.astuple, default=None),
     )
+
+
+def _keep(entries: Sequence[LedgerEntry]) -> dict[str, tuple[LedgerEntry, ...]]:
+    """The entries that a ledger does not forget, by subject. They come and stay in the order of time."""
+    subjects: dict[str, list[LedgerEntry]] = {}
+    for entry in entries:
+        subjects.setdefault(entry.subject, []).append(entry)
+    recent = Counter([entry.subject for entry in entries if entry.subject != AREAS][-KEPT_RECENT:])
+    kept = {}
+    for subject, found in subjects.items():
+        room = max(_room(subject), recent[subject])
+        lasting = [one for one in _live(found) if stops_robots(one.order) or one.order.what == "mayday"]
+        kept[subject] = (*(one for one in found[:-room] if one in lasting[-KEPT_STANDING:]), *found[-room:])
+    return kept
+
+
+def _live(entries: Sequence[LedgerEntry]) -> list[LedgerEntry]:
+    """Those of a subject's entries that stand. They come and stay in the order of time."""
+    ended_ms = {ended: one.given_ms for one in entries for ended in one.ends}
+    own = (one for one in entries if subject_of(one.order) == one.subject and not (one.done and one.subject == "meet"))
+    return [one for one in own if one.given_ms >= ended_ms.get(one.order.correlation, 0)]
 
 
 def _room(subject: str) -> int:

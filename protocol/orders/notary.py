@@ -13,6 +13,7 @@ from typing import Final, TypeAlias
 from protocol.credentials.holders import FRESH_S
 from protocol.keys import Address
 from protocol.messages import LedgerEntry, MalformedMessage, OperatorOrder, OrderProof, decode
+from protocol.orders.entering import LAST_MS
 
 Witness: TypeAlias = Callable[[str, bytes, bytes], float | None]
 """Given key, payload and seal: when the message was signed, in seconds since 1970; None if it is not authentic."""
@@ -68,6 +69,16 @@ class Notary:
         if order.run is None and signed_s < self._began_s:
             return BEFORE_THE_RUN
         return _milliseconds(min(signed_s, math.inf if order.given_s is None else order.given_s))
+
+    def sent_ms(self, order: OperatorOrder, sent_at_s: float) -> int | None:
+        """When the operator says to have sent an order, in milliseconds since 1970.
+
+        Without ``given_s``, that is ``sent_at_s`` of the envelope. None if that time lies well before the run: such a
+        program has no clock, or does not fill in the field.
+        """
+        if order.given_s is not None:
+            return _milliseconds(order.given_s)
+        return _milliseconds(min(sent_at_s, LAST_MS / 1e3)) if sent_at_s > max(self._began_s - FRESH_S, 0.0) else None
 
     def vouches_for(self, entry: LedgerEntry, now_s: float) -> bool:
         """Whether an entry from another voter counts, at a mission time."""

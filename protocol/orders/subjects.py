@@ -38,3 +38,8 @@ def subjects_of(order: Instruction) -> tuple[str, ...]:
 def stops_robots(order: Instruction) -> bool:
     """Whether an order tells the team, or one robot, to stand."""
     return order.what in ("hold", "leave", "free") and order.agent is None
+
+
+def is_urgent(order: Instruction) -> bool:
+    """Whether an order stops robots, and its form alone decides whether it can be followed."""
+    return order.what in ("hold", "leave") and order.agent is None

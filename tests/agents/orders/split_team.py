@@ -85,13 +85,16 @@ class SplitTeam:
     def heal(self):
         return self.split()
 
-    def signed(self, order):
-        """An order as it arrives."""
+    def send(self, order, sent_at_s=None):
+        """Publish an order once. It is signed here, because the simulated bus has no seals of its own."""
         self._sequence += 1
+        sent_at_s = self.unix_s if sent_at_s is None else sent_at_s
         payload = encode(
-            Envelope(sender="ada", incarnation=0, sequence=self._sequence, sent_at_s=self.unix_s, body=order)
+            Envelope(sender="ada", incarnation=0, sequence=self._sequence, sent_at_s=sent_at_s, body=order)
         )
-        return Received(KEY, payload, b"" if self._identity is None else self._identity.seal(KEY, payload))
+        seal = b"" if self._identity is None else self._identity.seal(KEY, payload)
+        self.team.network._publish(self._bus, Received(KEY, payload, seal))
+        return self
 
     def order(self, what, *, for_s=1.0, is_earlier_program=False, **fields):
         """Repeat an order for some time at most, and add up the replies."""
@@ -102,8 +105,7 @@ class SplitTeam:
             )
         tally, until_s = OrderTally(self.time.now_s), self.time.now_s + for_s
         while self.time.now_s < until_s and not tally.is_over(self.time.now_s):
-            self.team.network._publish(self._bus, self.signed(order))  # the simulated bus has no seals of its own
-            self.run(0.25)
+            self.send(order).run(0.25)
             for reply in (reply for reply in self.replies if reply.correlation == order.correlation):
                 tally.hear(reply, self.time.now_s)
         return tally.reply

@@ -10,7 +10,6 @@ from msgspec import structs
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import Received
 from protocol.credentials.identity import Identity
-from protocol.credentials.key_folder import KeyFolder
 from protocol.keys import Address
 from protocol.messages import Envelope, LedgerEntry, LedgerReport, OperatorOrder, OrderProof, encode
 from protocol.orders.notary import Notary
@@ -18,15 +17,6 @@ from tests.agents.orders.split_team import KEY, ROBOTS, VOTERS, SplitTeam
 
 BEGAN_S = float(round(time.time()) + 600)
 RUN = f"team-{BEGAN_S:.6f}"
-
-
-@pytest.fixture
-def keys(tmp_path):
-    folder = KeyFolder(tmp_path / "keys")
-    folder.create()
-    for name in ("base", "robot1", "ada"):
-        folder.add(name)
-    return folder
 
 
 def signed(keys, at_s=5.0, signer="ada", what="go_on", **fields):

@@ -181,7 +181,8 @@ def test_orders_and_confirmations_pass_over_several_hops_and_then_cost_only_dige
     assert not any(report.marks or report.entries for report in team.reports)
 
 
-def test_a_hold_from_a_clock_that_is_far_behind_stops_the_team_however_full_the_ledger_is():
+def test_a_hold_from_a_clock_that_is_far_behind_stops_the_team_however_full_the_ledger_is(monkeypatch):
+    monkeypatch.setattr("protocol.orders.ledger.KEPT_RECENT", KEPT)
     team = SplitTeam(robots=ROBOTS[:1]).run(1.0)
     for what in ("hold", "go_on") * (KEPT // 2):
         team.order(what, for_s=0.25)

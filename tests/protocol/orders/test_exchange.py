@@ -9,7 +9,7 @@ import pytest
 
 from protocol.orders.exchange import CALM_S, Exchange
 from protocol.orders.ledger import Ledger
-from tests.protocol.orders.test_ledger import GO_ON, HOLD, ORDERS, give
+from tests.protocol.orders.test_ledger import GO_ON, HOLD, ORDERS, give, history, keep_little
 
 
 class Voters:
@@ -46,6 +46,14 @@ def test_ledgers_become_equal_though_messages_are_lost_and_then_only_digests_are
     said = voters.run(2 * CALM_S)
     assert len(said) <= 2 * len(ledgers)
     assert max(len(msgspec.json.encode(report)) for report in said) < 50
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_ledgers_that_have_forgotten_different_entries_become_equal(seed, monkeypatch):
+    keep_little(monkeypatch, 2)
+    voters = Voters([ledger for _, ledger, _ in history(seed, 120)][29::30], loss=0.3, seed=seed)
+    voters.run(8.0)
+    assert len({*voters.ledgers.values()}) == 1
 
 
 def test_voters_without_orders_say_nothing():

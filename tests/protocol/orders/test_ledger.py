@@ -9,7 +9,7 @@ from msgspec import structs
 
 from protocol.messages import Instruction, OperatorOrder
 from protocol.orders.entering import enter, with_instruction
-from protocol.orders.ledger import KEPT, Ledger
+from protocol.orders.ledger import KEPT, KEPT_RECENT, Ledger
 
 ORDERS = [
     *(Instruction(what=what) for what in ("hold", "go_on", "go_on")),
@@ -19,6 +19,8 @@ ORDERS = [
     *(Instruction(what=what, agent=who) for what in ("prefer", "mayday", "leave", "go_on") for who in ("anna", "ben")),
 ]
 HOLD, GO_ON = ORDERS[:2]
+CAREFUL = [one for one in ORDERS if one.what in (("mayday",) if one.agent else ("hold", "leave", "free"))]
+OTHERS = [one for one in ORDERS if one not in CAREFUL]
 
 
 def give(ledger, instruction, number, **more):
@@ -40,13 +42,19 @@ def ended_by(new, standing):
     return [one for one in standing if one.agent == new.agent and one.what in kinds]
 
 
+def keep_little(monkeypatch, kept):
+    monkeypatch.setattr("protocol.orders.ledger.KEPT", kept)
+    monkeypatch.setattr("protocol.orders.ledger.KEPT_RECENT", 2 * kept)
+
+
 def live_ids(ledger):
     subjects = {entry.subject for entry in ledger.entries}
     return {int(entry.order.correlation) for subject in subjects for entry in ledger.live(subject)}
 
 
 @pytest.mark.parametrize("seed", range(2))
-def test_one_voter_keeps_what_a_list_would_and_no_more_entries_however_long_the_mission(seed):
+def test_one_voter_keeps_what_a_list_would_and_no_more_entries_however_long_the_mission(seed, monkeypatch):
+    keep_little(monkeypatch, KEPT)
     chance, ledger, standing = Random(seed), Ledger(), []
     for number in range(300):
         new = chance.choice(ORDERS)
@@ -57,7 +65,7 @@ def test_one_voter_keeps_what_a_list_would_and_no_more_entries_however_long_the_
     assert len(ledger.entries) <= KEPT * len({entry.subject for entry in ledger.entries}) < 300
 
 
-def history(seed, steps):
+def history(seed, steps, orders=ORDERS):
     """Three voters take orders and meet at random. Yields a voter, its ledger, and what stands by the model."""
     chance, given, ends = Random(seed), {}, {}
     ledgers, known = [Ledger()] * 3, [set()] * 3
@@ -70,7 +78,7 @@ def history(seed, steps):
         if chance.random() < 0.4:
             ledgers[voter], known[voter] = ledgers[voter].merge(ledgers[other].entries), known[voter] | known[other]
         else:
-            new = chance.choice(ORDERS)
+            new = chance.choice(orders)
             ended = ended_by(new, [given[one] for one in sorted(standing(voter))])
             ends[number] = {one for one in standing(voter) if given[one] in ended}
             given |= {} if new.what == "go_on" else {number: new}
@@ -85,10 +93,10 @@ def test_an_order_stands_wherever_it_is_known_until_an_order_that_knew_it_ends_i
 
 
 @pytest.mark.parametrize("seed", range(15))
-def test_an_order_that_has_ended_never_comes_back_however_little_is_kept(seed, monkeypatch):
-    monkeypatch.setattr("protocol.orders.ledger.KEPT", 2)
+def test_an_ended_order_that_moves_robots_never_comes_back_however_little_is_kept(seed, monkeypatch):
+    keep_little(monkeypatch, 2)
     stood, over = [set(), set(), set()], [set(), set(), set()]
-    for voter, ledger, standing in history(seed, 100):
+    for voter, ledger, standing in history(seed, 100, OTHERS):
         live = live_ids(ledger)
         assert not live & over[voter]
         over[voter] |= stood[voter] - live
@@ -97,10 +105,45 @@ def test_an_order_that_has_ended_never_comes_back_however_little_is_kept(seed, m
 
 
 @pytest.mark.parametrize("seed", range(15))
-def test_merging_is_commutative_associative_and_idempotent(seed, monkeypatch):
-    monkeypatch.setattr("protocol.orders.ledger.KEPT", 3)
+def test_a_hold_that_no_order_has_named_stands_wherever_it_is_known_however_little_is_kept(seed, monkeypatch):
+    keep_little(monkeypatch, 3)
+    chance, ledgers, known, named = Random(seed), [Ledger()] * 3, [set()] * 3, set()
+    for number in range(200):
+        voter, other = chance.choices(range(3), (10, 3, 1))[0], chance.randrange(3)
+        if chance.random() < 0.2:
+            ledgers[other], known[other] = ledgers[other].merge(ledgers[voter].entries), known[other] | known[voter]
+        else:
+            new = chance.choice((HOLD, GO_ON))
+            named |= known[voter]
+            ledgers[voter] = give(ledgers[voter], new, number)
+            known[voter] = known[voter] | ({number} if new == HOLD else set())
+        assert all(holds - named <= live_ids(ledger) for holds, ledger in zip(known, ledgers, strict=True))
+
+
+@pytest.mark.parametrize("careful", [HOLD, *CAREFUL[1:4], CAREFUL[-1]])
+def test_no_number_of_orders_in_one_part_ends_a_stop_or_a_mayday_of_another(careful, monkeypatch):
+    keep_little(monkeypatch, KEPT)
+    go_on, far, near = structs.replace(careful, what="go_on"), give(Ledger(), careful, 0), Ledger()
+    for number in range(1, 4 * KEPT, 2):
+        near = give(give(near, careful, number), go_on, number + 1)
+        assert far.merge(near.entries).instructions == (careful,)
+    assert give(near.merge(far.entries), go_on, 1000).merge(far.entries).instructions == ()
+
+
+def test_an_ended_hold_stands_again_only_when_its_end_is_forgotten():
+    away = ledger = give(Ledger(), HOLD, 0)
+    for number in range(1, KEPT_RECENT + 1):
+        ledger = give(ledger, GO_ON, number)
+    assert ledger.merge(away.entries) is ledger
+    assert give(ledger, GO_ON, 1000).merge(away.entries).instructions == (HOLD,)
+
+
+@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize(("orders", "kept"), [(OTHERS, 3), (ORDERS, KEPT_RECENT)])
+def test_merging_is_commutative_associative_and_idempotent(seed, orders, kept, monkeypatch):
+    keep_little(monkeypatch, kept)
     chance = Random(seed)
-    entries = list(dict.fromkeys(entry for _, ledger, _ in history(seed, 60) for entry in ledger.entries))
+    entries = list(dict.fromkeys(entry for _, ledger, _ in history(seed, 60, orders) for entry in ledger.entries))
 
     def some():
         versions = ({"done": chance.random() < 0.2, "ends": (str(chance.randrange(60)),)} for _ in entries)
@@ -135,7 +178,8 @@ def test_of_two_orders_that_did_not_know_each_other_the_careful_one_counts(first
     )
 
 
-def test_many_orders_about_other_subjects_push_out_no_standing_one():
+def test_many_orders_about_other_subjects_push_out_no_standing_one(monkeypatch):
+    keep_little(monkeypatch, KEPT)
     meet = ORDERS[3]
     ledger = give(Ledger(), meet, 0)
     for number in range(1, 4 * KEPT + 1):
