@@ -2,7 +2,8 @@
 
 1. Greet the kit every second until it answers. Some boards reboot when their port is opened.
 2. Send the commands that set it up, and those that start its reports.
-3. Whenever reports stay away for a while, start them again. The kit may have rebooted.
+3. Whenever reports stay away for a while, start them again. The kit may have rebooted. A command that toggles the
+   reports is left out while they are known to be on: a tag without anchors is silent, too.
 
 A kit without a role keeps the one that it has. It is told nothing while it reports.
 """
@@ -23,6 +24,9 @@ STARTS_AGAIN_S: Final = 2.0
 SILENT_S: Final = 4.0
 """A kit that says nothing intelligible for so long is in trouble."""
 
+STAYS_ON_S: Final = 60.0
+"""Reports count as switched on for so long after the last evidence. The sign of a reboot may have been lost."""
+
 
 class Conversation:
     """One connection to a kit, from the opening of its port on.
@@ -42,7 +46,10 @@ class Conversation:
         """When the next command may be sent."""
         self._is_greeted = role is None
         self._heard_s, self._noise_s, self._reported_s = now_s, -math.inf, -math.inf
-        self._refusal = ""
+        self._on_until_s = self._toggled_s = -math.inf
+        self._is_off = False
+        """Whether the reports are known to be switched off."""
+        self._sent = self._refusal = ""
         self.failure = ""
         """Why the kit's last try to measure has failed; empty if it has not."""
 
@@ -51,6 +58,15 @@ class Conversation:
         """Whether all commands of the role have been sent."""
         return not self._set_up or (self._is_greeted and not self._steps)
 
+    @property
+    def is_refused(self) -> bool:
+        """Whether the kit has refused a command, or has a firmware that cannot take its role."""
+        return bool(self._refusal) or self._ignores_role
+
+    @property
+    def _ignores_role(self) -> bool:
+        return self._role is not None and self._kit.ignores_roles
+
     def hear(self, data: bytes, now_s: float) -> list[KitRange]:
         """The ranges that these bytes complete. Those of a former role are left out."""
         all_said = self._kit.feed(data)
@@ -58,14 +74,27 @@ class Conversation:
         for said in all_said:
             self._heard_s = now_s
             if isinstance(said, Reply):
-                self._refusal = said.refusal or self._refusal
+                self._hear_reply(said)
             else:
-                self._reported_s, self._refusal = now_s, ""
-                self.failure = said.why if isinstance(said, NoRange) else ""
+                self._hear_report(said, now_s)
         if all_said and not self._is_greeted:
             self._is_greeted, self._next_s = True, min(self._next_s, now_s + 0.3)
             self._steps.extend(self._set_up)
-        return [said for said in all_said if isinstance(said, KitRange)] if self.is_set_up else []
+        has_role = self.is_set_up and not self._ignores_role
+        return [said for said in all_said if isinstance(said, KitRange)] if has_role else []
+
+    def _hear_reply(self, reply: Reply) -> None:
+        if reply.refusal and self._sent:  # a greeting may be refused for the noise before it
+            self._refusal = f"{self._sent} with '{' '.join(reply.refusal.split())[:60]}'"
+        if reply.has_restarted:
+            self._is_off, self._on_until_s = True, -math.inf
+
+    def _hear_report(self, report: KitRange | NoRange, now_s: float) -> None:
+        self._reported_s, self.failure = now_s, report.why if isinstance(report, NoRange) else ""
+        if self.is_set_up:
+            self._refusal = ""
+        if now_s > self._toggled_s:  # an earlier report may have been on its way
+            self._is_off, self._on_until_s = False, now_s + STAYS_ON_S
 
     def command(self, now_s: float) -> bytes:
         """The command that is due; empty if none is."""
@@ -81,16 +110,25 @@ class Conversation:
             return b""
         step = self._steps.popleft()
         self._next_s = now_s + (step.pause_s if self._steps else STARTS_AGAIN_S)
+        if step.toggles:
+            if now_s < self._on_until_s:
+                return b""
+            if self._is_off:
+                self._on_until_s = now_s + STAYS_ON_S
+            self._is_off, self._toggled_s = False, now_s + step.pause_s
+        self._sent = step.command.decode().strip().partition(" ")[0]
         return step.command
 
     def trouble(self, now_s: float) -> str:
         """What is wrong, as the rest of a sentence about the kit, with a remedy; empty if nothing is."""
         if now_s > self._heard_s + SILENT_S:
             if self._noise_s > now_s - SILENT_S:
-                return (
+                return self._kit.wrong_mode or (
                     f"sends bytes that are not those of a {self._kit.name}; check the kit's name, and {self._kit.needs}"
                 )
             return f"says nothing; check that this is the kit's port, and {self._kit.needs}"
+        if self._ignores_role:
+            return f"has an older firmware, which ignores the addresses that it is sent; {self._kit.needs}"
         if self._refusal:
-            return f"refuses a command with '{' '.join(self._refusal.split())[:60]}'; {self._kit.needs}"
+            return f"refuses the command {self._refusal}; {self._kit.needs}"
         return ""

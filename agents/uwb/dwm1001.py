@@ -24,7 +24,13 @@ _RANGE: Final = r"(-?\d{1,7}\.\d\d)"
 _ANCHOR: Final = re.compile(rf",AN(\d),([0-9A-Fa-f]{{4}}),{_PLACE},{_RANGE}")
 _LEC: Final = re.compile(rf"DIST,(\d)((?:{_ANCHOR.pattern})+)(?:,POS,(?:(?!DIST).)*)?\s*$")
 _LES: Final = re.compile(rf"([0-9A-Fa-f]{{4}})\[{_PLACE}\]={_RANGE}(?!\S)")
-_SHELL: Final = Step(b"\r\r", 0.5)
+_SHELL: Final = Step(b"\r\r\r\r", 0.5)
+"""Two Enters open the shell, after one that wakes a module in low-power mode. Within the shell, Enter repeats the last
+command, which may be ``lec``, so their number is even."""
+_UPTIME: Final = Step(b"ut\r")
+"""A command that Enter may repeat without harm."""
+_NO_SHELL: Final = b"\x40\x01\x01"
+"""Outside its shell, a module takes text for an unknown binary request, and answers this."""
 
 
 class Dwm1001(TextKit):
@@ -37,6 +43,15 @@ class Dwm1001(TextKit):
     has_fixed_address = True
     ranges_at_anchors = False
 
+    def feed(self, data: bytes) -> list[Said]:
+        """What the lines say that these bytes complete."""
+        is_outside = _NO_SHELL in self._unfinished[-2:] + data
+        if said := super().feed(data):
+            self.wrong_mode = ""
+        elif is_outside:
+            self.wrong_mode = "is not in its shell; reset it, and press Enter three times within a second in a terminal"
+        return said
+
     def read(self, line: str) -> Iterator[Said]:
         """The ranges of a line. A fast tag sometimes splices two reports, so one of ``lec`` counts only as a whole."""
         if (report := _LEC.search(line)) is not None:
@@ -45,7 +60,7 @@ class Dwm1001(TextKit):
                 yield from (measured(address.upper(), float(range_m)) for _, address, range_m in anchors)
         yield from (measured(address.upper(), float(range_m)) for address, range_m in _LES.findall(line))
         if "dwm>" in line or "DWM1001" in line:
-            yield Reply()
+            yield Reply(has_restarted="DWM1001" in line)  # the shell's banner
 
     @staticmethod
     def address(given: str, index: int, *, is_tag: bool) -> str:
@@ -65,5 +80,5 @@ class Dwm1001(TextKit):
 
     @staticmethod
     def start(role: Role | None) -> Sequence[Step]:
-        """Enter the shell, and switch a tag's reports. If that switches them off, the next start puts it right."""
-        return (_SHELL, Step(b"lec\r")) if role is None or role.is_tag else (_SHELL, Step(b"si\r"))
+        """Enter the shell, and switch a tag's reports."""
+        return (_SHELL, Step(b"lec\r", toggles=True), _UPTIME) if role is None or role.is_tag else (_SHELL, _UPTIME)

@@ -19,6 +19,9 @@ from agents.uwb.kit import NoRange, Reply, Role, Said, Step, TextKit, measured, 
 TAG: Final = 100
 """The tag's address, unless the scenario gives one."""
 
+LONGEST_LIST: Final = 29
+"""The firmware copies the text after ``PADDR=`` into 30 bytes, unchecked (``fira_scan_params`` in its SDK)."""
+
 _MEASUREMENT: Final = re.compile(
     r'\[mac_address=0x([0-9a-fA-F]{4}), *status="(\w+)"'
     r"(?:, *distance\[cm\]=(-?\d{1,5})(?:, *\w+(?:\[\w+\])?=-?[\d.]+)*)?\]"
@@ -26,6 +29,7 @@ _MEASUREMENT: Final = re.compile(
 _OF_SDK_1_0: Final = re.compile(
     r'\{"Addr":"0x([0-9a-fA-F]{4})","Status":"(\w+)"(?:,"D_cm":(-?\d{1,5})(?:,"\w+":-?[\d.]+)*)?\}'
 )
+_SESSION_FAULT: Final = re.compile(r'SESSION_STATUS_NTF: \{state="\w+", *reason="(?!State change)([ -~]{1,120})"\}')
 _STOP: Final = Step(b"STOP\r\n", 0.3)
 
 
@@ -39,18 +43,31 @@ class Dwm3001(TextKit):
 
     def read(self, line: str) -> Iterator[Said]:
         """The measurements of a line, or its answer to a command."""
-        for address, status, range_cm in (*_MEASUREMENT.findall(line), *_OF_SDK_1_0.findall(line)):
+        if in_json := _OF_SDK_1_0.findall(line):
+            self.ignores_roles = True  # that firmware takes its arguments by position
+        for address, status, range_cm in (*_MEASUREMENT.findall(line), *in_json):
             is_range = status in ("SUCCESS", "Ok") and range_cm
             yield measured(str(int(address, 16)), int(range_cm) / 100) if is_range else NoRange(status)
+        yield from map(NoRange, _SESSION_FAULT.findall(line))
         if line.strip() == "ok":
             yield Reply()
-        elif line.startswith("error"):
+        elif line.strip() == "KO" or line.startswith("error"):
             yield Reply(line)
 
     @staticmethod
     def address(given: str, index: int, *, is_tag: bool) -> str:
         """A number: by default 1 for the base station, 2 for the first robot, and 100 for the tag."""
         return str(number(given, TAG + index if is_tag else index + 1, 0xFFFE, "address = 11"))
+
+    @staticmethod
+    def unfit(role: Role) -> str:
+        """The tag is sent the addresses of all radios, and has little room for them."""
+        if not role.is_tag or len(listed := _responders(role)) <= LONGEST_LIST:
+            return ""
+        return (
+            f"the radios' addresses {listed} take {len(listed)} characters, and a dwm3001 holds {LONGEST_LIST}; "
+            "give them addresses below 100"
+        )
 
     @staticmethod
     def set_up(role: Role, *, stands_alone: bool) -> Sequence[Step]:
@@ -64,7 +81,11 @@ class Dwm3001(TextKit):
         if role is None:
             return ()
         if role.is_tag:
-            session = f"INITF -MULTI -ADDR={role.address} -PADDR=[{','.join(role.anchors.values())}]"
+            session = f"INITF -MULTI -ADDR={role.address} -PADDR={_responders(role)}"
         else:
             session = f"RESPF -MULTI -ADDR={role.address} -PADDR={next(iter(role.tags.values()))}"
         return _STOP, Step(f"{session}\r\n".encode())
+
+
+def _responders(role: Role) -> str:
+    return f"[{','.join(role.anchors.values())}]"

@@ -34,6 +34,8 @@ class Reply(NamedTuple):
 
     refusal: str = ""
     """Its words if it has refused the command."""
+    has_restarted: bool = False
+    """Whether the answer shows that the kit has begun anew, with its reports off."""
 
 
 Said: TypeAlias = KitRange | NoRange | Reply
@@ -44,6 +46,8 @@ class Step(NamedTuple):
 
     command: bytes
     pause_s: float = 0.2
+    toggles: bool = False
+    """Whether the command switches the reports on if they are off, and off if they are on."""
 
 
 @dataclass(frozen=True)
@@ -89,6 +93,11 @@ class Kit(ABC):
     delay_s: ClassVar[float] = 0.0
     """How old a range may be when the kit reports it."""
 
+    wrong_mode = ""
+    """If the last bytes show this kit in a mode that gives no ranges: the rest of a sentence, with a remedy."""
+    ignores_roles = False
+    """Whether the bytes show a firmware that misreads the commands, and so ranges under other addresses."""
+
     @abstractmethod
     def feed(self, data: bytes) -> list[Said]:
         """What the next bytes complete. Noise and broken reports give nothing, and nothing is raised."""
@@ -106,6 +115,11 @@ class Kit(ABC):
         Raises:
             ValueError: the kit can have no such address. The text says what to write.
         """
+
+    @staticmethod
+    def unfit(role: Role) -> str:  # noqa: ARG004 - most kits take every role
+        """Why the kit cannot be sent a role, with a remedy; empty if it can."""
+        return ""
 
     @staticmethod
     def set_up(role: Role, *, stands_alone: bool) -> Sequence[Step]:  # noqa: ARG004 - some kits take no commands

@@ -30,7 +30,10 @@ def role_of(kit: type[Kit], peer: str, team: SensorTeam) -> Role:
     for name, address in (anchors | tags).items():
         if owners.setdefault(address, name) != name:
             raise ValueError(f"{owners[address]} and {name} both have the address {address}; give each its own")
-    return Role(peer, anchors, tags)
+    role = Role(peer, anchors, tags)
+    if why := kit.unfit(role):
+        raise ValueError(why)
+    return role
 
 
 def _addresses(kit: type[Kit], team: SensorTeam, *, is_tag: bool) -> dict[str, str]:

@@ -43,7 +43,7 @@ def ranges_of(
         note: is told what is wrong meanwhile, and why no range has come.
 
     Raises:
-        ScenarioFault: the port cannot be opened, or a file is to be set up.
+        ScenarioFault: the port cannot be opened, the kit refuses its role, or a file is to be set up.
         OSError: the file cannot be read.
     """
     if not (port.is_file() or port.is_fifo()):
@@ -64,7 +64,8 @@ def _from_device(
     try:
         while now_s < begun_s + for_s:
             ranges, talk = device.poll(now_s), device.conversation
-            if talk is None and now_s == begun_s:
+            is_refused = role is not None and talk is not None and talk.is_refused
+            if is_refused or (talk is None and now_s == begun_s):
                 raise ScenarioFault(device.trouble(now_s))
             yield from ranges
             if role is not None and talk is not None and talk.is_set_up:
@@ -87,16 +88,18 @@ def _from_device(
 
 
 def _from_file(kit: type[Kit], file: Path, note: Callable[[str], None]) -> Iterator[KitRange]:
-    has_range, failures = False, 0
-    for said in _said_in(kit(), file):
+    parser, has_range, failures = kit(), False, 0
+    for said in _said_in(parser, file):
         failures += isinstance(said, NoRange)
         if isinstance(said, KitRange):
             has_range = True
             yield said
     if not has_range and failures:
         note(f"{file} holds no range, only {failures} failed; record again with the other end within reach")
+    elif not has_range and parser.wrong_mode:
+        note(f"{file} was recorded from a {kit.name} that {parser.wrong_mode}")
     elif not has_range:
-        note(f"{file} holds no range of a {kit.name}; check the kit's name, and that the file has the kit's own bytes")
+        note(f"{file} holds no range of a {kit.name}; check the kit's name, {kit.needs}, and record its bytes again")
 
 
 def _said_in(parser: Kit, file: Path) -> Iterator[Said]:

@@ -95,7 +95,7 @@ def test_a_kit_from_the_factory_is_set_up_and_ranges_again_after_a_gap(kit: str,
         ranged_s += [now_s for _ in talk.hear(data, now_s)]
         assert not talk.trouble(now_s)
     assert ranged_s[0] < 4.0
-    assert len([time_s for time_s in ranged_s if time_s >= 28.0]) == 120
+    assert len([time_s for time_s in ranged_s if time_s >= 23.0]) == 170
     assert sent.count(b"SAVE") + sent.count(b"nmt") <= 1, "the kit's flash is written once"
 
 
@@ -105,9 +105,78 @@ def test_a_kit_from_the_factory_is_set_up_and_ranges_again_after_a_gap(kit: str,
 )
 def test_a_silent_foreign_or_refusing_kit_is_named_with_a_remedy(data: bytes, sentence: str) -> None:
     talk = Conversation(KITS["dwm3001"](), role("dwm3001"), 0.0)
+    talk.hear(b"ok\n", 0.0)
+    talk.command(0.5)
     talk.hear(data, 5.0)
     assert sentence in talk.trouble(5.0).partition("; ")[0]
     assert "CLI firmware" in talk.trouble(5.0)
+
+
+@pytest.mark.parametrize("reboots", [False, True])
+@pytest.mark.parametrize("back_s", [16.0, 17.0, 18.0, 19.0, 20.0, 50.0])
+def test_a_dwm1001_reports_as_soon_as_an_anchor_is_back(back_s: float, reboots: bool) -> None:
+    own = role("dwm1001")
+    firmware, talk, ranged_s = FIRMWARE["dwm1001"](own), Conversation(KITS["dwm1001"](), own, 0.0), []
+    for now_s in (tick / 10 for tick in range(600)):
+        firmware = FIRMWARE["dwm1001"](own) if reboots and now_s == 11.0 else firmware
+        data = firmware.receive(talk.command(now_s)) + firmware.report({} if 10 <= now_s < back_s else {"0CA8": 3.0})
+        ranged_s += [now_s for _ in talk.hear(data, now_s) if now_s >= 10.0]
+    assert len(ranged_s) == 600 - 10 * back_s
+
+
+def test_a_dwm1001_that_needs_a_byte_to_wake_enters_its_shell() -> None:
+    assert b"dwm>" in FIRMWARE["dwm1001"](role("dwm1001")).receive(KITS["dwm1001"].greeting[1:])
+
+
+@pytest.mark.parametrize(
+    ("kit", "data", "sentence"),
+    [
+        ("dwm1001", b"\x40\x01\x01", "is not in its shell"),
+        ("linktrack", b"\x55\x01" + bytes(125) + b"\x56", "Node_Frame3"),
+    ],
+    ids=["binary answers", "Tag_Frame0"],
+)
+def test_a_kit_in_a_wrong_mode_gets_one_remedy_on_a_port_and_in_a_file(kit, data, sentence, tmp_path) -> None:
+    talk = Conversation(KITS[kit](), role(kit), 0.0)
+    for byte in data:
+        talk.hear(bytes([byte]), 5.0)
+    assert sentence in talk.trouble(5.0)
+    (tmp_path / "capture").write_bytes(data)
+    assert sentence in " ".join(CliRunner().invoke(app, ["uwb", kit, str(tmp_path / "capture")]).output.split())
+
+
+@pytest.mark.parametrize(
+    ("command", "answer", "sentence"),
+    [
+        (b"INITF", b"KO\r\n", "refuses the command INITF with 'KO'"),
+        (b"SAVE", b'KO\r\n[mac_address=0x0001, status="RX_TIMEOUT"]\r\n', "refuses the command SAVE"),
+        (b"INITF", b'{"Addr":"0x0001","Status":"Ok","D_cm":158}\r\n', "ignores the addresses"),
+    ],
+)
+def test_a_dwm3001_that_does_not_take_its_role_is_reported(command: bytes, answer: bytes, sentence: str) -> None:
+    talk = Conversation(KITS["dwm3001"](), role("dwm3001"), 0.0, stands_alone=True)
+    for now_s in (tick / 10 for tick in range(40)):
+        sent = talk.command(now_s)
+        assert not talk.hear(answer if sent.startswith(command) else sent and b"ok\r\n", now_s)
+    assert talk.is_refused and sentence in talk.trouble(4.0)
+
+
+def test_a_dwm3001_says_why_its_session_has_ended() -> None:
+    line = b'SESSION_STATUS_NTF: {state="IDLE", reason="%s"}\r\n'
+    assert KITS["dwm3001"]().feed(line % b"State change with session management commands") == []
+    assert KITS["dwm3001"]().feed(line % b"Too few slots") == [("Too few slots",)]
+
+
+def test_a_dwm3001_is_sent_no_longer_list_than_it_holds() -> None:
+    def tag(*addresses: int) -> Role:
+        radios = {f"robot{one}": str(one) for one in addresses}
+        team = replace(TEAM, radios=tuple(radios), carriers=(*radios, "agent"), addresses=radios)
+        return role_of(KITS["dwm3001"], "agent", team)
+
+    fitting = KITS["dwm3001"].start(tag(*range(1001, 1006), 99))[-1].command
+    assert len(fitting.partition(b"PADDR=")[2].strip()) == 29
+    with pytest.raises(ValueError, match="take 30 characters"):
+        tag(*range(1001, 1006), 999)
 
 
 def sensor(kit: str, peer: str, team: SensorTeam, **options: Any) -> Any:
