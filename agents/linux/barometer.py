@@ -102,9 +102,11 @@ def _read_pa(channel: Path) -> float:
     else:
         offset, scale = (one if one.exists() else _shared(one) for one in (offset, scale))
         pressure_kpa = (_read_number(raw) + (_read_number(offset) if offset.exists() else 0.0)) * _read_number(scale)
+    if LEAST_PA <= 1e2 * pressure_kpa <= MOST_PA and _name_of(channel.parent) == "bme680":
+        return 1e2 * pressure_kpa  # its driver gave hectopascals until Linux's commit ae1f7b93b520, of 2024
     if not LEAST_PA <= 1e3 * pressure_kpa <= MOST_PA:
         raise Unreadable(
-            f"{channel.parent} reads {pressure_kpa:g} kPa, which is no pressure of the air; check its wiring"
+            f"{channel.parent} reads {pressure_kpa:g} kPa, which is no pressure of the air; check its wiring and driver"
         )
     return 1e3 * pressure_kpa
 

@@ -103,12 +103,12 @@ class BatmanNeighbours:
         name, mesh = self._interface, self._ask("mesh_json", _Mesh)
         below = [one for one in self._rows("hardifs_json", _HardInterface) if one.active]
         if not below:
-            remedy = f"bring the Wi-Fi interface up, and run `batctl meshif {name} interface add wlan0`"
+            remedy = f"bring the Wi-Fi interface up, and run `batctl meshif {name} interface add CARD`"
             raise Unreadable(f"{name} has no active interface; {remedy}")
         self._addresses = tuple(one.hard_address for one in below)
         interval_ms, setting = mesh.orig_interval, f"meshif {name} orig_interval 1000"
         if mesh.algo_name == "BATMAN_V":
-            interval_ms, setting = max(one.elp_interval for one in below), "hardif wlan0 elp_interval 500"
+            interval_ms, setting = max(one.elp_interval for one in below), "hardif CARD elp_interval 500"
         if (interval_s := max(interval_ms / 1e3, QUICKEST_S)) > SLOWEST_S:
             raise Unreadable(
                 f"{name} announces itself only every {interval_s:g} s; run `batctl {setting}` on each host"
@@ -127,7 +127,7 @@ class BatmanNeighbours:
     def _ask(self, query: str, kind: type[Row]) -> Row:
         program = shutil.which(self._batctl) or shutil.which(self._batctl, path=SYSTEM_PROGRAMS)
         if program is None:
-            raise Unreadable(f"the program {self._batctl} is missing; install it, as by `apt install batctl`")
+            raise Unreadable(f"the program {self._batctl} is missing; install it in version 2024.4 or newer")
         try:
             done = subprocess.run(
                 [program, "meshif", self._interface, query], stdin=subprocess.DEVNULL, capture_output=True,
@@ -146,17 +146,21 @@ class BatmanNeighbours:
             raise self._unknown_form(query) from problem
 
     def _explain(self, complaint: str, program: str) -> str:
-        if "not permitted" in complaint or "must be root" in complaint:
+        if "must be root" in complaint:
+            return f"{program} answers only root, whatever the peer's capabilities; install batctl 2024.4 or newer"
+        if "not permitted" in complaint:
             remedy = f"give the peer CAP_NET_ADMIN by its prepared service, or `sudo setcap cap_net_admin+ep {program}`"
             return f"{program} may not read the mesh; {remedy}"
         if "not present" in complaint:
             return f"{self._interface} is no batman-adv mesh; set the mesh up, or set interface to its name"
         if "no valid command" in complaint:
-            return f"{program} is too old to print JSON; install a newer batctl"
+            return f"{program} is too old to print JSON; install batctl 2024.4 or newer"
         return f"{program} fails{complaint and ': '}{complaint}; check the mesh with `batctl neighbors`"
 
     def _unknown_form(self, query: str) -> Unreadable:
-        return Unreadable(f"{self._batctl} prints {query} in an unknown form; install your distribution's batctl")
+        return Unreadable(
+            f"{self._batctl} prints {query} in an unknown form; install a release of batctl, 2024.4 or newer"
+        )
 
 
 def _convert(row: Any, kind: type[Row]) -> Row | None:

@@ -19,6 +19,9 @@ ANSWERS_S: Final = 1.5
 STATION, ACCESS_POINT, AD_HOC, MESH = 2, 3, 1, 7
 """The types of interfaces that have stations, as ``enum nl80211_iftype`` numbers them."""
 
+ESTABLISHED: Final = 4
+"""The only state of ``enum nl80211_plink_state`` in which the link to a station of an 802.11s mesh carries data."""
+
 
 class WifiSignals:
     """The sensor ``wifi``.
@@ -103,10 +106,11 @@ def _choose(interfaces: Sequence[Any], wanted: str) -> Any:
 
 
 def _stations(rows: Iterable[Any]) -> Iterator[Station]:
-    """A row without the time of its last frame may be a minute old, and is left out."""
+    """The stations with a link. A row without the time of its last frame may be a minute old, and is left out."""
     for row in rows:
         address, info = row.get_attr("NL80211_ATTR_MAC"), row.get_attr("NL80211_ATTR_STA_INFO")
-        if address and info and (inactive_ms := info.get_attr("NL80211_STA_INFO_INACTIVE_TIME")) is not None:
+        is_linked = address and info and info.get_attr("NL80211_STA_INFO_PLINK_STATE") in (None, ESTABLISHED)
+        if is_linked and (inactive_ms := info.get_attr("NL80211_STA_INFO_INACTIVE_TIME")) is not None:
             # A driver's average lags behind a robot, and holds its impossible values too.
             signal_dbm = info.get_attr("NL80211_STA_INFO_SIGNAL", info.get_attr("NL80211_STA_INFO_SIGNAL_AVG"))
             yield Station(address, inactive_ms / 1e3, signal_dbm)

@@ -16,7 +16,7 @@ from pathlib import Path
 FAMILY, CONTROL, ERROR, DONE, MULTI = 0x1A, 0x10, 2, 3, 2
 GET_INTERFACE, NEW_INTERFACE, GET_STATION, NEW_STATION = 5, 7, 17, 19
 IFINDEX, IFNAME, IFTYPE, MAC, STA_INFO = 3, 4, 5, 6, 21
-INACTIVE_TIME, SIGNAL, SIGNAL_AVG = 1, 7, 13
+INACTIVE_TIME, PLINK_STATE, SIGNAL, SIGNAL_AVG = 1, 6, 7, 13
 AD_HOC, CLIENT, MONITOR = 1, 2, 6
 
 
@@ -33,9 +33,11 @@ def interface(index: int, name: str, address: str, kind: int = AD_HOC) -> bytes:
     return bytes([NEW_INTERFACE, 1, 0, 0]) + numbers + attribute(IFNAME, name.encode() + b"\0") + _mac(address)
 
 
-def station(address: str, signal_dbm: int | None, inactive_ms: int = 20, average_dbm: int | None = None) -> bytes:
+def station(
+    address: str, signal_dbm: int | None, inactive_ms: int = 20, average_dbm: int | None = None, link: int | None = None
+) -> bytes:
     info = attribute(INACTIVE_TIME, struct.pack("I", inactive_ms))
-    for number, value in (SIGNAL, signal_dbm), (SIGNAL_AVG, average_dbm):
+    for number, value in (SIGNAL, signal_dbm), (SIGNAL_AVG, average_dbm), (PLINK_STATE, link):
         info += b"" if value is None else attribute(number, struct.pack("b", value))
     return bytes([NEW_STATION, 1, 0, 0]) + _mac(address) + attribute(STA_INFO, info)
 

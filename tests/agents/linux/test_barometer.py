@@ -55,3 +55,12 @@ def test_one_of_several_barometers_is_chosen_by_its_name_or_folder(devices, cloc
     for device in "", "ms5611":
         assert look(sensor := IioBarometer("base", device=device), clock) is None
         assert sensor.trouble().endswith("set device to one of iio:device0 (bmp280), iio:device1 (dps310)")
+
+
+@pytest.mark.parametrize(
+    ("chip", "value", "pressure_pa"),
+    [("bme680", 1008.5, 100_850), ("bme680", 100.5, 100_500), ("bmp280", 1008.5, None)],
+)
+def test_only_a_bme680_may_give_hectopascals(devices, clock, chip, value, pressure_pa):
+    iio_device(devices, 0, chip, in_pressure_input=value)
+    assert look(IioBarometer("base"), clock) == pressure_pa

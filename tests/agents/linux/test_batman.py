@@ -37,6 +37,7 @@ def test_a_neighbour_that_the_kernel_only_remembers_is_none_and_a_bad_row_spoils
         ("complaint", "", {"interface": "bat1"}, "bat1 is no batman-adv mesh; set the mesh up"),
         ("complaint", "", {"batctl": "/nowhere/batctl"}, "/nowhere/batctl is missing; install it"),
         ("complaint", "Error - no valid command or debug table specified: mesh_json", {}, "too old"),
+        ("complaint", "Error - you must be root", {}, "install batctl 2024.4 or newer"),
         ("complaint", "Error - failed to connect to batadv", {}, "failed to connect to batadv; check the mesh"),
         ("neighbors_json", '[{"neigh_address": "02', {}, "prints neighbors_json in an unknown form"),
         ("neighbors_json", [{"neighbour": A}], {}, "prints neighbors_json in an unknown form"),

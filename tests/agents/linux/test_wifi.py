@@ -69,3 +69,11 @@ def test_which_interface_is_the_teams(kernel, clock, wanted, kinds, said):
     kernel.stations, card = {3: [], 4: []}, WifiSignals("robot1", interface=wanted)
     look(card, clock)
     assert card.addresses() == (said,) or card.trouble().endswith(said)
+
+
+@pytest.mark.parametrize("state", [0, 1, 2, 3, 5, 6])
+def test_a_mesh_station_counts_only_while_its_link_is_established(card, kernel, clock, state):
+    kernel.stations[3] = [station(A, -48, link=4), station(B, -70, link=4)]
+    assert look(card, clock) == {A: -48.0, B: -70.0}
+    kernel.stations[3][0] = station(A, -48, link=state)
+    assert look(card, clock) == {B: -70.0}
