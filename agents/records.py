@@ -417,4 +417,11 @@ AnyRecord: TypeAlias = (
 )
 
 
+def in_words(deployment: DeploymentOrder) -> str:
+    """The former name of :func:`agents.wording.describe_cost`."""
+    from agents.wording import describe_cost  # readers of a journal need not load the map's libraries
+
+    return describe_cost(deployment)
+
+
 add_former_classes(__name__)

@@ -51,7 +51,7 @@ class Planner(Protocol):
     def prepare(self) -> None:
         """Build or load all that planning needs."""
 
-    def object_to(self, place: Point, robot: str | None) -> str:
+    def object_to(self, place: Point, robot: str | None = None) -> str:
         """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
 
     def plan(self, request: PlanRequest) -> PlanResult:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from copy import copy
 from typing import Final
 
 from agents.briefing import Briefing, Person
@@ -126,6 +127,18 @@ class PersonSenses:
     def sight(self) -> AgentSight:
         """Where the person's disc can be on the present map, and from where one sees it."""
         return self._tables().sight_of(self.person.name)
+
+    def lent_to(self, robot: str, estimate: SharedEstimate | None) -> PersonSenses:
+        """Senses for another voter of this process, which share this voter's track of the person.
+
+        Given an estimate, the other voter ranges into it with its own radio.
+        """
+        other = copy(self)
+        other._name = robot
+        if estimate is not None:
+            other.source = other.estimate = estimate
+            other.ranger = other._build_ranger(estimate)
+        return other
 
     def heard_s(self) -> float:
         """When the person was last ranged or heard; -inf: never."""

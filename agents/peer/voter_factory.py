@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, NamedTuple
@@ -110,9 +110,7 @@ class VoterFactory:
         """
         voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s)
         moving, tree = voter.moving(), voter.tree()
-        rangers = {person: one.ranger for person, one in voter.senses.items() if one.ranger is not None}
-        parts = [*voter.knowing, *moving, tree, *voter.leading(tree), *voter.taking_orders(notary)]
-        return VoterParts(parts, rangers, voter.meter, voter.reports)
+        return voter.assemble([*voter.knowing, *moving, tree, *voter.leading(tree), *voter.taking_orders(notary)])
 
 
 class VoterBuilder:
@@ -173,6 +171,11 @@ class VoterBuilder:
                 drives_in_parts=briefing.drives_in_parts,
             )  # fmt: skip
             self.knowing.append(self.held)
+
+    def assemble(self, parts: list[Part]) -> VoterParts:
+        """The voter that consists of these components, in this order."""
+        rangers = {person: one.ranger for person, one in self.senses.items() if one.ranger is not None}
+        return VoterParts(parts, rangers, self.meter, self.reports)
 
     def tables(self) -> MapTables:
         """The tables of the present map. Every component reads the map through this method."""
@@ -269,8 +272,8 @@ class VoterBuilder:
         )  # fmt: skip
         return TeamTree(team, allegiance, orders, reports, surroundings)
 
-    def leading(self, tree: TeamTree) -> list[Part]:
-        """The components that work while this voter leads."""
+    def leading(self, tree: TeamTree, advised: Collection[str] | None = None) -> list[Part]:
+        """The components that work while this voter leads. They advise the persons in ``advised``, or else all."""
         briefing, allegiance, orders, reports = self.briefing, self.allegiance, self.orders, self.reports
         team, radio, name, tables = briefing.team, briefing.radio, allegiance.name, self.tables
         parts: list[Part] = []
@@ -299,7 +302,7 @@ class VoterBuilder:
             parts.append(survey)
         if name == team.base:
             parts.append(MaydayRelay(team.persons, self.instructions, leadership.note_mayday))
-        parts += [leadership, *self._telling(leadership), *self._choosing_radios()]
+        parts += [leadership, *self._telling(leadership, advised), *self._choosing_radios()]
         building = tables().world.free.building
         if self.held is not None and briefing.drives_in_parts:
             parts += [
@@ -344,7 +347,7 @@ class VoterBuilder:
             if isinstance(one.tracker, RangedTracker)
         ]
 
-    def _telling(self, leadership: Leadership) -> list[Part]:
+    def _telling(self, leadership: Leadership, advised: Collection[str] | None) -> list[Part]:
         """The components that tell the operator and the persons how the mission stands."""
         team, radio, attendance = self.briefing.team, self.briefing.radio, self.attendance
         silences = self.silences if self.steers and radio.is_relayed else None
@@ -362,5 +365,6 @@ class VoterBuilder:
                 self.known_radio.inform, self.direction,
             )
             for person, one in self.senses.items()
+            if advised is None or person in advised
         )  # fmt: skip
         return [situation, *advisors, *([DirectionLog(self.direction)] if self.steers else [])]

@@ -104,7 +104,7 @@ class ZenohBus:
         name: str,
         deliver: Deliver,
         kinds: frozenset[str] | None,
-        identity: Identity | None,
+        identity: Identity | None = None,
         operator: bool = False,
     ) -> None:
         self.team = team

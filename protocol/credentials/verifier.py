@@ -5,7 +5,7 @@ A pure core: it knows neither files nor clocks. Whatever it refuses is lost; eve
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Final
 
 import msgspec
@@ -61,17 +61,21 @@ class MessageVerifier:
 
     Args:
         authority: whose certificates count.
-        roster: of the team. An order counts if a majority has promised its sender to follow it. None: no order counts.
+        roster: of the team, or the names of its voters. An order counts if a majority has promised its sender to follow
+            it. None: no order counts.
         shared_keys: the listener's, so that it need not check signatures of those whom it knows; None: it has none.
     """
 
     def __init__(
-        self, authority: x509.Certificate, roster: Roster | None = None, shared_keys: SharedKeys | None = None
+        self,
+        authority: x509.Certificate,
+        roster: Roster | Collection[str] | None = None,
+        shared_keys: SharedKeys | None = None,
     ) -> None:
         self.revoked: Mapping[str, int] = {}
         """Name → its certificates made until then, nanoseconds since 1970, are void."""
         self._authority = authority
-        self._roster = roster
+        self._roster = _roster_of(roster)
         self._shared_keys = shared_keys
         self._known: dict[bytes, Certified | None] = {}
         """Certificate → what it says; None if it was issued by another authority."""
@@ -233,6 +237,12 @@ def promise_in(vote: bytes) -> Term | None:
         return _read_vote(vote).body.promise
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
         return None
+
+
+def _roster_of(voters: Roster | Collection[str] | None) -> Roster | None:
+    if isinstance(voters, Roster):
+        return voters
+    return Roster(tuple(dict.fromkeys(voters))) if voters else None
 
 
 def _is_signed(known: Certified, key: str, payload: bytes, seal: Seal | SealedVote) -> bool:

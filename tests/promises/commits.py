@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-FOLDERS = {commit: Path(__file__).with_name(commit) for commit in ("8d885418", "342f85a7", "afe5d3ba")}
+COMMITS = ("6fd154e", "13aa97f1", "8d885418", "342f85a7", "afe5d3ba")
+
+FOLDERS = {commit: Path(__file__).with_name(commit) for commit in COMMITS}
 
 WITH_RUNS = ("8d885418", "342f85a7")
 """The commits whose folders hold a live run."""

@@ -12,7 +12,7 @@ from pkgutil import resolve_name
 from types import ModuleType
 from typing import Any
 
-from maps.former_names import FORMER_NAMES
+from maps.former_names import FORMER_CLASSES, FORMER_NAMES
 from tests.places import ROOT
 
 PACKAGES = ("agents", "estimation", "launcher", "maps", "planning", "protocol")
@@ -48,7 +48,9 @@ def describe(kind: str, subject: str) -> list[str]:
     """Today's words for a line. Raises ImportError or AttributeError if its subject is gone."""
     value = resolve_name(subject if ":" in subject else f"{subject}:")
     if kind == "exports":
-        return sorted(name for name in value.__all__ if hasattr(value, name))
+        return sorted(
+            name for name in (*value.__all__, *FORMER_CLASSES.get(value.__name__, ())) if hasattr(value, name)
+        )
     if kind == "attributes":
         return dir(value) if isinstance(value, ModuleType) else sorted(_members(value))
     return _parameters(value)

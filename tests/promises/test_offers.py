@@ -18,9 +18,16 @@ from tests.promises.python_offers import describe
 from tests.promises.stored_json import without_news
 
 PINNED = {commit: read_listing((FOLDERS[commit] / "offers.txt").read_text(encoding="utf-8")) for commit in FOLDERS}
-WITHDRAWN = read_listing((FOLDERS["342f85a7"] / "withdrawn.txt").read_text(encoding="utf-8"))
-"""What only the quick tours had: some words of a line, or the whole line if it has none here. No manual has named these
-calls. The key ``check`` of ``size`` could always be null, and now always is."""
+WITHDRAWN = {
+    commit: read_listing((FOLDERS[commit] / "withdrawn.txt").read_text(encoding="utf-8"))
+    for commit in ("13aa97f1", "342f85a7")
+}
+"""Commit → some words of a line that do not hold, or the whole line if it has no words here.
+
+The calls of 13aa97f1 took a ``Question`` or an ``AgentKnowledge``. No commit has offered these classes, and 8d885418
+has promised their positions to other arguments. At 342f85a7, the key ``check`` of ``size`` could be null, and now it
+always is.
+"""
 KINDS = sorted({(commit, kind) for commit, listing in PINNED.items() for kind, _ in listing})
 MESSAGES = [
     pytest.param(line, id=f"{commit}-{json.loads(line)['body']['kind']}")
@@ -42,28 +49,34 @@ def _complaints(kind: str, subject: str, earlier: list[str]) -> list[str]:
     return broken_promises(kind, earlier, today)
 
 
-def _still_promised(kind: str, subject: str, words: list[str]) -> list[str]:
-    return [word for word in words if word not in WITHDRAWN.get((kind, subject), ())]
+def _still_promised(commit: str) -> Listing:
+    withdrawn = WITHDRAWN.get(commit, {})
+    return {
+        line: [word for word in words if word not in withdrawn.get(line, ())]
+        for line, words in PINNED[commit].items()
+        if withdrawn.get(line) != []
+    }
 
 
 @pytest.mark.parametrize(("commit", "kind"), KINDS)
 def test_what_was_offered_still_is(commit: str, kind: str) -> None:
     broken = [
         f"{kind} {subject}: {complaint}"
-        for (its_kind, subject), words in PINNED[commit].items()
-        if its_kind == kind and WITHDRAWN.get((kind, subject)) != []
-        for complaint in _complaints(kind, subject, _still_promised(kind, subject, words))
+        for (its_kind, subject), words in _still_promised(commit).items()
+        if its_kind == kind
+        for complaint in _complaints(kind, subject, words)
     ]
     assert not broken, "\n".join(broken)
 
 
-def test_only_what_is_gone_is_listed_as_withdrawn() -> None:
-    for (kind, subject), words in WITHDRAWN.items():
-        complaints = _complaints(kind, subject, PINNED["342f85a7"][kind, subject])
+@pytest.mark.parametrize("commit", WITHDRAWN)
+def test_only_what_is_gone_is_listed_as_withdrawn(commit: str) -> None:
+    for (kind, subject), words in WITHDRAWN[commit].items():
+        complaints = _complaints(kind, subject, PINNED[commit][kind, subject])
         if words:
             assert {f"{word} is gone" for word in words} <= {*complaints}
         else:
-            assert complaints[0].startswith("it is gone")
+            assert " is gone" in complaints[0]
 
 
 @pytest.mark.parametrize("line", MESSAGES)
@@ -79,7 +92,7 @@ def _printed(*words: str) -> dict:
 
 
 def _promised_keys(command: str) -> set[str]:
-    return {key for listing in PINNED.values() for key in listing["json", command]}
+    return {key for listing in PINNED.values() for key in listing.get(("json", command), ())}
 
 
 def test_map_and_plan_print_the_keys_of_the_listings() -> None:

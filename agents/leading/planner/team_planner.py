@@ -97,7 +97,7 @@ class TeamPlanner:
         """What :meth:`plan` would tell the policy."""
         return self._situate(self._look(self._make_plausible(request).request))[0]
 
-    def object_to(self, place: Point, robot: str | None) -> str:
+    def object_to(self, place: Point, robot: str | None = None) -> str:
         """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
         where = describe_place(place, self.roadmap.graph.free.rooms)
         if nearest_free(self.roadmap.graph, place) is None:
