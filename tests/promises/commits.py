@@ -8,5 +8,5 @@ COMMITS = ("6fd154e", "13aa97f1", "8d885418", "342f85a7", "afe5d3ba")
 
 FOLDERS = {commit: Path(__file__).with_name(commit) for commit in COMMITS}
 
-WITH_RUNS = ("8d885418", "342f85a7")
+WITH_RUNS = ("8d885418", "342f85a7", "afe5d3ba")
 """The commits whose folders hold a live run."""

@@ -105,13 +105,19 @@ def test_map_and_plan_print_the_keys_of_the_listings() -> None:
 
 
 @pytest.mark.parametrize("commit", WITH_RUNS)
-def test_simulate_and_size_print_the_keys_of_the_listing_and_their_own(commit: str, tmp_path: Path) -> None:
+def test_simulate_prints_the_keys_of_the_listing_and_its_own(commit: str) -> None:
     scenario, pinned = str(FOLDERS[commit] / "run" / "scenario.toml"), PINNED[commit]
     simulated = _printed("simulate", scenario, "--duration", "1")
     assert simulated.keys() >= {"scenario", "took_s", "missions"}
     assert simulated["missions"][0].keys() >= {"seed", *pinned["json", "review"]}
+
+
+@pytest.mark.parametrize(("commit", "omitted"), [("8d885418", {"base_storey", "storeys"}), ("342f85a7", set())])
+def test_size_prints_the_keys_of_the_listings_and_its_own(commit: str, omitted: set[str], tmp_path: Path) -> None:
+    """The first scenario has a single floor, and the second has a building."""
+    scenario = str(FOLDERS[commit] / "run" / "scenario.toml")
     sized = _printed("size", scenario, "--time", "0", "--report", str(tmp_path / "size.html"))
-    assert sized.keys() >= {"assumed", "command", "report", *pinned["json", "size"]}
+    assert sized.keys() >= {"assumed", "command", "report", *_promised_keys("size")} - omitted
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 
 In each run, two robots follow a ranged person, and their leader is killed on the way. Those of 8d885418 drive in stages
 into the next room. Those of 342f85a7 steer themselves and have scanners. Their person takes the stairs of a building
-with a bystander, and with a thing that its plan lacks.
+with a bystander, and with a thing that its plan lacks. Those of afe5d3ba are TurtleBots with keys, which get orders.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ from tests.promises.stored_json import without_news
 RECORDS = {
     "8d885418": {"track", "decision", "ordered", "advance", "office", "estimate"},
     "342f85a7": {"track", "decision", "office", "estimate", "hearing", "advised", "carried"},
+    "afe5d3ba": {"track", "decision", "office", "estimate", "hearing", "directed", "channel_use"},
 }
 """Some kinds of records that the run of each commit has."""
 
@@ -41,6 +42,8 @@ def run(commit: str) -> RunFolder:
 
 def test_the_mission_is_read_with_all_its_values(run: RunFolder) -> None:
     stored = json.loads(run.mission_file.read_bytes())
+    if stored.get("keys"):
+        stored["keys"] = str((run.path / stored["keys"]).resolve())
     assert without_news(json.loads(msgspec.json.encode(run.read_mission())), stored) == stored
 
 

@@ -1,0 +1,56 @@
+"""The signed orders that robot2 stored in the live run of commit afe5d3ba still bind it after a restart.
+
+The operator held robot1, let it go on, held robot2, and sent robot1 to a position. Then the operator closed an area,
+opened it, and closed another one.
+"""
+
+from __future__ import annotations
+
+import json
+import shutil
+
+import msgspec
+import pytest
+
+from agents.mapping.closed_areas import closed_areas
+from agents.mission import read_mission
+from agents.peer.composition import Casting
+from agents.peer.team_identity import identity_of
+from agents.peer.voter_file import VoterFile
+from agents.team.standing_orders import StandingOrders
+from protocol.messages import Instruction, Term
+from protocol.orders.notary import Notary
+from tests.promises.commits import FOLDERS
+from tests.promises.stored_json import without_news
+
+RUN = FOLDERS["afe5d3ba"] / "run"
+MISSION = read_mission(RUN / "mission.json")
+
+
+@pytest.fixture
+def ledger(tmp_path):
+    shutil.copytree(RUN / "promises", tmp_path / "promises")  # a voter tries to write beside its file
+    file = VoterFile(tmp_path, "robot2")
+    assert file.read(team="flat", incarnation=1) == Term(epoch=2, leader="robot1", incarnation=0)
+    return file.instructed
+
+
+def test_every_entry_is_read_with_all_its_values(ledger):
+    stored = json.loads((RUN / "promises" / "robot2.json").read_bytes().splitlines()[0])["ledger"]
+    assert without_news(json.loads(msgspec.json.encode(ledger.entries)), stored) == stored
+
+
+def test_the_restarted_robot_obeys_the_orders_that_were_not_ended(ledger):
+    mind, _ = Casting.load(MISSION, RUN).cast("robot2", incarnation=1, instructed=ledger)
+    orders = next(part for part in mind.parts if isinstance(part, StandingOrders))
+    assert {*orders.instructions} == {
+        Instruction(what="hold", robot="robot2"),
+        Instruction(what="go", robot="robot1", place=(5.0, 1.5)),
+    }
+    assert [{*area.outline} for area in closed_areas(orders.book.ledger)] == [{(1, 6), (2, 6), (2, 7), (1, 7)}]
+
+
+def test_another_voter_accepts_the_stored_signatures(ledger):
+    base = identity_of(MISSION, "base", lambda: MISSION.epoch_unix_s)
+    notary = Notary(MISSION.team, MISSION.recording_id, MISSION.epoch_unix_s, base.witness)
+    assert [notary.vouches_for(entry, MISSION.duration_s) for entry in ledger.entries] == 7 * [True]
