@@ -13,7 +13,9 @@ from typing import TYPE_CHECKING, Final, Literal, TypeAlias
 
 import msgspec
 
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.plug_ins import PolicyChoice
+from agents.scanner_limits import ScannerLimits
 from planning.world.door_radii import DoorRadii
 from protocol.carrying.channels import ChannelKind
 from protocol.election.roster import Roster
@@ -70,6 +72,10 @@ class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
     """Whether a user's driver moves it, and not a built-in body."""
     reverses: bool = True
     """Whether it may drive backwards, if it has wheels."""
+    wheel_limits: WheelLimits = BUILT_IN_LIMITS
+    """What the scenario states of the wheels. A driver's own limits go before these."""
+    scanner_limits: ScannerLimits | None = None
+    """What the scenario states of the scanner; None if it states nothing."""
 
     @property
     def margin_m(self) -> float:

@@ -15,7 +15,9 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 import msgspec
 
 from agents.briefing import CHARGE_S, MATCHED_M, Briefing, Person, PlanningChoices, Ranging, Rates, RobotTraits, Team
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.plug_ins import DriverChoice, PolicyChoice, SensorChoice
+from agents.scanner_limits import ScannerLimits
 from agents.simulated.person.manners import Manners
 from planning.radio.radio_model import RadioModel
 from planning.world.door_radii import DoorRadii
@@ -213,6 +215,8 @@ class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     """``bound_m`` and ``noise_m`` of its ranging radio; None: those of :attr:`Mission.ranging`."""
     door_margin_m: float | None = None
     reverses: bool = True
+    wheel_limits: WheelLimits = BUILT_IN_LIMITS
+    scanner_limits: ScannerLimits | None = None
 
     @property
     def margin_m(self) -> float:
@@ -354,6 +358,10 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Whether robots have ranging radios. The base station always has one."""
     reverses: bool = True
     """Whether robots on wheels may drive backwards."""
+    wheel_limits: WheelLimits = BUILT_IN_LIMITS
+    """What the scenario states of the wheels. A driver's own limits go before these."""
+    scanner_limits: ScannerLimits | None = None
+    """What the scenario states of the scanner; None if it states nothing."""
     climb_m_s: float | None = None
     """The pace on stairs, as seen from above; None for robots that take none."""
     battery_s: float | None = None
@@ -607,6 +615,7 @@ def _traits_of(mission: Mission, robot: str) -> RobotTraits:
         has_driver=robot in mission.drivers,
         **_take(build, ("pose_error_m", "tracking_error_m", "braking_s", "braking_m", "door_margin_m")),
         **_take(build, ("scanner", "ranges", "battery_s", "charge_s", "climb_m_s", "reverses")),
+        **_take(build, ("wheel_limits", "scanner_limits")),
     )
 
 

@@ -18,7 +18,7 @@ from agents.hardware.localisation import Localisation
 from agents.hardware.path_control import REST, Wheels, foresee, steer
 from agents.hardware.scanned import Scanned
 from agents.hardware.simulated_scanner import SimulatedScanner
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS, GAIN_M_S2, LATENCY, TICK_S
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, LATENCY, TICK_S, WheelLimits
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -52,9 +52,8 @@ class DifferentialDriver:
         scanner: None if it has none.
         passes: None if there are no things.
         reverses: whether it drives backwards. Otherwise it takes such a command for one to turn on the spot.
+        limits: what its wheels can do, and how late they obey.
     """
-
-    wheel_limits = BUILT_IN_LIMITS
 
     def __init__(
         self,
@@ -68,8 +67,9 @@ class DifferentialDriver:
         scanner: SimulatedScanner | None = None,
         passes: Passes | None = None,
         reverses: bool = True,
+        limits: WheelLimits = BUILT_IN_LIMITS,
     ) -> None:
-        self._limits = replace(BUILT_IN_LIMITS, reverses=reverses)
+        self._limits = replace(limits, reverses=reverses and limits.reverses)
         self._scanner, self._passes = scanner, passes
         self._bumped_s = -math.inf
         self.pace = 1.0
@@ -80,7 +80,7 @@ class DifferentialDriver:
         self._heading_rad, self._wheels = 0.0, REST
         self._slip, self._chance = slip, Random(seed)
         self._lost, self._slips_s = (0.0, 0.0), -math.inf
-        self._decided = deque([REST] * LATENCY, LATENCY)
+        self._decided = deque([REST] * (LATENCY if limits.latency_s is None else int(limits.latency_s / TICK_S)))
         """What has yet to take effect."""
         self._way: tuple[Point, ...] = ()
         self._told: Wheels | None = None
@@ -89,6 +89,11 @@ class DifferentialDriver:
         self._now_s, self._ticks = -math.inf, 0
         self._rested = 0
         """Ticks for which it has stood, and whose poses its controller has yet to take in."""
+
+    @property
+    def wheel_limits(self) -> WheelLimits:
+        """What its wheels can do."""
+        return self._limits
 
     def advance(self, now_s: float) -> None:
         """Live until ``now_s``, in whole ticks."""
@@ -161,15 +166,21 @@ class DifferentialDriver:
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
         """As :meth:`agents.driver.VelocityDriver.turn_wheels`, from the last :meth:`advance` on."""
         speed_m_s = max(-self._speed_limit_m_s, min(speed_m_s, self._speed_limit_m_s))
-        told = Wheels(*self._limits.within_wheels(speed_m_s, turning_rad_s))
+        told = Wheels(speed_m_s, turning_rad_s)
         self._way, self._told, self._until_s = (), told, self._now_s + for_s
 
     def _turn_wheels(self, now_s: float) -> Wheels:
         """Decide, and return what the wheels do in the tick that begins now."""
-        wanted = self._decided[0]
-        self._decided.append(self._decide(now_s))
-        self._wheels = self._wheels.approach(wanted, TICK_S)
+        self._decided.append(self._within_limits(self._decide(now_s)))
+        self._wheels = self._wheels.approach(self._decided.popleft(), TICK_S, self._limits)
         return self._wheels
+
+    def _within_limits(self, wanted: Wheels) -> Wheels:
+        if wanted is REST:
+            return REST
+        most_rad_s = self._limits.turning_rad_s
+        turning_rad_s = max(-most_rad_s, min(wanted.turning_rad_s, most_rad_s))
+        return Wheels(*self._limits.within_wheels(wanted.speed_m_s, turning_rad_s))
 
     def _tick(self, now_s: float) -> None:
         wheels = self._turn_wheels(now_s)
@@ -205,10 +216,12 @@ class DifferentialDriver:
         if not self._way:
             self._told = self._told if now_s < self._until_s else None
             return self._told or REST
-        place, heading_rad, wheels = foresee(self._known, self._heading_rad, self._wheels, self._decided, TICK_S)
+        place, heading_rad, wheels = foresee(
+            self._known, self._heading_rad, self._wheels, self._decided, TICK_S, self._limits
+        )
         fastest_m_s = self._fastest_m_s
         if now_s >= self._until_s:
-            fastest_m_s = max(0.0, abs(wheels.speed_m_s) - TICK_S * GAIN_M_S2)
+            fastest_m_s = max(0.0, abs(wheels.speed_m_s) - TICK_S * self._limits.gain_m_s2)
             if fastest_m_s == 0.0:
                 self._way = ()
                 return REST

@@ -1,23 +1,29 @@
-"""Robots as they are sold: what their makers publish about size, speed, braking and topics.
+"""Robots as they are sold: what their makers publish about size, motion, scanner and topics.
 
 ============  ======================================================================================================
 turtlebot3    The Burger. Speed and turning: what its wheels can do, 0.16 m apart. Radius: ROBOTIS-GIT/turtlebot3,
               ``turtlebot3_navigation/param/costmap_common_params_burger.yaml``. Braking: ``decel_lim_x`` in
               ``turtlebot3_navigation2/param/jazzy/burger.yaml``. Its battery reports percent, from 0 to 100:
               ``turtlebot3_node/src/sensors/battery_state.cpp``. It switches its motors off at 11.0 V, which is 28 %:
-              ROBOTIS-GIT/OpenCR, ``turtlebot3_diagnosis.cpp``.
+              ROBOTIS-GIT/OpenCR, ``turtlebot3_diagnosis.cpp``. Scanner: the LDS-01 in
+              ROBOTIS-GIT/turtlebot3_simulations, ``turtlebot3_gazebo/models/turtlebot3_burger/model.sdf``.
 turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.yaml``. Speed with the cliff sensors
               on, turning and braking: those of its base, the Create 3, in iRobotEducation/create3_sim,
               ``irobot_create_common/irobot_create_control/config/control.yaml``. That base reverses 0.15 m at most,
               and then refuses the whole command. This, its timeout and its limit for each wheel are in
-              ``irobot_create_nodes/src/motion_control_node.cpp`` there.
+              ``irobot_create_nodes/src/motion_control_node.cpp`` there. Scanner: the reach and the field in
+              ``turtlebot4_description/urdf/sensors/rplidar.urdf.xacro``, and the 0.135 s between the scans of a real
+              robot in ethanckim/MTE544_student, ``laser_content_spiral.csv``.
 jackal        clearpathrobotics/clearpath_nav2_demos, ``config/j100/nav2.yaml``: the circle around its ``footprint``
               of 0.508 m by 0.432 m, the speed of its velocity smoother, and the braking of its controller.
               Odometry and scan are those of that file. Turning: half of the 4 rad/s in clearpath_control's
               ``config/j100/control.yaml``, at which it would take bends too fast to stay within 0.1 m of its path.
-              Its timeout is the default of ros2_control's ``diff_drive_controller``.
+              Its timeout is the default of ros2_control's ``diff_drive_controller``. The angular acceleration is our
+              choice: full turning rate in 0.25 s, a third of what ``control.yaml`` allows. That file limits no single
+              wheel. Scanner: the Hokuyo UST in clearpath_sensors_description's ``urdf/hokuyo_ust.urdf.xacro``.
 ============  ======================================================================================================
 
+Each robot accelerates as hard as it brakes. The constants below name the sources of the other values.
 No maker bounds the error of the pose. All three localise by AMCL, and their scans bound its error.
 """
 
@@ -27,10 +33,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final, Literal
 
+from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
+
 ProfileName = Literal["turtlebot3", "turtlebot4", "jackal"]
 
 ROS_2_DRIVER: Final = "agents.ros2.ros2_driver:Ros2Driver"
 """The driver whose options the profiles give."""
+
+TURNING_KEYS: Final = ("turning_rad_s", "turning_rad_s2", "wheel_m_s", "axle_m")
+"""These limits have the same names in a profile, in a scenario, and among the options of that driver."""
 
 AMCL_ERROR_M: Final = 0.3
 """Scans bound the error to 0.07 m across the walls. The rest lets the odometry drift along 7.7 m of bare corridor."""
@@ -49,6 +60,9 @@ ROS_LATENCY_S: Final = 0.3
 """Time until a ROS 2 robot obeys. No maker gives it. It is one period of the peer (0.1 s), one of the driver (0.05 s),
 and the 0.15 s that the driver assumes for link and base."""
 
+ROS_USUAL_LATENCY_S: Final = 0.15
+"""The usual time until a ROS 2 robot obeys: the part of :data:`ROS_LATENCY_S` for link and base."""
+
 NAV2_TURNING_RAD_S2: Final = 3.2
 """The default limit of Nav2's velocity smoother. A driver that counts on more overshoots each turn, and swings."""
 
@@ -63,6 +77,12 @@ class RobotProfile:
     """The radius of the circle that the robot sweeps when it turns on the spot."""
     speed_m_s: float
     deceleration_m_s2: float
+    turning_rad_s: float | None = None
+    turning_rad_s2: float | None = None
+    wheel_m_s: float | None = None
+    """The greatest speed of each wheel; None: only the body's own speed is limited."""
+    axle_m: float | None = None
+    scanner: ScannerLimits = BUILT_IN_SCANNER
     pose_error_m: float = AMCL_ERROR_M
     scanned_error_m: float = AMCL_ERROR_M
     """Takes the place of that for a ROS 2 robot, whose scans have to prove it."""
@@ -77,7 +97,12 @@ class RobotProfile:
     prefixes_frames: bool = False
     """Whether a namespace goes before its frames, on the common ``/tf``. Otherwise it goes before the topic ``tf``."""
     ros2: Mapping[str, Any]
-    """Options of the ROS 2 driver that differ from its defaults, with topics relative to the robot's namespace."""
+    """Options of the ROS 2 driver that differ from its defaults, with topics relative to the robot's namespace.
+    The values of :data:`TURNING_KEYS` are added to them."""
+
+    def __post_init__(self) -> None:
+        limits = {key: value for key in TURNING_KEYS if (value := getattr(self, key)) is not None}
+        object.__setattr__(self, "ros2", {**limits, **self.ros2})
 
 
 PROFILES: Final[dict[ProfileName, RobotProfile]] = {
@@ -89,11 +114,12 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         scanned_error_m=SHORT_SIGHTED_ERROR_M,
         bringup="turtlebot3_bringup robot.launch.py",
         prefixes_frames=True,
+        turning_rad_s=2.56,
+        turning_rad_s2=NAV2_TURNING_RAD_S2,
+        wheel_m_s=BURGER_WHEEL_M_S,
+        axle_m=0.16,
+        scanner=ScannerLimits(rate_hz=5.0, reach_m=3.5),
         ros2={
-            "turning_rad_s": 2.56,
-            "wheel_m_s": BURGER_WHEEL_M_S,
-            "axle_m": 0.16,
-            "turning_rad_s2": NAV2_TURNING_RAD_S2,
             "scan": "scan",
             "battery": "battery_state",
             "battery_full": 100.0,
@@ -108,11 +134,12 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         reverses=False,
         unlocked_m_s=0.46,
         timeout_s=0.5,
+        turning_rad_s=1.9,
+        turning_rad_s2=NAV2_TURNING_RAD_S2,
+        wheel_m_s=CREATE_3_WHEEL_M_S,
+        axle_m=0.233,
+        scanner=ScannerLimits(rate_hz=7.4, reach_m=12.0),
         ros2={
-            "turning_rad_s": 1.9,
-            "wheel_m_s": CREATE_3_WHEEL_M_S,
-            "axle_m": 0.233,
-            "turning_rad_s2": NAV2_TURNING_RAD_S2,
             "scan": "scan",
             "battery": "battery_state",
             "hazards": "hazard_detection",
@@ -124,8 +151,10 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         speed_m_s=2.0,
         deceleration_m_s2=3.0,
         timeout_s=0.5,
+        turning_rad_s=2.0,
+        turning_rad_s2=8.0,
+        scanner=ScannerLimits(rate_hz=40.0, reach_m=30.0, field_deg=270.0),
         ros2={
-            "turning_rad_s": 2.0,
             "odometry": "platform/odom/filtered",
             "scan": "sensors/lidar2d_0/scan",
             "battery": "platform/bms/state",

@@ -10,16 +10,24 @@ from typing import Final, TypeAlias
 import numpy as np
 
 from agents.hardware.scanned import Scanned
+from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from protocol.messages import Point
 
 RAYS: Final = 360
-PERIOD_S: Final = 0.2
-REACH_M: Final = 8.0
+"""The rays of a whole turn."""
+
+PERIOD_S: Final = 1.0 / BUILT_IN_SCANNER.rate_hz
+REACH_M: Final = BUILT_IN_SCANNER.reach_m
+"""The time between two scans and the reach, unless a scenario states others."""
+
 NOISE_M: Final = 0.02
-"""Like the scanner of a small robot: rays all round, the time between two scans, and a range's standard deviation."""
+"""The standard deviation of a range."""
+
+READ_S: Final = 0.09
+"""A peer reads only the newest scan of a faster scanner, once in a control period, as it does from a driver."""
 
 FAILS: Final = 0.04
 """The share of rays that fail, as on dark or shiny spots."""
@@ -31,7 +39,7 @@ RayCast: TypeAlias = Callable[[Point, float, float], Floats]
 
 
 class SimulatedScanner:
-    """A scanner whose head goes round five times a second while the robot moves. Ranges are noisy, and some rays fail.
+    """A scanner whose head goes round while the robot moves. Ranges are noisy, and some rays fail.
 
     Each look at it measures the rays that the head has passed since the look before, in the world of that moment. So a
     scan shows a walking person at different times, and a robot that turns leaves a gap or an overlap in it.
@@ -40,11 +48,16 @@ class SimulatedScanner:
         floor: as it truly is.
         seed: decides on the noise, the failures, and the rays' directions within a degree.
         cast: None: the rays meet nothing but the walls of the floor.
+        limits: its rate, reach and field of view.
     """
 
-    def __init__(self, floor: Environment, seed: str, cast: RayCast | None = None) -> None:
-        self._space = floor.space
-        self._cast = cast or (lambda place, first_rad, _: cast_rays(place, first_rad, RAYS, REACH_M, floor.walls, ()))
+    def __init__(
+        self, floor: Environment, seed: str, cast: RayCast | None = None, limits: ScannerLimits = BUILT_IN_SCANNER
+    ) -> None:
+        self._space, self._limits = floor.space, limits
+        self._cast = cast or (
+            lambda place, first_rad, _: cast_rays(place, first_rad, RAYS, limits.reach_m, floor.walls, ())
+        )
         self._chance = np.random.default_rng(Random(seed).getrandbits(64))
         self._looked_s, self._heading_rad = -math.inf, 0.0
         self._rays: Floats = np.empty((0, 4))
@@ -59,7 +72,12 @@ class SimulatedScanner:
             now_s: the present time.
             heading_rad: of the robot, counter-clockwise from the x axis.
         """
-        passed = (now_s - self._looked_s) / PERIOD_S
+        limits, period_s = self._limits, 1.0 / self._limits.rate_hz
+        if period_s < READ_S and now_s < self._looked_s + READ_S:
+            return None
+        if not limits.sees_behind:  # the sweep begins at the right edge of the field
+            heading_rad -= 0.5 * math.radians(limits.field_deg)
+        passed = (now_s - self._looked_s) / period_s
         if passed >= 1.0:
             self._rays, self._heading_rad = self._rays[:0], heading_rad
         count, missing = round(RAYS * min(passed, 1.0)), RAYS - len(self._rays)
@@ -75,10 +93,10 @@ class SimulatedScanner:
         self._looked_s, self._heading_rad, self._rays = now_s, heading_rad, np.vstack([self._rays, measured])
         if len(self._rays) < RAYS:
             return None
-        sweep, self._rays = self._rays[:RAYS], self._rays[RAYS:]
-        ranges_m = np.maximum(sweep[:, 3] + self._chance.normal(0.0, NOISE_M, RAYS), NOISE_M)
-        ranges_m[ranges_m > REACH_M] = np.inf
-        ranges_m[self._chance.random(RAYS) < FAILS] = np.nan
+        sweep, self._rays = self._rays[: round(RAYS * limits.field_deg / 360.0)], self._rays[RAYS:]
+        ranges_m = np.maximum(sweep[:, 3] + self._chance.normal(0.0, NOISE_M, len(sweep)), NOISE_M)
+        ranges_m[ranges_m > limits.reach_m] = np.inf
+        ranges_m[self._chance.random(len(sweep)) < FAILS] = np.nan
         starts = self._space.project_all(sweep[:, :2], measured[0, :2])  # the robot may have crossed a gate meanwhile
         x, y = starts.mean(axis=0).tolist()
         return Scanned((x, y), sweep[:, 2].copy(), ranges_m, starts)

@@ -56,6 +56,9 @@ LATENCY: Final = 5
 LATE_S: Final = (LATENCY + 2) * TICK_S
 """Time until the body begins to do what it is told, in whole ticks."""
 
+USUAL_DELAY: Final = 0.8
+"""Unless its usual latency is stated, a body obeys after this share of its longest one."""
+
 OFF_M: Final = 0.1
 """Greatest distance from its way of a body that knows its place and whose wheels do not slip."""
 

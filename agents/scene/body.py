@@ -7,8 +7,9 @@ from dataclasses import dataclass, replace
 from typing import Final, Literal
 
 from agents.briefing import Rates, RobotTraits
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
+from agents.hardware.wheel_limits import USUAL_DELAY, WheelLimits
 from planning.guard.body import Body, Dynamics
+from planning.guard.limits import CRAWL_M_S
 from planning.world.door_radii import DoorRadii
 
 REVERSE: Final = 0.4
@@ -20,8 +21,11 @@ LASTS_PERIODS: Final = 1.3
 PATH_PERIODS: Final = 2.0
 """A path is obeyed for this many control periods, since it may pass through another process."""
 
-USUAL_DELAY: Final = 0.8
-"""A command usually takes effect after this share of the longest delay."""
+WALKS_M_S: Final = 1.5
+"""The greatest speed of a passer-by."""
+
+SWEEPS: Final = 2.0
+"""A scanner needs so many sweeps to show that somebody moves."""
 
 KEEPS_PATH_S: Final = 0.6
 """A robot whose driver takes paths claims ground for so much longer, so that the driver can keep each for a while."""
@@ -54,7 +58,7 @@ class SteeredBody(Body):
         cls, robot: RobotTraits, door_radii: DoorRadii, rates: Rates, wheels: WheelLimits | None = None
     ) -> SteeredBody:
         """The body of a robot in a team with these door radii. ``wheels`` is given if its driver takes velocities."""
-        top_m_s, period_s, limits = robot.speed_m_s, 1.0 / rates.control_hz, wheels or BUILT_IN_LIMITS
+        top_m_s, period_s, limits = robot.speed_m_s, 1.0 / rates.control_hz, wheels or robot.wheel_limits
         takes: Literal["velocities", "paths", "steps"] = "steps"
         gain_m_s2, late_s = math.inf, 0.0
         if robot.braking_s:
@@ -74,19 +78,23 @@ class SteeredBody(Body):
             limits.within_wheels(top_m_s, 0.0)[0],
             limits.within_wheels(0.0, limits.turning_rad_s)[1],
         )
+        lasts_s = (PATH_PERIODS if takes == "paths" else LASTS_PERIODS) * period_s
+        if (scanner := robot.scanner_limits) is not None:
+            unaware_s = max(late_s, usual_s) + lasts_s + SWEEPS / scanner.rate_hz
+            top_m_s = min(top_m_s, _sighted_m_s(scanner.reach_m - robot.clear_radius_m, unaware_s, gain_m_s2))
+        wheel_m_s = math.inf if limits.wheel_m_s is None or limits.axle_m is None else limits.wheel_m_s
         reverses = takes == "velocities" and robot.reverses and limits.reverses
         return cls(
             takes=takes,
             dynamics=Dynamics(
                 float(top_m_s), REVERSE * top_m_s * reverses, float(gain_m_s2), float(gain_m_s2),
                 float(turning_rad_s), float(limits.turn_gain_rad_s2), period_s,
+                float(wheel_m_s), float(limits.axle_m or 0.0),
             ),
-            wheel_m_s=math.inf if limits.wheel_m_s is None or limits.axle_m is None else float(limits.wheel_m_s),
-            axle_m=float(limits.axle_m or 0.0),
             late_s=max(late_s, usual_s),
             usual_s=usual_s,
             unsure_s=unsure_s,
-            lasts_s=(PATH_PERIODS if takes == "paths" else LASTS_PERIODS) * period_s,
+            lasts_s=lasts_s,
             radius_m=robot.radius_m,
             pose_error_m=robot.pose_error_m,
             tracking_m=robot.tracking_error_m,
@@ -113,3 +121,12 @@ class SteeredBody(Body):
             turning_rad_s=min(stated.turning_rad_s, CORNERING * brake_m_s2 / top_m_s),
         )
         return replace(self, dynamics=weakened)
+
+
+def _sighted_m_s(room_m: float, unaware_s: float, brake_m_s2: float) -> float:
+    """The greatest speed at which a robot stands before it meets a passer-by who comes from so far; a crawl at least.
+
+    It solves (v + w) t + (v / 2 + w) v / b = room for the robot's speed v, with the passer-by's speed w.
+    """
+    left_m, linear_s = max(room_m - WALKS_M_S * unaware_s, 0.0), unaware_s + WALKS_M_S / brake_m_s2
+    return max(2.0 * left_m / (linear_s + math.sqrt(linear_s**2 + 2.0 * left_m / brake_m_s2)), CRAWL_M_S)

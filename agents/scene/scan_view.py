@@ -10,7 +10,7 @@ import numpy as np
 
 from agents.briefing import MATCHED_M, RobotTraits
 from agents.hardware.scanned import Scanned
-from agents.scene.body import SteeredBody
+from agents.scene.body import WALKS_M_S, SteeredBody
 from agents.scene.doorway import DEEP_M, DoorOpening, find_doorway
 from agents.scene.passers_by import REACH_M, Mover, MoverWatch, TeamBodies
 from planning.arrays import Bools, Floats
@@ -25,14 +25,11 @@ from protocol.messages import Point
 SCATTER_M: Final = 0.06
 """Error of a scanner's range: three standard deviations."""
 
-WALKS_M_S: Final = 1.5
-"""The greatest speed of a passer-by."""
-
 LINGERS_S: Final = 10.0
 """A passer-by who has stopped may set off again at any moment. After so long they are an obstacle like any other."""
 
 SWEEP_S: Final = 0.25
-"""A sweep lasts until the next scan, but no longer than this."""
+"""A sweep lasts until the next scan, but no longer than this, unless the scanner's stated rate is lower."""
 
 NOTICES_S: Final = 0.8
 """A passer-by is followed for so long before the robot has to brake for them."""
@@ -127,6 +124,8 @@ class ScanView:
         """
         self.follow_into(scan.origin)
         self._sweep_s, self._scanned_s = min(now_s - self._scanned_s, SWEEP_S), now_s
+        if (limits := self._robot.scanner_limits) is not None:
+            self._sweep_s = max(self._sweep_s, 1.0 / limits.rate_hz)
         earlier = scan.hits[:0] if self._scan is None else _find_things(self._scan, self.watch.movers)
         self._scan = _Scan(scan.origin, scan.hits, mapped, known, earlier)
         self.watch.see(scan, walls, mapped, team, now_s)

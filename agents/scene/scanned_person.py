@@ -15,8 +15,9 @@ import shapely
 
 from agents.briefing import Person
 from agents.scene.behind_steps import OVER_HEADS_M, find_unshown
+from agents.scene.body import WALKS_M_S
 from agents.scene.passers_by import DEPTH_M, Mover, Sweep, is_one_body
-from agents.scene.scan_view import WALKS_M_S, ScanView
+from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate

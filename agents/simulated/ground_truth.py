@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from copy import copy
+from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -15,6 +16,7 @@ from agents.hardware.simulated_scanner import SimulatedScanner
 from agents.hardware.simulator_body import SimulatorBody
 from agents.mind import Part
 from agents.mission import Mission, PersonTraits, Replay, brief
+from agents.scanner_limits import BUILT_IN_SCANNER
 from agents.sensing.height import Barometer
 from agents.sensing.ranging import Ranger
 from agents.sensing.tag_side import TagSide
@@ -140,19 +142,18 @@ class GroundTruth:
             localisation = Localisation(
                 f"{seed}/pose", noise_m=build.pose_noise_m, jump_m=build.pose_jump_m, bound_m=build.pose_error_m
             )
-        physics = self._stage.physics
+        physics, sees = self._stage.physics, build.scanner_limits or BUILT_IN_SCANNER
         cast = (
-            partial(self._cast, brief(mission), name, _trailing(mission))
+            partial(self._cast, brief(mission), name, _trailing(mission), reach_m=sees.reach_m)
             if physics is None
-            else partial(physics.scan, name)
+            else partial(physics.scan, name, reach_m=sees.reach_m)
         )
-        scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast) if build.scanner else None
+        scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast, sees) if build.scanner else None
+        wheels = replace(build.wheel_limits, reverses=build.reverses)
         if physics is not None:
-            body = SimulatorBody(
-                entry.start, build.robot_speed_m_s, None, localisation, scanner=scanner, reverses=build.reverses
-            )
+            body = SimulatorBody(entry.start, build.robot_speed_m_s, None, localisation, scanner=scanner, limits=wheels)
             return physics.adopt(name, body)
-        kind = partial(DifferentialDriver, reverses=build.reverses) if build.body == "differential" else DiscDriver
+        kind = partial(DifferentialDriver, limits=wheels) if build.body == "differential" else DiscDriver
         room = self.room(build.robot_radius_m, entry.start)
         return kind(
             entry.start, build.robot_speed_m_s, room, localisation, slip=build.slip, seed=f"{seed}/slip",
@@ -170,6 +171,7 @@ class GroundTruth:
         origin: Point,
         first_rad: float,
         now_s: float,
+        reach_m: float,
     ) -> Floats:
         """The true ranges of a robot's scanner. The base station takes no room."""
         team = briefing.team
@@ -180,7 +182,7 @@ class GroundTruth:
             if (place := self._place_of(team, person)) is not None:
                 discs += [(*point, team.persons[person].radius_m) for point in body.follow(place, now_s)]
         discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(briefing.seed)]
-        return find_ranges(origin, first_rad, self.changing.walls(now_s), discs, self.floor.building)
+        return find_ranges(origin, first_rad, self.changing.walls(now_s), discs, self.floor.building, reach_m)
 
     def transponder(self, mission: Mission, person: str, owner: str = "", *, asker: str = "") -> Transponder:
         """A simulated radio that answers on the true floor; the arguments are those of its class."""

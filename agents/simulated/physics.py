@@ -69,11 +69,11 @@ class Physics:
         for robot, body in self._bodies.items():
             body.moved(*poses[robot], now_s, is_touching=robot in touching)
 
-    def scan(self, robot: str, _place: Point, first_rad: float, _now_s: float) -> Floats:
+    def scan(self, robot: str, _place: Point, first_rad: float, _now_s: float, reach_m: float = REACH_M) -> Floats:
         """The true ranges of a robot's scanner, as a :data:`~agents.hardware.simulated_scanner.RayCast` gives them."""
 
         def ranges_m() -> Floats:
-            found = np.array(self._simulator.scan(robot, first_rad, RAYS, REACH_M), dtype=np.float64)
+            found = np.array(self._simulator.scan(robot, first_rad, RAYS, reach_m), dtype=np.float64)
             if found.shape != (RAYS,) or not np.all(found >= 0.0):
                 raise ValueError(f"the answer is not {RAYS} distances, with infinity for no hit")
             return found

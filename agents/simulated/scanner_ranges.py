@@ -19,7 +19,14 @@ LEVEL_M: Final = 1.8
 """A scanner sees no body in another layer, and over no gate, that is so far above or below its robot."""
 
 
-def find_ranges(origin: Point, first_rad: float, walls: Floats, discs: ArrayLike, building: Building | None) -> Floats:
+def find_ranges(
+    origin: Point,
+    first_rad: float,
+    walls: Floats,
+    discs: ArrayLike,
+    building: Building | None,
+    reach_m: float = REACH_M,
+) -> Floats:
     """The distance (RAYS,) along each ray to the first wall, step or body, metres; infinite beyond the scanner's reach.
 
     Args:
@@ -28,9 +35,10 @@ def find_ranges(origin: Point, first_rad: float, walls: Floats, discs: ArrayLike
         walls: (w, 2, 2), with free space on their left.
         discs: (d, 3): x, y and the radius of each body.
         building: None for a single floor.
+        reach_m: of the scanner.
     """
     if building is None:
-        return cast_rays(origin, first_rad, RAYS, REACH_M, walls, discs)
+        return cast_rays(origin, first_rad, RAYS, reach_m, walls, discs)
     bodies, own = np.array(discs, dtype=np.float64).reshape(-1, 3), building.layer_of(origin)
     height_m, *heights_m = building.elevations_m(np.vstack([origin, bodies[:, :2]])).tolist()
     bodies = bodies[(building.layers_of(bodies[:, :2]) == own) | (np.abs(np.subtract(heights_m, height_m)) < LEVEL_M)]
@@ -40,13 +48,13 @@ def find_ranges(origin: Point, first_rad: float, walls: Floats, discs: ArrayLike
         """The ranges of the rays that enter a layer after these distances (RAYS,)."""
         start = building.place(building.in_frame(origin), layer)
         met = np.column_stack([building.mirror(bodies[:, :2], layer), bodies[:, 2]])
-        ranges_m = cast_rays(start, first_rad, RAYS, REACH_M, walls, met, after_m)
+        ranges_m = cast_rays(start, first_rad, RAYS, reach_m, walls, met, after_m)
         for gate in building.gates_of[layer]:
             if abs(building.storeys[gate.storey].elevation_m - height_m) < LEVEL_M:
                 gate_m = gate.leaving_m(layer, np.array(start), angles_rad)
-                if (leaves := (after_m < gate_m) & (gate_m < np.minimum(ranges_m, REACH_M))).any():
+                if (leaves := (after_m < gate_m) & (gate_m < np.minimum(ranges_m, reach_m))).any():
                     ranges_m[leaves] = cast(gate.other(layer), np.where(leaves, gate_m, math.inf))[leaves]
         return ranges_m
 
     floor_m = cast_on_floor(building, origin, angles_rad)
-    return np.minimum(cast(own, np.full(RAYS, -math.inf)), np.where(floor_m <= REACH_M, floor_m, math.inf))
+    return np.minimum(cast(own, np.full(RAYS, -math.inf)), np.where(floor_m <= reach_m, floor_m, math.inf))

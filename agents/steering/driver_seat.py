@@ -14,7 +14,7 @@ import numpy as np
 from msgspec import structs
 
 from agents.briefing import Briefing
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
+from agents.hardware.wheel_limits import WheelLimits
 from agents.role import Drive, Woken
 from agents.scene.body import SteeredBody
 from agents.scene.hazards import HazardFinder
@@ -113,7 +113,9 @@ class DriverSeat:
         seed, flanks = [briefing.seed, team.voters.voters.index(name)], briefing.ranging.tag is not None and own.ranges
         self._pilot_of = partial(Pilot, seed=seed, flanks=flanks)
         self._fit(None)
-        bodies = {one: SteeredBody.of(its, team.door_radii, rates, BUILT_IN_LIMITS) for one, its in team.robots.items()}
+        bodies = {
+            one: SteeredBody.of(its, team.door_radii, rates, its.wheel_limits) for one, its in team.robots.items()
+        }
         self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
         self.scans = ScanView(own, self.space, needs_scans=needs_scans)
         others = {one: its for one, its in team.robots.items() if one != name and briefing.drives_in_parts}

@@ -8,7 +8,7 @@ from typing import Final
 import numpy as np
 
 from agents.briefing import Person, Ranging, RobotTraits
-from agents.scene.body import USUAL_DELAY, SteeredBody
+from agents.scene.body import SteeredBody
 from agents.steering.snapshot import PersonForecast
 from agents.tracking.track import ParticleTrack
 from agents.tracking.tracker import AnnouncedTracker, RangedTracker
@@ -58,7 +58,7 @@ class PersonLookout:
     def forecast(self, body: SteeredBody, destinations: GeodesicTable, now_s: float) -> PersonForecast | None:
         """The forecast for a rollout that begins now; None if nothing is known of the person."""
         person, tracker, unaware_s, unsure_m = self._person, self._tracker, body.late_s + body.lasts_s, 0.0
-        begins_s = now_s + USUAL_DELAY * body.late_s
+        begins_s = now_s + body.usual_s
         if isinstance(tracker, AnnouncedTracker):
             if (announced := tracker.motion(now_s)) is None:
                 return None

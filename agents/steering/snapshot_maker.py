@@ -7,9 +7,9 @@ from typing import Final
 
 import numpy as np
 
-from agents.scene.body import SteeredBody
+from agents.scene.body import WALKS_M_S, SteeredBody
 from agents.scene.passers_by import DEPTH_M, Mover
-from agents.scene.scan_view import WALKS_M_S, ScanView
+from agents.scene.scan_view import ScanView
 from agents.scene.scene_maker import GATE_M, MindedPerson, Surroundings
 from agents.scene.vicinity import Vicinity
 from agents.steering.flight_clearing import FlightClearing

@@ -22,6 +22,9 @@ class Dynamics(NamedTuple):
     turn_gain_rad_s2: float
     period_s: float
     """The time between two of its commands."""
+    wheel_m_s: float = math.inf
+    axle_m: float = 0.0
+    """The greatest speed of each wheel, and the distance between the two."""
 
 
 class BodyState(NamedTuple):
@@ -42,9 +45,6 @@ class Body:
     takes: Literal["velocities", "paths", "steps"]
     """What its driver is told: speed and turning rate, a path, or the straight steps of an ideal disc."""
     dynamics: Dynamics
-    wheel_m_s: float = math.inf
-    axle_m: float = 0.0
-    """The greatest speed of each wheel, and the distance between the two."""
     late_s: float
     """Longest time until a command takes effect."""
     usual_s: float

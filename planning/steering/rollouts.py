@@ -167,6 +167,8 @@ def roll_out(
                 else max(-dynamics.turning_rad_s, min(dynamics.turning_rad_s, TURN_SHARE * off / period_s))
             )
             speed *= 1.0 if is_nimble else max(0.0, 1.0 - 0.45 * off * off)
+            spare_m_s = max(dynamics.wheel_m_s - 0.5 * dynamics.axle_m * abs(turning), 0.0)  # as the guard bounds it
+            speed = max(-spare_m_s, min(speed, spare_m_s))
             if not is_nimble and speed != 0.0 and abs(off) > 0.05:
                 # As the limit of the walls would, it brakes for a wall straight ahead, and turns on.
                 ahead_m = (

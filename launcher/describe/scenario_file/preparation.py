@@ -11,6 +11,7 @@ from pathlib import Path
 
 from msgspec import structs
 
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS
 from agents.mission import (
     Accompanying,
     Behaviour,
@@ -48,6 +49,7 @@ from launcher.describe.scenario_file.person_tables import REAL_SPEED_M_S, WALKIN
 from launcher.describe.scenario_file.radio_table import radio_model
 from launcher.describe.scenario_file.ranging_tables import Ranging, Readings
 from launcher.describe.scenario_file.recorded_track import checked_replay
+from launcher.describe.scenario_file.robot_limits import scanner_limits_of, wheel_limits_of
 from launcher.describe.scenario_file.robot_tables import braking, is_outpaced
 from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.describe.scenario_file.scenery_checks import check_scenery, scenery_of
@@ -354,7 +356,9 @@ def _build_of(scenario: Scenario) -> RobotBuild:
         charge_s=robots.charge_s,
         charge=robots.charge,
         door_margin_m=scenario.door_margin_m,
-        reverses=robots.reverses,
+        reverses=robots.may_reverse,
+        wheel_limits=wheel_limits_of(robots) if scenario.body == "differential" else BUILT_IN_LIMITS,
+        scanner_limits=scanner_limits_of(robots),
     )
 
 

@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Meta
 
 from agents.briefing import CHARGE_S, MATCHED_M
-from agents.hardware.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S
+from agents.hardware.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S, ROS_USUAL_LATENCY_S, TURNING_KEYS
 from agents.hardware.profiles import ProfileName as ProfileName
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
 from launcher.wording import counted
@@ -24,6 +24,10 @@ DoorMargin = Annotated[float, Meta(ge=DOOR_MARGIN_M, le=10)]
 Slip = Annotated[float, Meta(ge=0, le=0.5)]
 Latency = Annotated[float, Meta(ge=0, le=2)]
 Deceleration = Annotated[float, Meta(ge=0.1, le=100)]
+Turning = Annotated[float, Meta(ge=0.1, le=100)]
+ScanRate = Annotated[float, Meta(ge=3, le=100)]
+ScanReach = Annotated[float, Meta(ge=3, le=200)]
+ScanField = Annotated[float, Meta(ge=180, le=360)]
 BatterySeconds = Annotated[float, Meta(ge=1, le=1e6)]
 ChargeShare = Annotated[float, Meta(gt=0, le=1)]
 
@@ -34,6 +38,9 @@ ROS_2 = ("ros2", ROS_2_DRIVER)
 """The names of the ROS 2 driver."""
 
 _NO_SCANNER = "{table}.door_margin_m is given, and only a scanner finds the jambs; add scanner = true, or remove it"
+
+_NEED_WHEELS = ("latency_s", "usual_latency_s", "deceleration_m_s2", *TURNING_KEYS, "scan_field_deg")
+_NEED_SCANNER = ("scan_hz", "scan_reach_m", "scan_field_deg")
 
 LEAST_PACE = 0.5
 """Robots with less than this share of a person's speed cannot follow a person who does not wait."""
@@ -67,6 +74,14 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     scanner: bool | None = None
     latency_s: Latency | None = None
     deceleration_m_s2: Deceleration | None = None
+    usual_latency_s: Latency | None = None
+    turning_rad_s: Turning | None = None
+    turning_rad_s2: Turning | None = None
+    wheel_m_s: Speed | None = None
+    axle_m: Metres | None = None
+    scan_hz: ScanRate | None = None
+    scan_reach_m: ScanReach | None = None
+    scan_field_deg: ScanField | None = None
     reverses: bool | None = None
     climbs: bool | None = None
     climb_m_s: Speed | None = None
@@ -81,6 +96,8 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     def differences(self) -> dict[str, Any]:
         """The values that this table gives instead of those of ``[robots]``, but for the driver and the sensors."""
         given = {key: value for key, value in msgspec.structs.asdict(self).items() if value is not None}
+        if self.profile is not None:  # a model without this limit must not inherit that of another model
+            given |= {"wheel_m_s": self.wheel_m_s, "axle_m": self.axle_m}
         apart = ("driver", "options", "sensors", "range_bound_m")
         return {key: value for key, value in given.items() if key not in apart}
 
@@ -97,7 +114,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     starts: tuple[Point, ...] = ()
     """A start position for each robot."""
     profile: ProfileName | None = None
-    """A model of robot, which sets the defaults for size, speed, braking and errors (docs/fleets.md#profiles).
+    """A model of robot, which sets the defaults for size, motion, scanner and errors (docs/fleets.md#profiles).
 
     Reading a file fills in its keys (:func:`with_profile`).
     """
@@ -122,12 +139,20 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     :func:`door_margin` finds the value that counts.
     """
     body: Literal["disc", "differential"] | None = None
-    """The body of a simulated robot. A ``"disc"`` turns and stops at once. A ``"differential"`` drive reaches 3 m/s²
-    and 3 rad/s, and reacts after 0.1 s. Default: ``"disc"``, or ``"differential"`` with drivers or a simulator."""
+    """The body of a simulated robot. A ``"disc"`` turns and stops at once. A ``"differential"`` drive keeps the
+    limits below. Default: ``"disc"``, or ``"differential"`` with drivers or a simulator."""
     slip: Slip = 0.0
     """The largest slip ratio of simulated wheels."""
     scanner: bool = False
     """Whether the robots have laser scanners (docs/drivers.md#scanners)."""
+    scan_hz: ScanRate | None = None
+    """How many scans the scanner makes in a second. Default: 5."""
+    scan_reach_m: ScanReach | None = None
+    """How far the scanner sees. If this is given, a robot drives slowly enough to stop for a passer-by who comes
+    from there. Default: 8."""
+    scan_field_deg: ScanField | None = None
+    """The scanner's field of view, centred on the heading. With less than 360, a robot does not reverse. Default:
+    360."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
     """How many routers each simulated robot can drop (docs/radio.md#routers)."""
     driver: str | None = None
@@ -137,9 +162,19 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     sensors: dict[str, Any] = {}
     """A line for each sensor of a robot (docs/sensors.md)."""
     latency_s: Latency | None = None
-    """With drivers: the longest time until a robot reacts to a command. Default: 0.14."""
+    """The longest time until a robot reacts to a command. Default: 0.14."""
+    usual_latency_s: Latency | None = None
+    """The usual time until then. A simulated robot takes this long. Default: 0.8 × ``latency_s``."""
     deceleration_m_s2: Deceleration | None = None
-    """With drivers: how hard a robot can brake. Default: 3."""
+    """How hard a robot brakes and accelerates. Default: 3."""
+    turning_rad_s: Turning | None = None
+    """A robot's greatest turning rate. Default: 3."""
+    turning_rad_s2: Turning | None = None
+    """A robot's angular acceleration. Default: 12."""
+    wheel_m_s: Speed | None = None
+    """The greatest speed of each wheel. With it, a robot slows down in curves. It needs ``axle_m``."""
+    axle_m: Metres | None = None
+    """The distance between the wheels."""
     reverses: bool = True
     """Whether robots on wheels may drive backwards. Otherwise they turn round first."""
     climbs: bool = False
@@ -161,6 +196,11 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
         return self.count if self.count is not None else len(self.starts)
 
     @property
+    def may_reverse(self) -> bool:
+        """Whether the robots may drive backwards, and have no scanner that is blind there."""
+        return self.reverses and not (self.scanner and (self.scan_field_deg or 360.0) < 360.0)
+
+    @property
     def pose_bound_m(self) -> float:
         """``pose_error_m``, or else a jump and three standard deviations of the noise: 99 % of it lie within."""
         return self.pose_jump_m + 3.0 * self.pose_noise_m if self.pose_error_m is None else self.pose_error_m
@@ -177,9 +217,11 @@ def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
         return table
     shared = with_profile(team) if team else {}
     both, keys = shared | table, _keys_of(table.get("profile"))
+    if "latency_s" in (team or {}):  # it depends on the lab's network more than on the model
+        keys.pop("latency_s", None)
     if both.get("driver") in ROS_2 and _keys_of(both.get("profile")):
         # The scanner is the one that the robot's localisation needs.
-        keys |= {key: value for key, value in (("scanner", True), ("latency_s", ROS_LATENCY_S)) if key not in shared}
+        keys |= {} if "scanner" in shared else {"scanner": True}
         if "pose_error_m" not in (team or {}) and (both | keys | table).get("scanner"):
             keys["pose_error_m"] = PROFILES[both["profile"]].scanned_error_m
     return keys | table
@@ -197,12 +239,26 @@ def _keys_of(name: object) -> dict[str, Any]:
         "deceleration_m_s2": profile.deceleration_m_s2,
         "pose_error_m": profile.pose_error_m,
         "reverses": profile.reverses,
+        "latency_s": ROS_LATENCY_S,
+        "usual_latency_s": ROS_USUAL_LATENCY_S,
+        "scan_hz": profile.scanner.rate_hz,
+        "scan_reach_m": profile.scanner.reach_m,
+        "scan_field_deg": profile.scanner.field_deg,
+        **{key: value for key in TURNING_KEYS if (value := getattr(profile, key)) is not None},
     }
 
 
 def _is_given(table: Robots | OwnTable, key: str) -> bool:
     """Whether a key has a value other than that of the table's profile, which fits robots with and without drivers."""
     return getattr(table, key) not in (None, _keys_of(table.profile).get(key))
+
+
+def wheel_speed_m_s(robots: Robots) -> float | None:
+    """The limit of each wheel; None without one. An owner who states more than the model's speed has unlocked it."""
+    if robots.profile is None or _is_given(robots, "wheel_m_s"):
+        return robots.wheel_m_s
+    profile = PROFILES[robots.profile]
+    return profile.unlocked_m_s if profile.unlocked_m_s and robots.speed_m_s > profile.speed_m_s else profile.wheel_m_s
 
 
 def is_outpaced(robot_m_s: float, person_m_s: float) -> bool:
@@ -238,13 +294,14 @@ def _stock_options(robot: Robots, *, alone: bool) -> dict[str, Any]:
         robot: ``[robots]`` with the values of that robot.
         alone: whether no other robot is in its ROS domain. It then needs no namespace, and is sold without one.
     """
-    options: dict[str, Any] = {} if robot.reverses else {"reverses": False}
+    options: dict[str, Any] = {} if robot.may_reverse else {"reverses": False}
+    limits = {key: getattr(robot, key) for key in TURNING_KEYS}
+    limits |= {"wheel_m_s": wheel_speed_m_s(robot), "latency_s": robot.usual_latency_s}
+    limits |= {"acceleration_m_s2": robot.deceleration_m_s2}
+    options |= {key: value for key, value in limits.items() if value is not None}
     if robot.profile is None:
         return options
-    profile = PROFILES[robot.profile]
-    options |= {**profile.ros2, "acceleration_m_s2": robot.deceleration_m_s2 or profile.deceleration_m_s2}
-    if profile.unlocked_m_s is not None and robot.speed_m_s > profile.speed_m_s:
-        options["wheel_m_s"] = profile.unlocked_m_s
+    options = {**PROFILES[robot.profile].ros2, **options}
     return options | ({} if robot.scanner else {"scan": ""}) | ({"namespace": ""} if alone else {})
 
 
@@ -304,17 +361,38 @@ def misfitting_robot(name: str, own: OwnTable, robots: Robots, tracking_error_m:
         tracking_error_m: what follows from them.
     """
     table, has_driver = f"robots.{name}", bool(own.driver or robots.driver)
-    for key in ("body", "slip") if has_driver else ("latency_s", "deceleration_m_s2"):
+    for key in ("body", "slip") if has_driver else ():
         if _is_given(own, key):
-            why = (
-                "has a driver; it is for built-in bodies" if has_driver else "has no driver; built-in bodies need none"
-            )
-            return f"{table}.{key} is given and {name} {why}, remove it"
+            return f"{table}.{key} is given and {name} has a driver; it is for built-in bodies, remove it"
     if own.door_margin_m is not None and not robots.scanner:
         return _NO_SCANNER.format(table=table)
     if own.range_bound_m is not None and not robots.ranges:
         return f"{table}.range_bound_m is given and {name} has no ranging radio; remove it, or set ranges = true"
-    return _misbounded(table, robots, tracking_error_m)
+    return _misbounded(table, robots, tracking_error_m) or misfitting_limits(table, own, robots)
+
+
+def misfitting_limits(table: str, given: Robots | OwnTable, robots: Robots) -> str:
+    """Say which limit of wheels or scanner cannot hold, and what to do; empty if all can.
+
+    Args:
+        table: the name of a table.
+        given: its keys.
+        robots: all values that follow, with the kind of body.
+    """
+    for key in _NEED_WHEELS if robots.body == "disc" else ():
+        if _is_given(given, key):
+            return f'{table}.{key} is given, and a disc has no such limit; add body = "differential", or remove it'
+    for key in () if robots.scanner else _NEED_SCANNER:
+        if _is_given(given, key):
+            return f"{table}.{key} is given without a scanner; add scanner = true, or remove it"
+    if (robots.wheel_m_s is None) != (robots.axle_m is None):
+        return f"[{table}] has only one of wheel_m_s and axle_m; give the other one, too"
+    if _is_given(robots, "wheel_m_s") and (robots.wheel_m_s or 0.0) < robots.speed_m_s:
+        return f"{table}.wheel_m_s is less than speed_m_s ({robots.speed_m_s:g}); make speed_m_s smaller"
+    longest_s = LATE_S if robots.latency_s is None else robots.latency_s
+    if _is_given(robots, "usual_latency_s") and (robots.usual_latency_s or 0.0) > longest_s:
+        return f"{table}.usual_latency_s is more than latency_s ({longest_s:g}), which bounds it; make that larger"
+    return ""
 
 
 def _misbounded(table: str, robots: Robots, tracking_error_m: float) -> str:
@@ -353,11 +431,7 @@ def _misdriven(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str
         return (
             "robots.nodes is given and robots have drivers; only built-in bodies can drop nodes, remove one of the two"
         )
-    if not drivers:
-        for key in ("latency_s", "deceleration_m_s2"):
-            if _is_given(robots, key):
-                return f"robots.{key} is given and no robot has a driver; built-in bodies need no such key, remove it"
-    elif robots.body == "disc":
+    if drivers and robots.body == "disc":
         return (
             "robots.body is 'disc' and robots have drivers; the planner cannot mix robots that stop instantly "
             "with robots that brake, so leave body out"

@@ -36,6 +36,7 @@ from launcher.describe.scenario_file.robot_tables import (
     door_margin,
     drivers_of,
     misfitting,
+    misfitting_limits,
     misfitting_robot,
     with_profile,
 )
@@ -396,6 +397,10 @@ def _contradiction(scenario: Scenario) -> str:
     if fault := _misled(scenario) or _miscrewed(scenario):
         return fault
     if fault := misfitting(robots, scenario.own, scenario.tracking_error_m) or _mismatched(scenario):
+        return fault
+    has_scanner = robots.scanner or any(one.scanner for one in scenario.own.values())
+    usual = msgspec.structs.replace(robots, body=scenario.body, scanner=has_scanner)
+    if fault := misfitting_limits("robots", robots, usual):
         return fault
     if fault := misread(scenario.ranging, scenario.radios, tuple(scenario.persons)):
         return fault

@@ -1,7 +1,7 @@
 """Judges one touch of a robot and a passer-by: did the robot have to be at rest, and was it?
 
 A robot with a scanner has to be at rest before a passer-by can touch its front, if they walk at most
-:data:`WALKING_M_S` and have been in its scans for its stopping time plus :data:`SWEEPS` sweeps.
+:data:`WALKING_M_S` and have been in its scans for its stopping time plus :data:`SWEEPS` sweeps, each of 0.2 s at least.
 
 The passer-by's track is known exactly, and the robot's only at its records. A robot may have stopped or set off between
 two of them, so it is blamed only if it was moving at the touch however it spent that period.
@@ -79,7 +79,7 @@ def judge_touch(
             return "walked_into"
         if robot.stopping_s is None:
             return "no_scanner"
-        notice_s = robot.stopping_s + SWEEPS * PERIOD_S
+        notice_s = robot.stopping_s + SWEEPS * max(1.0 / robot.scanner.rate_hz, PERIOD_S)
         times_s = (at_s - LOOK_S * np.arange(math.ceil(notice_s / LOOK_S) + 1)).tolist()
         places = [place(time_s) for time_s in times_s]
         if np.hypot(*np.diff(places, axis=0).T).max() > WALKING_M_S * LOOK_S + TOUCHING_M:

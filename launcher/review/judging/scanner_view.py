@@ -42,11 +42,12 @@ class ScannerView:
     bodies: Sequence[Disc] = ()
     """All bodies but the robot and the walker."""
     building: Building | None = None
+    reach_m: float = REACH_M
 
     def shows(self, origin: Point, centre: Point, radius_m: float, time_s: float) -> bool:
         """Whether a scanner at ``origin`` sees more than half the width of a disc; metres in the plane. O(walls)."""
         arm = self._arm(origin, centre)
-        if not 0.0 < (away_m := float(np.hypot(*arm))) <= REACH_M:
+        if not 0.0 < (away_m := float(np.hypot(*arm))) <= self.reach_m:
             return False
         lines = arm + np.outer(_ACROSS * radius_m / away_m, (-arm[1], arm[0]))
         is_hidden, walls = np.zeros(len(lines), np.bool_), self.walls(time_s)
@@ -61,7 +62,7 @@ class ScannerView:
 
     def _arm(self, origin: Point, place: Point) -> Floats:
         """The vector (2,) from a scanner to a body. It is hundreds of metres long if the two cannot meet."""
-        return np.asarray(arms_between(np.array([origin]), np.array([place]), self.building, REACH_M)[0])
+        return np.asarray(arms_between(np.array([origin]), np.array([place]), self.building, self.reach_m)[0])
 
     def _pieces(self, origin: Point, centre: Point) -> list[tuple[float, float, Point]]:
         """For each layer on the line from a scanner to a body: between which shares, and the scanner's place in it."""

@@ -29,6 +29,7 @@ from agents.records import (
     TopologyChange,
     Track,
 )
+from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from agents.simulated.scenery import NO_SCENERY, Scenery
 from agents.simulator import Testimony
 from launcher.review.trace.leader_terms import LeaderTerms, find_leader_terms
@@ -75,6 +76,8 @@ class Trail:
     """Of a robot whose simulated scanner shows bystanders: the time that a command lasts, plus its stated braking time.
     None for all others. The scanner of a driver shows no simulated body."""
     space: Space = ONE_FLOOR
+    scanner: ScannerLimits = BUILT_IN_SCANNER
+    """The rate and the reach of its simulated scanner, if it has one."""
 
     def position(self, row: int) -> Point:
         """The position of one record, metres."""
@@ -233,6 +236,7 @@ class MissionTrace:
                 np.array([track.position for _, track in tracks[entry.name]], dtype=np.float64).reshape(-1, 2),
                 climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
                 has_driver=entry.name in mission.drivers,
+                scanner=mission.build_of(entry.name).scanner_limits or BUILT_IN_SCANNER,
                 stopping_s=_stopping_s(mission, entry.name) if entry.role == "robot" else None,
                 space=space,
             )

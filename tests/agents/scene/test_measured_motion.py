@@ -8,6 +8,7 @@ from msgspec import structs
 
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.localisation import Localisation
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS
 from agents.plug_ins import DriverChoice
 from agents.scene.measured_motion import MotionWatch
 from planning.guard.stopping import track_velocities
@@ -52,7 +53,7 @@ def test_a_push_after_a_stop_is_motion_but_says_nothing_of_the_brakes():
 @pytest.mark.parametrize("jump_m", [0.0, 0.2])
 def test_a_sound_body_is_never_taken_for_one_that_slides(slip, jump_m):
     mission = structs.replace(MISSION, pose_error_m=0.06 + jump_m)
-    body, chance = steered_body(mission, DifferentialDriver.wheel_limits), np.random.default_rng(1)
+    body, chance = steered_body(mission, BUILT_IN_LIMITS), np.random.default_rng(1)
     noise = Localisation("pose", noise_m=0.02, jump_m=jump_m, bound_m=body.pose_error_m)
     driver, watch = DifferentialDriver((0.0, 0.0), 1.5, None, noise, slip=slip), MotionWatch(body)
     for period in range(3000):
@@ -84,7 +85,7 @@ def test_a_body_that_is_held_back_keeps_the_braking_distance_of_its_commands():
 
 
 def test_a_peer_that_misses_some_periods_during_a_stop_does_not_blame_the_brakes():
-    body = steered_body(structs.replace(MISSION, pose_error_m=0.0), DifferentialDriver.wheel_limits)
+    body = steered_body(structs.replace(MISSION, pose_error_m=0.0), BUILT_IN_LIMITS)
     driver, watch = DifferentialDriver((0.0, 0.0), 1.5), MotionWatch(body)
     for period in (*range(15), *range(22, 30)):
         driver.advance(now_s := 0.1 * period)
@@ -105,7 +106,7 @@ def test_the_shift_of_a_matched_scan_moves_the_robot_and_is_no_motion():
 )
 def test_only_a_driver_that_turns_hard_may_stray_beyond_the_margins(has_driver, turning_rad_s, strays):
     mission = structs.replace(MISSION, drivers={"robot1": DriverChoice(driver="any")} if has_driver else {})
-    watch = MotionWatch(steered_body(mission, DifferentialDriver.wheel_limits))
+    watch = MotionWatch(steered_body(mission, BUILT_IN_LIMITS))
     for period in range(8):
         motion = watch.see((0.0, 0.0), 0.0, 0.1 * period)
         watch.log.tell(1.5, turning_rad_s, BODY.lasts_s, 0.1 * period)

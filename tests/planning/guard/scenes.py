@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from agents.hardware.differential import DifferentialDriver
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS
 from planning.guard.body import BodyState
 from planning.guard.scene import Commands, Hazard, Motion, Scene
 from planning.guard.verdict import judge
@@ -10,7 +10,7 @@ from tests.agents.mapping.mapped_team import WHEELS
 from tests.missions import make_mission, steered_body
 
 MISSION = make_mission((0, 0), (1, 0), [(2, 0)], **WHEELS)
-BODY = steered_body(MISSION, DifferentialDriver.wheel_limits)
+BODY = steered_body(MISSION, BUILT_IN_LIMITS)
 
 
 def scene_of(speed_m_s=0.0, position=(0.0, 0.0), heading_rad=0.0, **parts):

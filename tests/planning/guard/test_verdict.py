@@ -66,7 +66,7 @@ def test_turning_on_the_spot_needs_a_lease_no_hold_and_scans(part):
 @pytest.mark.parametrize("speed_m_s", [math.nan, math.inf, -math.inf, 1e30, -9.0, 0.02])
 @pytest.mark.parametrize("turning_rad_s", [math.nan, math.inf, -50.0, 0.0])
 def test_no_command_exceeds_the_body_or_creeps(speed_m_s, turning_rad_s):
-    body = replace(BODY, wheel_m_s=1.0, axle_m=0.3)
+    body = replace(BODY, dynamics=BODY.dynamics._replace(wheel_m_s=1.0, axle_m=0.3))
     speed_m_s, turning_rad_s, _ = permitted(scene_of(0.9, body=body), speed_m_s, turning_rad_s)
     assert abs(speed_m_s) + 0.15 * abs(turning_rad_s) <= 1.0 and abs(turning_rad_s) <= 3.0
     assert speed_m_s == 0.0 or abs(speed_m_s) > 0.03

@@ -85,7 +85,7 @@ def test_check_warns_of_a_battery_that_is_all_reserve(tmp_path):
 @pytest.mark.parametrize(
     ("keys", "sentence"),
     [
-        ("latency_s = 0.3", "robots.robot2.latency_s is given and robot2 has no driver"),
+        ("latency_s = 0.3", "robots.robot2.latency_s is given, and a disc has no such limit"),
         ("ranges = false\nrange_bound_m = 0.3", "robot2 has no ranging radio"),
         ("pose_noise_m = 0.2\npose_error_m = 0.1", r"more than robots.robot2.pose_error_m"),
         ('body = "tracks"', "robots.robot2.body is 'tracks'"),

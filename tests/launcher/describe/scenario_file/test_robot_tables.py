@@ -73,7 +73,7 @@ def test_how_long_a_body_brakes_follows_from_latency_and_deceleration(tmp_path: 
         ("[robots.robot2]\ndriver = 3", "robots.robot2.driver is a whole number; it must be text in quotes"),
         ("[robots.robot2]\noptions = { port = 1 }", "robots.robot2.options are given and robot2 has no driver"),
         ("options = { port = 1 }", "robots.options are given and robots.driver is not; add driver"),
-        ("latency_s = 0.2", "robots.latency_s is given and no robot has a driver"),
+        ("latency_s = 0.2", "robots.latency_s is given, and a disc has no such limit"),
         (f'{ALL}body = "disc"', "robots.body is 'disc' and robots have drivers"),
     ],
 )

@@ -39,7 +39,7 @@ def test_a_robots_keys_go_before_its_profile_and_that_before_the_teams() -> None
         (0.105, 0.205),
         (0.175, 0.46),
     ]
-    assert robots[2].braking_m == pytest.approx(0.46 * 0.14 + 0.46**2 / (2 * 0.9))
+    assert robots[2].braking_m == pytest.approx(0.46 * 0.3 + 0.46**2 / (2 * 0.9))
 
 
 def test_a_profile_fits_robots_with_and_without_drivers() -> None:
@@ -56,7 +56,7 @@ def test_a_profile_fits_robots_with_and_without_drivers() -> None:
         ("door_margin_m = 0.1", "robots.door_margin_m is given, and only a scanner finds the jambs"),
         ("[robots.robot2]\ndoor_margin_m = 0.1", "robots.robot2.door_margin_m is given, and only a scanner"),
         ("scanner = true\ndoor_margin_m = 0.05", "robots.door_margin_m is out of range; it must be at least 0.1"),
-        ('profile = "jackal"\ndeceleration_m_s2 = 9', "no robot has a driver"),
+        ("deceleration_m_s2 = 9", "a disc has no such limit"),
     ],
 )
 def test_faults_are_named(robots: str, said: str) -> None:

@@ -1,0 +1,24 @@
+"""How often, how far and how wide a robot's laser scanner sees."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+
+@dataclass(frozen=True, slots=True)
+class ScannerLimits:
+    """One model of scanner. The defaults are those of the built-in one."""
+
+    rate_hz: float = 5.0
+    reach_m: float = 8.0
+    field_deg: float = 360.0
+    """The field of view, which is centred on the robot's heading."""
+
+    @property
+    def sees_behind(self) -> bool:
+        """Whether the scanner looks all round. Otherwise its robot would reverse blindly."""
+        return self.field_deg >= 360.0
+
+
+BUILT_IN_SCANNER: Final = ScannerLimits()

@@ -1,0 +1,37 @@
+"""The limits of wheels and scanner that the keys of ``[robots]`` stand for."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS, USUAL_DELAY, WheelLimits
+from agents.scanner_limits import ScannerLimits
+from launcher.describe.scenario_file.robot_tables import Robots, wheel_speed_m_s
+
+
+def wheel_limits_of(robots: Robots) -> WheelLimits:
+    """What a robot on wheels can do. The built-in body's values stand in for those that the table lacks."""
+    usual_s, wheel_m_s = robots.usual_latency_s, wheel_speed_m_s(robots)
+    if robots.latency_s is not None and (usual_s is None or usual_s > robots.latency_s):
+        usual_s = USUAL_DELAY * robots.latency_s
+    stated = _stated(
+        gain_m_s2=robots.deceleration_m_s2,
+        turning_rad_s=robots.turning_rad_s,
+        turn_gain_rad_s2=robots.turning_rad_s2,
+        latency_s=usual_s,
+        wheel_m_s=wheel_m_s and max(wheel_m_s, robots.speed_m_s),  # a stated speed goes before the profile's wheels
+        axle_m=robots.axle_m,
+    )
+    return replace(BUILT_IN_LIMITS, **stated)
+
+
+def scanner_limits_of(robots: Robots) -> ScannerLimits | None:
+    """What a robot's scanner sees; None if it has none, or the table says nothing about it."""
+    field_deg = None if robots.body == "disc" else robots.scan_field_deg  # a disc has no heading
+    stated = _stated(rate_hz=robots.scan_hz, reach_m=robots.scan_reach_m, field_deg=field_deg)
+    return ScannerLimits(**stated) if robots.scanner and stated else None
+
+
+def _stated(**values: float | None) -> dict[str, Any]:
+    return {field: value for field, value in values.items() if value is not None}
