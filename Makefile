@@ -21,7 +21,7 @@ PAGE_TOOLS := .venv/page
 # Whoever forbids Python to keep bytecode has each of dozens of processes compile all packages anew: 3 s of work.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test test-long lint lint-page bench figures takeover air chaos chaos-short fuzz docs lock clean
+.PHONY: demo test test-long lint lint-page bench yardstick figures takeover air chaos chaos-short fuzz docs lock clean
 
 demo: $(READY)
 	$(BIN)/sightline demo
@@ -52,8 +52,13 @@ bench: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m $(if $(ONLY),tests.figures --print $(FIGURES),tests.benchmarks)
 
-# Measures and writes the tables of docs/measurements.md: about an hour on two cores that have nothing else to do.
-# `make figures ONLY=contact SCALE=3` makes one table, with three times as many missions.
+# Contact on fixed tours, beside the kept results of the commit AGAINST: about half an hour for all ROWS.
+yardstick: $(DEVELOPED)
+	OMP_NUM_THREADS=1 $(BIN)/python -m tests.yardstick $(ROWS) $(if $(AGAINST),--against $(AGAINST)) \
+		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(PICTURES),--pictures $(PICTURES))
+
+# Measures and writes the tables of docs/measurements.md: some 35 minutes on two cores that have nothing else to do.
+# `make figures ONLY=tags SCALE=3` makes one table, with three times as many missions.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m tests.figures $(FIGURES)

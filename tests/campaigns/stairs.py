@@ -30,7 +30,7 @@ from planning.building import Building
 from planning.environment import Environment
 from planning.map_files.map_file import read_map
 from planning.paths.geodesic import GeodesicMap
-from tests.figures.radio import keep_staying
+from tests.figures.staying import keep_staying
 from tests.places import SHARED
 
 REAL = SHARED / "maps" / "storeys" / "developed"

@@ -1,7 +1,7 @@
 """`make figures`: measures the tables of docs/measurements.md and the README's headline figures, and writes them.
 
     make figures                                 # all tables of the manual
-    make figures ONLY="contact advice" SCALE=3   # two tables, with three times as many missions
+    make figures ONLY=tags SCALE=3               # one table, with three times as many missions
     make bench ONLY=ratios                       # prints the tables of costs, and writes nothing
 
 Each table is written as soon as it is measured. A table that fails, or whose optional input is missing, stays as it is.

@@ -11,17 +11,17 @@ from importlib import import_module
 from multiprocessing import get_context
 from pathlib import Path
 
-from tests.figures.page import describe_commit, describe_machine, write_block, write_row
+from tests.figures.page import describe_commit, describe_machine, write_block
 from tests.figures.table import MissingInput, Size, Table
 
-TABLES = ("contact", "radio", "healing", "advice", "tags", "ranges", "signals")
+TABLES = ("yardstick", "tags", "ranges", "signals")
 """The tables of the manual. They are printed with their aims, and written without them."""
 
 RATIOS = ("simulation-cost", "live-cost", "growth", "start")
 """The tables that compare costs: with an earlier commit, or with a smaller mission."""
 
 ONLY_PRINTED = (
-    "references", "thesis", "deaths", "evidence", "building", "crews", "storeys", "fleet", "doors", "batteries",
+    "references", "thesis", "evidence", "building", "crews", "storeys", "fleet", "doors", "batteries",
     "faults", "data", "air", "demo", "speed", *RATIOS,
 )  # fmt: skip
 """The tables for developers, which `make bench` prints."""
@@ -68,5 +68,5 @@ def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) 
     print(f"\n{table.markdown()}\n\n{origin}\n", flush=True)
     if root is not None:
         write_block(root / "docs" / "measurements.md", name, f"\n{table.without_aims().markdown()}\n\n{origin}\n")
-        if table.headline:
-            write_row(root / "README.md", name, (*table.headline[:-1], table.headline[-1] + trial))
+        if table.is_headline:
+            write_block(root / "README.md", name, f"\n{table.without_aims().markdown()}\n")

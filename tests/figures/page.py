@@ -6,7 +6,6 @@ import os
 import platform
 import re
 import subprocess
-from collections.abc import Sequence
 from pathlib import Path
 
 from tests.places import ROOT
@@ -30,28 +29,14 @@ def write_block(document: Path, name: str, content: str) -> None:
     document.write_text(f"{before}{marker}{content}\n{rest[rest.index('<!-- end -->') :]}", encoding="utf-8")
 
 
-def write_row(document: Path, name: str, cells: Sequence[str]) -> None:
-    """Replace the row of a table that ends with the marker of this name.
-
-    Raises:
-        ValueError: the document has no such row.
-    """
-    marker = f"<!-- figures: {name} --> |"
-    lines = document.read_text(encoding="utf-8").split("\n")
-    if not any(line.endswith(marker) for line in lines):
-        raise ValueError(f"{document} has no place for {name}; add a row that ends with {marker}")
-    row = f"| {' | '.join(cells)} {marker}"
-    document.write_text("\n".join(row if line.endswith(marker) else line for line in lines), encoding="utf-8")
-
-
 def describe_commit() -> str:
-    """The commit of this tree, and whether more than documents differs from it."""
+    """The commit of this tree, and whether more than documents and kept results differs from it."""
 
     def git(*words: str) -> str:
         return subprocess.run(["git", *words], cwd=ROOT, capture_output=True, text=True, check=True).stdout.strip()
 
     try:
-        changed = git("status", "--porcelain", "--untracked-files=no", "--", ".", ":!*.md")
+        changed = git("status", "--porcelain", "--untracked-files=no", "--", ".", ":!*.md", ":!tests/yardstick/results")
         return f"commit {git('rev-parse', '--short=8', 'HEAD')}" + " with uncommitted changes" * bool(changed)
     except (OSError, subprocess.CalledProcessError):
         return "an unknown commit"

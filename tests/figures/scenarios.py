@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 Point = tuple[float, float]
@@ -57,3 +58,9 @@ def read_tour(file: Path) -> str:
 def on_floor12(*, scanners: bool = True) -> str:
     """Field conditions on `FLOOR12`."""
     return field_conditions(FLOOR12, (2.0, 6.0), (5.0, 6.0), scanners=scanners)
+
+
+def by_radio(tour: Path, tag: str = "helmet") -> str:
+    """The scenario of a tour with four robots, links by radio, and a worn tag."""
+    radio = f'model = "path-loss"\nlinks = "radio"\n[ranging]\ntag = "{tag}"\nsimulated = {{ model = "building" }}'
+    return re.sub(r"count = \d+", "count = 4", read_tour(tour)).replace('model = "sight"', radio) + "\n"

@@ -12,7 +12,7 @@ from launcher.review.judging.verdict import counted_shares
 from launcher.simulate.virtual_team import simulate
 from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED
-from tests.figures.radio import keep_staying
+from tests.figures.staying import keep_staying
 from tests.figures.table import MissingInput, Size, Table, judged
 from tests.places import SHARED
 from tests.storey_tours import BUILDINGS, write_tour

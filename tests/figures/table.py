@@ -6,7 +6,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from launcher.simulate.evaluation.summary import mean_of
-from launcher.wording import counted
 
 SHORTEST_S = 10.0
 """A shorter mission would end before the team has moved."""
@@ -35,8 +34,8 @@ class Table:
     rows: Sequence[Sequence[str]]
     notes: Sequence[str] = ()
     """Sentences below the table: sizes, and what was left out."""
-    headline: Sequence[str] = ()
-    """The cells of this table's row in the README, if it has one (:func:`headline_of`)."""
+    is_headline: bool = False
+    """Whether the README shows this table, too."""
     failures: Sequence[str] = ()
     """What must not happen and did. The table is written with them, and the command fails."""
     aims: Sequence[str] = ()
@@ -69,11 +68,6 @@ def with_interval(shares: Iterable[float], sign: str = "") -> str:
     """The mean in percent, and half the width of its 95 % interval if there are several values."""
     mean = mean_of(shares)
     return f"{100.0 * mean.value:{sign}.1f}" + (f" ± {100.0 * mean.half:.1f}" if mean.number > 1 else "")
-
-
-def headline_of(links: str, shares: Sequence[float], maps: int, comparison: str) -> tuple[str, ...]:
-    """A row of the README's table, from the share of contact in each tour."""
-    return links, f"{len(shares)} on {counted(maps, 'map')}", with_interval(shares), percent(min(shares)), comparison
 
 
 def judged(aim: str, *, met: bool) -> str:

@@ -12,8 +12,7 @@ from launcher.review.judging.verdict import counted_shares
 from launcher.simulate.virtual_team import simulate
 from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED
-from tests.figures.radio import by_radio
-from tests.figures.scenarios import TOURS
+from tests.figures.scenarios import TOURS, by_radio
 from tests.figures.table import Size, Table, judged, percent
 
 ROWS = {"helmet": 5.0, "body": 15.0}

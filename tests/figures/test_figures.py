@@ -4,17 +4,14 @@ from __future__ import annotations
 
 import re
 from importlib import import_module
-from pathlib import Path
 
 import pytest
 
 from launcher.api import simulate_scenario
-from launcher.describe.scenario_file.ground import read_with_map
-from tests.figures import contact
+from tests.figures import references
 from tests.figures.demo import leaders_lost
 from tests.figures.making import MODULES, TABLES, make_tables
 from tests.figures.page import blocks
-from tests.figures.scenarios import TOURS, read_tour
 from tests.figures.simulation_cost import compare
 from tests.figures.table import MissingInput, Size, Table, contact_of
 from tests.figures.timed_missions import TimedMission, simulator
@@ -35,14 +32,14 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
         "crash": "os._exit(1)",
         "miss": "raise MissingInput('there are no data')",
         "fail": "return Table(['missions'], [['1']], failures=['overlap'])",
-        "good": "return Table(['missions'], [[str(size.count(4))]], headline=('new', 'row'))",
+        "good": "return Table(['missions'], [[str(size.count(4))]], is_headline=True)",
     }
     for step, code in steps.items():
         (tmp_path / f"{step}.py").write_text(TABLE_MODULE.format(code))
     monkeypatch.syspath_prepend(tmp_path)
     (tmp_path / "docs").mkdir()
     page, readme = tmp_path / "docs" / "measurements.md", tmp_path / "README.md"
-    readme.write_text("| other | row |\n| old | row <!-- figures: good --> |\n")
+    readme.write_text("<!-- figures: good -->\nold\n<!-- end -->\n")
     page.write_text("".join(f"On {step}.\n<!-- figures: {step} -->\nold\n<!-- end -->\n" for step in steps))
 
     assert make_tables({step: step for step in steps}, Size(0.5), tmp_path) == ["crash", "fail"]
@@ -52,7 +49,7 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
     assert "**Failed:** overlap" in written["fail"]
     assert "| missions |\n|---|\n| 2 |" in written["good"]
     assert re.search(r"`make figures ONLY=good SCALE=0.5` at .*commit.* cores? of .*shortened trial", written["good"])
-    assert re.fullmatch(r"\| other \| row \|\n\| new \| row .*shortened trial.* good --> \|\n", readme.read_text())
+    assert blocks(readme.read_text())["good"].strip() == "| missions |\n|---|\n| 2 |"
     assert re.findall(r"On (\w+)\.", page.read_text()) == list(steps)
     assert "The table miss is left as it stands: there are no data." in capsys.readouterr().out
 
@@ -65,26 +62,6 @@ def test_the_page_has_every_table_with_its_origin_and_no_other_table():
         assert f"Measured by `make figures ONLY={name}" in text
         page = page.replace(text, "")
     assert "|---" not in page
-
-
-def test_the_figures_of_the_readme_stand_in_the_tables_that_they_come_from():
-    written = blocks((ROOT / "docs" / "measurements.md").read_text(encoding="utf-8"))
-    readme = (ROOT / "README.md").read_text(encoding="utf-8")
-    rows = re.findall(
-        r"^\| .* \| (\d+) on .* \| (.* \| .*) \| ([\d.]+) %.* figures: (\w+) --> \|$", readme, re.MULTILINE
-    )
-    assert [name for *_, name in rows] == ["contact", "radio", "healing"]
-    for tours, contact_and_worst, comparison, name in rows:
-        assert f"| {tours} | {contact_and_worst} |" in written[name]
-        assert f"| {comparison} " in written[name]
-
-
-@pytest.mark.parametrize("tour", TOURS, ids=lambda tour: tour.stem)
-def test_the_tours_of_the_readme_need_only_the_repository(tour, tmp_path):
-    (file := tmp_path / "tour.toml").write_text(read_tour(tour), encoding="utf-8")
-    scenario, _ = read_with_map(file)
-    assert Path(scenario.map).resolve().is_relative_to(ROOT)
-    assert scenario.robots.scanner and scenario.radio.model == "sight" and not scenario.agent.announces
 
 
 def test_aims_are_printed_but_stay_out_of_the_manual():
@@ -103,21 +80,21 @@ def test_every_table_can_be_imported(module):
 @pytest.mark.long
 def test_contact_and_timed_missions_are_those_that_a_user_simulates(tmp_path):
     file = tmp_path / "user.toml"
-    file.write_text(contact.tour_from_far_room("office", contact.ROWS[contact.FIELD]))
-    expected = simulate_scenario(file, seed=contact.FIRST_SEED, duration_s=4.0)
+    file.write_text(references.tour_from_far_room("office", references.ROWS[references.FIELD]))
+    expected = simulate_scenario(file, seed=references.FIRST_SEED, duration_s=4.0)
     share = expected.since_first_deployment.chain_connected
 
-    found = contact.run_missions(["office"], [contact.FIELD, contact.IDEAL], Size(0.01), 4.0, tmp_path)
+    found = references.run_missions(["office"], [references.FIELD, references.IDEAL], Size(0.01), 4.0, tmp_path)
     with simulator(ROOT, file) as simulate:
-        timed = simulate(contact.FIRST_SEED, 4.0)
+        timed = simulate(references.FIRST_SEED, 4.0)
 
     (field,), (ideal,) = found.values()
     assert field.driven_m == pytest.approx(expected.total_distance_m)
     assert ideal.driven_m != pytest.approx(field.driven_m)
     assert timed.metrics["total_distance_m"] == pytest.approx(expected.total_distance_m)
     assert contact_of(timed.metrics) == pytest.approx(share)
-    table = contact.tabulate(found, 4.0)
-    assert table.rows[0][:3] == (contact.FIELD, "1", f"{100 * share:.1f}")
+    table = references.tabulate(found, 4.0)
+    assert table.rows[0][:3] == (references.FIELD, "1", f"{100 * share:.1f}")
     assert {len(row) for row in table.rows} == {len(table.titles)}
 
 
