@@ -2,6 +2,6 @@
 
 from __future__ import annotations
 
-from maps.compilation.kernel import callee, kernel
+from maps.compilation.kernel import borrowing, callee, kernel
 
-__all__ = ["callee", "kernel"]
+__all__ = ["borrowing", "callee", "kernel"]

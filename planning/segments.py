@@ -12,7 +12,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 
 NO_CAPSULES: Final[Floats] = np.empty((0, 5))
 
@@ -26,6 +26,7 @@ def distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by:
     return math.sqrt(x * x + y * y)
 
 
+@borrowing
 @kernel
 def distance_to_capsules(x: float, y: float, capsules: Floats) -> float:
     """The distance of a point from the nearest capsule; below 0 inside one, and infinite if there is none."""

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
+import zlib
 from importlib import import_module
 from pathlib import Path
 
@@ -13,6 +15,7 @@ import pytest
 
 import launcher.kernels
 from launcher.describe.scenario_file.preparation import kernel_parts, prepare
+from maps.compilation.host_kind import host_kind
 from tests.places import ROOT
 
 COUNT = """
@@ -95,6 +98,22 @@ assert not cold, cold
 """
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
+
+
+def test_the_warm_up_proves_every_kernel_that_only_borrows() -> None:
+    """A kernel is kept only after its proof, under a name that covers its code, its types and the proof's own code."""
+    marked = {
+        (*file.relative_to(ROOT).with_suffix("").parts, name)
+        for package in ("planning", "estimation")
+        for file in (ROOT / package).rglob("*.py")
+        for name in re.findall(r"@borrowing\n@\w+\ndef (\w+)", file.read_text())
+    }
+    files = launcher.kernels.read_compiled(launcher.kernels.PARTS, host_kind())
+    # The lists may lack a callee, but each kernel has a symbol for every function that was compiled into it.
+    codes = (zlib.decompress(content) for name, content in files.items() if name.endswith(".kernel"))
+    symbols = b" ".join({symbol for code in codes for symbol in re.findall(rb"NumbaEnv\w+", code)}).decode()
+    assert marked
+    assert not [path for path in marked if "".join(f"{len(word)}{word}" for word in path) not in symbols]
 
 
 @pytest.fixture

@@ -24,7 +24,7 @@ import numpy as np
 
 from estimation.arrays import Floats, Ints
 from estimation.ellipsoids.quartic import negative_intervals
-from estimation.kernel import callee, kernel
+from estimation.kernel import borrowing, callee, kernel
 
 LINES = 65
 """Number of evenly spaced first lines of the sweep."""
@@ -205,6 +205,7 @@ def sweep(form: NormalForm, nodes: int, lines: Floats) -> tuple[list[Panel], Flo
     return panels, lines
 
 
+@borrowing
 @kernel
 def extents(lines: Floats, roots: Floats, M: Floats) -> tuple[float, float]:
     """Of a panel on the map, metres: the length of its boundary, and how far nodes lie from chords that skip them."""

@@ -28,7 +28,7 @@ import numpy as np
 
 from estimation.arrays import Floats
 from estimation.ellipsoids.ellipsoid import EPSILON, Ellipsoid, EmptyIntersection, NotAnEllipsoid
-from estimation.kernel import callee, kernel
+from estimation.kernel import borrowing, callee, kernel
 
 Size: TypeAlias = Literal["volume", "trace"]
 
@@ -105,6 +105,7 @@ def _check_dimensions(first: Ellipsoid, second: Ellipsoid) -> None:
         )
 
 
+@borrowing
 @callee
 def _k_and_size(
     weight: float, rest: float, first: Floats, second: Floats, squares: Floats, spreads: Floats, trace: bool
@@ -125,6 +126,7 @@ def _k_and_size(
     return k, len(first) * math.log(k) - log_determinant
 
 
+@borrowing
 @callee
 def _golden(
     first: Floats, second: Floats, squares: Floats, spreads: Floats, trace: bool, column: int
@@ -155,6 +157,7 @@ def _golden(
     return b, at_b
 
 
+@borrowing
 @kernel
 def _search_weight(first: Floats, second: Floats, squares: Floats, spreads: Floats, trace: bool) -> tuple[float, float]:
     """λ of the smallest ellipsoid and its k; or, where the least k is negative, that λ and k."""

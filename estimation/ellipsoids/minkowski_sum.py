@@ -13,7 +13,7 @@ import numpy as np
 
 from estimation.arrays import Floats
 from estimation.ellipsoids.fusion import PADDING
-from estimation.kernel import callee, kernel
+from estimation.kernel import borrowing, callee, kernel
 
 
 @callee
@@ -31,6 +31,7 @@ def enlarge(L: Floats, D: Floats) -> None:
             L[i, j] = (1.0 + PADDING) * stacked[j, i] if j <= i else 0.0
 
 
+@borrowing
 @kernel
 def summing_parameter(L: Floats, D: Floats) -> float:
     """The p of least volume; λᵢ are the eigenvalues of A Aᵀ, A = L⁻¹ D with a diagonal D (3,).

@@ -11,9 +11,10 @@ import math
 import numpy as np
 
 from estimation.arrays import Floats
-from estimation.kernel import callee, kernel
+from estimation.kernel import borrowing, callee, kernel
 
 
+@borrowing
 @callee
 def value(c: Floats, degree: int, x: float) -> float:
     """Σ c[i] xⁱ up to the degree."""
@@ -23,6 +24,7 @@ def value(c: Floats, degree: int, x: float) -> float:
     return total
 
 
+@borrowing
 @callee
 def root_between(c: Floats, degree: int, low: float, high: float, rising: bool) -> float:
     """The root of a polynomial that changes its sign once between two points, from below to above zero if rising."""
@@ -47,6 +49,7 @@ def root_between(c: Floats, degree: int, low: float, high: float, rising: bool) 
     return x
 
 
+@borrowing
 @callee
 def _roots(c: Floats, degree: int, turning: Floats, turns: int, low: float, high: float, found: Floats) -> int:
     """Roots strictly inside (low, high), ascending, given the turning points there; their number."""

@@ -19,7 +19,7 @@ from estimation.arrays import Floats
 from estimation.ellipsoids.fusion import PADDING
 from estimation.ellipsoids.minkowski_sum import enlarge
 from estimation.ellipsoids.strip_cut import EMPTY, REDUNDANT, THINNEST, cut_factor
-from estimation.kernel import callee, kernel
+from estimation.kernel import borrowing, callee, kernel
 
 STATE = 14
 """Numbers in a state."""
@@ -61,6 +61,7 @@ def begin(ax: float, ay: float, r0: float, r1: float, state: Floats) -> None:
     state[0], state[1] = ox, oy
 
 
+@borrowing
 @kernel
 def move_origin(state: Floats, dx: float, dy: float) -> None:
     """Move the frame's origin by Δ = (dx, dy); the set stays where it is on the map. Δ enters s = |x|² twice."""
@@ -73,6 +74,7 @@ def move_origin(state: Floats, dx: float, dy: float) -> None:
     state[1] += dy
 
 
+@borrowing
 @kernel
 def recentre(state: Floats) -> None:
     """Move the frame's origin to the grid point nearest to the centre."""
@@ -131,6 +133,7 @@ def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[i
     return outcome, weight, multiplier
 
 
+@borrowing
 @callee
 def _slope(t: float, e_max: float, e1: float, e2: float, g: Floats, gamma: float) -> tuple[float, float, float, float]:
     """At log(1 + μ e_max) = t: μ, k, the size of the terms of k, and k times dF/dμ for F = 3/2 log k − ½ Σ log(…)."""

@@ -13,7 +13,7 @@ import numpy as np
 
 from estimation.arrays import Floats, Ints
 from estimation.exact_sets.convex_polygon import clip, simplify
-from estimation.kernel import callee
+from estimation.kernel import borrowing, callee
 
 MOST_VERTICES = 16
 """Most vertices of one piece."""
@@ -118,6 +118,7 @@ def cut_piece(
     return written, enough
 
 
+@borrowing
 @callee
 def _facing(P: Floats, n: int, ax: float, ay: float) -> float:
     """Direction from an anchor to the middle of a piece."""
@@ -128,6 +129,7 @@ def _facing(P: Floats, n: int, ax: float, ay: float) -> float:
     return math.atan2(my, mx)
 
 
+@borrowing
 @callee
 def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[float, float]:
     """Where the line of the edge that begins at vertex i enters and leaves a circle, from 0 to 1 along the edge."""
@@ -146,6 +148,7 @@ def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[f
     return min(one, two), max(one, two)
 
 
+@borrowing
 @callee
 def _widen(span: Floats, P: Floats, n: int, i: int, t: float, ax: float, ay: float, facing: float) -> None:
     """Extend a span of angles (2,), relative to ``facing``, to the direction of a point on an edge."""
@@ -186,6 +189,7 @@ def _leave_disc(P: Floats, n: int, ax: float, ay: float, r: float, tolerance: fl
     return n
 
 
+@borrowing
 @callee
 def _holds(P: Floats, n: int, x: float, y: float) -> bool:
     """Whether a point is in a piece."""

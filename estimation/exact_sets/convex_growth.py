@@ -14,7 +14,7 @@ from estimation.arrays import Floats, Ints
 from estimation.exact_sets import convex_polygon
 from estimation.exact_sets.convex_cut import MOST_VERTICES, SCRATCH
 from estimation.exact_sets.convex_polygon import area, clip, hull, simplify, width
-from estimation.kernel import callee, kernel
+from estimation.kernel import borrowing, callee, kernel
 
 MOST_CROSSINGS = 16
 """Most crossings of two boundaries that are examined; two are the rule."""
@@ -60,6 +60,7 @@ def part(P: Floats, n: int, Q: Floats, m: int, other: Floats) -> tuple[int, int,
     return n, m, False
 
 
+@borrowing
 @callee
 def _separates(P: Floats, n: int, Q: Floats, m: int) -> bool:
     """Whether an edge of P has all of Q on its outer side, up to the distance by which clipping moves edges out."""
@@ -77,6 +78,7 @@ def _separates(P: Floats, n: int, Q: Floats, m: int) -> bool:
     return False
 
 
+@borrowing
 @callee
 def _inside(P: Floats, n: int, Q: Floats, m: int) -> bool:
     """Whether P lies in Q, to within rounding."""
@@ -90,6 +92,7 @@ def _inside(P: Floats, n: int, Q: Floats, m: int) -> bool:
     return True
 
 
+@borrowing
 @callee
 def _crossings(P: Floats, n: int, Q: Floats, m: int, points: Floats) -> int:
     """Write the points where the boundary of P enters or leaves Q into points (k, 2); their number."""

@@ -22,7 +22,7 @@ from estimation.arrays import Floats, Ints
 from estimation.exact_sets import convex_polygon
 from estimation.exact_sets.convex_cut import MOST_VERTICES, SCRATCH, cut_piece
 from estimation.exact_sets.convex_polygon import area, depth, distances, hull, simplify, width
-from estimation.kernel import callee, kernel
+from estimation.kernel import borrowing, callee, kernel
 
 MOST_PIECES = 512
 """Most pieces of one set."""
@@ -177,6 +177,7 @@ def ring(ax: float, ay: float, r0: float, r1: float, out: Floats, kept: Ints, pa
     return count
 
 
+@borrowing
 @callee
 def _polar(point: Floats, ax: float, ay: float, r: float, angle: float) -> None:
     """Fill a point (2,): at a distance and angle from an anchor."""
@@ -269,6 +270,7 @@ def moments(pieces: Floats, counts: Ints) -> Floats:
     return total
 
 
+@borrowing
 @kernel
 def total_area(pieces: Floats, counts: Ints) -> float:
     """Sum of the areas, m²."""

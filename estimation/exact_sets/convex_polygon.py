@@ -11,7 +11,7 @@ import math
 import numpy as np
 
 from estimation.arrays import Floats
-from estimation.kernel import callee, kernel
+from estimation.kernel import borrowing, callee, kernel
 
 ROUNDING_M = 1e-10
 """Half-planes move out by this much, and vertices nearer to each other count as one."""
@@ -23,6 +23,7 @@ DISC_SIDES = 16
 """Sides of the polygon that stands for a disc when a set grows."""
 
 
+@borrowing
 @kernel
 def clip(P: Floats, n: int, nx: float, ny: float, limit: float, out: Floats) -> int:
     """Write the part with nx·x + ny·y ≤ limit into out (at least n + 1 rows); the number of its vertices."""
@@ -44,6 +45,7 @@ def clip(P: Floats, n: int, nx: float, ny: float, limit: float, out: Floats) -> 
     return m if m >= 3 else 0
 
 
+@borrowing
 @kernel
 def area(P: Floats, n: int) -> float:
     """Area, m²."""
@@ -55,6 +57,7 @@ def area(P: Floats, n: int) -> float:
     return 0.5 * double
 
 
+@borrowing
 @kernel
 def width(P: Floats, n: int) -> float:
     """2 · area / perimeter of a piece, metres."""
@@ -65,6 +68,7 @@ def width(P: Floats, n: int) -> float:
     return 2.0 * area(P, n) / around if around > 0.0 else 0.0
 
 
+@borrowing
 @callee
 def depth(P: Floats, n: int, x: float, y: float) -> float:
     """Least distance by which a point is inside the lines of all edges, metres; negative outside."""
@@ -78,6 +82,7 @@ def depth(P: Floats, n: int, x: float, y: float) -> float:
     return deepest
 
 
+@borrowing
 @kernel
 def distances(P: Floats, n: int, x: float, y: float) -> tuple[float, float, bool]:
     """Least and greatest distance of the polygon from a point, and whether the point is inside."""
@@ -182,6 +187,7 @@ def grow(P: Floats, n: int, distance: float, out: Floats) -> int:
     return m
 
 
+@borrowing
 @callee
 def _normal(P: Floats, n: int, i: int) -> float:
     """Direction of the outer normal of the edge that begins at vertex i."""
@@ -189,6 +195,7 @@ def _normal(P: Floats, n: int, i: int) -> float:
     return math.atan2(P[i, 0] - P[j, 0], P[j, 1] - P[i, 1])
 
 
+@borrowing
 @callee
 def _near(p: Floats, q: Floats, distance: float) -> bool:
     """Whether no coordinate differs by more than a distance."""
@@ -223,6 +230,7 @@ def hull(P: Floats, n: int, Q: Floats, m: int, out: Floats) -> int:
     return k
 
 
+@borrowing
 @callee
 def _turns_right(a: Floats, b: Floats, c: Floats) -> bool:
     """Whether a, b, c turn right or go straight on."""

@@ -16,6 +16,8 @@ from numba.core.registry import CPUDispatcher
 from numba.core.target_extension import CPU, jit_registry
 from numba.core.types.misc import unliteral
 
+from maps.compilation.borrowing import COUNTS_REFERENCES, KernelCompiler
+
 _ENVIRONMENT = "_ZN08NumbaEnv"
 """Begins the names of the variables in which numba notes the Python module of each compiled function."""
 
@@ -24,8 +26,8 @@ class Callee(CPUDispatcher):  # type: ignore[misc]
     """Compiles a function for the kernels that call it."""
 
     def __init__(self, function: Any) -> None:
-        options = {"nopython": True, "no_cpython_wrapper": True, "no_cfunc_wrapper": True}
-        super().__init__(function, targetoptions=options, pipeline_class=_CalleeCompiler)
+        options = {"nopython": True, "no_cpython_wrapper": True, "no_cfunc_wrapper": True, COUNTS_REFERENCES: True}
+        super().__init__(function, targetoptions=options, pipeline_class=_OwnCalleeCompiler)
 
     def __call__(self, *_: Any, **__: Any) -> NoReturn:
         """Refuse a call from Python, for which there is no machine code."""
@@ -53,6 +55,10 @@ class _CalleeCompiler(Compiler):  # type: ignore[misc]
         self.state.library = _CalleeLibrary(self.state.targetctx.codegen(), function.__qualname__)
         self.state.library.enable_object_caching()
         return super().compile_extra(function)
+
+
+class _OwnCalleeCompiler(_CalleeCompiler, KernelCompiler):
+    """Compiles our callees. Some of numba's own count no references either, by rules that our proof does not know."""
 
 
 class _CalleeLibrary(JITCodeLibrary):  # type: ignore[misc]

@@ -77,6 +77,7 @@ def _describe_code(code: CodeType, function: FunctionType, functions: list[Funct
 def _describe(value: Any, function: FunctionType, functions: list[FunctionType]) -> Iterator[str]:
     """What a kernel sees of a value when it is compiled."""
     if isinstance(value, Dispatcher):
+        yield str(sorted(value.targetoptions.items()))  # the caller holds a copy of the code that they lead to
         value = value.py_func
     if isinstance(value, FunctionType):
         functions.append(value)

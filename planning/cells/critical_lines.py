@@ -18,7 +18,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from planning.arrays import Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 NONE = -1
 """No vertex, no wall."""
@@ -90,6 +90,7 @@ def _distinct(end_vertex: Ints) -> Ints:
     return np.sort(np.unique(key, return_index=True)[1])
 
 
+@borrowing
 @callee
 def _shoot(
     vertices: Floats, after: Ints, before: Ints, start: int, ux: float, uy: float, tolerance: float, tilt: float
@@ -139,6 +140,7 @@ def _find_rays(vertices: Floats, after: Ints, before: Ints, reflex: Ints, tolera
     return base[rows], direction[rows], reach[rows], end_vertex[rows], end_wall[rows]
 
 
+@borrowing
 @kernel
 def _shoot_rays(
     vertices: Floats,
@@ -183,6 +185,7 @@ def _find_bitangents(
     return base, direction, reach[:count], end_vertex[:count], end_wall[:count]
 
 
+@borrowing
 @callee
 def _is_tangent(vertices: Floats, after: Ints, before: Ints, v: int, ux: float, uy: float, tolerance: float) -> bool:
     """Whether both walls of vertex v lie strictly on one side of the line through it along the unit vector u."""
@@ -192,6 +195,7 @@ def _is_tangent(vertices: Floats, after: Ints, before: Ints, v: int, ux: float, 
     return bool((side_b > tolerance and side_c > tolerance) or (side_b < -tolerance and side_c < -tolerance))
 
 
+@borrowing
 @callee
 def _blocks(
     vertices: Floats, after: Ints, a: int, v: int, ux: float, uy: float, length: float, tolerance: float

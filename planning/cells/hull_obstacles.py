@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 CornerIndices = NDArray[np.int32]
 
@@ -49,6 +49,7 @@ def _side(px: float, py: float, qx: float, qy: float, x: float, y: float) -> flo
     return (qx - px) * (y - py) - (qy - py) * (x - px)
 
 
+@borrowing
 @callee
 def crosses(walls: Floats, w: int, px: float, py: float, qx: float, qy: float) -> bool:
     """Whether the segment from p to q crosses wall w from its front."""
@@ -58,6 +59,7 @@ def crosses(walls: Floats, w: int, px: float, py: float, qx: float, qy: float) -
     return bool((_side(px, py, qx, qy, ax, ay) > 0.0) != (_side(px, py, qx, qy, bx, by) > 0.0))
 
 
+@borrowing
 @kernel
 def find_bridges(corners: Floats, p: int, p_end: int, q: int, q_end: int) -> tuple[int, int, int, int]:
     """Both bridges of two disjoint convex polygons: ends of the left one, first polygon first, then of the right.
@@ -73,6 +75,7 @@ def find_bridges(corners: Floats, p: int, p_end: int, q: int, q_end: int) -> tup
     return a, b, c, d
 
 
+@borrowing
 @callee
 def _find_extremes(corners: Floats, first: int, end: int, ux: float, uy: float) -> tuple[int, int]:
     """The corners of a polygon farthest to the right and to the left, seen in direction u."""
@@ -87,6 +90,7 @@ def _find_extremes(corners: Floats, first: int, end: int, ux: float, uy: float) 
     return right, left
 
 
+@borrowing
 @callee
 def _find_bridge(
     corners: Floats, p_first: int, p_end: int, q_first: int, q_end: int, p: int, q: int, side: float
@@ -112,6 +116,7 @@ def _find_bridge(
     return p, q
 
 
+@borrowing
 @callee
 def find_entering(
     corners: Floats, p: int, p_end: int, q: int, q_end: int, walls: Floats, candidates: Ints, count: int, most: int
@@ -177,6 +182,7 @@ def find_tangents(corners: Floats, starts: Ints, walls: Floats) -> tuple[CornerI
     return right, left
 
 
+@borrowing
 @kernel
 def is_inside_hull(corners: Floats, x: float, y: float, p: int, p_left: int, q: int, q_left: int) -> bool:
     """Whether (x, y) is strictly inside the hull of two polygons: no line through the point has both on one side.

@@ -33,7 +33,7 @@ from planning.cells.hull_obstacles import (
     is_inside_hull,
     sort_walls,
 )
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 SHRINKAGE = 1e-6
 """A smaller value tolerates less rounding: 1e-9 loses edges between slivers."""
@@ -199,6 +199,7 @@ def _find_visible(
     return seen
 
 
+@borrowing
 @callee
 def _find_ends(
     corners: Floats,

@@ -11,9 +11,10 @@ from __future__ import annotations
 import numpy as np
 
 from planning.arrays import Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 
+@borrowing
 @callee
 def _meets_hull(corners: Floats, ax: float, ay: float, bx: float, by: float) -> bool:
     """Whether a wall meets the hull of four corners (4, 2)."""
@@ -41,6 +42,7 @@ def _meets_hull(corners: Floats, ax: float, ay: float, bx: float, by: float) -> 
     return True
 
 
+@borrowing
 @callee
 def find_bounds(points: Floats, start: int, stop: int) -> tuple[float, float, float, float]:
     """Least and greatest x, least and greatest y of the points (n, 2) from ``start`` to before ``stop``."""
@@ -51,6 +53,7 @@ def find_bounds(points: Floats, start: int, stop: int) -> tuple[float, float, fl
     return left, right, low, high
 
 
+@borrowing
 @callee
 def _hull_is_free(corners: Floats, walls: Floats, near: Ints, count: int) -> bool:
     """Whether the first ``count`` of the walls ``near`` keep clear of the hull of four corners (4, 2)."""

@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from planning.arrays import Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -107,6 +107,7 @@ def _judge_wall(
     return 1 if beyond else 0
 
 
+@borrowing
 @callee
 def _judge_walls(
     px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float,

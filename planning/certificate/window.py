@@ -11,9 +11,10 @@ import numpy as np
 from planning.arrays import Bools, Floats, Ints
 from planning.certificate.clearance import approach
 from planning.certificate.hull import find_bounds, see_throughout
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 
+@borrowing
 @callee
 def _stands(points: Floats, start: int) -> bool:
     """Whether a point of a list equals the next one."""
@@ -70,6 +71,7 @@ def bound_pieces(points: Floats, first: Ints, last: Ints) -> Floats:
     return bounds
 
 
+@borrowing
 @callee
 def _approach(points: Floats, i: int, i_last: int, j: int, j_last: int) -> tuple[float, float, float]:
     """The least distance between two pieces, and the place on the first where it occurs."""
@@ -119,6 +121,7 @@ def find_distances(points: Floats, first: Ints, last: Ints, bounds: Floats, radi
     return found
 
 
+@borrowing
 @callee
 def _sees(points: Floats, first: Ints, last: Ints, w: int, i: int, j: int, walls: Floats, reach: float) -> bool:
     # Distance is convex, so two pieces are nowhere farther apart than two of their corners.
@@ -185,6 +188,7 @@ def find_networks(
     return parts, links
 
 
+@borrowing
 @callee
 def _join(root: Ints, i: int, j: int) -> None:
     """Merge two components, under the lower of their lowest members."""
@@ -194,6 +198,7 @@ def _join(root: Ints, i: int, j: int) -> None:
             root[member] = low
 
 
+@borrowing
 @callee
 def _are_joined(root: Ints, asked: Ints) -> bool:
     joined = True

@@ -17,7 +17,7 @@ from numpy.typing import ArrayLike
 from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.environment.triangulation import Triangulation, find_share, point_is_free
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 
 PIECES_PER_QUARTER: Final = 2
 """Straight pieces about a corner. Fewer than for shortest paths: sight takes time with every wall."""
@@ -48,6 +48,7 @@ def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:
     return places
 
 
+@borrowing
 @kernel
 def _pull_inside(places: Floats, triangles: Triangulation) -> None:
     """Do that in place. The square of cells that is searched grows until nothing beyond it can be nearer."""

@@ -16,7 +16,7 @@ import numpy as np
 
 from planning.arrays import Floats, Int32s, Ints
 from planning.environment.triangulation import Triangulation, find_share, find_triangle, find_wall, squared_distance
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 _Values = TypeVar("_Values", Ints, Int32s, Floats)
 
@@ -24,6 +24,7 @@ _ON: Final = 2.0
 """A place is on a side that is no farther than so many tolerances."""
 
 
+@borrowing
 @kernel
 def enter(px: float, py: float, triangles: Triangulation) -> tuple[int, float, float]:
     """The triangle that holds a place, metres, and the place itself.
@@ -42,6 +43,7 @@ def enter(px: float, py: float, triangles: Triangulation) -> tuple[int, float, f
     return t, px, py
 
 
+@borrowing
 @kernel
 def is_on_side(t: int, px: float, py: float, triangles: Triangulation) -> bool:
     """Whether a place in triangle t, metres, is on a side of it."""
@@ -98,6 +100,7 @@ def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
     return doors[:n]
 
 
+@borrowing
 @callee
 def _holds(value: int, values: Ints, n: int) -> bool:
     """Whether a value is among the first n."""

@@ -24,7 +24,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats
 from planning.environment.triangulation import Triangulation, find_cell, find_triangle, point_is_free
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 _HIDDEN: Final = 0
 _SEEN: Final = 1
@@ -33,6 +33,7 @@ _NEAR: Final = -1
 _AT_CORNERS: Final = -2
 
 
+@borrowing
 @callee
 def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> int:
     """The half-edge through which the segment leaves triangle t, which holds p, or `_NEAR`.
@@ -74,6 +75,7 @@ def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triang
     return _NEAR
 
 
+@borrowing
 @callee
 def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> int:
     """Follow the segment from triangle t, which holds p, to q, or to the first wall."""
@@ -109,6 +111,7 @@ def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangu
             edge, ax, ay = left, cx, cy
 
 
+@borrowing
 @callee
 def _touch(
     wall: int, px: float, py: float, qx: float, qy: float, corners: Floats, tolerance: float
@@ -210,6 +213,7 @@ def _grazes(px: float, py: float, qx: float, qy: float, triangles: Triangulation
     return True
 
 
+@borrowing
 @kernel
 def points_see(px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> bool:
     """Whether two points see each other, metres, map frame; points in walls see nothing.
@@ -222,6 +226,7 @@ def points_see(px: float, py: float, qx: float, qy: float, triangles: Triangulat
     return found == _SEEN or (found == _NEAR and _grazes(px, py, qx, qy, triangles))
 
 
+@borrowing
 @callee
 def sees_from(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> bool:
     """`points_see` for a place in triangle t, or in none if that is -1."""

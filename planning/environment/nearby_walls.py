@@ -7,7 +7,7 @@ import numpy as np
 from planning.arrays import Floats, Ints
 from planning.environment.expansion import grow
 from planning.environment.triangulation import Triangulation
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 
 @kernel
@@ -52,6 +52,7 @@ def find_walls_near(points: Floats, triangles: Triangulation) -> Ints:
     return found[:n]
 
 
+@borrowing
 @callee
 def _find_heights(points: Floats, start: float, stop: float) -> tuple[float, float]:
     """The least and the greatest y of the convex hull of points (k, 2) between two x; it reaches there."""

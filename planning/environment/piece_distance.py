@@ -16,7 +16,7 @@ from planning.environment import Environment
 from planning.environment.line_of_sight import points_see
 from planning.environment.triangulation import Triangulation
 from planning.environment.visible_region import find_ring, look_from_near
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 JoinedPolygons: TypeAlias = tuple[Floats, Ints]
 """``corners`` (n, 2) float, and ``starts`` (m + 1,) int: piece i has the corners from ``starts[i]`` to the next."""
@@ -45,6 +45,7 @@ def distances_to_view(
     return np.maximum(_to_view(eyes, *pieces, enough_m + 0.5 * error_m, wider.triangles) - 0.5 * error_m, 0.0)
 
 
+@borrowing
 @kernel
 def shortest_line(corners: Floats, starts: Ints, ring: Floats) -> tuple[float, float, float, float]:
     """Ends of a shortest line from some pieces to a polygon (k, 2); one point twice where they overlap. O(n k)."""
@@ -76,6 +77,7 @@ def _to_view(eyes: Floats, corners: Floats, starts: Ints, enough: float, triangl
     return distances
 
 
+@borrowing
 @callee
 def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, float]:
     """The squared distance between two polygons, and the point of each at which it is taken."""
@@ -110,6 +112,7 @@ def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, fl
     return best
 
 
+@borrowing
 @callee
 def _holds(ring: Floats, x: float, y: float) -> bool:
     """Whether a point is inside a polygon, by the number of sides that a ray from it crosses."""

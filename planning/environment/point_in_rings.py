@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from planning.arrays import Floats
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 
 
+@borrowing
 @kernel
 def rings_hold(x: float, y: float, walls: Floats, tolerance: float) -> bool:
     """Whether a point lies in the closed space that walls (w, 2, 2) bound, metres, or within the tolerance of them.

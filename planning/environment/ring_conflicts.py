@@ -7,7 +7,7 @@ import math
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 NOTHING = 0
 TOUCHES = 1
@@ -65,6 +65,7 @@ def _distance_squared(px: float, py: float, ax: float, ay: float, bx: float, by:
     return dx * dx + dy * dy
 
 
+@borrowing
 @callee
 def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, float, float]:
     """How two walls (2, 2) meet and where; ``shared`` counts the ends that they share by construction.

@@ -20,7 +20,7 @@ from planning.building_limits import MOST_LANDINGS, MOST_TURNS
 from planning.environment.line_of_sight import points_see
 from planning.environment.triangulation import Triangulation
 from planning.environment.wall_grid import count_walls
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.plane import APART_M, PITCH_M
 
 LANDING_M: Final = 2.5
@@ -62,11 +62,13 @@ def tabulate(building: Building, margin_m: float = 0.0) -> Floats:
     return np.concatenate([[building.middle_x_m], rows.ravel()])
 
 
+@borrowing
 @callee
 def _find_layer(x: float, table: Floats) -> int:
     return min(max(math.floor(float(x - table[0]) / PITCH_M + 0.5), 0), (len(table) - 1) // _ROW - 1)
 
 
+@borrowing
 @callee
 def _find_share(x: float, y: float, row: int, table: Floats) -> float:
     """How far up a flight a point of the building's frame is, from 0 to 1; 0 on a storey."""
@@ -87,6 +89,7 @@ def _find_share(x: float, y: float, row: int, table: Floats) -> float:
     return float((reached - level) / table[row + _RUN])
 
 
+@borrowing
 @callee
 def _pass_gate(ax: float, ay: float, bx: float, by: float, row: int, storey: int, table: Floats) -> float:
     """At which share a line from a, on a storey, to b passes that storey's gate of a flight; -1 if it does not."""
@@ -146,6 +149,7 @@ def trace_line(px: float, py: float, qx: float, qy: float, table: Floats) -> Lin
     return math.sqrt(u * u + v * v + rise * rise), 0.0 if is_along else abs(floors), is_along, near, far
 
 
+@borrowing
 @callee
 def count_walls_on(line: Line, walls: Floats, enough: int) -> int:
     """The walls on both pieces of a line, given a :attr:`~planning.environment.Environment.wall_grid`."""

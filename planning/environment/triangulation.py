@@ -20,7 +20,7 @@ import shapely
 
 from planning.arrays import Bools, Floats, Int32s, Ints
 from planning.environment.polygon_validation import InvalidEnvironment
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 Triangulation: TypeAlias = tuple[Floats, Int32s, Int32s, Floats, float]
 """A plain tuple, which numba takes from Python in less than a microsecond.
@@ -99,6 +99,7 @@ def _lay_grid(vertices: Floats, number: int, tolerance: float, covered_m2: float
     return np.array([*low, 1.0 / side, math.floor(width / side) + 1, math.floor(height / side) + 1])
 
 
+@borrowing
 @callee
 def _may_meet(corners: Floats, t: int, x0: float, y0: float, x1: float, y1: float) -> bool:
     """Whether a triangle may reach into a box: no side has all of the box beyond it."""
@@ -142,6 +143,7 @@ def _fill_cells(corners: Floats, grid: Floats, tolerance: float) -> Int32s:
     return lists
 
 
+@borrowing
 @callee
 def find_cell(x: float, y: float, grid: Floats) -> int:
     """The cell that holds a point, or -1."""
@@ -151,6 +153,7 @@ def find_cell(x: float, y: float, grid: Floats) -> int:
     return -1
 
 
+@borrowing
 @kernel
 def find_triangle(x: float, y: float, corners: Floats, cells: Int32s, grid: Floats) -> int:
     """A triangle that holds a point, metres, or -1 if there is none. O(1) on average."""
@@ -166,6 +169,7 @@ def find_triangle(x: float, y: float, corners: Floats, cells: Int32s, grid: Floa
     return -1
 
 
+@borrowing
 @callee
 def find_share(x: float, y: float, a: Floats, b: Floats) -> float:
     """Where a point is nearest to the segment from a (2,) to b (2,), as a share of its length."""
@@ -174,6 +178,7 @@ def find_share(x: float, y: float, a: Floats, b: Floats) -> float:
     return min(1.0, max(0.0, float(share)))
 
 
+@borrowing
 @callee
 def squared_distance(x: float, y: float, a: Floats, b: Floats) -> float:
     """Square of the distance of a point from the segment between a (2,) and b (2,)."""
@@ -182,6 +187,7 @@ def squared_distance(x: float, y: float, a: Floats, b: Floats) -> float:
     return float(dx * dx + dy * dy)
 
 
+@borrowing
 @callee
 def find_wall(x: float, y: float, triangles: Triangulation) -> int:
     """A wall, as a half-edge, that is within the tolerance of a point, metres, on either side; -1 if there is none.
@@ -199,6 +205,7 @@ def find_wall(x: float, y: float, triangles: Triangulation) -> int:
     return -1
 
 
+@borrowing
 @kernel
 def point_is_free(x: float, y: float, triangles: Triangulation) -> bool:
     """Whether a point, metres, lies in the closed free space, which reaches into walls by the tolerance.

@@ -36,7 +36,7 @@ from planning.environment.environment import Environment
 from planning.environment.line_of_sight import points_see
 from planning.environment.nearby_walls import find_walls_near
 from planning.environment.triangulation import Triangulation, point_is_free
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.motion_plan import TimedPath
 
 _SHORTEST: Final = 1e-9
@@ -92,6 +92,7 @@ def sees_throughout(environment: Environment, segment_i: ArrayLike, segment_j: A
     return bool(_hull_is_free(corners, environment.triangles))
 
 
+@borrowing
 @callee
 def _add_roots(c0: float, c1: float, c2: float, cuts: Floats, n: int) -> int:
     """Append roots and extremum of c0 + c1 t + c2 t² in (0, 1) to the n cuts; return the new n."""
@@ -253,6 +254,7 @@ def _find_times(times: Floats, p: Floats, q: Floats, triangles: Triangulation) -
     return found[:n].copy()
 
 
+@borrowing
 @callee
 def _depth_in_triangle(x: float, y: float, a: Floats, b: Floats, c: Floats) -> float:
     """Depth of a point inside a triangle: its distance from the nearest side; negative outside."""

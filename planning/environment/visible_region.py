@@ -15,7 +15,7 @@ from planning.arrays import Floats
 from planning.environment.environment import Environment
 from planning.environment.expansion import enter, find_doors, look_through
 from planning.environment.triangulation import Triangulation
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 
 def visible_region(environment: Environment, place: tuple[float, float]) -> shapely.Polygon:
@@ -174,6 +174,7 @@ def find_ring(px: float, py: float, triangles: Triangulation) -> tuple[Floats, b
     return ring[: n + 1], _is_simple(px, py, ring, n, tolerance)
 
 
+@borrowing
 @callee
 def _drop_repeated(ring: Floats, n: int, tolerance: float) -> int:
     """Leave out those of the first n corners that repeat the one before them; return the new number.
@@ -194,6 +195,7 @@ def _drop_repeated(ring: Floats, n: int, tolerance: float) -> int:
     return kept
 
 
+@borrowing
 @callee
 def _is_simple(px: float, py: float, ring: Floats, n: int, tolerance: float) -> bool:
     """Whether the ring of n corners around a place surely does not cross itself; to ask shapely takes far longer.

@@ -9,7 +9,7 @@ import numpy as np
 import shapely
 
 from planning.arrays import Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 ROOM_M: Final = 3.0
 """What is solid for longer stands for rooms that the map does not show, with one more wall after each such length."""
@@ -62,6 +62,7 @@ def _count_stretch(length_m: float) -> int:
     return 1 + int(length_m / ROOM_M) if length_m > THINNEST_M else 0
 
 
+@borrowing
 @callee
 def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough: int) -> int:
     """The walls between p and q, metres; the same in both directions. It stops counting at ``enough``.

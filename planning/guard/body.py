@@ -6,7 +6,7 @@ import math
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 
 
 class Dynamics(NamedTuple):
@@ -90,6 +90,7 @@ def next_speed(speed_m_s: float, told_m_s: float, gain_m_s2: float, brake_m_s2: 
     return speed_m_s + max(-gain_m_s2 * for_s, min(gain_m_s2 * for_s, told_m_s - speed_m_s))
 
 
+@borrowing
 @kernel
 def advance(state: BodyState, speed_m_s: float, turning_rad_s: float, for_s: float, dynamics: Dynamics) -> BodyState:
     """The state of a body on wheels that has been told a speed and a turning rate for a short time."""

@@ -22,7 +22,7 @@ from planning.arrays import Bools, Floats
 from planning.environment.line_of_sight import sees_from
 from planning.environment.sight_across import sees_across
 from planning.environment.triangulation import Triangulation, find_triangle
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.links.radio_links import spare_across_db, spare_db
 from planning.plane import APART_M, PITCH_M
 
@@ -55,6 +55,7 @@ def _passes(px: float, py: float, qx: float, qy: float, x: float, y: float, gap:
     return math.hypot(x - share * vx, y - share * vy) <= gap
 
 
+@borrowing
 @kernel
 def carries(px: float, py: float, qx: float, qy: float, max_length: float, dead: Floats) -> bool:
     """Whether a link from p to q would carry messages if no wall were in its way. O(L) for L dead links."""
@@ -71,6 +72,7 @@ def carries(px: float, py: float, qx: float, qy: float, max_length: float, dead:
     return True
 
 
+@borrowing
 @callee
 def _carries_across(px: float, py: float, qx: float, qy: float, max_length: float, dead: Floats) -> bool:
     """:func:`carries` for two layers. A link counts as dead there if both its ends are near those of a dead one."""
@@ -84,6 +86,7 @@ def _carries_across(px: float, py: float, qx: float, qy: float, max_length: floa
     return True
 
 
+@borrowing
 @callee
 def _links_across(px: float, py: float, qx: float, qy: float, links: LinkTables) -> bool:
     """Whether positions in two layers of a building are linked directly."""
@@ -94,6 +97,7 @@ def _links_across(px: float, py: float, qx: float, qy: float, links: LinkTables)
     return sees_across(px, py, qx, qy, links[0], links[6])
 
 
+@borrowing
 @kernel
 def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
     """What :func:`linked_from` needs to know of a position: its triangle, and a bit for each router group it reaches.
@@ -115,6 +119,7 @@ def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
     return triangle, groups
 
 
+@borrowing
 @kernel
 def linked_from(located: tuple[int, int], px: float, py: float, qx: float, qy: float, links: LinkTables) -> bool:
     """Whether p, which :func:`locate` has described, is linked with q, directly or over routers."""

@@ -15,7 +15,7 @@ import numpy as np
 from planning.arrays import Bools, Floats
 from planning.environment.sight_across import count_walls_on, trace_line
 from planning.environment.wall_grid import count_walls
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.plane import APART_M
 from planning.radio.coverage import LIVE_SHARE, PLANNED_SHARE
 from planning.radio.path_loss import (
@@ -94,6 +94,7 @@ def _within_most_cells(places: Floats) -> Floats:
     return np.asarray(places[(sides_m / PLACE_M + 2.0).prod(axis=1) <= MOST_CELLS])
 
 
+@borrowing
 @callee
 def _add_up_places_db(px: float, py: float, qx: float, qy: float, length_m: float, table: Floats) -> float:
     columns, rows = int(table[_COLUMNS]), int(table[_ROWS])
@@ -109,6 +110,7 @@ def _add_up_places_db(px: float, py: float, qx: float, qy: float, length_m: floa
     return total_db * length_m / (steps * PLACE_M)
 
 
+@borrowing
 @callee
 def _spare_in_sight_db(length_m: float, table: Floats) -> float:
     if length_m <= BREAK_M:
@@ -116,6 +118,7 @@ def _spare_in_sight_db(length_m: float, table: Floats) -> float:
     return float(table[_ALLOWED] - NEAR_DB * math.log10(BREAK_M) - FAR_DB * math.log10(length_m / BREAK_M))
 
 
+@borrowing
 @callee
 def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats) -> float:
     """What the link from p to q has beyond the margin that is asked of it, dB. Below 0, only the sign is right.
@@ -149,6 +152,7 @@ def spare_across_db(px: float, py: float, qx: float, qy: float, walls: Floats, t
     return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * math.sqrt(max(variance, 0.0)))
 
 
+@borrowing
 @callee
 def _spare_anywhere_db(
     px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats, layers: Floats

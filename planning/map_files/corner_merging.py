@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from planning.arrays import Bools, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 _Counts: TypeAlias = NDArray[np.int32]
 """Of cells in a row: half as large as other integers here, for there are as many as cells."""
@@ -102,6 +102,7 @@ def _find_meeting(points: Ints, a: int, b: int, c: int, d: int, meeting: Ints) -
     return best
 
 
+@borrowing
 @callee
 def _is_clear(
     points: Ints,
@@ -136,6 +137,7 @@ def _is_clear(
     return not (_has_core(pa, pb, p, counts) or _has_core(pb, pc, p, counts) or _has_core(pc, pd, p, counts))
 
 
+@borrowing
 @callee
 def _turn(p: Ints, q: Ints, r: Ints) -> int:
     """Twice the signed area of a triangle: positive if r is to the left of pq."""
@@ -143,6 +145,7 @@ def _turn(p: Ints, q: Ints, r: Ints) -> int:
     return doubled
 
 
+@borrowing
 @callee
 def _holds(p: Ints, q: Ints, r: Ints, point: Ints) -> bool:
     """Whether the closed triangle pqr, counter-clockwise, contains a point; never true without area."""

@@ -11,7 +11,7 @@ import heapq
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.map_files.corner_merging import merge_corners
 
 _BUCKET = 16
@@ -179,6 +179,7 @@ def _cut_corners(
     return removed
 
 
+@borrowing
 @callee
 def _doubled_area(points: Ints, a: int, v: int, b: int) -> int:
     """Twice the signed area of the triangle of three points, given by index."""
@@ -187,6 +188,7 @@ def _doubled_area(points: Ints, a: int, v: int, b: int) -> int:
     return area
 
 
+@borrowing
 @callee
 def _occupied(
     points: Ints, a: int, v: int, b: int, alive: Bools, order: Ints, bucket_starts: Ints, columns: int

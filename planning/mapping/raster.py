@@ -15,7 +15,7 @@ import shapely
 from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Floats, Int8s
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 
 CELL_M: Final = 0.05
 """Coarser cells would thicken the walls beside a door until no robot fits through."""
@@ -83,6 +83,7 @@ def near(edges: Floats, within_m: float, corner: Index, size: Index) -> Bools:
     return marks
 
 
+@borrowing
 @kernel
 def _fill(marks: Bools, edges: Floats) -> None:
     """By the number of edges below each centre, which has whole coordinates here."""
@@ -98,6 +99,7 @@ def _fill(marks: Bools, edges: Floats) -> None:
             marks[i, j] = marks[i, j] != marks[i, j - 1]
 
 
+@borrowing
 @kernel
 def _stroke(marks: Bools, edges: Floats, reach: float) -> None:
     columns, rows = marks.shape

@@ -14,7 +14,7 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats, Int8s, Int32s, Ints
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 from planning.mapping.expectation import EXPLAINED, FLOOR, FRONTIER, PLAN_WALL, THIN, Expectation
 from planning.mapping.raster import CELL_M, FREE, OCCUPIED, TILE, Index
 
@@ -145,6 +145,7 @@ def _shifted(cells: Int8s, tiles: Index) -> Int8s:
     return moved
 
 
+@borrowing
 @kernel
 def _add_hits(
     odds: Int8s,
@@ -176,6 +177,7 @@ def _add_hits(
         has_before, u0, v0 = True, u, v
 
 
+@borrowing
 @kernel
 def _add_misses(
     odds: Int8s,
@@ -213,6 +215,7 @@ def _add_misses(
                 along += stride
 
 
+@borrowing
 @kernel
 def _forget_overruled(odds: Int8s, before: Int8s, flags: Int8s, stamps: Int32s, stamp: int) -> None:
     for i in range(odds.shape[0]):

@@ -23,7 +23,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Int8s, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.links.link_model import LinkModel
 from planning.motion.team_roadmap import TeamRoadmap, see_throughout, watches
 from planning.scheduling.order_search import is_joined
@@ -109,6 +109,7 @@ def _link_paths(model: LinkModel, paths: Sequence[Floats]) -> Bools:
     return np.array(links, dtype=np.bool_).reshape(len(paths), len(paths))
 
 
+@borrowing
 @callee
 def _find_slot(state: Ints, known: Ints, slots: Ints) -> int:
     """Slot of a deployment, or a free slot for it, in a hash table of rows of ``known``, -1 if empty."""
@@ -131,6 +132,7 @@ def _find_slot(state: Ints, known: Ints, slots: Ints) -> int:
     return slot
 
 
+@borrowing
 @callee
 def _keeps_clear(mover: int, u: Floats, v: Floats, at: Ints, radii: Floats, places: Floats, tolerance: float) -> bool:
     """Whether a mover's disc touches no other on the way from u to v."""
@@ -168,6 +170,7 @@ def _look_around(at: Ints, visible: Bools, path_sees: Bools, path_links: Bools, 
                 adjacent[j] |= 1 << i
 
 
+@borrowing
 @callee
 def _stays_joined(mover: int, seen: int, needed: int, adjacent: Ints, trial: Ints) -> bool:
     """Whether the required members are joined while the mover sees only the members ``seen``."""
@@ -244,6 +247,7 @@ def _search(
     return known[:count], best
 
 
+@borrowing
 @callee
 def _sum_ways(state: Ints, to_go: Floats) -> float:
     left = 0.0

@@ -31,7 +31,7 @@ from planning.arrays import Bools, Floats, Int8s, Ints
 from planning.environment import Environment
 from planning.environment.line_of_sight import points_see
 from planning.environment.triangulation import Triangulation
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.links.link_model import LinkModel
 from planning.scheduling.pair_sight import mark_sight
 
@@ -222,6 +222,7 @@ def _join_places(places: Floats, visible: Bools, inside: Bools, known: int, tria
     return edges[:count].copy()
 
 
+@borrowing
 @kernel
 def watches(
     edge: int, place: int, places: Floats, visible: Bools, edges: Ints, vertices: Floats, tolerance: float,

@@ -13,7 +13,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats, Int32s, Ints
 from planning.environment import Environment
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.paths.legs import Legs, find_legs
 from planning.paths.tangents import find_tangents
 
@@ -135,6 +135,7 @@ def search_from(
                     size += 1
 
 
+@borrowing
 @callee
 def _rise(key: float, node: int, keys: Floats, nodes: Ints, size: int) -> None:
     """Add an entry to a heap of this size."""
@@ -145,6 +146,7 @@ def _rise(key: float, node: int, keys: Floats, nodes: Ints, size: int) -> None:
     keys[k], nodes[k] = key, node
 
 
+@borrowing
 @callee
 def _sink(keys: Floats, nodes: Ints, size: int) -> None:
     """Put the entry after a heap of this size in the place of its first one."""

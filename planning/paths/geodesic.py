@@ -21,7 +21,7 @@ from planning.environment import Environment
 from planning.environment.line_of_sight import points_see, sees_from
 from planning.environment.polygon_validation import name_place
 from planning.environment.triangulation import Triangulation, find_triangle, find_wall, point_is_free
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 from planning.paths.corner_paths import (
     CornerPaths,
     find_all_paths,
@@ -277,6 +277,7 @@ def finish(
     return lengths
 
 
+@borrowing
 @kernel
 def _put_on_wall(point: Floats, walls: Floats) -> None:
     """Move a point (2,) to the nearest one on a wall."""

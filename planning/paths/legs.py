@@ -15,7 +15,7 @@ from planning.arrays import Floats, Int32s, Ints
 from planning.environment.expansion import enter, find_doors, grow, is_on_side, look_through
 from planning.environment.line_of_sight import points_see
 from planning.environment.triangulation import Triangulation
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.plane import APART_M, PITCH_M
 
 Legs: TypeAlias = tuple[Ints, Ints, Floats]
@@ -26,6 +26,7 @@ _NEXT_TO: Final = 4.0
 """So many tolerances."""
 
 
+@borrowing
 @callee
 def is_tangent(px: float, py: float, corners: Floats, i: int, tolerance: float) -> bool:
     """Whether the segment from p could continue straight past reflex vertex i: its neighbours are on one side.
@@ -45,6 +46,7 @@ def is_tangent(px: float, py: float, corners: Floats, i: int, tolerance: float) 
     return left or right
 
 
+@borrowing
 @callee
 def find_first_portal(corners: Floats) -> int:
     """Where the ends of portals begin among the corners. They come last, and are their own neighbours."""

@@ -31,7 +31,7 @@ from planning.environment.line_of_sight import points_see
 from planning.environment.nearby_walls import find_walls_near
 from planning.environment.triangulation import Triangulation, find_wall, point_is_free
 from planning.environment.visible_interval import sees_throughout
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.motion_plan import read_points
 
 if TYPE_CHECKING:
@@ -201,6 +201,7 @@ def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulati
     return pieces[:count]
 
 
+@borrowing
 @callee
 def _find_foot(x: float, y: float, segment: Floats) -> tuple[float, float]:
     """The point of a segment (2, 2) nearest to a given point."""
@@ -222,6 +223,7 @@ def _cross(one: Floats, other: Floats) -> bool:
     return bool(sides[0] * sides[1] < 0.0 and sides[2] * sides[3] < 0.0)
 
 
+@borrowing
 @callee
 def _measure_straight(borders: Floats, windows: Floats, triangles: Triangulation) -> float:
     """Shortest straight way, metres, from segments (b, 2, 2) to others (n, 2, 2); inf if walls block all."""

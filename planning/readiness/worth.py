@@ -14,7 +14,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Bytes, Float32s, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
 
 BASE: Final = 0
@@ -52,6 +52,7 @@ def count_lacking(way: Floats, places: Floats, between: Bytes, model: LinkTables
     return lacking
 
 
+@borrowing
 @kernel
 def link_member(ways: Floats, member: int, links: Bools, model: LinkTables, agent_model: LinkTables) -> None:
     """Enter into ``links`` (T, k, k) with whom a member is linked on these paths (k, T, 2)."""

@@ -12,12 +12,13 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import callee
+from planning.kernel import borrowing, callee
 
 _AT_ONCE: Final = 1e-12
 """Robots reach limits together if the difference is at most this share of a line."""
 
 
+@borrowing
 @callee
 def admits(elements: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bools, joined: Bools, part: Ints) -> bool:
     """Whether a combination of elements (k,) is allowed; ``part`` (k,) is scratch."""
@@ -76,6 +77,7 @@ def line_is_free(
                 elements[i] += 2 * way[i]
 
 
+@borrowing
 @callee
 def _share(i: int, start: int, end: int, element: int, limits: Floats, firsts: Ints) -> float:
     """Place of an even element's limit on robot i's way from one limit to another, 0 to 1."""
@@ -83,6 +85,7 @@ def _share(i: int, start: int, end: int, element: int, limits: Floats, firsts: I
     return float((limits[firsts[i] + element // 2] - first) / (limits[firsts[i] + end] - first))
 
 
+@borrowing
 @callee
 def span(a: Ints, b: Ints, limits: Floats, firsts: Ints, pace: Floats) -> float:
     """Seconds that the slowest robot needs from its limit in ``a`` (k,) to that in ``b``."""
@@ -92,6 +95,7 @@ def span(a: Ints, b: Ints, limits: Floats, firsts: Ints, pace: Floats) -> float:
     return longest
 
 
+@borrowing
 @callee
 def measure_left(a: Ints, limits: Floats, firsts: Ints, pace: Floats) -> float:
     """Sum of all robots' remaining seconds from their limits in ``a`` (k,)."""

@@ -25,7 +25,7 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.coordination_diagram import CoordinationDiagram
 from planning.scheduling.diagram_lines import admits, line_is_free, measure_left, span
 
@@ -94,6 +94,7 @@ def search_diagram(diagram: CoordinationDiagram, speeds_m_s: ArrayLike, most_nod
     return Route(turns, status == _FOUND, status == _EXHAUSTED)
 
 
+@borrowing
 @callee
 def _find_slot(at: Ints, points: Ints, slots: Ints) -> int:
     """Slot of a grid point (k,) in a hash table of rows of ``points``, or the empty slot (−1) for it."""
@@ -131,6 +132,7 @@ def _double(
     return more_points, more_costs, more_turned_at, more_done, slots
 
 
+@borrowing
 @callee
 def _move(move: int, at: Ints, last: Ints, following: Ints, elements: Ints) -> bool:
     """Write the result of a move from ``at`` (k,), and the elements on the way; return whether the move exists.

@@ -20,7 +20,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bytes, Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.pair_conflicts import find_cluster, find_last_ahead, find_last_conflicts, move_freely
 from planning.scheduling.pair_prospects import OPEN, mark_prospects
 from planning.scheduling.pair_tables import PairTables
@@ -116,6 +116,7 @@ def _sum_up(durations: Floats) -> Floats:
     return remaining
 
 
+@borrowing
 @callee
 def _rank(state: Ints, last: Ints, remaining: Floats, ranked: Ints) -> int:
     """Write the members that are not at their goals, longest remaining time first; return their number."""

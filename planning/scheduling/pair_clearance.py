@@ -12,10 +12,11 @@ import math
 import numpy as np
 
 from planning.arrays import Bytes, Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.path_elements import divide_block
 
 
+@borrowing
 @callee
 def _to_segment(x: float, y: float, a: Floats, b: Floats) -> float:
     """Distance of a point from a segment."""
@@ -25,11 +26,13 @@ def _to_segment(x: float, y: float, a: Floats, b: Floats) -> float:
     return math.hypot(a[0] + share * wx - x, a[1] + share * wy - y)
 
 
+@borrowing
 @callee
 def _side(a: Floats, b: Floats, p: Floats) -> float:
     return float((b[0] - a[0]) * (p[1] - a[1]) - (b[1] - a[1]) * (p[0] - a[0]))
 
 
+@borrowing
 @kernel
 def segment_distance(a: Floats, b: Floats, c: Floats, d: Floats) -> float:
     """The least distance between the segments a–b and c–d, points (2,), metres; either may have length 0."""
@@ -41,6 +44,7 @@ def segment_distance(a: Floats, b: Floats, c: Floats, d: Floats) -> float:
     )
 
 
+@borrowing
 @callee
 def _farthest(a: Floats, b: Floats, c: Floats, d: Floats) -> float:
     return max(

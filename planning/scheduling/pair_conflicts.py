@@ -10,7 +10,7 @@ from __future__ import annotations
 import numpy as np
 
 from planning.arrays import Bytes, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.pair_tables import APART, SEES
 
 
@@ -49,6 +49,7 @@ def find_last_ahead(conflicts: Ints) -> Ints:
     return ahead
 
 
+@borrowing
 @callee
 def move_freely(conflicts: Ints, state: Ints, last: Ints, moved: Ints) -> bool:
     """Advance every member whose next piece has no remaining conflict by one piece; return whether any advances.
@@ -67,6 +68,7 @@ def move_freely(conflicts: Ints, state: Ints, last: Ints, moved: Ints) -> bool:
     return any_moves
 
 
+@borrowing
 @callee
 def find_cluster(ahead: Ints, state: Ints, member: int) -> int:
     """The group of a given member, as bits: members with direct or indirect conflicts on their remaining ways."""

@@ -15,7 +15,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bytes, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.pair_tables import APART, SEES
 
 OPEN: Final = 4
@@ -40,6 +40,7 @@ def find_seen(bits: Bytes, starts: Ints, sizes: Ints) -> Ints:
     return seen
 
 
+@borrowing
 @callee
 def _spread(reached: int, whole: Ints, among: int) -> int:
     """Members of the set ``among`` that are joined to ``reached`` within the set; ``whole`` (k,): who can see whom."""
@@ -146,6 +147,7 @@ def _is_open(bits: Bytes, start: int, sizes: Ints, i: int, j: int, reach: Ints, 
     return bool(np.all(bits[start : start + sizes[i] * sizes[j]] & APART))
 
 
+@borrowing
 @callee
 def _leads_on(
     bits: Bytes, start: int, width: int, a: int, b: int, last_a: int, last_b: int, reach: Ints, joined: int,
@@ -169,6 +171,7 @@ def _leads_on(
     )
 
 
+@borrowing
 @callee
 def _is_free(bits: Bytes, start: int, width: int, e: int, f: int, reach: Ints, joined: int, required: bool) -> bool:
     """Whether two members may be on elements e and f, if only these two matter."""

@@ -21,7 +21,7 @@ from planning.arrays import Bytes, Floats, Ints
 from planning.environment.line_of_sight import points_see
 from planning.environment.nearby_walls import find_walls_near
 from planning.environment.triangulation import Triangulation
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.path_elements import divide_block
 
 _KEEPS_OUT: Final = 0
@@ -30,6 +30,7 @@ _ENTERS: Final = 2
 _PARTS: Final = 3
 
 
+@borrowing
 @callee
 def _overlap(hull: Floats, ux: float, uy: float, ax: float, ay: float, bx: float, by: float) -> float:
     """Overlap of a wall and four points along an axis, in units of the axis vector's length."""
@@ -88,6 +89,7 @@ def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolera
     return _ENTERS
 
 
+@borrowing
 @callee
 def _judge_walls(hull: Floats, corners: Floats, tolerance: float, order: Ints, count: int) -> tuple[int, int]:
     """The worst verdict on the first ``count`` walls in ``order``; number of those that enter, moved to its front."""
@@ -115,6 +117,7 @@ def _judge_walls(hull: Floats, corners: Floats, tolerance: float, order: Ints, c
     return worst, kept
 
 
+@borrowing
 @callee
 def _lines_are_free(hull: Floats, triangles: Triangulation) -> bool:
     for k in range(2):

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from planning.arrays import Floats, Ints
-from planning.kernel import callee
+from planning.kernel import borrowing, callee
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -53,6 +53,7 @@ def cut_path(path: Floats, longest_m: float, halvings: int = 0) -> PathElements:
     return PathElements(nodes, corners)
 
 
+@borrowing
 @callee
 def divide_block(a: int, b: int, c: int, d: int, count: int, waiting: Ints, top: int) -> int:
     """Push the halves of a block onto a stack, or the ends of a pair of elements; return the new top.

@@ -14,7 +14,7 @@ from collections.abc import Sequence
 import numpy as np
 
 from planning.arrays import Bytes, Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.motion_plan import TimedPath
 from planning.scheduling.pair_tables import APART, SEES, PairTables
 from planning.scheduling.path_elements import PathElements
@@ -66,6 +66,7 @@ def _count_faults(bits: Bytes, starts: Ints, sizes: Ints) -> Ints:
     return faults
 
 
+@borrowing
 @callee
 def _sum_faults(faults: Ints, start: int, width: int, a: int, b: int, c: int, d: int, kind: int) -> int:
     """Number of faults among elements a to b of one member and c to d of another."""

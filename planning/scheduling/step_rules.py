@@ -11,7 +11,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from planning.arrays import Bytes, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.pair_prospects import OPEN
 from planning.scheduling.pair_tables import APART, SEES
 
@@ -26,6 +26,7 @@ class Demand:
     """(k,) int: the members that each member must see."""
 
 
+@borrowing
 @kernel
 def is_joined(adjacent: Ints, joined: int) -> bool:
     """Whether a set of members is in one component; ``adjacent`` (k,): the members that each one sees, as bits."""
@@ -43,6 +44,7 @@ def is_joined(adjacent: Ints, joined: int) -> bool:
     return True
 
 
+@borrowing
 @callee
 def _is_connected(adjacent: Ints, joined: int, links: Ints) -> bool:
     for i in range(links.shape[0]):
@@ -51,6 +53,7 @@ def _is_connected(adjacent: Ints, joined: int, links: Ints) -> bool:
     return is_joined(adjacent, joined)
 
 
+@borrowing
 @callee
 def _look(bits: Bytes, starts: Ints, sizes: Ints, elements: Ints, state: Ints, i: int) -> int:
     """The members that member i sees, as bits, with all members on these elements.
@@ -68,6 +71,7 @@ def _look(bits: Bytes, starts: Ints, sizes: Ints, elements: Ints, state: Ints, i
     return seen
 
 
+@borrowing
 @callee
 def stand(
     bits: Bytes, starts: Ints, sizes: Ints, state: Ints, joined: int, links: Ints, elements: Ints, adjacent: Ints

@@ -11,7 +11,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
 
 LEEWAY_M: Final = 0.15
@@ -85,6 +85,7 @@ def _widen(
     return ax, ay, bx, by, math.floor(1e3 * (radius_m + leeway_m)) / 1e3 if leeway_m >= THINNEST_M else -1.0
 
 
+@borrowing
 @callee
 def _away_from(capsule: Floats, x: float, y: float) -> tuple[float, float]:
     """The unit vector from the nearest point of a capsule's axis to a position; zero on the axis."""

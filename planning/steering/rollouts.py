@@ -15,7 +15,7 @@ import numpy as np
 from planning.arrays import Floats
 from planning.guard.body import BodyState, Dynamics, advance
 from planning.guard.tracks import approach_m
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.plane import PITCH_M
 from planning.steering.window import Grid, interpolate, look_up_way
 
@@ -78,6 +78,7 @@ def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, 
     return aims
 
 
+@borrowing
 @callee
 def _is_in_sight(clearances: Grid, x: float, y: float, u: float, v: float, length_m: float) -> bool:
     """Whether no wall lies on the segment from (x, y) along the unit vector (u, v)."""
@@ -91,6 +92,7 @@ def _is_in_sight(clearances: Grid, x: float, y: float, u: float, v: float, lengt
     return True
 
 
+@borrowing
 @callee
 def _pace_behind(
     x: float, y: float, heading: float, persons: Floats, step: int, dynamics: Dynamics, clearances: Grid
@@ -198,6 +200,7 @@ def roll_out(
     return tracks, commands, crashes
 
 
+@borrowing
 @callee
 def _pursue(route: Floats, nearest: int, x: float, y: float, ahead_m: float) -> tuple[int, float, float]:
     """The route's nearest point from an earlier one on, the heading to a point farther on, and the way left."""

@@ -12,7 +12,7 @@ from typing import Final, TypeAlias
 import numpy as np
 
 from planning.arrays import Floats
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 from planning.segments import distance_to_capsules, distance_to_segment
 
 Grid: TypeAlias = tuple[Floats, float, float, float]
@@ -40,6 +40,7 @@ def measure_clearances(walls: Floats, x0: float, y0: float, cell_m: float, nodes
     return clearances
 
 
+@borrowing
 @kernel
 def interpolate(values: Floats, x0: float, y0: float, cell_m: float, x: float, y: float) -> float:
     """The value of a grid at a position; outside the window, that at its border."""
@@ -124,6 +125,7 @@ def measure_ways(
     return ways
 
 
+@borrowing
 @kernel
 def look_up_way(ways: Floats, x0: float, y0: float, cell_m: float, x: float, y: float) -> float:
     """The way left from a position, by the four nodes around it, of which some may lie in a wall."""

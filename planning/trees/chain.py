@@ -28,7 +28,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.trees.deployment import TooFewRobots, identify_robots
 from planning.trees.ordered_chain import search_in_order
 
@@ -168,6 +168,7 @@ def _look_onward(W: Floats, to_end: Floats, least: Floats, relays: int) -> Float
     return onward
 
 
+@borrowing
 @callee
 def _improve(seen: Floats, weights: Floats, cost: float) -> None:
     """Lower ``seen`` to ``cost + weights`` where that is less; without branches, so that it is vectorised."""

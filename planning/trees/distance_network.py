@@ -14,7 +14,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from planning.arrays import Floats, Ints
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.trees.shortest_paths import NO_PREDECESSOR
 from planning.trees.tree import NoTree
 
@@ -98,6 +98,7 @@ def lower(W: Floats, costs: Floats, predecessors: Nodes, limits: Floats, step: f
                 _pass_on(W[u], costs[u], u, costs, predecessors)
 
 
+@borrowing
 @callee
 def _pass_on(weights: Floats, cost: float, node: int, costs: Floats, predecessors: Nodes) -> None:
     """Propagate over the links of one node; a separate function, so that it is vectorised."""

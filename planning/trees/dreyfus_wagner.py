@@ -19,7 +19,7 @@ from __future__ import annotations
 import numpy as np
 
 from planning.arrays import Floats
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.trees.approximate_steiner import takahashi_matsuyama
 from planning.trees.distance_network import DistanceNetwork, Nodes, lower
 from planning.trees.shortest_paths import NO_PREDECESSOR
@@ -112,6 +112,7 @@ def _solve(
                 costs[X, v] = np.inf
 
 
+@borrowing
 @callee
 def _join(one: Floats, other: Floats, both: Floats) -> None:
     for v in range(len(both)):

@@ -25,7 +25,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Floats, Int32s
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 
 BLOCK: Final = 32
 """Nodes per block: 32 rows of some hundred floats stay in the second-level cache."""
@@ -101,6 +101,7 @@ def _close_rows(rows: Floats, rows_via: Int32s, start: int) -> None:
         _relax(rows[i], rows_via[i], 0, rows.shape[1], before[i, start:end], before, start)
 
 
+@borrowing
 @callee
 def _relax(distances: Floats, via: Int32s, low: int, high: int, offsets: Floats, rows: Floats, first: int) -> None:
     """distances[j] = min over k of offsets[k] + rows[k, j], for j from low to high; row k is that of node first + k.

@@ -18,7 +18,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from planning.arrays import Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 
 PlaceIndices = NDArray[np.uint32]
 
@@ -113,6 +113,7 @@ def _compress(W: Floats, mu: float) -> tuple[Ints, PlaceIndices, Floats]:
     return starts, neighbours, weights
 
 
+@borrowing
 @kernel
 def _one_by_one(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs: Floats, products: Floats) -> None:
     """Four independent minima at a time, so that none waits for the previous one."""

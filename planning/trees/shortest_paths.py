@@ -12,7 +12,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Int32s
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.trees.floyd_warshall import find_distances, find_predecessors
 
 NO_PREDECESSOR: Final = -1
@@ -161,6 +161,7 @@ def _settle(W: Floats, source: int, relays: Bools, distances: Floats, predecesso
                     _rise(heap, places, distances, head)
 
 
+@borrowing
 @callee
 def _improves(weights: Floats, distances: Floats, distance: float) -> bool:
     """Whether any distance falls. Counts without branches, so that the loop is vectorised."""
@@ -170,6 +171,7 @@ def _improves(weights: Floats, distances: Floats, distance: float) -> bool:
     return improved > 0
 
 
+@borrowing
 @callee
 def _sink(heap: Int32s, places: Int32s, distances: Floats, node: int, size: int) -> None:
     """Insert the node at the free root of a heap of this size, and let it sink."""
@@ -189,6 +191,7 @@ def _sink(heap: Int32s, places: Int32s, distances: Floats, node: int, size: int)
     places[node] = place
 
 
+@borrowing
 @callee
 def _rise(heap: Int32s, places: Int32s, distances: Floats, node: int) -> None:
     """Let a node rise from its place after its distance fell."""

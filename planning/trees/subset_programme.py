@@ -32,7 +32,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 from planning.trees.min_plus import SparseLinks, min_plus
 
 ROOT: Final = -1
@@ -155,6 +155,7 @@ def solve_subsets(
     )
 
 
+@borrowing
 @kernel
 def _root(
     rooted: Floats, states: Ints, costs: Floats, counts: Ints, strides: Ints, hanging: Floats, finite_hanging: Bools

@@ -15,7 +15,7 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from planning.arrays import Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
 
 ROUNDING: Final = 1e-12
 """Greatest relative difference between the weights of a link's two directions; summing in different orders causes
@@ -153,6 +153,7 @@ def joining_tree(W: Floats, edges: Iterable[tuple[int, int]], terminals: Ints) -
     return Tree(float(W[joined[:, 0], joined[:, 1]].sum()), joined, nodes)
 
 
+@borrowing
 @kernel
 def _faults(W: Floats) -> int:
     """Number of weights in the upper half that are negative, NaN, or differ from their mirror image, even slightly.
