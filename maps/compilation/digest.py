@@ -16,7 +16,7 @@ from typing import Any
 import numpy as np
 from numba.core.dispatcher import Dispatcher
 
-_PLAIN = (bool, int, float, complex, str, bytes, type(None), type(Ellipsis), np.generic)
+_PLAIN = (bool, int, float, complex, str, bytes, slice, type(None), type(Ellipsis), np.generic)
 
 
 def digest(*words: object) -> str:

@@ -251,3 +251,19 @@ def test_what_has_no_digest_is_named() -> None:
     exec("def kernel(): return table", names)
     with pytest.raises(TypeError, match=r"sampled\.kernel uses \{\}"):
         digest_function(names["kernel"])
+
+
+def test_a_digest_tells_constant_slices_apart() -> None:
+    """From Python 3.14 on, the slice of ``row[:2]`` is a constant of the code. Here it is one on every Python."""
+
+    def digest_with(part: slice) -> str:
+        def cut(row):
+            return row["part"]
+
+        constants = tuple(part if constant == "part" else constant for constant in cut.__code__.co_consts)
+        cut.__code__ = cut.__code__.replace(co_consts=constants)
+        assert cut("abcd") == "abcd"[part]
+        return digest_function(cut)
+
+    assert digest_with(slice(2)) == digest_with(slice(2))
+    assert len({digest_with(part) for part in (slice(2), slice(3), slice(2, None), slice(None, 2, 2))}) == 4
