@@ -79,7 +79,10 @@ class MissionMarkers:
         if self._chain is not None and self._chain[1] >= since_s:
             links = [link for link in self._chain[0].links if bodies.keys() >= {*link.ends}]
             ends = [(bodies[end][0], SEES[link.sees]) for link in links for end in link.ends]
-            markers.append(self._marker("chain", LINES, ends, 0.08))
+            markers.append(self._marker("chain", LINES, ends, 0.02))
+            hops = (hop for route in self._chain[0].routes for hop in pairwise(route) if bodies.keys() >= {*hop})
+            ends = [(bodies[end][0], SEES[True]) for hop in hops for end in hop]
+            markers.append(self._marker("route", LINES, ends, 0.1))
         markers.append(self._marker("team", SPHERES, bodies.values(), 2.0 * self._radius_m))
         markers += [
             self._name(number, _LABELS.get(peer, peer), bodies[peer][0]) for number, peer in enumerate(sorted(bodies))

@@ -5,15 +5,16 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from itertools import pairwise
 from typing import Final
 
 from agents.briefing import Person, Team
 from agents.situation.agent_in_view import AgentInView, AgentRegion
 from agents.situation.alarm_book import Concern
+from agents.situation.believed_links import BelievedLinks, Connection
 from agents.situation.chain_watch import ChainWatch, Probed
 from agents.situation.concerns import chain_concerns, priority_concerns, way_concerns
 from agents.situation.estimate_report import report_region, shortened
-from agents.situation.indispensable import BelievedLinks
 from agents.situation.situation_words import describe_chain
 from agents.situation.whereabouts import reach_m
 from agents.team.link_watch import LinkWatch
@@ -64,6 +65,7 @@ class PersonWatch:
         """The person's region when they were last ranged or heard; the region only grows afterwards."""
         self._heard_s = -math.inf
         """When that was."""
+        self._route: tuple[str, ...] = ()
 
     def look(self, order: DeploymentOrder | None, places: Mapping[str, Point], at: Point | None, now_s: float) -> bool:
         """Look at the chain to the person, as :meth:`ChainWatch.look` does; whether anything has changed."""
@@ -113,13 +115,17 @@ class PersonWatch:
     def _is_only_ranged(self) -> bool:
         return bool(self.chain.holds) and self.name not in self._peers
 
-    def find_indispensable(self, believed: BelievedLinks, now_s: float) -> tuple[str, ...] | None:
-        """The robots and routers without which the person would be out of contact; None: unknown."""
+    def connect(self, believed: BelievedLinks, now_s: float) -> Connection:
+        """How the person is joined to the base station. The route keeps to the last one and to the plan if it can."""
 
         def link_of(peer: str, place: Point) -> LinkFinding:
             return self._measured(peer, self.name, now_s) or LinkFinding(self._in_view.seen_from(peer, place, now_s))
 
-        return believed.indispensable(self._base, None if self._last is None else self._last.center, link_of)
+        preferred = [*pairwise(self._route), *(link.ends for link in self.chain.links)]
+        position = None if self._last is None else self._last.center
+        connection = believed.connect(self._base, self.name, position, link_of, preferred)
+        self._route = connection.route
+        return connection
 
     def report_estimate(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
         """The message of a region that :meth:`locate` has returned."""

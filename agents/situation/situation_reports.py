@@ -21,6 +21,7 @@ from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Publish, Record, Woken
 from agents.situation.agent_in_view import AgentInView
 from agents.situation.alarm_book import AlarmBook, Concern
+from agents.situation.believed_links import BelievedLinks, Connection
 from agents.situation.concerns import (
     blocked_concerns,
     floor_concerns,
@@ -31,7 +32,6 @@ from agents.situation.concerns import (
 )
 from agents.situation.crew_contact import indispensable_to_any, outside, sum_up
 from agents.situation.gap_watch import GapWatch
-from agents.situation.indispensable import BelievedLinks
 from agents.situation.map_report import describe_map
 from agents.situation.person_watch import PersonWatch
 from agents.situation.standstill import Standstill
@@ -225,8 +225,8 @@ class SituationReports:
         gap = None if all(watch.chain.holds for watch in self._inside) else self._gaps.gap(now_s)
         unheard = self._gaps.unheard(now_s)
         if speaks:
-            for name, members in self._find_indispensable(places, now_s).items():
-                contacts[name] = structs.replace(contacts[name], indispensable=members)
+            for name, (route, members) in self._connect(places, now_s).items():
+                contacts[name] = structs.replace(contacts[name], route=route, indispensable=members)
             persons = [contacts.get(name) or outside(name) for name in self._watches]
             effects.append(Publish(self._report_chain(epoch, persons, gap, unheard, led=led)))
         news = self._watch_alarms(contacts, places, gap, unheard, led=led, speaks=speaks, now_s=now_s)
@@ -265,8 +265,8 @@ class SituationReports:
                 states[robot] = state
         return states
 
-    def _find_indispensable(self, places: Mapping[str, Point], now_s: float) -> dict[str, tuple[str, ...] | None]:
-        """Each person who is in contact → the robots and routers that this depends on."""
+    def _connect(self, places: Mapping[str, Point], now_s: float) -> dict[str, Connection]:
+        """Each person who is in contact → the route, and the robots and routers that contact depends on."""
         in_contact, team_links = [watch for watch in self._inside if watch.chain.holds], self._team_links
         if not in_contact or self._base not in places:
             return {}
@@ -276,7 +276,7 @@ class SituationReports:
             self._inform(self._tables().nominal_links), {**routers, **places}, routers,
             lambda one, other: None if team_links is None else team_links.between(one, other, now_s),
         )  # fmt: skip
-        return {watch.name: watch.find_indispensable(believed, now_s) for watch in in_contact}
+        return {watch.name: watch.connect(believed, now_s) for watch in in_contact}
 
     def _report_chain(
         self,
@@ -307,6 +307,7 @@ class SituationReports:
             unheard=unheard,
             indispensable=indispensable_to_any(persons),
             is_only_ranged=whole.is_only_ranged,
+            route=whole.route,
         )
 
     def _watch_alarms(

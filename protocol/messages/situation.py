@@ -127,6 +127,7 @@ class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
     text: Text
     indispensable: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] | None = None
     is_only_ranged: bool = False
+    route: Annotated[tuple[Name, ...], msgspec.Meta(max_length=128)] = ()
 
 
 class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
@@ -183,6 +184,15 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     or nobody is in contact."""
     is_only_ranged: bool = False
     """True if the chain holds to a person who carries no peer. No message then crosses the last link."""
+    route: Annotated[tuple[Name, ...], msgspec.Meta(max_length=128)] = ()
+    """The names from the base station to the person, over the best links that hold, whether or not they are planned.
+    Measured links go before those of the map. Empty without contact, and if a probe comes back over links that the
+    team does not know. For a crew it is empty, and each of ``persons`` has its own."""
+
+    @property
+    def routes(self) -> tuple[tuple[str, ...], ...]:
+        """The route to each person who has one."""
+        return tuple(filter(None, (self.route, *(one.route for one in self.persons if one.route != self.route))))
 
     def for_person(self, agent: str) -> ChainReport:
         """The report as if this person of the crew were the only one. A report without the person stays as it is."""

@@ -44,7 +44,7 @@ class ContactDoubts:
             now_s: the present time.
         """
         device = f"the device of {self._name}" if is_named(self._name) else f"{in_prose(self._name)}'s device"
-        if silent := [end for end in self._relied_on(chain.links) if end in gone]:
+        if silent := [end for end in chain.route[:-1] or self._relied_on(chain.links) if end in gone]:
             return f"{silent[0]} is silent"
         valid = {is_own: advice for is_own, (advice, until_s) in self._advice.items() if now_s < until_s}
         if self._hears_device and True in self._advice and True not in valid:
@@ -57,7 +57,7 @@ class ContactDoubts:
         return "the advice is still to go back" if advice.what == "back" and not is_given_up else ""
 
     def _relied_on(self, links: Sequence[ChainLink]) -> list[str]:
-        """The members of the planned chain if that is whole. Otherwise the report does not say who keeps contact."""
+        """The members of the planned chain if that is whole, for a report without a route."""
         holds = all(link.sees and link.rests_on == "map" if link.holds is None else link.holds for link in links)
         if not (links and holds and self._name in links[-1].ends):
             return []

@@ -100,7 +100,8 @@ class Status:
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
         """Each person, with or without a crew."""
-        return self.crew or (PersonStatus(AGENT, self.goal, self.whereabouts, self.contact),)
+        route = self.chain.route if self.chain and self.contact and self.contact.holds else ()
+        return self.crew or (PersonStatus(AGENT, self.goal, self.whereabouts, self.contact, route=route),)
 
     @property
     def up(self) -> int:
@@ -109,7 +110,9 @@ class Status:
 
     @property
     def relays(self) -> int:
-        """Number of robots that the deployment uses as relays."""
+        """Number of robots on the routes to the persons; without a route, those that the deployment plans as relays."""
+        if routes := [person.route for person in self.persons if person.route]:
+            return sum(any(peer.name in route[1:-1] for route in routes) for peer in self.peers)
         placements = self.deployment.placements if self.deployment else ()
         return sum(not placement.spare for placement in placements)
 

@@ -50,6 +50,8 @@ class PersonStatus:
     contact: Contact | None
     state: str = "kept"
     """As in the latest report of the chain."""
+    route: tuple[str, ...] = ()
+    """The names from the base station to the person; empty unless ``contact`` holds."""
 
 
 class ContactView:
@@ -136,7 +138,8 @@ class PersonView:
         doubt = "" if self._contact.chain is None else self.doubts.about(self._contact.chain[0], gone, now_s)
         contact = self._contact.at(now_s, base_is_lost=base_is_lost, doubt=doubt)
         whereabouts = None if self._announces else self.locate(now_s)
-        return PersonStatus(self._name, self.goal, whereabouts, contact, own[0].state if own else "kept")
+        route = self._contact.chain[0].route if self._contact.chain and contact and contact.holds else ()
+        return PersonStatus(self._name, self.goal, whereabouts, contact, own[0].state if own else "kept", route)
 
     def locate(self, now_s: float) -> PersonDisc | None:
         """Where the person is now, also if they announce it; None: the team has not found them."""

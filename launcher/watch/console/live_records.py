@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
+from itertools import pairwise
 from typing import Final
 
 from msgspec import structs
@@ -138,8 +139,10 @@ class LiveRecords:
         """The links that the leader speaks of; it says nothing about others."""
         links = [(link, (self._places[link.ends[0]], self._places[link.ends[1]])) for link in chain.links
                  if set(link.ends) <= self._places.keys()]  # fmt: skip
+        holding = [link.ends for link, _ in links if (link.sees if link.holds is None else link.holds)]
+        holding += [ends for route in chain.routes for ends in pairwise(route) if set(ends) <= self._places.keys()]
         return Connectivity(
-            links=tuple(places for link, places in links if (link.sees if link.holds is None else link.holds)),
+            links=tuple((self._places[one], self._places[other]) for one, other in dict.fromkeys(holding)),
             agent_visible=None,
             chain_connected=chain.holds,
             team_connected=None,

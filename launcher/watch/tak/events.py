@@ -101,7 +101,8 @@ def describe_status(
     if status.deployment is not None:
         places |= {router.name: router.position for router in status.deployment.routers}
         for person in status.persons:  # a line in TAK cannot branch
-            members = dict.fromkeys(end for ends in status.deployment.for_person(person.name).edges for end in ends)
+            planned = (end for ends in status.deployment.for_person(person.name).edges for end in ends)
+            members = dict.fromkeys(person.route or planned)
             if members and members.keys() <= places.keys():
                 line = [on_globe(anchor, places[name], building) for name in members]
                 name = person.name

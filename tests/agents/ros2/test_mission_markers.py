@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from msgspec import structs
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
@@ -32,12 +33,14 @@ def test_the_chain_joins_those_whose_places_are_known() -> None:
     region = ((7.0, 2.0), (8.0, 2.0), (8.0, 3.0))
     markers.hear(says("base", EstimateReport(epoch=2, agent="agent", center=(7.7, 2.3), outline=(region,))), 1.0)
     links = [("base", "robot1", True), ("robot1", "agent", None), ("robot1", "robot9", True)]
-    markers.hear(says("base", chain(2, *links)), 1.0)
+    markers.hear(says("base", structs.replace(chain(2, *links), route=("base", "agent"))), 1.0)
     markers.hear(says("robot1", chain(1)), 1.0)  # a leader of before does not count
     drawn = {(marker.ns, marker.id): marker for marker in markers.draw(1.5).markers}
     ends = [(point.x, point.y) for point in drawn["chain", 0].points]
     assert ends == [(1.0, 1.0), (4.0, 2.0), (4.0, 2.0), (7.7, 2.3)]
     assert [color.r for color in drawn["chain", 0].colors[1:3]] == [SEES[True][0], SEES[None][0]]
+    assert [(point.x, point.y) for point in drawn["route", 0].points] == [(1.0, 1.0), (7.7, 2.3)]
+    assert drawn["route", 0].scale.x > 3.0 * drawn["chain", 0].scale.x
     sides = [(point.x, point.y) for point in drawn["estimate", 0].points]
     assert sides == [region[0], region[1], region[1], region[2], region[2], region[0]]
     assert {marker.text for (space, _), marker in drawn.items() if space == "names"} == {"person", "base", "robot1"}

@@ -1,6 +1,5 @@
 /** The persons of a crew: how each of them stands, in the page's head and in a list. */
 
-import { linkHolds } from "./links.js";
 import { fill, keep } from "./lists.js";
 import { whereIs } from "./whereabouts.js";
 import { ADVICE, isWithheld, lasting, shortened } from "./words.js";
@@ -88,10 +87,9 @@ export function showPersons(list, moment, calling, selected, choose) {
 
 /** The person's link, advice and position. @param {Person} person @param {boolean} hasCalled */
 function details(person, hasCalled) {
-  const { name, contact } = person;
+  const { contact } = person;
   const advice = hasCalled && isWithheld(person.advice?.body.what) ? null : person.advice;
-  const last = contact?.links.at(-1);
-  const via = last?.ends.includes(name) && linkHolds(last) ? `via ${last.ends.find((end) => end !== name)}` : "";
+  const via = contact?.route.length ? `via ${contact.route.at(-2)}` : "";
   const link = contact?.holds ? via : contact ? `for ${lasting(contact.since_s)}` : "";
   const told = advice ? `“${ADVICE[advice.body.what]}”${advice.onDevice ? "" : " not confirmed"}` : "";
   return [link, told, whereIs(person)].filter((part) => part).join(" · ");

@@ -33,7 +33,7 @@ const SIGNS = [
   ],
   ["relay, moving", (context, colours) => drawRobot(context, [32, 16], { ...robot, mode: "moving" }, colours)],
   [
-    "spare robot, arrived",
+    "robot that does not relay, arrived",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, relay: false, mode: "arrived" }, colours),
   ],
   [
@@ -60,8 +60,8 @@ const SIGNS = [
   ["ground that a robot holds", (context, colours) => drawGround(context, [[18, 16, 46, 16, 10]], colours.robot)],
   ["link that holds", (context, colours) => drawLink(context, [8, 16], [56, 16], "sees", colours)],
   [
-    "bypassed link; other links keep contact",
-    (context, colours) => drawLink(context, [8, 16], [56, 16], "changing", colours),
+    "planned link that the route does not take",
+    (context, colours) => drawLink(context, [8, 16], [56, 16], "planned", colours),
   ],
   ["broken link", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],
   ...[...LOOKS, COVERED, LOSSY].map(

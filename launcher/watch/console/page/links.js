@@ -6,7 +6,7 @@ import { called, sentence, shortened } from "./words.js";
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {Chain, ChainLink, Evidence, Moment} from "./types.js" */
 
-/** @typedef {"sees" | "gap" | "changing" | "unsure"} LinkKind */
+/** @typedef {"sees" | "gap" | "planned" | "unsure"} LinkKind */
 
 /** @type {Record<Evidence, string>} */
 const EVIDENCE = { heard: "by messages", ranged: "by ranges", driver: "by its driver", map: "by the map" };
@@ -24,9 +24,39 @@ export function linkHolds({ holds, sees, rests_on = "map" }) {
  * @param {ChainLink} link
  * @param {Chain} chain
  */
-export function kindOf(link, chain) {
+function kindOf(link, chain) {
   const behind = chain.persons.filter(({ links }) => links.some(({ ends }) => `${ends}` === `${link.ends}`));
   return linkKind(linkHolds(link), chain.persons.length ? { holds: behind.every(({ holds }) => holds) } : chain);
+}
+
+/**
+ * The lines of a map, the lowest first: the planned links, and the routes over them. A planned link is faint unless
+ * it leads to a person without a route, where it shows the gap.
+ * @param {Chain} chain
+ * @returns {{ends: string[], kind: LinkKind, persons: string[]}[]} `persons` are those of a crew whom the line serves
+ */
+export function linesOf(chain) {
+  /** @type {Map<string, ReturnType<typeof linesOf>[number]>} */
+  const lines = new Map();
+  const put = (/** @type {string[]} */ ends, /** @type {LinkKind} */ kind, /** @type {string} */ person) => {
+    const key = `${[...ends].sort()}`;
+    const before = lines.get(key);
+    lines.delete(key);
+    lines.set(key, {
+      ends,
+      kind,
+      persons: before && before.kind !== "planned" ? [...before.persons, person] : [person],
+    });
+  };
+  const contacts = chain.persons.length ? chain.persons : [{ ...chain, agent: "" }];
+  for (const { ends } of chain.links) put(ends, "planned", "");
+  for (const { agent, links, route } of contacts) {
+    for (const link of route.length ? [] : links) put(link.ends, kindOf(link, chain), agent);
+  }
+  for (const { agent, route } of contacts) {
+    for (let i = 1; i < route.length; i++) put([route[i - 1], route[i]], "sees", agent);
+  }
+  return [...lines.values()];
 }
 
 /**
@@ -35,7 +65,7 @@ export function kindOf(link, chain) {
  * @returns {LinkKind}
  */
 export function linkKind(holds, chain) {
-  return holds === null ? "unsure" : holds ? "sees" : chain.holds ? "changing" : "gap";
+  return holds === null ? "unsure" : holds ? "sees" : chain.holds ? "planned" : "gap";
 }
 
 /**
@@ -56,7 +86,7 @@ export function showLinks(list, { chain, isCrew }) {
       entry.style.setProperty("--depth", String(depths?.get(link) ?? 0));
       entry.title = delivery === null ? "" : "Share of the recent messages or ranges that got through";
       const state = holds === null ? "unknown" : `${holds ? share : "broken"}, ${EVIDENCE[link.rests_on ?? "map"]}`;
-      const isBypassed = entry.className === "changing";
+      const isBypassed = entry.className === "planned";
       fill(entry, [
         ["b", link.ends.map(short).join(" – ")],
         ["span", isBypassed ? "bypassed" : state],

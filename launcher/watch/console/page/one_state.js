@@ -24,7 +24,7 @@ export function reconcile(heard, believed) {
   const peers = new Map([...heard.peers].map(([name, peer]) => [name, asTheTeamHears(peer, heard)]));
   if (!believed) return { ...heard, peers, chain: null, alarms: [], over: [] };
   const told = heard.chain;
-  /** @param {Contact} contact @param {ChainLink[]} links @returns {Omit<PersonContact, "agent" | "state">} */
+  /** @param {Contact} contact @param {ChainLink[]} links @returns {Omit<PersonContact, "agent" | "state" | "route">} */
   const asReport = ({ holds, since_s, by_map }, links) => ({
     holds,
     since_s: Math.max(0, heard.time_s - since_s),
@@ -33,17 +33,21 @@ export function reconcile(heard, believed) {
   });
   const persons = heard.persons.map((person) => {
     const [agent, state] = [person.name, heard.isCrew ? believed.states[person.name] : "kept"];
-    const links = (heard.isCrew ? told?.persons.find((one) => one.agent === agent) : told)?.links ?? [];
-    const contact = { agent, state, ...asReport(believed.persons[agent], links) };
+    const own = heard.isCrew ? told?.persons.find((one) => one.agent === agent) : told;
+    const route = own && believed.persons[agent].holds ? routeOf(own, agent) : [];
+    const contact = { agent, state, route, ...asReport(believed.persons[agent], own?.links ?? []) };
     return { ...person, contact, outside: state === "outside" };
   });
-  const judged = { ...heard, peers, persons, contact: believed.team };
+  const routed = persons.flatMap(({ contact }) => contact.route);
+  const relays = routed.length ? new Set(routed.filter((name) => peers.get(name)?.role === "robot")) : heard.relays;
+  const judged = { ...heard, peers, persons, relays, contact: believed.team };
   if (!told) return { ...judged, alarms: [], over: [] }; // they are as old as the last report
   const contacts = persons.map(({ contact }) => contact);
   /** @type {Chain} */
   const chain = {
     ...told,
     ...asReport(believed.team, told.links),
+    route: heard.isCrew ? [] : (contacts[0]?.route ?? []),
     indispensable: contacts.some(({ holds }) => holds) ? told.indispensable : null,
     persons: heard.isCrew ? contacts : [],
   };
@@ -57,6 +61,17 @@ export function reconcile(heard, believed) {
   const ended = heard.over.map((alarm) => ({ ...alarm, abated: true }));
   const over = [...heard.alarms, ...ended].filter(isOver);
   return { ...judged, chain, alarms: heard.alarms.filter(stands), over };
+}
+
+/**
+ * The route to a person who is in contact. A recording may have none; the planned links then serve if all hold.
+ * @param {Chain | PersonContact} report
+ * @param {string} person
+ */
+function routeOf({ route, links }, person) {
+  if (route?.length) return route;
+  const isWhole = links.every(linkHolds) && links.at(-1)?.ends.includes(person);
+  return isWhole ? [...new Set(links.flatMap(({ ends }) => ends))] : [];
 }
 
 /** Whether a peer has spoken, and is silent now. @param {Peer | undefined} peer */

@@ -76,8 +76,11 @@ export function showFacts(list, moment, led_s, calling) {
     ({ name, battery }) => !relays.has(name) && ["going_home", "charging", "empty"].includes(battery?.duty ?? ""),
   ).length;
   // The last deployment does not say what an acting leader has assigned.
+  const assigned = chain?.acting
+    ? ""
+    : `${used} assigned to the ${isCrew ? "tree" : "chain"}, ${there.length - used - away} spare`;
   const roles = [
-    chain?.acting ? "" : `${used} assigned to the ${isCrew ? "tree" : "chain"}, ${there.length - used - away} spare`,
+    persons.some(({ contact }) => contact?.route.length) ? `${used} on the ${isCrew ? "routes" : "route"}` : assigned,
     away ? `${away} off duty` : "",
     beyond ? `${beyond} beyond the gap` : "",
   ];

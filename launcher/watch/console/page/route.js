@@ -7,7 +7,7 @@ import { called, shortened } from "./words.js";
 /** @import {Moment} from "./types.js" */
 
 /**
- * Stops from the base station on, each with the link that leads to it.
+ * Stops from the base station on, each with the link that leads to it: the route, or else the planned chain.
  * @param {Moment} moment
  * @returns {{name: string, role: "base" | "robot" | "person", link: LinkKind | null}[]}
  */
@@ -17,7 +17,9 @@ export function stops({ chain, peers }) {
   if (!chain || !base || !person) return [];
   /** @type {ReturnType<typeof stops>} */
   const found = [{ name: base, role: "base", link: null }];
-  for (const link of chain.links) {
+  for (const name of chain.route.slice(1))
+    found.push({ name, role: name === person ? "person" : "robot", link: "sees" });
+  for (const link of chain.route.length ? [] : chain.links) {
     const { ends } = link;
     const name = ends[0] === found[found.length - 1].name ? ends[1] : ends[0];
     found.push({ name, role: name === person ? "person" : "robot", link: linkKind(linkHolds(link), chain) });

@@ -1,7 +1,7 @@
 /** All storeys of a building in a small stack: who is on each, and the chain through them. A click chooses one. */
 
 import { climbed } from "./building.js";
-import { kindOf } from "./links.js";
+import { linesOf } from "./links.js";
 import { fill, keep } from "./lists.js";
 import { outlined } from "./map/floor.js";
 import { spans } from "./map/joints.js";
@@ -109,10 +109,9 @@ export class Stack {
     }
     if (!moment) return;
     const where = (/** @type {string} */ name) => placeOf(moment, name) ?? moment.routers.get(name);
-    for (const link of moment.chain?.links ?? []) {
-      const [from, to] = link.ends.map(where);
-      if (!from || !to || !moment.chain) continue;
-      const kind = kindOf(link, moment.chain);
+    for (const { ends, kind } of moment.chain ? linesOf(moment.chain) : []) {
+      const [from, to] = ends.map(where);
+      if (!from || !to || kind === "planned") continue;
       line([screen(from), screen(to)], linkColour(kind, colours), 2, kind === "sees" ? [] : [3, 3]);
     }
     for (const peer of moment.peers.values()) {

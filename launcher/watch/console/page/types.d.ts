@@ -209,6 +209,8 @@ export interface PersonContact {
   rests_on: "measurements" | "map";
   since_s: number;
   links: ChainLink[];
+  /** The names from the base station to the person; empty: there is no contact, or the route is unknown. */
+  route: string[];
 }
 
 /** A gap in the chain, and what is done about it. Empty fields are left out. */
@@ -231,6 +233,8 @@ export interface Chain {
   rests_on: "measurements" | "map";
   since_s: number;
   links: ChainLink[];
+  /** As for a person; empty for a crew. */
+  route: string[];
   instructions: Instruction[];
   orders?: OrderInForce[];
   last_place: Point | null;

@@ -160,16 +160,14 @@ function counted(many, what) {
 }
 
 /**
- * Over whom the person is linked, if the plan is carried out; else they are all the same, in a way that nobody tells.
+ * Over whom the person is linked.
  * @param {Moment} moment
  * @param {Chain} chain
  */
-function over({ peers, routers }, { links }) {
-  const whole = links.every(linkHolds) && links.at(-1)?.ends.some((end) => isPerson(peers.get(end)));
-  if (!whole) return "via other links than planned";
-  const members = new Set(links.flatMap(({ ends }) => ends));
-  const standing = [...members].filter((name) => routers.has(name)).length;
-  const relays = [counted(members.size - 2 - standing, "robot"), counted(standing, "router")].filter((text) => text);
+function over({ routers }, { route }) {
+  if (!route.length) return "via other links than planned";
+  const standing = route.filter((name) => routers.has(name)).length;
+  const relays = [counted(route.length - 2 - standing, "robot"), counted(standing, "router")].filter((text) => text);
   return relays.length ? `via ${relays.join(" and ")}` : "directly";
 }
 

@@ -227,7 +227,7 @@ export class Chart {
     // The positions of a building mean nothing until its map has come.
     if (this.moment && (this.#map || !this.moment.persons.some(({ estimate }) => estimate?.storeys.length))) {
       const { trails, selected, target, showsTruth: truth, radii_m } = this;
-      const extras = { place, trails, selected, target, truth, radii_m };
+      const extras = { place, trails, selected, target, truth, radii_m, roomNames: this.floor.roomNames };
       this.#signs = drawScene(context, this.shown, this.colours, this.moment, extras);
     }
     const { box, shown } = this;

@@ -27,6 +27,8 @@ const WALL_M = 0.12;
 const SEAM_M = 0.05;
 
 export class Floor {
+  /** @type {import("./labels.js").Box[]} where the names of rooms were last drawn, pixels */
+  roomNames = [];
   /** @type {MapArea[]} */
   areas = [];
   /** @type {Point[]} of all known floor */
@@ -135,7 +137,7 @@ export class Floor {
     paint(context, GAINED, this.#gained, pixel, colours);
     for (const [look, path] of this.#marks) paint(context, look, path, pixel, colours);
     context.restore();
-    drawRoomNames(context, [...(joints?.spaces ?? []), ...spaces], view, colours);
+    this.roomNames = drawRoomNames(context, [...(joints?.spaces ?? []), ...spaces], view, colours);
   }
 
   /** Whether a piece of floor reaches into space that the map calls unexplored. @param {MapArea} area */

@@ -1,4 +1,4 @@
-/** Names beside the signs, where they hide nothing or, if they are needed, least. Without room, others are left out. */
+/** Names beside the signs. No name covers another: a needed one moves away on a line, and others are left out. */
 
 import { FONT } from "./marks.js";
 
@@ -17,9 +17,10 @@ const PLACES = [
   [1, 1],
   [-1, -1],
   [-1, 1],
-  [0, -2],
-  [0, 2],
 ];
+
+/** A needed name moves away from its sign by up to so many lines of text. */
+const FARTHEST = 12;
 
 /** @typedef {{text: string, at: Point, gap: number, colour: string, weight: number, needed: boolean}} Label */
 /** @typedef {[number, number, number, number]} Box left, top, right, bottom */
@@ -28,49 +29,68 @@ const PLACES = [
  * @param {CanvasRenderingContext2D} context
  * @param {Label[]} labels the most important first
  * @param {Palette} colours
+ * @param {Box[]} written other text on the map
  */
-export function drawLabels(context, labels, colours) {
+export function drawLabels(context, labels, colours, written = []) {
   /** @type {Box[]} */
-  const taken = labels.map(({ at: [x, y], gap }) => [x - gap, y - gap, x + gap, y + gap]);
+  const signs = labels.map(({ at: [x, y], gap }) => [x - gap, y - gap, x + gap, y + gap]);
+  const texts = [...written];
+  const { clientWidth, clientHeight } = context.canvas;
+  const isInside = (/** @type {Box} */ box) =>
+    box[0] > 0 && box[1] > 0 && box[2] < clientWidth && box[3] < clientHeight;
   context.save();
   context.textBaseline = "middle";
   context.lineJoin = "round";
-  for (const [
-    number,
-    {
-      text,
-      at: [x, y],
-      gap,
-      colour,
-      weight,
-      needed,
-    },
-  ] of labels.entries()) {
-    context.font = `${weight} 13px ${FONT}`;
-    const width = context.measureText(text).width;
-    const places = PLACES.map(([right, down]) => [
-      x + right * (gap + 3) - (width * (1 - right)) / 2,
-      y + down * (gap + HEIGHT_PX / 2),
-    ]);
-    const boxes = places.map(
-      ([left, middle]) =>
-        /** @type {Box} */ ([left - 2, middle - HEIGHT_PX / 2, left + width + 2, middle + HEIGHT_PX / 2]),
-    );
-    const others = taken.filter((_, i) => i !== number);
-    const inside = (/** @type {Box} */ [left, , right]) => left > 0 && right < context.canvas.clientWidth;
-    const hidden = boxes.map((box) => (inside(box) ? others.filter((other) => overlap(box, other)).length : Infinity));
-    const least = Math.min(...hidden);
-    if (least && !needed) continue;
-    const best = hidden.indexOf(least);
-    const [left, middle] = places[best];
-    taken.push(boxes[best]);
+  for (const [number, label] of labels.entries()) {
+    if (!overlap(signs[number], [0, 0, clientWidth, clientHeight])) continue;
+    context.font = `${label.weight} 13px ${FONT}`;
+    const boxes = boxesOf(label, context.measureText(label.text).width);
+    const isLegible = (/** @type {Box} */ box) => !texts.some((other) => overlap(box, other));
+    const hidesSign = (/** @type {Box} */ box) => signs.some((sign, i) => i !== number && overlap(box, sign));
+    const best = boxes.find((box) => isInside(box) && isLegible(box) && !hidesSign(box));
+    const box = best ?? (label.needed && boxes.find(isLegible));
+    if (!box) continue;
+    texts.push(box);
+    if (boxes.indexOf(box) >= PLACES.length) drawLeader(context, label, box);
+    const [left, middle] = [box[0] + 2, (box[1] + box[3]) / 2 + 0.5];
     context.lineWidth = 4;
     context.strokeStyle = colours.panel;
-    context.strokeText(text, left, middle + 0.5);
-    context.fillStyle = colour;
-    context.fillText(text, left, middle + 0.5);
+    context.strokeText(label.text, left, middle);
+    context.fillStyle = label.colour;
+    context.fillText(label.text, left, middle);
   }
   context.restore();
+}
+
+/**
+ * Where a name may stand, the best first.
+ * @param {Label} label
+ * @param {number} width of its text, pixels
+ * @returns {Box[]}
+ */
+function boxesOf({ at: [x, y], gap, needed }, width) {
+  const distances = Array.from({ length: needed ? FARTHEST + 1 : 1 }, (_, lines) => gap + lines * HEIGHT_PX);
+  return distances.flatMap((away) =>
+    PLACES.map(([right, down]) => {
+      const [left, middle] = [x + right * (away + 3) - (width * (1 - right)) / 2, y + down * (away + HEIGHT_PX / 2)];
+      return /** @type {Box} */ ([left - 2, middle - HEIGHT_PX / 2, left + width + 2, middle + HEIGHT_PX / 2]);
+    }),
+  );
+}
+
+/**
+ * A line from a sign to the nearest point of its name.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Label} label
+ * @param {Box} box
+ */
+function drawLeader(context, { at: [x, y], colour }, [left, top, right, bottom]) {
+  context.beginPath();
+  context.moveTo(x, y);
+  context.lineTo(Math.min(Math.max(x, left), right), Math.min(Math.max(y, top), bottom));
+  context.lineWidth = 1;
+  context.strokeStyle = colour;
+  context.stroke();
 }
 
 /** @param {Box} one @param {Box} other */

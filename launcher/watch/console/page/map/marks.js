@@ -222,11 +222,11 @@ export function drawTarget(context, [x, y], colours) {
 
 /** @param {LinkKind} kind @param {Palette} colours */
 export function linkColour(kind, colours) {
-  return { sees: colours.held, gap: colours.broken, changing: colours.held, unsure: colours.unsure }[kind];
+  return { sees: colours.held, gap: colours.broken, planned: colours.soft, unsure: colours.unsure }[kind];
 }
 
 /**
- * A link of the chain: whole if its ends see each other, else dashed, with a cross if that breaks the chain.
+ * A link of the chain: whole if it holds, faint if it is only planned, and with a cross if it breaks the chain.
  * @param {Context} context
  * @param {Point} from pixels
  * @param {Point} to pixels
@@ -246,8 +246,8 @@ export function drawLink(context, from, to, kind, colours) {
     context.stroke();
   }
   context.strokeStyle = colour;
-  context.lineWidth = kind === "sees" ? 5 : 3.5;
-  context.setLineDash({ sees: [], gap: [9, 8], changing: [2, 8], unsure: [2, 8] }[kind]);
+  context.lineWidth = { sees: 5, gap: 3.5, planned: 1, unsure: 3.5 }[kind];
+  context.setLineDash({ sees: [], gap: [9, 8], planned: [3, 5], unsure: [2, 8] }[kind]);
   context.stroke();
   if (kind === "gap") {
     context.setLineDash([]);

@@ -3,6 +3,7 @@
 import { FONT } from "./marks.js";
 
 /** @import {Space} from "../rooms.js" */
+/** @import {Box} from "./labels.js" */
 /** @import {Palette} from "./palette.js" */
 /** @import {View} from "./view.js" */
 
@@ -15,6 +16,7 @@ const MARGIN_PX = 4;
  * @param {Space[]} spaces
  * @param {View} view
  * @param {Palette} colours
+ * @returns {Box[]} where the names stand
  */
 export function drawRoomNames(context, spaces, view, colours) {
   /** @type {number[][]} centre and half sides of each name */
@@ -46,6 +48,7 @@ export function drawRoomNames(context, spaces, view, colours) {
     for (const [row, line] of lines.entries()) context.fillText(line, 0, LINE_PX * (row - (lines.length - 1) / 2));
     context.restore();
   }
+  return taken.map(([x, y, w, h]) => [x - w, y - h, x + w, y + h]);
 }
 
 /** A name in two lines, broken at the space that is nearest to its middle. @param {string} name */

@@ -4,7 +4,7 @@ import { dutyOf, LOW } from "../batteries.js";
 import { priorityOf, standingOf } from "../crew.js";
 import { escortOf } from "../driving.js";
 import { absenceOf, closingOf, indispensableOf } from "../gap.js";
-import { kindOf } from "../links.js";
+import { linesOf } from "../links.js";
 import { isSpread } from "../whereabouts.js";
 import { called, distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
@@ -17,7 +17,7 @@ import { drawBase, drawCharge, drawLink, drawPerson, drawRobot, drawRouter, draw
 import { hatching } from "./palette.js";
 
 /** @import {GapMark} from "./gap_marks.js" */
-/** @import {Label} from "./labels.js" */
+/** @import {Box, Label} from "./labels.js" */
 /** @import {Palette} from "./palette.js" */
 /** @import {Capsule, Estimate, Moment, Peer, Person, Point} from "../types.js" */
 /** @import {StoreyView} from "./storey_view.js" */
@@ -42,6 +42,7 @@ const PLACE_M = 3;
  * @property {Point | null} target
  * @property {boolean} truth whether to show where the person really is
  * @property {ReadonlyMap<string, number>} radii_m of each robot
+ * @property {Box[]} roomNames where the names of rooms stand, pixels
  */
 
 /**
@@ -89,7 +90,7 @@ export function drawScene(context, view, colours, moment, extras) {
   };
   const signs = placeSigns(moment, screen, radius);
   const labels = drawPeers(context, view, colours, moment, extras, { signs, screen, radius });
-  drawLabels(context, [...labels, ...notes], colours);
+  drawLabels(context, [...labels, ...notes], colours, extras.roomNames);
   for (const at of extras.truth ? inside.map(({ truth }) => shown(truth)) : []) if (at) drawTruth(context, at, colours);
   if (extras.target) drawTarget(context, view.toScreen(extras.target), colours);
   return signs;
@@ -258,13 +259,13 @@ function drawChain(context, view, colours, { chain, persons }, position, chosen)
   const who = (/** @type {string} */ name) => {
     return { name, storeys: persons.find((person) => person.name === name)?.estimate?.storeys ?? [] };
   };
-  const own = chosen?.contact?.links.map(({ ends }) => `${ends}`);
   context.save();
-  for (const link of chain.links) {
-    context.globalAlpha = !own || own.includes(`${link.ends}`) ? 1 : FADED;
-    const [[from, to], kind] = [link.ends.map(position), kindOf(link, chain)];
+  for (const link of linesOf(chain)) {
+    context.globalAlpha = !chosen || !chain.persons.length || link.persons.includes(chosen.name) ? 1 : FADED;
+    const [[from, to], kind] = [link.ends.map(position), link.kind];
     if (!from || !to) continue;
     if (view.shows(from) && view.shows(to)) drawLink(context, view.toScreen(from), view.toScreen(to), kind, colours);
+    else if (kind === "planned") continue;
     else if (view.shows(from)) labels.push(drawLinkAway(context, view, [from, to], who(link.ends[1]), kind, colours));
     else if (view.shows(to)) labels.push(drawLinkAway(context, view, [to, from], who(link.ends[0]), kind, colours));
   }

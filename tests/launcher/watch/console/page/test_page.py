@@ -228,6 +228,7 @@ STANDINGS = """async () => {
     const told = (holds, sees, up, untold_s = 0) => {
         const peers = new Map([["base", { role: "base_station", up }], ["ann", { role: "tracked_agent" }]]);
         const chain = { holds, since_s: 7, links: [{ ends: ["base", "ann"], sees }], instructions: [] };
+        chain.route = sees ? ["base", "ann"] : [];
         const moment = { time_s: 7, peers, routers: new Map(), alarms: [], contact: { holds, since_s: 0 }, untold_s };
         return judge({ ...moment, chain: untold_s ? null : chain });
     };
@@ -312,7 +313,7 @@ MEASURED = """async () => {
     const peers = new Map([["base", { role: "base_station", up: true }], ["ann", { role: "tracked_agent" }]]);
     const told = (holds, sees, rests_on, delivery) => {
         const links = [{ ends: ["base", "ann"], sees, holds, rests_on, delivery }];
-        const chain = { holds, rests_on: "measurements", links, instructions: [], persons: [] };
+        const chain = { holds, rests_on: "measurements", links, route: links[0].ends, instructions: [], persons: [] };
         const [list, contact] = [document.createElement("ul"), { holds, since_s: 0 }];
         showLinks(list, { chain, peers });
         const { title, detail } = judge({ time_s: 7, peers, routers: new Map(), alarms: [], contact, chain });

@@ -1,4 +1,4 @@
-"""Which robots and routers the chain cannot do without: no links join the base station and a person without them.
+"""The route from the base station to a person, and the robots and routers without which there would be none.
 
 What is measured of a link decides, and the map decides elsewhere. A link that is in doubt does not count. Persons pass
 nothing on, so each is judged without the others. Only the peer that reports needs this, and only while the chain holds.
@@ -8,15 +8,30 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from itertools import combinations
+from typing import Final, NamedTuple
 
 import numpy as np
+from scipy.sparse.csgraph import dijkstra
 
 from agents.team.team_links import LinkFinding
 from planning.arrays import Bools
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 from planning.links.separators import separating_nodes
-from protocol.messages import Point
+from protocol.messages import NamedEdge, Point
+
+UNMEASURED_COST: Final = 100.0
+"""Cost of a link that only the map shows. A measured link costs the expected number of transmissions."""
+
+PREFERRED_SHARE: Final = 0.8
+"""A preferred link costs this share, so that the route does not alternate between robots that serve alike."""
+
+
+class Connection(NamedTuple):
+    """How one person is joined to the base station. The fields are those of the message ``chain``."""
+
+    route: tuple[str, ...] = ()
+    indispensable: tuple[str, ...] | None = None
 
 
 class BelievedLinks:
@@ -41,31 +56,53 @@ class BelievedLinks:
         self._links, self._places, self._names = links, places, list(places)
         self._routers = [row for row, name in enumerate(places) if name in routers]
         self._by_map = links.matrix(list(places.values()))
-        self._linked = self._by_map.copy()
+        self._costs = UNMEASURED_COST * self._by_map
+        """(n, n): 0 where there is no link."""
         for one, other in combinations(range(len(places)), 2):
             if (found := measured(self._names[one], self._names[other])) is not None:
-                self._linked[one, other] = self._linked[other, one] = self._is_direct(found, one, self._by_map[other])
+                self._costs[one, other] = self._costs[other, one] = self._cost(found, one, self._by_map[other])
 
-    def indispensable(
-        self, base: str, position: Point | None, link_of: Callable[[str, Point], LinkFinding]
-    ) -> tuple[str, ...] | None:
-        """The members that every chain to one person has, from the base station outward; None: there is no chain.
+    def connect(
+        self,
+        base: str,
+        person: str,
+        position: Point | None,
+        link_of: Callable[[str, Point], LinkFinding],
+        preferred: Collection[NamedEdge] = (),
+    ) -> Connection:
+        """The cheapest route to one person, and the members that every route has.
 
         Args:
             base: name of the base station.
+            person: name of the person.
             position: where the person is likeliest; None: unknown.
             link_of: says whether the base station or a robot, which is somewhere, has a link to the person.
+            preferred: links that the route keeps unless others are clearly better.
         """
         count = len(self._names)
         by_map = np.zeros(count, dtype=np.bool_)
         if self._routers and position is not None:
             by_map = self._links.between([position], list(self._places.values()))[0]
-        linked = np.pad(self._linked, (0, 1))
+        names, costs = [*self._names, person], np.pad(self._costs, (0, 1))
         for row, (name, place) in enumerate(self._places.items()):
-            holds = by_map[row] if row in self._routers else self._is_direct(link_of(name, place), row, by_map)
-            linked[row, count] = linked[count, row] = holds
-        rows = separating_nodes(linked, self._names.index(base), count)
-        return None if rows is None else tuple(self._names[row] for row in rows)
+            found = LinkFinding(bool(by_map[row])) if row in self._routers else link_of(name, place)
+            costs[row, count] = costs[count, row] = self._cost(found, row, by_map)
+        rows = [names.index(base)]
+        if (separating := separating_nodes(costs > 0.0, rows[0], count)) is None:
+            return Connection()
+        for one, other in preferred:
+            if one in names and other in names:
+                costs[names.index(one), names.index(other)] *= PREFERRED_SHARE
+        _, onward = dijkstra(costs, directed=False, indices=count, return_predecessors=True)
+        while rows[-1] != count:
+            rows.append(int(onward[rows[-1]]))
+        return Connection(tuple(names[row] for row in rows), tuple(names[row] for row in separating))
+
+    def _cost(self, found: LinkFinding, member: int, others_links: Bools) -> float:
+        """The cost of a link; 0 unless it :meth:`_is_direct`."""
+        if not self._is_direct(found, member, others_links):
+            return 0.0
+        return UNMEASURED_COST if found.rests_on == "map" else min(1.0 / (found.delivery or 1.0), UNMEASURED_COST)
 
     def _is_direct(self, found: LinkFinding, member: int, others_links: Bools) -> bool:
         """Whether a link holds without a router, given the links (n,) that the map gives its other end.
