@@ -125,6 +125,7 @@ class Leadership:
         self._leading: TermOfOffice | None = None
         self._asked: TermOfOffice | None = None
         """The term whose request the planning job answers."""
+        self._calling: list[str] = []
 
     @property
     def _term(self) -> Term | None:
@@ -154,11 +155,14 @@ class Leadership:
         return () if self._relief is None else self._relief.concerns
 
     def note_mayday(self, call: Mayday) -> None:
-        """Take a call for help that this peer has received itself."""
-        self._desk.note("mayday", call.agents)
+        """Take a call for help that this peer has received itself. :meth:`handle` dates it."""
+        self._calling += call.agents
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Begin or end a term, and lead in it."""
+        if self._calling:
+            self._desk.note("mayday", self._calling, now_s)
+            self._calling = []
         if self._prepared and self._leading is None and self._asked is None and self._term is None:
             return ()
         effects: list[Effect] = []

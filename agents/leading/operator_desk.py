@@ -72,11 +72,11 @@ class OperatorDesk:
         place = Target(name=name, announced_path=(meeting.place,), is_meeting_place=True, chains=self._chains)
         return tuple(({one.name: one for one in persons} | {name: place}).values())
 
-    def note(self, what: Literal["mayday", "leave"], persons: Iterable[str]) -> None:
+    def note(self, what: Literal["mayday", "leave"], persons: Iterable[str], now_s: float) -> None:
         """Give an instruction for some persons of the crew without an operator."""
         for person in persons:
             if person in self._crew:
-                self._book.give(Instruction(what=what, agent=person))
+                self._book.give(Instruction(what=what, agent=person), now_s)
 
     def note_return(self, robots: Collection[str]) -> None:
         """Let freed robots that report a position again keep their ground, also when they next fall silent."""

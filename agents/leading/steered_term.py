@@ -72,7 +72,7 @@ class SteeredTerm(TermOfOffice):
 
     def lead(self, now_s: float) -> None:
         """Take in what is new, and give the order that is due."""
-        self._desk.note("leave", self._requests.tracker.attendance.departed(now_s))
+        self._desk.note("leave", self._requests.tracker.attendance.departed(now_s), now_s)
         self._call_roll(now_s)
         self._desk.note_return(self._states)
         if self._desk.standing != self._instructions:

@@ -108,7 +108,7 @@ class VoterFactory:
             now_s: the present time by its clock.
             notary: judges the operators' orders.
         """
-        voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s)
+        voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s, notary.began_s)
         moving, tree = voter.moving(), voter.tree()
         return voter.assemble([*voter.knowing, *moving, tree, *voter.leading(tree), *voter.taking_orders(notary)])
 
@@ -117,14 +117,15 @@ class VoterBuilder:
     """One voter while it is composed: first what it knows, then its body, then what it does as the leader."""
 
     def __init__(
-        self, factory: VoterFactory, briefing: Briefing, allegiance: Allegiance, incarnation: int, now_s: float
-    ) -> None:
+        self, factory: VoterFactory, briefing: Briefing, allegiance: Allegiance, incarnation: int, now_s: float,
+        began_s: float = 0.0,
+    ) -> None:  # fmt: skip
         self.factory, self.briefing, self.allegiance, self.now_s = factory, briefing, allegiance, now_s
         team, radio, name = briefing.team, briefing.radio, allegiance.name
         self.steers = briefing.planning.motion == "steering"
         starts = {one.name: one.start if one.announces and radio.is_relayed else None for one in team.persons.values()}
         space = factory.atlas.roadmap.world.free.space
-        self.orders = orders = StandingOrders(allegiance)
+        self.orders = orders = StandingOrders(allegiance, began_s)
         self.reports = reports = LatestReports(allegiance, team.first_person.name, crew=starts, space=space)
         self.team_map = TeamMap(factory.atlas, allegiance, reports, orders.book)
         self.senses = senses = {

@@ -24,15 +24,16 @@ class OrderBook:
 
     Args:
         allegiance: has what was on this voter's disk, and writes each change there.
+        began_s: when the run began, seconds since 1970.
     """
 
-    def __init__(self, allegiance: Allegiance) -> None:
+    def __init__(self, allegiance: Allegiance, began_s: float) -> None:
         stored = allegiance.instructed
         self.ledger = _migrate(stored) if isinstance(stored, Instructed) else stored or Ledger()
         self.receipts = Receipts()
         self.unsent: list[LedgerEntry] = []
         """Entries that only this voter has, until they are passed on."""
-        self._allegiance = allegiance
+        self._allegiance, self._began_s = allegiance, began_s
 
     def add(self, entries: Iterable[LedgerEntry], *, is_shared: bool = False) -> None:
         """Merge entries into the ledger. ``is_shared`` says that the other voters probably have them already."""
@@ -42,12 +43,13 @@ class OrderBook:
             if not is_shared:
                 self.unsent += (entry for mark, entry in self.ledger.marks.items() if mark not in before.marks)
 
-    def give(self, instruction: Instruction) -> None:
-        """Give an instruction without an operator, unless it stands already."""
+    def give(self, instruction: Instruction, now_s: float) -> None:
+        """Give an instruction without an operator at a mission time, unless it stands already."""
         if instruction not in self.ledger.instructions:
             own = f"{self._allegiance.name} {self._allegiance.incarnation} {self.ledger.digest}"
             correlation = blake2b(own.encode(), digest_size=8).hexdigest()
-            self.add(with_instruction(self.ledger, instruction, correlation).entries)
+            given_ms = int(1e3 * (self._began_s + now_s))
+            self.add(with_instruction(self.ledger, instruction, correlation, given_ms).entries)
 
     def finish(self, entries: Iterable[LedgerEntry]) -> None:
         """Note that the team has done what some entries ask for."""

@@ -31,18 +31,19 @@ class StandingOrders:
 
     Args:
         allegiance: tells whose orders count.
+        began_s: when the run began, seconds since 1970.
     """
 
     hears = frozenset({KIND})
     next_s = float("inf")
 
-    def __init__(self, allegiance: Allegiance) -> None:
+    def __init__(self, allegiance: Allegiance, began_s: float = 0.0) -> None:
         self.latest: DeploymentOrder | None = None
         """The last order taken, in force or not: the latest that this peer knows of the team's plan."""
         self.motions: dict[str, tuple[int, OrderedMotion]] = {}
         """Robot → epoch and latest revision of the last motion in which it takes part. One that is not heard may follow
         that, and know of no order since."""
-        self.book = OrderBook(allegiance)
+        self.book = OrderBook(allegiance, began_s)
         """The ledger of the operators' orders."""
         self._allegiance = allegiance
         self._term: Term | None = None

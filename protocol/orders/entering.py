@@ -82,10 +82,10 @@ def admit(ledger: Ledger, entries: Sequence[LedgerEntry], arrival: Arrival) -> l
     return list(entries)
 
 
-def with_instruction(ledger: Ledger, instruction: Instruction, correlation: str) -> Ledger:
-    """The ledger with an instruction that no operator has sent. It counts as given just after the latest order."""
+def with_instruction(ledger: Ledger, instruction: Instruction, correlation: str, given_ms: int = 0) -> Ledger:
+    """The ledger with an instruction that no operator has sent. It counts as later than all known orders."""
     order = OperatorOrder(**structs.asdict(instruction), correlation=correlation)
-    return ledger.merge(enter(ledger, order, ledger.latest_ms + 1))
+    return ledger.merge(enter(ledger, order, max(given_ms, ledger.latest_ms + 1)))
 
 
 def _ended(ledger: Ledger, order: OperatorOrder) -> list[tuple[str, list[LedgerEntry]]]:

@@ -40,7 +40,7 @@ class Notary:
         ahead_s: float = FRESH_S,
     ) -> None:  # fmt: skip
         self._layers, self._ahead_s = layers, ahead_s
-        self._team, self._run, self._began_s, self._witness = team, run, began_s, witness
+        self._team, self._run, self.began_s, self._witness = team, run, began_s, witness
 
     @property
     def has_keys(self) -> bool:
@@ -60,13 +60,13 @@ class Notary:
             return ANOTHER_RUN
         if self._witness is None:
             said_s = sent_at_s if order.given_s is None else order.given_s
-            return _milliseconds(min(said_s, self._began_s + now_s + self._ahead_s))
+            return _milliseconds(min(said_s, self.began_s + now_s + self._ahead_s))
         if proof is None or _order_in(proof, self._layers) != order:
             return UNSIGNED
         key = Address(self._team, proof.operator, "order", operator=True).key
         if (signed_s := self._witness(key, proof.payload, proof.seal)) is None:
             return UNSIGNED
-        if order.run is None and signed_s < self._began_s:
+        if order.run is None and signed_s < self.began_s:
             return BEFORE_THE_RUN
         return _milliseconds(min(signed_s, math.inf if order.given_s is None else order.given_s))
 
@@ -78,7 +78,7 @@ class Notary:
         """
         if order.given_s is not None:
             return _milliseconds(order.given_s)
-        return _milliseconds(min(sent_at_s, LAST_MS / 1e3)) if sent_at_s > max(self._began_s - FRESH_S, 0.0) else None
+        return _milliseconds(min(sent_at_s, LAST_MS / 1e3)) if sent_at_s > max(self.began_s - FRESH_S, 0.0) else None
 
     def vouches_for(self, entry: LedgerEntry, now_s: float) -> bool:
         """Whether an entry from another voter counts, at a mission time."""
@@ -87,7 +87,7 @@ class Notary:
             return False
         if self._witness is None:
             return order.run in (None, self._run)
-        if entry.given_ms > 1e3 * (self._began_s + now_s + FRESH_S):
+        if entry.given_ms > 1e3 * (self.began_s + now_s + FRESH_S):
             return False
         if entry.proof is None:  # the team gives these two by itself
             return order.what in ("mayday", "leave") and order.agent is not None and order.robot is None

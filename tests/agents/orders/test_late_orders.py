@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import pytest
+from msgspec import structs
 
+from agents.role import Called
 from protocol.messages import OperatorOrder
 from tests.agents.orders.split_team import ROBOTS, SplitTeam
 from tests.agents.orders.test_signed_orders import BEGAN_S
@@ -70,3 +72,15 @@ def test_a_program_without_a_clock_ends_a_hold_that_came_before_its_order():
     team.order("hold", for_s=0.2)
     assert not repeat(team, OperatorOrder(what="go_on", correlation="a"), 0.0)
     assert team.held() == []
+
+
+def test_a_go_on_for_a_person_does_not_end_a_later_call_for_help():
+    single = lone_base().mission
+    roster = single.base_station, structs.replace(single.tracked_agent, name="anna"), *single.robots
+    team = SplitTeam(epoch_unix_s=BEGAN_S, roster=roster, crew={"anna": single.person_traits["agent"]})
+    base = team.split("base").run(0.2).peers["base"]
+    list(base.role.handle(Called("anna"), base.now_s))
+    assert standing(team) == ["mayday"]
+    early = OperatorOrder(what="go_on", agent="anna", correlation="early", given_s=BEGAN_S)
+    assert "given 0.2 s later" in repeat(team, early, None)
+    assert team.order("go_on", agent="anna", for_s=0.75).confirmed and standing(team) == []

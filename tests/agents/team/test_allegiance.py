@@ -255,7 +255,7 @@ def test_what_operators_have_ordered_is_written_once_beside_the_promise_and_agai
     world.follow()
     hold, before = Instruction(what="hold"), len(world.kept)
     world.disk_fault = "no space left on device"
-    world.orders.book.give(hold)
+    world.orders.book.give(hold, 0.0)
     for _ in range(2):
         world.give(Woken((0.0, 0.0)))
         world.live_until(world.now_s + 0.1)
