@@ -35,7 +35,14 @@ from launcher.commands.options import (
     check_picture,
     choose_teller,
 )
-from launcher.describe.scenario_file.scenario import ScenarioFault, find_map, find_scenario, packaged
+from launcher.describe.scenario_file.scenario import (
+    Scenario,
+    ScenarioFault,
+    find_map,
+    find_scenario,
+    packaged,
+    read_scenario,
+)
 from launcher.plan.placements import PlacementOptions, place, price
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_json, read_point, tell
 from launcher.wording import text_of, text_of_size
@@ -76,7 +83,7 @@ def show(
     ] = None,
     decomposition: Decomposition = "inflection",
     max_bitangent_m: MaxBitangent = None,
-    radius_m: Radius = 0.2,
+    radius_m: Radius = None,
     patience_s: Annotated[
         float, typer.Option("--patience", help="Skip any computation that would take more seconds than this.")
     ] = 20.0,
@@ -89,10 +96,16 @@ def show(
         ),
     ] = None,
     speed_m_s: Annotated[
-        float | None, typer.Option("--speed", help="With --base: the person's top speed, m/s; 0.5 if not given.")
+        float | None,
+        typer.Option(
+            "--speed", help="With --base: the person's top speed, m/s.", show_default="the scenario's, else 0.5"
+        ),
     ] = None,
     robot_speed_m_s: Annotated[
-        float | None, typer.Option("--robot-speed", help="With --base: the robots' speed, m/s; 1 if not given.")
+        float | None,
+        typer.Option(
+            "--robot-speed", help="With --base: the robots' speed, m/s.", show_default="the scenario's, else 1"
+        ),
     ] = None,
     picture: Picture = None,
     as_json: AsJson = False,
@@ -119,14 +132,15 @@ def show(
         check_option("--patience", patience_s, 0, LONGEST_S, "seconds")
         check_option("--speed", speed_m_s, 1e-3, LARGEST_M, "m/s")
         check_option("--robot-speed", robot_speed_m_s, 1e-3, LARGEST_M, "m/s")
-        question = None
+        file = Path(at_resolution(str(_find_file(name)), resolution_m))
+        own_radius_m, person_m_s, robot_m_s = _read_team(file)
+        radius_m, question = own_radius_m if radius_m is None else radius_m, None
         if base is not None:
-            question = TeamQuestion(read_point(base, "--base"), speed_m_s or 0.5, robot_speed_m_s or 1.0)
+            question = TeamQuestion(read_point(base, "--base"), speed_m_s or person_m_s, robot_speed_m_s or robot_m_s)
         elif speed_m_s is not None or robot_speed_m_s is not None:
             raise ScenarioFault("speeds matter only with --base X,Y, the position of the base station: give it, too")
         options = PlacementOptions("cells", radius_m, decomposition, max_bitangent_m)
         options.check()
-        file = Path(at_resolution(str(_find_file(name)), resolution_m))
         sources = [context.get_parameter_source(option) for option in ABOUT_DETAILS]
         details = details or any(source is not None and source.name != "DEFAULT" for source in sources)
         # For other commands, the name of a packaged scenario means that scenario, and not its bare map.
@@ -163,6 +177,20 @@ def _find_file(name: str) -> Path:
 
 def _is_scenario(file: Path) -> bool:
     return file.suffix.lower() == ".toml"
+
+
+def _read_team(file: Path) -> tuple[float, float, float]:
+    """The largest robot's radius, the fastest person's speed and the slowest robot's; for a map, the usual ones."""
+    if not _is_scenario(file):
+        return 0.2, 0.5, 1.0
+    scenario = read_scenario(file)
+    return scenario.robot_radius_m, *_speeds_of(scenario)
+
+
+def _speeds_of(scenario: Scenario) -> tuple[float, float]:
+    """The speeds of the fastest person and of the slowest robot, m/s."""
+    person_m_s = max(person.speed_m_s for person in scenario.persons.values())
+    return person_m_s, min(one.robots.speed_m_s for one in scenario.by_robot.values())
 
 
 def _check_saving(save: Path | None, file: Path) -> None:
@@ -244,15 +272,15 @@ def _describe_plainly(
     if picture is not None:
         _draw(environment, None, picture, f"{facts.name}: {facts.area_m2:.0f} m² of floor")
     tell_plainly(facts, file, environment, picture)
-    for heading, text in _answer_roughly(named, environment, patience_s):
+    for heading, text in _answer_roughly(named, file, environment, patience_s):
         tell(f"  {heading:<10} {text}")
 
 
-def _answer_roughly(named: str, environment: Environment, patience_s: float) -> list[tuple[str, str]]:
-    """The rough answer of ``size`` for the bare map, as lines with their headings."""
+def _answer_roughly(named: str, file: Path, environment: Environment, patience_s: float) -> list[tuple[str, str]]:
+    """The rough answer of ``size`` for the scenario or the bare map, as lines with their headings."""
     from launcher.describe.scenario_file.ground import check_corners
-    from launcher.describe.starter.first_scenario import start_scenario
-    from launcher.describe.starter.kinds import GENERIC, WALKING_M_S
+    from launcher.describe.starter.first_scenario import open_scenario, start_scenario
+    from launcher.describe.starter.kinds import GENERIC
     from launcher.simulate.sizing.reach import ChainReach
     from launcher.simulate.sizing.sentences import explain_rough, state_rough
 
@@ -262,14 +290,18 @@ def _answer_roughly(named: str, environment: Environment, patience_s: float) -> 
         if _leave_out_points(environment, patience_s) is not None:
             return [("robots", f"not computed, as that takes long on this floor; for an answer, run: {command}")]
         with busy("Counting the robots ..."):
-            opened = start_scenario(named, environment, GENERIC, None)
+            opened = (
+                open_scenario(str(file)) if _is_scenario(file) else start_scenario(named, environment, GENERIC, None)
+            )
             rough = ChainReach(opened).answer_roughly()
     except ScenarioFault as problem:
         return [("robots", f"not computed: {problem}")]
     base = text_of(opened.scenario.base.position, environment.building)
+    person_m_s, robot_m_s = _speeds_of(opened.scenario)
+    which, why = ("the scenario's", "") if _is_scenario(file) else ("small", ", where it sees far")
     team = (
-        f"That is for small robots at {GENERIC.speed_m_s:g} m/s, a person at {WALKING_M_S:g} m/s, and a base station "
-        f"at {base}, where it sees far."
+        f"That is for {which} robots at {robot_m_s:g} m/s, a person at {person_m_s:g} m/s, and a base station "
+        f"at {base}{why}."
     )
     return [
         ("robots", state_rough(rough)),

@@ -18,6 +18,7 @@ from launcher.wording import counted
 if TYPE_CHECKING:
     from launcher.simulate.evaluation.floors import Floor
     from launcher.simulate.evaluation.outcomes import Outcome
+    from launcher.simulate.evaluation.settings import Options
     from launcher.simulate.workers.machines import Machines
 
 MOST_SEEDS = 10000
@@ -34,23 +35,34 @@ def evaluate(
         str | None,
         typer.Option(
             help="Policies, separated by commas: foresight, convoy, thesis, or package.module:Class.",
-            show_default="foresight,convoy,thesis; for a crew, foresight; for a building, foresight,convoy",
+            show_default="the scenario's, and each built-in one that can plan there",
         ),
     ] = None,
     robots: Annotated[
-        str,
-        typer.Option(help="Team sizes: numbers, or k, k+1, 2k ..., where k is the longest chain that the map needs."),
-    ] = "k,k+1",
+        str | None,
+        typer.Option(
+            help="Team sizes: numbers, or k, k+1, 2k ..., where k is the longest chain that the map needs. The word "
+            "scenario means the scenario's own team.",
+            show_default="scenario; for bare maps, k,k+1",
+        ),
+    ] = None,
     behaviours: Annotated[
-        str,
+        str | None,
         typer.Option(
             help="What the person does: tour, wander or evade. Add +announces if the person announces the route, "
-            "+hidden if the person has to be found, and @1.5 for 1.5 times the robots' speed."
+            "+hidden if the person has to be found, and @1.5 for 1.5 times the robots' speed instead of the scenario's "
+            "speed. The word scenario means the scenario's own behaviour.",
+            show_default="scenario; for bare maps, tour",
         ),
-    ] = "tour",
+    ] = None,
     seeds: Annotated[int, typer.Option(help="Missions for each combination, 1 to 10000.")] = 20,
-    first_seed: Annotated[int, typer.Option(help="Seed of the first mission.")] = 0,
-    duration_s: Annotated[float, typer.Option("--duration", help="Seconds of each mission, 10 to 3600.")] = 90.0,
+    first_seed: Annotated[
+        int | None, typer.Option(help="Seed of the first mission.", show_default="the scenario's, else 0")
+    ] = None,
+    duration_s: Annotated[
+        float | None,
+        typer.Option("--duration", help="Seconds of each mission, 10 to 3600.", show_default="the scenario's, else 90"),
+    ] = None,
     output: Annotated[
         Path, typer.Option(help="Output folder. Missions that it already holds are not run again.")
     ] = Path("runs/evaluation"),
@@ -59,10 +71,12 @@ def evaluate(
     cluster: ClusterOption = None,
 ) -> None:
     """Simulate many missions on all cores, and write a report on how long each policy keeps contact."""
+    from launcher.simulate.evaluation.axes import LONGEST_S, SHORTEST_S, read_size, read_walk
+
     with plainly():
         check_option("--seeds", seeds, 1, MOST_SEEDS)
         check_option("--first-seed", first_seed, 0, 2**53)
-        check_option("--duration", duration_s, 10, 3600, "seconds")
+        check_option("--duration", duration_s, SHORTEST_S, LONGEST_S, "seconds")
         try:
             output.mkdir(parents=True, exist_ok=True)
         except OSError as problem:
@@ -72,20 +86,20 @@ def evaluate(
         check_recording(record)
         if str(Path.cwd()) not in sys.path:
             sys.path.append(str(Path.cwd()))  # policies may lie in the present folder
-        numbers = range(first_seed, first_seed + seeds)
+        walks = None if behaviours is None else [*map(read_walk, _parts(behaviours))]
+        sizes = None if robots is None else [*map(read_size, _parts(robots))]
+        from launcher.simulate.evaluation.settings import Options
+
+        options = Options(None if policies is None else _parts(policies), sizes, walks, seeds, first_seed, duration_s)
         with machines_of(cluster) as machines:
-            outcomes, groups = _run(maps, policies, robots, behaviours, numbers, duration_s, output, record, machines)
-        _report(outcomes, groups, output, record)
+            outcomes, groups, described = _run(maps, options, output, record, machines)
+        _report(outcomes, groups, described, output, record)
 
 
 def _run(
-    maps: list[str], policies: str | None, robots: str, behaviours: str, seeds: range, duration_s: float, output: Path,
-    record: Path | None, machines: Machines,
-) -> tuple[list[Outcome], dict[str, list[Floor]]]:  # fmt: skip
-    """All missions, those that had been run before included, and their maps by groups."""
-    from launcher.simulate.evaluation.axes import read_size, read_walk
-
-    walks, sizes = [list(map(read_walk, _parts(behaviours))), list(map(read_size, _parts(robots)))]
+    maps: list[str], options: Options, output: Path, record: Path | None, machines: Machines
+) -> tuple[list[Outcome], dict[str, list[Floor]], list[str]]:
+    """All missions, those that had been run before included, their maps by groups, and each map's settings in words."""
     from rich.progress import MofNCompleteColumn, Progress, TimeRemainingColumn
 
     from launcher.kernels import parts_for, warm_up
@@ -93,6 +107,7 @@ def _run(
     from launcher.simulate.evaluation.floors import read_floors
     from launcher.simulate.evaluation.missions import check_policies
     from launcher.simulate.evaluation.outcomes import OutcomeFile
+    from launcher.simulate.evaluation.settings import Settings
 
     warm_up(lambda text: tell(text, err), parts_for("points", announces=False))
     file = OutcomeFile(output / "missions.jsonl")
@@ -101,22 +116,27 @@ def _run(
         groups = read_floors(maps)
     floors = [floor for own in groups.values() for floor in own]
     _check_names([floor.name for floor in floors])
+    settings = Settings(options, floors)
+    names, sizes, walks = settings.policies, settings.sizes, settings.walks
     for floor, size in product(floors, sizes):
-        size.robots(floor.needed, floor.name)  # refused now, not after the missions of the maps before
-    if policies is None:
-        usual = "foresight,convoy" if any(floor.chains for floor in floors) else "foresight,convoy,thesis"
-        policies = "foresight" if any(floor.scenario.agents for floor in floors) else usual
-    names = _parts(policies)
+        floor.count_robots(size)  # refused now, not after the missions of the maps before
     for floor in floors:
         check_policies(floor, names)
     outcomes: list[Outcome] = []
-    total = len(floors) * len(walks) * len(sizes) * len(names) * len(seeds)
+    total = len(floors) * len(walks) * len(sizes) * len(names) * options.seeds
     if not total:
         raise ScenarioFault("nothing to run: name at least one policy, team size and behaviour")
+    described = [[f"{floor.describe_team()}.", *settings.describe(floor)] for floor in floors]
+    for team, *sentences in described:
+        tell(team)
+        for sentence in sentences:
+            tell(f"  {sentence}")
     for floor in floors:
         with busy(f"Preparing {floor.name} ..."):
             recorded = record if floor is floors[0] else None
-            batch = Batch(floor, walks, names, sizes, seeds, duration_s, known, recorded)
+            batch = Batch(
+                floor, walks, names, sizes, settings.seeds(floor), settings.duration_s(floor), known, recorded
+            )
         if batch.outdated:
             tell(_explain_outdated(batch.outdated, output), err)
         done = list(batch.known)
@@ -128,7 +148,7 @@ def _run(
                 done.append(outcome)
                 progress.update(task, advance=1)
         outcomes += batch.in_order(done)
-    return outcomes, groups
+    return outcomes, groups, [" ".join(lines) for lines in described]
 
 
 def _explain_outdated(outdated: list[Outcome], output: Path) -> str:
@@ -153,7 +173,9 @@ def _check_names(names: list[str]) -> None:
         )
 
 
-def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Path, record: Path | None) -> None:
+def _report(
+    outcomes: list[Outcome], groups: dict[str, list[Floor]], teams: list[str], output: Path, record: Path | None
+) -> None:
     """Print the means, and write report and tables."""
     from launcher.simulate.evaluation.floor_picture import starts_of
     from launcher.simulate.evaluation.hidden_agent import describe_searches
@@ -166,12 +188,10 @@ def _report(outcomes: list[Outcome], groups: dict[str, list[Floor]], output: Pat
     floors = [floor for own in groups.values() for floor in own]
     names = {group: [floor.name for floor in own] for group, own in groups.items()} if len(groups) > 1 else {}
     environments = {floor.name: floor.true_floor for floor in floors}
-    command, teams = shlex.join(["sightline", *sys.argv[1:]]), [floor.describe_team() for floor in floors]
+    command = shlex.join(["sightline", *sys.argv[1:]])
     named = {floor.name: floor.named for floor in floors}
     starts = {floor.name: starts_of(floor.scenario) for floor in floors}
     page.write_text(ReportPage(outcomes, environments, command, teams, names, named, starts).write(), encoding="utf-8")
-    for text in teams:
-        tell(text)
     out.print(_summarise(outcomes, names))
     for text in (*describe_crews(outcomes), *describe_searches(outcomes)):
         tell(text)
@@ -191,10 +211,12 @@ def _summarise(outcomes: list[Outcome], groups: dict[str, list[str]]) -> Any:
     from rich.table import Table
     from rich.text import Text
 
+    from launcher.simulate.evaluation.axes import AS_STATED
     from launcher.simulate.evaluation.summary import describe_optimum, distinct, mark_failed, mean_of
 
     teams = distinct(outcomes, "team")
-    table = Table("behaviour", *(["maps"] if groups else []), "policy", *teams, box=None, pad_edge=False)
+    titles = ["the scenario's team" if team == AS_STATED else team for team in teams]
+    table = Table("behaviour", *(["maps"] if groups else []), "policy", *titles, box=None, pad_edge=False)
     has_range = False
     for behaviour, group in product(distinct(outcomes, "behaviour"), groups or [""]):
         found = [one for one in outcomes if one.behaviour == behaviour and (not groups or one.map in groups[group])]

@@ -12,7 +12,7 @@ import typer
 from launcher.commands.options import ProfileOption, RadioOption, Resolution, at_resolution
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.describe.starter.kinds import GENERIC, KINDS, OfferedKind
+from launcher.describe.starter.kinds import GENERIC, KINDS, WALKING_M_S, OfferedKind
 from launcher.describe.starter.radios import RADIOS, OfferedRadio
 from launcher.terminal import busy, check_option, err, out, plainly, tell
 
@@ -54,8 +54,19 @@ def new(
         if named is not None and is_unseen:
             _write(named, folder, kind.climbing if climbs else kind, robots, RADIOS[radio or "sight"])
             return
+        from launcher.editor.editing import scenario_beside
         from launcher.editor.serving import serve_editor
 
+        if (
+            plan is not None
+            and (file := Path(plan)).suffix
+            and (file.suffix.lower() == ".toml" or scenario_beside(file))
+        ):
+            tell(
+                "Of the scenario, the editor takes the floor, the positions, the robots' profile and number, and the "
+                f"kind of radio. It chooses the rest anew: the person tours at {WALKING_M_S:g} m/s.",
+                err,
+            )
         serve_editor(named, folder, kind, robots, radio, climbs=climbs)
 
 

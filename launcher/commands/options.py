@@ -65,7 +65,10 @@ Decomposition = Annotated[
 MaxBitangent = Annotated[
     float | None, typer.Option("--max-bitangent", help="Aspect cells: leave out longer bitangents, in metres.")
 ]
-Radius = Annotated[float, typer.Option("--radius", help="Radius of a robot, in metres, 0 to 100.")]
+Radius = Annotated[
+    float | None,
+    typer.Option("--radius", help="Radius of a robot, in metres, 0 to 100.", show_default="the scenario's, else 0.2"),
+]
 Tolerance = Annotated[
     float | None,
     typer.Option(

@@ -26,7 +26,7 @@ from launcher.plan.placements import PlacementOptions, Weighting
 from launcher.plan.plan_places import read_places, refuse_building
 from launcher.plan.plan_request import Movement, Moves, Request, SearchOption, TreeMethodOption
 from launcher.plan.present_tree import read_links, read_pair
-from launcher.terminal import LONGEST_S, busy, check_option, plainly, print_json, read_point
+from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell
 from planning.radio.radio_model import RadioModel
 
 if TYPE_CHECKING:
@@ -60,12 +60,16 @@ def plan(
     robots: Annotated[int | None, typer.Option(help="Number of robots; as many as needed if not given.")] = None,
     router: Annotated[
         list[str] | None,
-        typer.Option(metavar="X,Y", help="Position of a router, which is a fixed relay; may be repeated."),
+        typer.Option(
+            metavar="X,Y",
+            help="Position of a router, which is a fixed relay; may be repeated.",
+            show_default="the scenario's",
+        ),
     ] = None,
     redundancy: Annotated[
         int, typer.Option(help="2 asks for two chains that share no relay, so that any one relay may fail.")
     ] = 1,
-    radius_m: Radius = 0.2,
+    radius_m: Radius = None,
     method: Annotated[TreeMethodOption, typer.Option(help="How the tree is found.")] = "exact",
     vertices: Annotated[
         int | None, typer.Option(help="A tree of exactly this many nodes, counting base station, persons and robots.")
@@ -215,6 +219,7 @@ def plan(
         form = "normalised" if weights == "radio" else weights
         weighting = Weighting(form, distance_weight, area_weight, area_cost, _read_penalty(robot_penalty))
         places = read_places(name, base, agent or ())
+        radius_m = places.radius_m if radius_m is None else radius_m
         present = read_links(link, len(places.agents), len(starts), idle) if link else ()
         table = places.radio if radio is None else RADIOS[radio].table
         by_radio = radio_model(table) if table.links == "radio" else None
@@ -231,10 +236,10 @@ def plan(
             method,
             vertices,
             Moves(starts, search, mu, movement, jump_penalty_m, speed_m_s, deadline_s, idle, present, came),
-            tolerance_m,
+            places.tolerance_m if tolerance_m is None else tolerance_m,
             picture,
             None if diagram is None else (read_pair(diagram[0], len(places.agents), len(starts)), diagram[1]),
-            tuple(read_point(text, "--router") for text in router or ()),
+            tuple(read_point(text, "--router") for text in router or ()) or places.radio.routers,
             redundancy,
             places.names,
         )
@@ -243,6 +248,12 @@ def plan(
         if diagram is not None:
             check_picture(diagram[1], "--diagram")
         _answer(request, as_json)
+        if (longest_m := table.max_link_m) is not None and by_radio is None:
+            tell(
+                f"Warning: this plan ignores the scenario's max_link_m = {longest_m:g}; sightline size heeds it.",
+                err,
+                "yellow",
+            )
 
 
 def _answer(request: Request, as_json: bool) -> None:

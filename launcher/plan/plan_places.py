@@ -10,6 +10,7 @@ from pathlib import Path
 import maps
 from launcher.describe.scenario_file.person_tables import Agent
 from launcher.describe.scenario_file.radio_table import Radio
+from launcher.describe.scenario_file.robot_tables import Robots
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_map, find_scenario, packaged, read_scenario
 from launcher.terminal import read_point
 from launcher.wording import printable
@@ -27,7 +28,9 @@ class PlanPlaces:
     names: tuple[str, ...]
     """Of the persons, in the same order; empty if they have none."""
     radio: Radio = field(default_factory=Radio)
-    """The scenario's."""
+    """The scenario's, like the robots' radius and the map's tolerance."""
+    radius_m: float = Robots().radius_m
+    tolerance_m: float | None = None
 
 
 def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlaces:
@@ -60,7 +63,7 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
         found = [(name, _farthest(name, scenario.persons, position, dict(given))) for name in scenario.persons]
         given = found if scenario.agents else [("", found[0][1])]
     places = _places(find_map(scenario.map, file.parent, f"{file}: map: "), position, given)
-    return replace(places, radio=scenario.radio)
+    return replace(places, radio=scenario.radio, radius_m=scenario.robot_radius_m, tolerance_m=scenario.map_tolerance_m)
 
 
 def refuse_building(file: Path) -> ScenarioFault:

@@ -163,6 +163,11 @@ class Scenario(_Table, frozen=True, kw_only=True):
         return self.robots.body or ("differential" if has_inertia else "disc")
 
     @property
+    def robot_radius_m(self) -> float:
+        """Radius of a robot; in a mixed fleet, the greatest."""
+        return max(one.robots.radius_m for one in self.by_robot.values())
+
+    @property
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place; in a mixed fleet, the greatest."""
         return max(one.robots.radius_m + one.margin_m for one in self.by_robot.values())

@@ -5,14 +5,21 @@ from __future__ import annotations
 import difflib
 import re
 from dataclasses import dataclass
-from typing import Literal, cast, get_args
+from typing import Final, Literal, cast, get_args
 
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 
 Roaming = Literal["tour", "wander", "evade"]
 
-_WALK = r"(tour|wander|evade)(\+announces|\+hidden)?(?:@([0-9]*\.?[0-9]+))?"
+AS_STATED: Final = "scenario"
+"""The behaviour, and the team, that each scenario states."""
+
+SHORTEST_S: Final = 10
+LONGEST_S: Final = 3600
+"""Range of ``--duration``. A scenario may state any other duration."""
+
+_WALK = rf"(?:{AS_STATED}|(tour|wander|evade)(\+announces|\+hidden)?)(?:@([0-9]*\.?[0-9]+))?"
 
 
 @dataclass(frozen=True)
@@ -21,22 +28,25 @@ class Walk:
 
     text: str
     """As on the command line."""
-    behaviour: Roaming
+    behaviour: Roaming | None
+    """None: each person walks, and announces or not, as the scenario states."""
     announces: bool
-    ratio: float
-    """Its speed, divided by that of the robots."""
+    ratio: float | None
+    """Its speed, divided by that of the robots. None: it has the scenario's speed."""
     hidden: bool = False
     """Whether it starts far away and out of sight."""
 
     def __str__(self) -> str:
+        pace = "" if self.ratio is None else f", at {self.ratio:g} times the robots' speed"
+        if self.behaviour is None:
+            return f"walks as the scenario states{pace}"
         words = {"tour": "visits far rooms", "wander": "explores", "evade": "hides from the team"}[self.behaviour]
-        pace = "" if self.ratio == 1.0 else f", {self.ratio:g} times as fast as the robots"
         words = f"starts out of sight, {words}" if self.hidden else words
         return f"{words}, {'announces the route' if self.announces else 'announces no route'}{pace}"
 
 
 def read_walk(text: str) -> Walk:
-    """Read ``tour``, ``wander`` or ``evade``, with ``+announces`` or ``+hidden``, and ``@1.5`` for its speed.
+    """Read ``tour``, ``wander`` or ``evade``, with ``+announces`` or ``+hidden``, or ``scenario``; then ``@1.5``.
 
     Raises:
         ScenarioFault: it is something else.
@@ -47,14 +57,16 @@ def read_walk(text: str) -> Walk:
             raise ScenarioFault(f"--behaviours '{text}' is unknown; did you mean '{meant}'")
         raise ScenarioFault(
             f"--behaviours '{text}' is unknown; write tour, wander or evade, then +announces for an announced route "
-            "or +hidden for a start out of sight, and @1.5 for 1.5 times the robots' speed (0.1 to 10)"
+            f"or +hidden for a start out of sight, or write {AS_STATED}; add @1.5 for 1.5 times the robots' speed "
+            "(0.1 to 10)"
         )
-    return Walk(text, cast(Roaming, found[1]), found[2] == "+announces", float(found[3] or 1.0), found[2] == "+hidden")
+    ratio = float(found[3]) if found[3] else None
+    return Walk(text, cast(Roaming | None, found[1]), found[2] == "+announces", ratio, found[2] == "+hidden")
 
 
 def _respell(text: str) -> str:
     """A behaviour with each word replaced by the known one that is close to it."""
-    known = (*get_args(Roaming), "announces", "hidden")
+    known = (*get_args(Roaming), AS_STATED, "announces", "hidden")
     return re.sub(r"[a-z]+", lambda word: (difflib.get_close_matches(word[0], known) or [word[0]])[0], text.lower())
 
 
@@ -68,6 +80,11 @@ class TeamSize:
     """So many, or so many more than the chains have."""
     chains: int = 1
     """How many of the longest chains that the map can need, if the text has a k."""
+
+    @property
+    def is_stated(self) -> bool:
+        """Whether this is the scenario's own team, with its starts and faults. Only the scenario knows its size."""
+        return self.text == AS_STATED
 
     def robots(self, needed: int, name: str) -> int:
         """The number on the map of this name, which needs so many at most.
@@ -85,15 +102,17 @@ class TeamSize:
 
 
 def read_size(text: str) -> TeamSize:
-    """Read a number, or ``k``, ``k+1``, ``k-1``, ``2k+1``, where k robots form the longest chain that the map needs.
+    """Read a number, ``scenario``, or ``k``, ``k-1``, ``2k+1``, where k robots form the map's longest chain.
 
     Raises:
         ScenarioFault: it is something else, or too many.
     """
+    if text == AS_STATED:
+        return TeamSize(text, 0)
     found = re.fullmatch(r"([1-9])?k([+-][0-9]{1,2})?|([0-9]{1,2})", text)
     if found is None or (found[3] and not 1 <= int(found[3]) <= MOST_ROBOTS):
         raise ScenarioFault(
             f"--robots '{text}' is not a team size; write a number from 1 to {MOST_ROBOTS}, or k, k+1, k-1 and so on, "
-            "where k is the number of robots in the longest chain that the map needs"
+            f"where k is the number of robots in the longest chain that the map needs, or write {AS_STATED}"
         )
     return TeamSize(text, int(found[2] or found[3] or 0), int(found[1] or 1))

@@ -9,10 +9,12 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from msgspec import structs
+
 import maps
 from launcher.describe.scenario_file.ground import Ground, read_with_map
 from launcher.describe.scenario_file.preparation import count_relays
-from launcher.describe.scenario_file.robot_tables import Robots
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS, Robots
 from launcher.describe.scenario_file.scenario import (
     Agent,
     Base,
@@ -31,10 +33,14 @@ from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
 
 if TYPE_CHECKING:
+    from launcher.simulate.evaluation.axes import TeamSize
     from planning.environment import Environment
 
 SUFFIXES: Final = (".toml", *(ending for ending in MAP_ENDINGS if ending.startswith(".")))
 """Of the files in a folder that are scenarios or maps. Pictures belong to a ``.yaml``."""
+
+BARE: Final = "bare map"
+"""The kind of a floor that has no scenario file."""
 
 OTHERS: Final = "others"
 """Name of the group of maps that were named one by one."""
@@ -52,7 +58,7 @@ class Floor:
     file: Path
     """The scenario, or what would be its file."""
     scenario: Scenario
-    """With any robots and any behaviour."""
+    """As its file states it, or as :func:`read_floor` makes it for a bare map."""
     ground: Ground
     needed: int
     """k: as many relays as the map can need, and one if it needs none, for a team has a robot."""
@@ -63,6 +69,19 @@ class Floor:
     def true_floor(self) -> Environment:
         """The floor on which its missions take place."""
         return (read_true_floor(self.file, self.scenario) or self.ground).environment
+
+    @property
+    def is_bare(self) -> bool:
+        """Whether Sightline has made its scenario."""
+        return self.kind == BARE
+
+    def count_robots(self, size: TeamSize) -> int:
+        """The number of robots in a team of some size.
+
+        Raises:
+            ScenarioFault: that is no robot, or too many.
+        """
+        return self.scenario.robot_count if size.is_stated else size.robots(self.needed, self.name)
 
     def describe_team(self) -> str:
         """Where its settings are from, k, its bodies and its radio, in a line."""
@@ -140,8 +159,8 @@ def _list_folder(folder: Path) -> list[str]:
 def read_floor(named: str) -> Floor:
     """Read a scenario, or a map without one.
 
-    Of a scenario counts all but the robots' starts and how persons walk. On a bare map, the base station stands
-    where the ways to all other places are longest, and the agent starts beside it.
+    On a bare map, the base station stands where the paths to all other positions are longest, with k robots. The
+    person starts beside it, tours as fast as the robots drive, and announces no route.
 
     Raises:
         ScenarioFault: there is no such file, or it is faulty.
@@ -156,12 +175,15 @@ def read_floor(named: str) -> Floor:
                     f"{file}: {table}.simulated is false, but an evaluation needs a simulated person; remove it"
                 )
     else:
-        environment, kind = read_bare_map(named), "bare map"
+        environment, kind = read_bare_map(named), BARE
         (base, start), _ = place_team(named, environment, Robots().radius_m, None, remote=True)
         file = Path(f"{find_map(named, Path()).stem}.toml")
-        scenario = Scenario(map=named, base=Base(position=base), agent=Agent(start=start), robots=Robots(count=1))
+        person = Agent(start=start, behaviour="tour", announces=False, speed_m_s=Robots().speed_m_s)
+        scenario = Scenario(map=named, base=Base(position=base), agent=person, robots=Robots(count=1))
         ground = Ground(file, environment)
     truth = read_true_floor(file, scenario) if explores(scenario, ground) else None
     chains = None if ground.environment.building is None else StoreyChains(scenario, ground.environment)
     needed = max(1, count_relays(scenario, (truth or ground).environment) if chains is None else chains.most_needed)
+    if kind == BARE:
+        scenario = structs.replace(scenario, robots=Robots(count=min(needed, MOST_ROBOTS)))
     return Floor(split_level(Path(named))[0].stem, named, kind, file, scenario, ground, needed, chains)

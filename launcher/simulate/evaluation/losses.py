@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Final
 
 from launcher.review.judging.chain_breaks import LEAST_S, describe_break
 from launcher.review.pages.moment_picture import CREW_KEY, KEY, draw_moment
+from launcher.simulate.evaluation.axes import AS_STATED, LONGEST_S, SHORTEST_S
 from launcher.simulate.evaluation.summary import distinct, name_mission, short_policy
 from launcher.wording import counted
 
@@ -130,8 +131,10 @@ def _describe_start(one: Outcome) -> str:
 
 def repeat_command(one: Outcome, named: str) -> str:
     """The command that repeats and records a mission, into a folder of its own: the report is to stay."""
+    robots = AS_STATED if one.team == AS_STATED else str(one.robots)
+    lasts = ["--duration", str(one.duration_s).removesuffix(".0")] * (SHORTEST_S <= one.duration_s <= LONGEST_S)
     return shlex.join([
-        "sightline", "evaluate", named, "--policies", one.policy, "--robots", str(one.robots),
+        "sightline", "evaluate", named, "--policies", one.policy, "--robots", robots,
         "--behaviours", one.behaviour, "--first-seed", str(one.seed), "--seeds", "1",
-        "--duration", str(one.duration_s).removesuffix(".0"), "--output", "runs/again", "--record", "again.rrd",
+        *lasts, "--output", "runs/again", "--record", "again.rrd",
     ])  # fmt: skip

@@ -19,7 +19,7 @@ from agents.policies.loading import check_policy, stated_abilities
 from launcher.describe.scenario_file.drivers import check_virtual
 from launcher.describe.scenario_file.fault_timetable import PeerFault, Timetable, true_role
 from launcher.describe.scenario_file.preparation import Preparation, prepare
-from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.describe.starter.storey_starts import with_starts
 from launcher.describe.starter.storey_ways import on_wheels
 from launcher.review.judging.broken_moment import moment_at, rounded
@@ -172,9 +172,8 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
         except UnfitPlugIn as problem:
             raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
         planning = structs.replace(planning, search="chain", topology="optimum")
-    team = structs.replace(robots, count=size.robots(floor.needed, floor.name), starts=())
-    # Only a role means the same in teams of every size and policy.
-    faults = tuple(one for one in floor.scenario.faults if isinstance(one, PeerFault) and true_role(one.who, persons))
+    team = robots if size.is_stated else structs.replace(robots, count=floor.count_robots(size), starts=())
+    faults = floor.scenario.faults if size.is_stated else faults_by_role(floor.scenario)
     scenario = structs.replace(
         floor.scenario, agent=next(iter(persons.values())), agents=persons if floor.scenario.agents else {},
         robots=team, planning=planning, duration_s=duration_s, faults=faults, seed=0,
@@ -186,13 +185,19 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
                 f"--behaviours '{walk.text}' compares a search with the robots' drive to the person, and robots on "
                 f"wheels cannot leave their storey in {floor.file}; leave out +hidden, or let the robots climb"
             )
-        scenario = with_starts(scenario, floor.ground, floor.chains.wanted)
+        if floor.is_bare or not size.is_stated:
+            scenario = with_starts(scenario, floor.ground, floor.chains.wanted)
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
     ready.casting.team_planner()  # built here, to be shared
     cell = Cell(floor, walk, policy, size, duration_s, ready)
     _ = cell.hindsight
     return cell
+
+
+def faults_by_role(scenario: Scenario) -> tuple[PeerFault, ...]:
+    """The faults of a scenario that mean the same in teams of every size."""
+    return tuple(one for one in scenario.faults if isinstance(one, PeerFault) and true_role(one.who, scenario.persons))
 
 
 def check_policies(floor: Floor, policies: Sequence[str]) -> None:
@@ -220,11 +225,14 @@ def check_policies(floor: Floor, policies: Sequence[str]) -> None:
 
 def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:
     """A person with the behaviour of a cell. One who stays with another still does."""
+    if walk.ratio is not None:
+        person = structs.replace(person, speed_m_s=walk.ratio * robots_m_s)
+    if walk.behaviour is None:
+        return person
     return structs.replace(
         person,
         behaviour=person.behaviour if person.stays_with else walk.behaviour,
         announces=walk.announces,
-        speed_m_s=walk.ratio * robots_m_s,
         goals=(),
         track="",
     )

@@ -53,7 +53,7 @@ class ReportPage:
         outcomes: of all missions, at least one.
         environments: by the names of their maps.
         command: what was typed.
-        teams: a sentence about bodies and radio on each map.
+        teams: sentences about the team and the settings on each map.
         groups: the names of the maps in each group that has rows of its own.
         named: how a command line names each map, if not by its name.
         starts: for each map, where ``base`` and each person start.
@@ -80,7 +80,8 @@ class ReportPage:
         seeds = sorted({outcome.seed for outcome in self._all})
         missions, places = counted(len(self._all), "mission"), counted(len(self._maps), "map")
         drawn = f"seeds {seeds[0]} to {seeds[-1]}" if len(seeds) > 1 else f"seed {seeds[0]}"
-        what = f"{missions} of {self._all[0].duration_s:g} s on {places}, {drawn}"
+        lasting = " or ".join(f"{duration_s:g}" for duration_s in sorted({one.duration_s for one in self._all}))
+        what = f"{missions} of {lasting} s on {places}, {drawn}"
         parts = [
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
@@ -107,7 +108,7 @@ class ReportPage:
     def _legend(self) -> Iterator[str]:
         """What a reader needs who has not typed the command."""
         lines = [f"{policy}: {POLICIES[policy]}" for policy in self._policies if policy in POLICIES]
-        if not all(team.isdigit() for team in self._teams):
+        if any("k" in team for team in self._teams):
             lines.append("k: the number of robots in the longest chain that any position on the map needs")
         lines.append(
             "offline optimum: the best team that knows the person's path in advance. The lower figure is reached by "

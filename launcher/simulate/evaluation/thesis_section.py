@@ -22,13 +22,13 @@ from planning.environment import Environment
 PRINTED: Final = {"l457mod": (72, 0.68), "room3": (73, 0.81), "maze": (74, 0.79), "cityblocks": (75, 0.87)}
 """Map → number of the figure, and share of the time in which the agent was visible."""
 
-WALK: Final = "wander+announces"
+WALK: Final = "wander+announces@1"
 """How the agent walks there."""
 
 
 def is_of_thesis(name: str, walk: str) -> bool:
     """Whether missions with this map and behaviour are like those of the figures."""
-    return name in PRINTED and walk == WALK
+    return name in PRINTED and walk in (WALK, WALK.removesuffix("@1"))
 
 
 def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, Environment]) -> Iterator[str]:

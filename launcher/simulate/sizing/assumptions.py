@@ -100,6 +100,8 @@ def _persons(scenario: Scenario, building: Building | None) -> Iterator[str]:
         f"The first tour begins with a walk to the far end. All other goals are drawn from floor that no tour has "
         f"passed yet, with a rest of {PAUSE_S:g} s at each."
     )
+    if any(person.goals or person.track or person.leaves_s for person in scenario.persons.values()):
+        yield "These tours replace the routes that the scenario states, and nobody leaves early."
     if any(person.heeds for person in scenario.persons.values()):
         yield "A person who heeds the advice gets only goals that a chain of robots reaches."
 

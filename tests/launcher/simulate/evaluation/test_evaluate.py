@@ -34,7 +34,7 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     assert f"room1 (packaged scenario): k = {read_floor('room1').needed}; robots at up to" in done.output
     assert "The floor as it was read" in (tmp_path / "report.html").read_text()
     (first,) = OutcomeFile(tmp_path / "missions.jsonl").read().values()
-    assert (first.map, first.policy, first.robots, first.seed) == ("room1", "convoy", 2, 0)
+    assert (first.map, first.policy, first.robots, first.seed) == ("room1", "convoy", 2, 1), "the scenario's seed"
     assert 0.0 < first.chain <= first.hindsight <= 1.0
     asked: list[int] = []
 
@@ -47,7 +47,7 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     assert evaluate(tmp_path, "room1", "--seeds", "1").exit_code == 0
     assert not asked
     assert isinstance(evaluate(tmp_path, "room1", "--seeds", "2").exception, ValueError)
-    assert asked == [1]
+    assert asked == [2]
 
 
 @pytest.mark.parametrize(
