@@ -27,6 +27,7 @@ from protocol.messages import (
     MapCorrections,
     Mode,
     NamedEdge,
+    OperatorOrder,
     OrderedMotion,
     OrderReply,
     Point,
@@ -362,6 +363,13 @@ class MaydaySent(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     """The person of a crew whom an answer is for; empty: it is for all."""
 
 
+class OrderReceived(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="order_received"):
+    """An operator's order has reached the recording voter for the first time."""
+
+    operator: str
+    order: OperatorOrder
+
+
 class LogLine(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="log"):
     """A sentence for the reviewer."""
 
@@ -414,6 +422,7 @@ AnyRecord: TypeAlias = (
     | Charge
     | Carried
     | MaydaySent
+    | OrderReceived
 )
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import math
 import reprlib
+import textwrap
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -26,6 +27,9 @@ LONGEST_S = 86400.0
 
 BAD_INPUT = 2
 """Exit status of a command that cannot do what it was asked."""
+
+EVENT_WIDTH = 120
+"""Most characters in the line of an event."""
 
 _OURS = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
 
@@ -60,6 +64,17 @@ def tell(text: str, console: Console = out, style: str = "") -> None:
     Names in users' files cannot steer the terminal, nor add lines: characters that do not print are escaped.
     """
     console.print(printable(text), style=style, markup=False, emoji=False, highlight=False, soft_wrap=True)
+
+
+def tell_event(now_s: float, heading: str, text: str, console: Console, *, whole: bool = True) -> None:
+    """Print an event of a live run after its mission time. A long one goes on below if ``whole``, and else is cut."""
+    begin = f"{now_s:6.1f} s  {heading:10} "
+    lines = textwrap.wrap(
+        printable(text), EVENT_WIDTH, initial_indent=begin, subsequent_indent=" " * len(begin),
+        max_lines=None if whole else 1, placeholder=" …", break_on_hyphens=False,
+    )  # fmt: skip
+    for line in lines:
+        tell(line, console)
 
 
 @contextlib.contextmanager

@@ -20,11 +20,13 @@ from agents.briefing import Briefing
 from agents.mapping.closed_areas import is_blocked, object_to_closing, reopened_by
 from agents.mapping.team_map import TeamMap
 from agents.orders.objections import object_at_present, object_to_form
-from agents.role import Compute, Effect, Event, Heard, JobDone, Publish
+from agents.records import OrderReceived
+from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
 from agents.team.allegiance import Allegiance
 from agents.team.standing_orders import StandingOrders
 from protocol.election.membership import Presence
 from protocol.messages import MOST_SIGNED_BYTES, LedgerEntry, OperatorOrder, OrderProof, OrderReply, Point
+from protocol.messages.operating import UnreadableOrder
 from protocol.orders.entering import Arrival, admit, enter
 from protocol.orders.notary import Notary
 from protocol.orders.subjects import is_urgent
@@ -117,6 +119,8 @@ class OrderClerk:
             request = self._requests[order.correlation] = _Request(order, arrival, now_s, now_s)
             if len(self._requests) > REMEMBERED:
                 del self._requests[next(iter(self._requests))]
+            if not isinstance(order, UnreadableOrder):
+                yield Record(OrderReceived(operator=heard.envelope.sender, order=order))
         request.latest_s, self._open_until_s = now_s, now_s + OPEN_S
         request.is_judged = request.is_judged or bool(self._book.ledger.entries_of(order))
         is_turn = self._looking is None and now_s >= request.first_s + self._wait_s(now_s)

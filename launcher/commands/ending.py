@@ -16,16 +16,21 @@ if TYPE_CHECKING:
 REPORT: Final = "report.html"
 """The page in the folder of a run."""
 
+MOST_LINES: Final = 10
+"""Length of a verdict without ``--verbose``, with the lines that name files."""
+
 MOST_FAILURES: Final = 3
 """So many lines tell of failures, so that an ending fits on a screen."""
 
 
-def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]] = ()) -> None:
+def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]], *, verbose: bool) -> None:
     """Print the verdict, and below it where to find more: a heading and a text for each line."""
+    from launcher.review.judging.short_verdict import tell_short_verdict
     from launcher.review.judging.verdict import tell_verdict
 
+    lines = tell_verdict(missions) if verbose else tell_short_verdict(missions, MOST_LINES - len(files))
     tell("")
-    for heading, text in (*tell_verdict(missions), *files):
+    for heading, text in (*lines, *files):
         tell(f"{heading:10} {text}")
 
 

@@ -256,8 +256,8 @@ def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
     if verbose:
         out.print(render(metrics))
     review = f"{_command()} review {folder.path}"
-    files = [("Report", str(folder.path / REPORT)), ("Replay", f"{review} --console"), ("Details", review)]
-    print_verdict({run.mission.seed: metrics}, files)
+    files = [("Report", str(folder.path / REPORT)), ("Details", f"{review} (add --console for a replay)")]
+    print_verdict({run.mission.seed: metrics}, files, verbose=verbose)
     return metrics
 
 

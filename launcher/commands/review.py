@@ -118,7 +118,7 @@ def review(
             + ("" if merged else ", which is still running or was killed: these are the figures so far")
         )
         out.print(render(metrics))
-        print_verdict({reviewed.mission.seed: metrics}, files)
+        print_verdict({reviewed.mission.seed: metrics}, files, verbose=True)
         print_failures([f"failed: {failure}" for failure in metrics.failures], verbose=True)
         if console:
             _play(folder, browser=show is not False)

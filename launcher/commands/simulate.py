@@ -133,7 +133,7 @@ def _simulate(
     else:
         if verbose:
             _print_details(results, None if console else took_s)
-        print_verdict(results, _name_files(report, record, picture, verbose=verbose))
+        print_verdict(results, _name_files(report, record, picture, verbose=verbose), verbose=verbose)
     failures = [f"failed with seed {seed}: {failure}" for seed, one in results.items() for failure in one.failures]
     print_failures(failures, verbose=verbose or as_json)
     if failures:
@@ -144,11 +144,11 @@ def _name_files(
     report: Path | None, record: Path | None, picture: Path | None, *, verbose: bool
 ) -> list[tuple[str, str]]:
     """The last lines of the verdict: where more can be read."""
-    files = [("Report", "add --report FILE.html for a page with pictures" if report is None else str(report))]
-    files += [(name, str(file)) for name, file in (("Recording", record), ("Picture", picture)) if file is not None]
-    if not verbose:
-        files.append(("Details", "add --verbose or --json for all figures"))
-    return files
+    named = {"Report": report, "Recording": record, "Picture": picture}
+    files = [(name, str(file)) for name, file in named.items() if file is not None]
+    hints = ["--verbose or --json for all figures"] * (not verbose)
+    hints += ["--report FILE.html for a page with pictures"] * (report is None)
+    return [*files, ("Details", f"add {', or '.join(hints)}")] if hints else files
 
 
 def _print_details(results: dict[int, Metrics], took_s: float | None) -> None:

@@ -2,7 +2,7 @@
 
     python -m tests.campaigns.views [SCENARIO ...]
 
-The team's belief is read from the terminal's line, TAK's events, the messages, the console's replay of the recording,
+The team's belief is read from the terminal's panel, TAK's events, the messages, the console's replay of the recording,
 and the recording's own entities. The truth is read from the review and the recording. Two views contradict each other
 if they differ for longer than a report takes to be repeated.
 """
@@ -24,13 +24,13 @@ from agents.mission import GeographicAnchor
 from launcher.api import simulate_prepared
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.run.live.observer import HEARD_KINDS, TeamView
-from launcher.run.live.status import describe
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.recorded_film import RecordedFilm
 from launcher.watch.tak.events import describe_status, uid_of
 from protocol.buses.bus import Received
 from protocol.messages import EstimateReport, decode
 from tests.agents.peer.recording.test_recorder import rows
+from tests.terminal_text import rows_of
 
 SCENARIOS = Path(launcher.__file__).parent / "scenarios"
 STEP_S, LAG_S = 0.1, 0.6
@@ -67,19 +67,19 @@ def watch(file: Path, duration_s: float | None = None) -> Shown:
         for step in range(1, round(until_s / STEP_S) + 1):
             team.time.run_until(now_s := step * STEP_S)
             status = view.status(now_s)
-            line = describe(status, mission, now_s, floor.rooms)
+            panel = rows_of(status, mission, now_s, floor.rooms)
             events = map(fromstring, describe_status(status, mission, ANCHOR, 0.0, (), floor.building))
             marks = {event.get("uid"): event for event in events}
             for person in (one for one in status.persons if one.state != "outside" and one.contact is not None):
                 contact, where = f"the contact with {person.name}", f"where {person.name} is"
-                holds = person.contact.holds if mission.crew else HOLDS.get(line[:10].lower())
+                holds = person.contact.holds if mission.crew else HOLDS.get(panel["Contact"][:10].lower())
                 shown[contact, "terminal"].append((now_s, holds))
                 if (mark := marks.get(uid_of(mission, person.name))) is not None:
                     label = mark.find("detail/contact").get("callsign").partition(": ")[2]
                     shown[contact, "TAK"].append((now_s, HOLDS.get(label[:10].lower())))
                 if person.whereabouts is not None:
                     remarks = mark.findtext("detail/remarks")
-                    said = remarks if mission.crew else line.rpartition("person: ")[2]  # a crew's are in the table
+                    said = panel[person.name if mission.crew else "Person"].splitlines()[-1]
                     shown[where, "terminal"].append((now_s, places_in(said)))
                     shown[where, "TAK"].append((now_s, places_in(remarks)))
         return until_s

@@ -21,7 +21,6 @@ from typer.testing import CliRunner, Result
 from websockets.sync.client import connect
 
 from launcher.cli import app
-from launcher.review.judging.verdict import MOST_KINDS
 from launcher.run.live.fork_server import NAME as FORKS
 from launcher.run.live.radio_process import NAME as RADIO
 from launcher.run.live.supervisor import TERMINATE_S
@@ -248,7 +247,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     command = Path(f"/proc/{run.launcher.pid}/cmdline").read_bytes()
     assert Path(f"/proc/{again}/cmdline").read_bytes() == command, "it is a fork"
 
-    run.says("person walks to (14.0, 5.0)")
+    run.says("walks to (14.0, 5.0)")
     time.sleep(3.0)  # the agent walks, and the rest of the team with it
 
     with closing(Page(run)) as page:
@@ -259,8 +258,8 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     wait_for(lambda: not processes_of(run.folder), "all peers to end")
     assert TERMINATE_S <= 2.0, "all are gone 3 s after Ctrl-C: this long for an orderly end, then SIGKILL"
     assert run.launcher.wait(PATIENCE_S) == 130, run.output
-    verdict = run.output[run.output.rindex("\nContact ") :].strip()
-    assert len(verdict.splitlines()) <= 15 + MOST_KINDS and "Report     runs/trial/report.html" in verdict
+    verdict = run.output.rpartition("\n\n")[2]
+    assert len(verdict.splitlines()) <= 10 and "Report     runs/trial/report.html" in verdict
     assert f"Leader     {leader} was lost at " in verdict
     assert "Traceback" not in run.output
     for file in ("run.rrd", "mission.json", "scenario.toml", "map.json", "versions.json", "metrics.json"):

@@ -113,6 +113,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         ("leaders", _describe_leaders(metrics.reigns)),
         *([("acting leaders", describe_acting(metrics.acting))] if metrics.acting else []),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
+        *(("order", f"at {one.at_s:.1f} s, {one.text}: {one.outcome}") for one in metrics.orders),
         *(("fault", describe_role_fault(fault)) for fault in metrics.role_faults),
         *(("driver", text) for text in metrics.driver_troubles),
         *(("clock", text) for text in metrics.clock_steps),

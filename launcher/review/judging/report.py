@@ -33,9 +33,10 @@ from launcher.review.judging.log_events import WarningKind, describe_first, find
 from launcher.review.judging.report_channel import ChannelFigures, measure_channel
 from launcher.review.judging.report_crew import PersonFigures, measure_person
 from launcher.review.judging.report_estimate import EstimateFigures, failures_of, measure_estimates
-from launcher.review.judging.report_faults import RoleFault, list_role_faults
+from launcher.review.judging.report_faults import RoleFault, TimedFault, list_faults, list_role_faults
 from launcher.review.judging.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
 from launcher.review.judging.report_lateness import LatenessFigures, measure_lateness
+from launcher.review.judging.report_orders import GivenOrder, list_orders
 from launcher.review.judging.report_person import (
     ArrivedMessage,
     ReportedContact,
@@ -223,6 +224,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Those of each robot that has said its charge."""
     driving: DrivingFigures | None = None
     """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
+    orders: tuple[GivenOrder, ...] = ()
+    faults: tuple[TimedFault, ...] = ()
     role_faults: tuple[RoleFault, ...] = ()
     """Which robots the faults of the relay or the escort have hit, and when."""
     acting: tuple[ActingInterval, ...] = ()
@@ -365,6 +368,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
         acting=trace.leader_terms.acted,
+        orders=list_orders(trace),
+        faults=list_faults(trace),
         role_faults=list_role_faults(trace),
         driver_troubles=_mishaps(trace, "driver"),
         clock_steps=_mishaps(trace, "clock"),

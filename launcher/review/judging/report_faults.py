@@ -1,9 +1,10 @@
-"""Which robots the faults by role have hit, and when."""
+"""The faults of a mission: those that can split the team, and the robots that faults by role have hit."""
 
 from __future__ import annotations
 
 import msgspec
 
+from launcher.review.trace.leader_terms import PARTING
 from launcher.review.trace.mission_trace import MissionTrace
 
 
@@ -17,6 +18,19 @@ class RoleFault(msgspec.Struct, frozen=True, kw_only=True):
     robot: str
     text: str
     """What happened, in a few words."""
+
+
+class TimedFault(msgspec.Struct, frozen=True, kw_only=True):
+    """The beginning of a fault of a process, a radio or a link."""
+
+    at_s: float
+    text: str
+
+
+def list_faults(trace: MissionTrace) -> tuple[TimedFault, ...]:
+    """The faults that can split a team, by time."""
+    begun = ((at_s, one) for at_s, one in trace.leader_terms.mishaps if not one.over)
+    return tuple(TimedFault(at_s=at_s, text=one.text) for at_s, one in begun if one.cut or one.kind in PARTING)
 
 
 def list_role_faults(trace: MissionTrace) -> tuple[RoleFault, ...]:

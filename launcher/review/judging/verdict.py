@@ -37,6 +37,9 @@ MOST_SETBACKS, MOST_KINDS = 4, 4
 MOST_NOTED: Final = 2
 """So many of a run's ``noted_failures`` are told. ``--json`` has all."""
 
+SPLITS_S: Final = 10.0
+"""A fault that splits the team leads to another leader within this time."""
+
 _UNKNOWN: Final = "unknown, because the true position of a real person is not known"
 
 
@@ -218,11 +221,21 @@ def _leader(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         yield "Leader", "; ".join(parts)
     elif changes := [
         f"from {before.peer} to {after.peer} at {after.from_s:.1f} s{_with_seed(missions, seed)}"
+        + _tell_circumstances(metrics, after.from_s)
         for seed, metrics in missions.items()
         for before, after in pairwise(metrics.reigns)
         if before.peer != after.peer
     ]:
-        yield "Leader", f"changed {counted(len(changes), 'time')} though no fault struck it, first {changes[0]}"
+        yield "Leader", f"changed {counted(len(changes), 'time')}, {'first ' * (len(changes) > 1)}{changes[0]}"
+
+
+def _tell_circumstances(metrics: Metrics, at_s: float) -> str:
+    """What may have split the team before a change of leader, as the end of a sentence; empty if nothing is known."""
+    if faults := [fault for fault in metrics.faults if at_s - SPLITS_S <= fault.at_s <= at_s]:
+        return f", {at_s - faults[-1].at_s:.1f} s after a fault: {faults[-1].text}"
+    if any(one.at_s <= at_s <= one.at_s + one.lasted_s for one in metrics.chain_breaks or ()):
+        return ", while the chain was broken"
+    return ""
 
 
 def _takeover(metrics: Metrics) -> str:

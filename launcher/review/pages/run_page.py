@@ -68,6 +68,7 @@ class RunPage:
             *draw_coverage(self._trace, self._run.true_floor, self._colours),
             *self._broken(),
             *self._faults(),
+            *self._orders(),
             *self._figures(),
             "</main></body></html>",
         ]
@@ -239,6 +240,11 @@ class RunPage:
         heads = ("time", "what happened", "takeover")[:columns]
         rows = [(f"{at_s:.1f} s", one.text, followed.get((at_s, one.text), ""))[:columns] for at_s, one in mishaps]
         yield f"<section><h2>{title}</h2>{_table(heads, rows)}</section>"
+
+    def _orders(self) -> Iterator[str]:
+        """What operators have ordered, and what the team replied."""
+        if rows := [(f"{one.at_s:.1f} s", one.operator, one.text, one.outcome) for one in self._metrics.orders]:
+            yield f"<section><h2>Orders</h2>{_table(('time', 'operator', 'order', 'reply'), rows)}</section>"
 
     # --- All figures
 

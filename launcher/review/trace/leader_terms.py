@@ -19,7 +19,7 @@ from launcher.review.trace.acting_leaders import ActingInterval, PlannedGap, fin
 from launcher.review.trace.intervals import SILENT_S, TermInterval, find_intervals
 from launcher.review.trace.recorded_rules import SLACK_S, RecordedRules
 
-_FELLED: Final = frozenset({"kill", "pause", "crash", "partition", "radio"})
+PARTING: Final = frozenset({"kill", "pause", "crash", "partition", "radio"})
 """Kinds of mishaps that can part the leader from the team."""
 
 STANDS_IN_S: Final = 10.0
@@ -131,7 +131,7 @@ def _takeovers(
     lives = {peer: _lives(recorded_s) for peer, recorded_s in times_s.items()}
     for at_s, mishap in mishaps:
         before = next((interval for interval in reversed(led) if interval.from_s <= at_s), None)
-        if mishap.over or mishap.kind not in _FELLED or before is None or before.peer not in mishap.who:
+        if mishap.over or mishap.kind not in PARTING or before is None or before.peer not in mishap.who:
             continue
         if before.until_s < at_s - SILENT_S:
             continue  # had ceased to lead before

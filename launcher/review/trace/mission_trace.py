@@ -24,6 +24,7 @@ from agents.records import (
     LogLine,
     MaydaySent,
     Ordered,
+    OrderReceived,
     Planned,
     Told,
     TopologyChange,
@@ -44,6 +45,7 @@ from protocol.messages import (
     EstimateReport,
     LearnedRadio,
     MapCorrections,
+    OrderReply,
     Point,
     ReliefReport,
     RoleName,
@@ -164,6 +166,8 @@ class MissionTrace:
     """The robots' batteries."""
     reliefs: tuple[tuple[float, ReliefReport], ...] = ()
     """What the leaders did about them."""
+    received_orders: tuple[tuple[float, OrderReceived], ...] = field(default=(), kw_only=True)
+    order_replies: tuple[OrderReply, ...] = field(default=(), kw_only=True)
     maydays: tuple[tuple[float, str, MaydaySent], ...] = ()
     """Calls for help and the answers to them, each when and where it was sent."""
     told_estimates: tuple[tuple[float, EstimateReport], ...] = ()
@@ -286,6 +290,10 @@ class MissionTrace:
                 (time_s, record.body)
                 for time_s, _, record in ordered
                 if isinstance(record, Told) and isinstance(record.body, ReliefReport)
+            ),
+            received_orders=tuple((at_s, record) for at_s, _, record in ordered if isinstance(record, OrderReceived)),
+            order_replies=tuple(
+                one.body for _, _, one in ordered if isinstance(one, Told) and isinstance(one.body, OrderReply)
             ),
             maydays=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, MaydaySent)),
             told_estimates=tuple(

@@ -12,7 +12,7 @@ from agents.mission import Mission
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Mishap
 from launcher.describe.scenario_file.run_folder import RECORDINGS
-from launcher.terminal import tell
+from launcher.terminal import tell, tell_event
 from protocol.credentials.holders import LAUNCHER
 
 OBSERVER: Final = LAUNCHER
@@ -55,7 +55,7 @@ class Journal:
     def note(self, mishap: Mishap) -> None:
         """Print and record what befell the team. Only print it where nothing can be written."""
         now_s = self._now()
-        tell(f"{now_s:6.1f} s  {mishap.text}", self._console)
+        tell_event(now_s, "Fault", mishap.text, self._console)
         try:
             if self._recorder is None:
                 self._recorder = self._open()

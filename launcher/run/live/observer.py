@@ -25,6 +25,8 @@ from protocol.election import LEASE_S
 from protocol.keys import AGENT, parse
 from protocol.messages import (
     Advice,
+    Alarm,
+    AlarmReport,
     CallReport,
     ChainReport,
     DeploymentOrder,
@@ -52,7 +54,19 @@ UNLINKED_S = 1.0
 """On several hosts a peer whose token has gone may still be heard over others. It is down once it is silent so long."""
 
 HEARD_KINDS = frozenset(
-    {"heartbeat", "state", "intent", "vote_request", "deployment", "estimate", "chain", "relief", "advice", "calls"}
+    {
+        "heartbeat",
+        "state",
+        "intent",
+        "vote_request",
+        "deployment",
+        "estimate",
+        "chain",
+        "relief",
+        "advice",
+        "calls",
+        "alarm",
+    }
 )
 """What a listener has to hear."""
 
@@ -96,6 +110,8 @@ class Status:
     """What the team has lately said of the chain: also who acts as a leader, and who closes a gap."""
     calls: tuple[OpenCall, ...] = ()
     """The calls for help that were open when the base station was last heard."""
+    alarms: tuple[Alarm, ...] = ()
+    """Those that the team has lately reported."""
 
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
@@ -152,6 +168,7 @@ class TeamView:
     _led_at_s: float = float("-inf")
     """When that leader spoke last."""
     _calls: tuple[OpenCall, ...] = field(default=(), init=False)
+    _alarms: tuple[AlarmReport, float] | None = field(default=None, init=False)
 
     def __post_init__(self) -> None:
         self._known = {entry.name: _Known() for entry in self.mission.roster}
@@ -223,6 +240,9 @@ class TeamView:
                     person.hear(chain, now_s)
             case CallReport(calls=calls) if envelope.sender == self.mission.base_station.name:
                 self._calls = calls
+            case AlarmReport() as alarms if replaces(alarms, self._alarms, now_s):
+                if self._contact.speaking_leader(now_s) in (None, envelope.sender):
+                    self._alarms = alarms, now_s
             case Advice() as advice if advice.agent in self._persons:
                 self._persons[advice.agent].doubts.hear(envelope.sender, advice, now_s)
             case ReliefReport() as relief if replaces(relief, self._relief, now_s):
@@ -251,9 +271,10 @@ class TeamView:
         relief = self._relief[0] if self._relief is not None and now_s < self._relief[1] + REPORT_LASTS_S else None
         told = self._contact.chain
         chain = told[0] if told is not None and now_s < told[1] + REPORT_LASTS_S else None
+        alarms = self._alarms[0].alarms if self._alarms is not None and now_s < self._alarms[1] + REPORT_LASTS_S else ()
         return Status(
             peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
-            self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt), crew, relief, chain, self._calls,
+            self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt), crew, relief, chain, self._calls, alarms,
         )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:

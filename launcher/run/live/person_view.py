@@ -9,7 +9,7 @@ from typing import Final
 from agents.situation.whereabouts import PersonDisc, disc_around
 from launcher.run.live.contact_doubts import ContactDoubts
 from planning.building import Building
-from protocol.messages import ChainReport, EstimateReport, Point, ReliefReport
+from protocol.messages import AlarmReport, ChainReport, EstimateReport, Point, ReliefReport
 
 SILENT_AFTER_S: Final = 2.0
 """A peer that is silent for longer counts as down, even if its token is there."""
@@ -20,7 +20,7 @@ REPORT_LASTS_S: Final = 4.0
 LEADER_FIRST_S: Final = 0.8
 """A listener that hears both sides of a gap keeps to the leader's report for so long, which is until its next one."""
 
-Report = ChainReport | EstimateReport | ReliefReport
+Report = AlarmReport | ChainReport | EstimateReport | ReliefReport
 
 STATES: Final = {"at_risk": "at risk", "given_up": "given up", "sought": "searched for"}
 """Words for those states of a person that an operator must be told."""

@@ -50,7 +50,7 @@ from launcher.run.live.status import shown
 from launcher.run.live.supervisor import PeerProcesses, Supervisor
 from launcher.run.live.true_roles import TrueRoles
 from launcher.run.live.watching import watch_team
-from launcher.terminal import busy, tell
+from launcher.terminal import busy, tell, tell_event
 from launcher.wording import counted, in_prose
 from planning.environment.named_rooms import Room
 from protocol.buses.bus import Bus, Refused
@@ -265,7 +265,7 @@ async def _accompany(
     guests = None
     if team.meeting is not None:
         guests = GuestWatch(
-            mission, team.meeting, team.bodies, lambda text: tell(f"{mission_time():6.1f} s  {text}", console)
+            mission, team.meeting, team.bodies, lambda text: tell_event(mission_time(), "Host", text, console)
         )
     try:
         supervisor.watch()

@@ -45,7 +45,8 @@ class Watched:
         self.team.time.run_until(now_s)
         with shown(MISSION, Console(file=(pipe := io.StringIO()))) as show:
             show(self.view.status(now_s), now_s)
-        return [one.text for one in self.latest["alarm"].body.alarms if one.cause == "mayday"], pipe.getvalue()
+        printed = " ".join(pipe.getvalue().split())
+        return [one.text for one in self.latest["alarm"].body.alarms if one.cause == "mayday"], printed
 
 
 def test_a_single_persons_call_is_told_within_a_second():

@@ -128,13 +128,16 @@ def test_warnings_are_grouped_by_kind_with_the_first_of_each():
     ]
 
 
-def test_a_change_of_leader_without_a_fault_is_told():
+def test_a_change_of_leader_is_told_with_the_fault_that_went_before():
     reigns = tuple(
         TermInterval(peer=peer, leader=peer, incarnation=0, epoch=epoch, from_s=5.0 * epoch, until_s=5.0 * epoch + 4.0)
         for epoch, peer in enumerate(("base", "base", "robot2"))
     )
     verdict = dict(tell_verdict({1: structs.replace(judge(team(), 40.0), reigns=reigns)}))
-    assert verdict["Leader"] == "changed 1 time though no fault struck it, first from base to robot2 at 10.0 s"
+    assert verdict["Leader"] == "changed 1 time, from base to robot2 at 10.0 s"
+    killed = (8.0, "launcher", Mishap(kind="kill", who=("robot1",), text="robot1 is killed"))
+    verdict = dict(tell_verdict({1: structs.replace(judge([*team(), killed], 40.0), reigns=reigns)}))
+    assert verdict["Leader"].endswith("at 10.0 s, 2.0 s after a fault: robot1 is killed")
 
 
 def test_peers_that_stop_one_after_the_other_break_no_chain():

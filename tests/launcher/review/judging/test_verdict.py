@@ -5,9 +5,11 @@ from __future__ import annotations
 from msgspec import structs
 
 from launcher.review.judging.report import Metrics, measure
+from launcher.review.judging.short_verdict import tell_short_verdict
 from launcher.review.judging.verdict import tell_verdict
 from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.leader_terms import Takeover
+from launcher.review.trace.maydays import MaydayCall
 from launcher.review.trace.mission_trace import MissionTrace
 from tests.agents.conftest import make_mission
 from tests.launcher.review.judging.test_report import CORNER, decide, judge, tracks
@@ -66,3 +68,19 @@ def test_a_leader_that_comes_back_or_is_not_replaced_is_no_takeover() -> None:
     assert told("base") == "base was lost at 4.0 s; base led again after 1.0 s, and all followed after 1.2 s"
     assert told(None) == "base was lost at 4.0 s; the team did not agree on a leader again"
     assert told("robot2", None).endswith("within 1.2 s; 1 time the team did not agree on a leader again")
+
+
+def test_a_short_verdict_has_the_worst_first_and_says_what_it_leaves_out() -> None:
+    unknown = dict.fromkeys(("center", "within_m", "room", "arrived_s", "acknowledged_s", "ended_s"))
+    calls = tuple(MaydayCall(caller=f"person{number}", at_s=1.0, text="Help", **unknown) for number in range(8))
+    mild = relayed(2.0, 8.0)
+    assert [one for one, _ in tell_short_verdict({1: mild}, 5)] == [
+        "SETBACK",
+        "SETBACK",
+        "Contact",
+        "Breaks",
+        "Failures",
+    ]
+    lines = tell_short_verdict({1: structs.replace(mild, maydays=calls, failures=("a collision",))}, 6)
+    assert [heading for heading, _ in lines] == ["MAYDAY"] * 3 + ["Failures", "SETBACK", "Contact"]
+    assert [heading for heading, text in lines if "details list more" in text] == ["MAYDAY", "SETBACK"]

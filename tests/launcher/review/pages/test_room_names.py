@@ -16,13 +16,13 @@ from launcher.review.judging.verdict import tell_verdict
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.run.live.observer import PeerStatus, Status
-from launcher.run.live.status import draw
 from planning.environment.named_rooms import Room
 from tests.agents.conftest import make_mission
 from tests.launcher.review.judging.test_report import CORNER
 from tests.launcher.review.pages.test_run_page import a_mission
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.named_floor import ODD_NAMES, named_floor
+from tests.terminal_text import panel_of
 
 
 @pytest.mark.parametrize("given", ODD_NAMES, ids=["markup", "controls", "long"])
@@ -35,9 +35,9 @@ def test_a_break_and_the_status_name_the_room(given: str) -> None:
     assert name in " ".join(page.texts[page.texts.index("Paths") : page.texts.index("Why the chain broke")])
     assert any(f"while the person was in {name};" in text for text in page.texts)
     peers = tuple(PeerStatus(entry.name, True, "holding", (1.0, 1.0), True) for entry in mission.processes)
-    for table in render(metrics), draw(Status(peers, (1.0, 1.0), None, None, None, None), mission, 1.0, floor.rooms):
-        Console(file=(terminal := io.StringIO()), width=400).print(table)
-        assert f" in {name}" in terminal.getvalue()
+    Console(file=(terminal := io.StringIO()), width=400).print(render(metrics))
+    assert f" in {name}" in terminal.getvalue()
+    assert name in " ".join(panel_of(Status(peers, (1.0, 1.0), None, None, None, None), mission, 1.0, floor.rooms))
 
 
 def test_a_picture_takes_no_name_for_a_formula(tmp_path: Path) -> None:

@@ -10,12 +10,12 @@ from agents.mission import GeographicAnchor
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.live.observer import Status, TeamView
 from launcher.run.live.order_words import addressed, choose_person, read_order
-from launcher.run.live.status import describe, draw
 from launcher.watch.console.feed import Feed
 from launcher.watch.console.worded_estimates import worded
 from launcher.watch.tak.events import describe_status
 from protocol.messages import Instruction
 from tests.launcher.crew_messages import CREW, HEARD, NAMES, SAID
+from tests.terminal_text import rows_of
 
 
 @pytest.fixture
@@ -26,15 +26,12 @@ def status() -> Status:
     return view.status(20.0)
 
 
-def test_the_table_has_each_person_and_each_battery(status: Status) -> None:
-    assert describe(status, CREW, 20.0).startswith("NO CONTACT since 13.0 s")
-    assert [str(cell) for cell in draw(status, CREW, 20.0).columns[-1].cells][1:] == [
-        "in contact: Within 0.5 m of (6.0, 6.0). Last range 0.1 s ago.",
-        "OUT OF CONTACT (given up): Within 3.0 m of (8.5, 3.5). Last range 0.1 s ago.",
-        "outside",
-        "battery 80 %",
-        "going home, battery 14 %",
-    ]
+def test_the_panel_has_each_person_and_the_batteries(status: Status) -> None:
+    rows = rows_of(status, CREW, 20.0)
+    assert rows["Contact"].startswith("NO CONTACT since 13.0 s")
+    assert rows["anna"].endswith("Within 0.5 m of (6.0, 6.0). Last range 0.1 s ago.")
+    assert rows["ben"].startswith("NO CONTACT since 13.0 s") and "(given up)\nWithin 3.0 m of (8.5, 3.5)" in rows["ben"]
+    assert "outside" in rows.values() and rows["Batteries"] == status.relief.text
 
 
 def test_tak_gets_each_person_who_is_inside(status: Status) -> None:

@@ -11,12 +11,14 @@ from rich.console import Console
 from agents.mission import Mission
 from agents.situation.advice.advice_words import INTERRUPTED
 from launcher.run.live.observer import REPORT_LASTS_S, SILENT_AFTER_S, UNLINKED_S, TeamView
-from launcher.run.live.status import describe, draw
+from launcher.run.live.status import shown
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received
 from protocol.election import LEASE_S
 from protocol.keys import Address
 from protocol.messages import (
     Advice,
+    Alarm,
+    AlarmReport,
     AnyBody,
     Authority,
     ChainLink,
@@ -34,6 +36,7 @@ from protocol.messages import (
     encode,
     kind_of,
 )
+from tests.terminal_text import panel_of, rows_of
 
 
 def said(name: str, body: AnyBody, sequence: int = 0, incarnation: int = 0, key_of: str | None = None) -> Received:
@@ -88,7 +91,7 @@ def test_the_line_begins_with_contact_and_since_when(view: TeamView, mission: Mi
         view.handle(said("base", state((1.0, 1.0)), round(20 * now_s)), now_s)
         if report is not None:
             view.handle(said(speaker, report, round(20 * now_s) + 1), now_s)
-        return describe(view.status(now_s), mission, now_s).partition(" · ")[0]
+        return rows_of(view.status(now_s), mission, now_s)["Contact"]
 
     assert begins(0.5) == "NO CONTACT yet"
     assert begins(2.0, chain(True, 1.0)) == "IN CONTACT since 1.0 s"
@@ -99,7 +102,7 @@ def test_the_line_begins_with_contact_and_since_when(view: TeamView, mission: Mi
     assert begins(8.0 + REPORT_LASTS_S) == "CONTACT UNKNOWN since 12.0 s"
     assert begins(13.0, chain(True, 6.0, epoch=2), "robot1") == "IN CONTACT since 13.0 s"
     view.handle(PeerVanished("base"), 13.1)
-    assert describe(view.status(13.2), mission, 13.2).startswith("NO CONTACT since 13.2 s · now 13.2 s")
+    assert rows_of(view.status(13.2), mission, 13.2)["Contact"] == "NO CONTACT since 13.2 s"
 
 
 @pytest.mark.parametrize(
@@ -121,7 +124,7 @@ def test_a_reported_chain_is_uncertain_while_another_source_says_otherwise(
         view.handle(said(robot, state((1.0, 2.0))), 1.0)
     view.handle(said("base", structs.replace(chain(True, 1.0), links=links), 1), 1.0)
     view.handle(event, 1.0)
-    begins = describe(view.status(1.1), mission, 1.1).partition(" · ")[0]
+    begins = rows_of(view.status(1.1), mission, 1.1)["Contact"]
     assert begins.startswith("CONTACT UNKNOWN since 1.1 s, " if doubt else "IN CONTACT") and begins.endswith(doubt)
 
 
@@ -140,7 +143,7 @@ def test_a_robot_that_does_not_know_where_it_is_is_named(view: TeamView, mission
     view.handle(said("robot1", structs.replace(state((1.0, 2.0)), lost=True), 1), 1.1)
     status = view.status(1.1)
     assert (status.up, status.peers[2].mode) == (2, "lost")
-    assert "robot1 without a position (see logs/)" in describe(status, mission, 1.1)
+    assert rows_of(status, mission, 1.1)["Attention"] == "robot1 has no position; see logs/robot1.log"
 
 
 def test_whoever_is_silent_is_not_up_whatever_the_token_says(view: TeamView) -> None:
@@ -181,12 +184,12 @@ def test_an_independent_agent_is_where_the_team_says(mission: Mission) -> None:
     view.handle(said("base", state((1.0, 1.0))), 1.0)
     view.handle(said("base", EstimateReport(epoch=1, agent="agent"), sequence=1), 1.0)
     view.handle(said("base", deployment(1), sequence=2), 1.0)
-    assert describe(view.status(1.0), mission, 1.0).endswith("person not found yet")
+    assert rows_of(view.status(1.0), mission, 1.0)["Person"] == "not found yet"
     corridor = ((1.0, 0.9), (5.0, 0.9), (5.0, 1.1), (1.0, 1.1))
     known = EstimateReport(epoch=1, agent="agent", center=(2.0, 1.0), area_m2=0.8, outline=(corridor,))
     view.handle(said("base", known, sequence=3), 1.0)
     view.handle(said("robot1", EstimateReport(epoch=0, agent="agent", center=(9.0, 1.0)), sequence=1), 1.0)
-    assert describe(view.status(1.0), mission, 1.0).endswith("person: Within 3.1 m of (2.0, 1.0).")
+    assert rows_of(view.status(1.0), mission, 1.0)["Person"] == "Within 3.1 m of (2.0, 1.0)."
     later = view.status(3.0).whereabouts
     assert later is not None
     assert later.radius_m == pytest.approx(3.0 + 2.0 * mission.agent_speed_m_s, abs=0.01)
@@ -210,42 +213,49 @@ def test_the_latest_authority_is_the_standing_order(view: TeamView) -> None:
     assert status.relays == 1
 
 
-def test_a_robot_that_steers_itself_obeys_with_its_first_task_and_says_for_whom_it_waits(
-    view: TeamView, mission: Mission
-) -> None:
+def test_a_robot_that_steers_itself_obeys_with_its_first_task(view: TeamView) -> None:
     unled = structs.replace(state((1.0, 2.0)), mode="waiting", driving=DrivingReport(activity="resting", limit="lease"))
     view.handle(said("robot1", unled), 0.0)
     assert not any(peer.obeying for peer in view.status(0.0).peers)
-    assert "waits" not in describe(view.status(0.0), mission, 0.0)
     driving = DrivingReport(activity="waiting", limit="ground", waits_for="robot2", in_door=True, escorts="agent")
     view.handle(said("robot1", structs.replace(unled, mode="yielding", driving=driving), sequence=1), 0.0)
     status = view.status(0.0)
     assert [peer.name for peer in status.peers if peer.obeying] == ["robot1"]
-    assert describe(status, mission, 0.0).endswith(" · robot1 waits for robot2 in the door")
-    console = Console(width=100, record=True, file=io.StringIO())
-    console.print(draw(status, mission, 1.0))
-    assert "escorts the person, waits for robot2 in the door" in console.export_text()
-    assert "waits" not in describe(view.status(2.0 * SILENT_AFTER_S), mission, 9.0), "a silent robot says nothing"
 
 
-def test_the_display_says_it_in_a_line_and_in_a_table(view: TeamView, mission: Mission) -> None:
+def test_the_panel_has_contact_the_route_the_person_and_the_team(view: TeamView, mission: Mission) -> None:
     view.handle(said("base", state((1.0, 1.0))), 0.0)
     view.handle(said("agent", intent((2.0, 1.0), goal=(8.0, 2.0))), 0.0)
     view.handle(said("base", deployment(1), sequence=1), 0.0)
-    view.handle(said("base", chain(True, 0.0), sequence=2), 0.0)
-    status = view.status(0.0)
-    assert describe(status, mission, 12.34) == (
-        "IN CONTACT since 0.0 s · now 12.3 s · 2/4 up, base leads, 1 relay, person walks to (8.0, 2.0)"
+    view.handle(
+        said("base", structs.replace(chain(True, 0.0), route=("base", "robot2", "robot1", "agent")), sequence=2), 0.0
     )
-    console = Console(width=100, record=True, file=io.StringIO())
-    console.print(draw(status, mission, 1.0))
-    text = console.export_text()
-    for word in ("IN CONTACT", "robot1", "relay", "spare", "base station", "walks to (8.0, 2.0)", "the agent left"):
-        assert word in text
+    status = view.status(0.0)
+    assert panel_of(status, mission, 1.0) == [
+        "Contact    IN CONTACT since 0.0 s",
+        "Route      base → robot2 → robot1 → person",
+        "Person     (2.0, 1.0) m; walks to (8.0, 2.0) m",
+        "Team       2/4 up, base leads, 2 relays",
+    ]
     view.handle(PeerVanished("base"), 0.1)
     assert view.leader(0.1) == "base", "its lease runs"
     nobody = "no leader (0 of 3 voters up; it takes 2)"
-    assert nobody in describe(view.status(0.1), mission, 0.1)
+    assert nobody in rows_of(view.status(0.1), mission, 0.1)["Team"]
     for robot in ("robot1", "robot2"):
         view.handle(said(robot, state((1.0, 2.0))), 0.1)
-    assert ", no leader, 1 relay" in describe(view.status(0.1), mission, 0.1), "they will elect one of them"
+    assert rows_of(view.status(0.1), mission, 0.1)["Team"] == "3/4 up, no leader", "they will elect one of them"
+
+
+def test_a_pipe_gets_each_alarm_and_its_end_once_in_a_short_line_and_the_panel_stays_small(view, mission) -> None:
+    with shown(mission, Console(file=(pipe := io.StringIO()))) as show:
+        for step in range(20):
+            now_s, text = 0.5 * step, f"[/b]\x1b[2J\nfor {step} s " + "long " * 20
+            alarms = [Alarm(cause="robot_stuck", who=f"r{n}", text=text, remedy="help", since_s=0.0) for n in range(9)]
+            view.handle(said("base", AlarmReport(epoch=1, alarms=tuple(alarms * (step < 10))), sequence=step), now_s)
+            show(view.status(now_s), now_s)
+            if step == 5:
+                panel = panel_of(view.status(now_s), mission, now_s, width=80)
+    lines = pipe.getvalue().splitlines()
+    assert len(lines) == 4 + 9 + 9 and all(len(line) <= 120 and line.isprintable() for line in lines)
+    assert lines[-1].startswith("   5.0 s  Attention  no longer reported: [/b]")
+    assert panel[-1].startswith("and 5 more") and "".join(panel).count("help") == 4 and "".join(panel).isprintable()

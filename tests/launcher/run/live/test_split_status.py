@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-import io
-
 import pytest
-from rich.console import Console
 
 from launcher.run.live.observer import Status, TeamView
 from launcher.run.live.person_view import ContactView
-from launcher.run.live.status import describe, draw
 from protocol.buses.bus import BusEvent, Received
 from protocol.keys import Address
 from protocol.messages import ChainReport, Envelope, Heartbeat, encode
 from tests.split_team import DIES_S, MISSION, split_mission
+from tests.terminal_text import panel_of, rows_of
 
 
 def status_at(events: list[tuple[float, BusEvent]], now_s: float) -> Status:
@@ -25,18 +22,15 @@ def status_at(events: list[tuple[float, BusEvent]], now_s: float) -> Status:
 
 
 @pytest.mark.long
-def test_line_and_table_name_the_silent_robot_its_closers_and_who_acts() -> None:
+def test_the_panel_names_the_silent_robot_its_closers_and_who_acts() -> None:
     run, now_s = split_mission(), DIES_S + 4.0
-    assert "cannot do without robot1, robot2 and robot3" in describe(status_at(run.events, 5.0), MISSION, 5.0)
-    at_base = status_at(run.events_at_base(), now_s)
-    line = describe(at_base, MISSION, now_s)
+    assert rows_of(status_at(run.events, 5.0), MISSION, 5.0)["Route"].startswith("base → robot1 → robot2 → robot3 → ")
+    panel = " ".join(panel_of(status_at(run.events_at_base(), now_s), MISSION, now_s))
     for words in ("base acts as leader", "robot2 is silent, last heard: (8.", "beyond the gap: robot3", "should be"):
-        assert words in line
-    console = Console(file=(table := io.StringIO()), width=200)
-    console.print(draw(at_base, MISSION, now_s))
-    assert table.getvalue().count("cut off") == 5 and "logs/robot3" not in table.getvalue()
-    line = describe(status_at(run.events, now_s), MISSION, now_s)
-    assert "robot3 leads" in line and "the gap in about" in line and "beyond" not in line
+        assert words in panel
+    rows = rows_of(status_at(run.events, now_s), MISSION, now_s)
+    assert "robot3 leads" in rows["Team"] and rows["Route"] == "none"
+    assert "the gap in about" in rows["Gap"] and "beyond the gap:" not in rows["Attention"]
 
 
 def test_a_listener_that_hears_both_sides_keeps_to_the_leader_until_that_is_silent() -> None:

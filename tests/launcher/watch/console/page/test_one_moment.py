@@ -18,7 +18,6 @@ from agents.peer.composition import Casting
 from agents.situation.map_report import describe_map
 from launcher.describe.scenario_file.fault_timetable import Kill, Partition, Timetable
 from launcher.run.live.observer import HEARD_KINDS, TeamView
-from launcher.run.live.status import describe
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.frames import (
@@ -40,6 +39,7 @@ from tests.launcher.watch.console.page.conftest import contacts_of, serving
 from tests.launcher.watch.console.page.test_page import MISSION, Broken
 from tests.missions import make_mission
 from tests.named_floor import named_floor
+from tests.terminal_text import rows_of
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
 
@@ -111,7 +111,7 @@ def play(mission: Mission, faults: Timetable, seed: int) -> tuple[SimulatedFilm,
         film.go_on(film.reel.ends_s + 0.1)
         while inbox:
             terminal.handle(inbox.pop(0), film.reel.ends_s)
-        lines.append(describe(terminal.status(film.reel.ends_s), mission, film.reel.ends_s))
+        lines.append(rows_of(terminal.status(film.reel.ends_s), mission, film.reel.ends_s)["Contact"])
     moments, chains = list[list[ConsoleFrame]](), list[tuple[float, ChainReport]]()
     for step, now in enumerate(film.reel.moments):
         chains += [(now.time_s, one.body) for one in now.said if isinstance(one.body, ChainReport)]

@@ -1,0 +1,168 @@
+"""What the terminal says of a running team: contact, the route, where the person is, and what needs attention. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from agents.gap_words import describe_closing
+from agents.mission import Mission
+from agents.situation.open_calls import alarm_of
+from agents.situation.whereabouts import tell_where
+from agents.wording import describe_place, list_robots, space_of
+from launcher.run.live.observer import PeerStatus, Status
+from launcher.run.live.person_view import STATES, Contact, PersonStatus
+from launcher.wording import counted, in_prose, is_named
+from planning.environment.named_rooms import Room, room_at
+
+MOST_STOPS: Final = 9
+"""A longer route is shown without its middle."""
+
+MOVED_M: Final = 10.0
+"""Outside the named rooms, a position is news when it enters another square of this side."""
+
+_CONTACT: Final = {
+    True: ("IN CONTACT", "bold green"),
+    False: ("NO CONTACT", "bold red"),
+    None: ("CONTACT UNKNOWN", "bold yellow"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Fact:
+    """One row of the panel, which is also a line in a pipe whenever it is news."""
+
+    subject: tuple[str, str | None]
+    """What it is about, and whom. Each subject occurs once at a time."""
+    heading: str
+    text: str
+    gist: Hashable = None
+    """The fact is news when this changes. It lacks the figures of the text that change all the time."""
+    style: str = ""
+    remedy: str = ""
+    is_urgent: bool = False
+    """Whether each change is told at once."""
+
+    @property
+    def is_trouble(self) -> bool:
+        """Whether its end is news too."""
+        return self.heading in ("MAYDAY", "Attention")
+
+
+def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> list[Fact]:
+    """All facts at a mission time, in the order of the panel."""
+    facts, peers = [], {peer.name: peer for peer in status.peers}
+    for call in status.calls:
+        alarm = alarm_of(call, now_s)
+        text = alarm.text.removeprefix("MAYDAY ")
+        facts.append(Fact(("mayday", call.caller), "MAYDAY", text, call, "bold red", alarm.remedy, is_urgent=True))
+    text, style = _tell_contact(status.contact)
+    facts.append(Fact(("contact", None), "Contact", text, text, style, is_urgent=True))
+    for person in status.persons:
+        facts += _of_person(person, peers.get(person.name), mission, rooms)
+    if (gap := status.chain and status.chain.gap) and (closing := describe_closing(gap)):
+        gist = gap.closers, gap.closes_in_s is None, text
+        facts.append(Fact(("gap", None), "Gap", closing, gist, "yellow"))
+    team = f"{status.up}/{len(status.peers)} up, {_leads(status, mission)}"
+    relays = f", {counted(status.relays, 'relay')}" if any(person.route for person in status.persons) else ""
+    facts.append(Fact(("team", None), "Team", team + relays, team, is_urgent=True))
+    if status.relief is not None:
+        duties = tuple(robot.duty for robot in status.relief.robots)
+        facts.append(Fact(("batteries", None), "Batteries", status.relief.text, duties))
+    return facts + _troubles(status, rooms)
+
+
+def _tell_contact(contact: Contact | None) -> tuple[str, str]:
+    """Whether a person is in contact and since which mission time, and the style for that."""
+    if contact is None:
+        return "NO CONTACT yet", "bold yellow"
+    words, style = _CONTACT[contact.holds]
+    basis = f", {contact.doubt}" if contact.doubt else ", by the map" * contact.by_map
+    return f"{words} since {contact.since_s:.1f} s{basis}", style
+
+
+def _of_person(
+    person: PersonStatus, peer: PeerStatus | None, mission: Mission, rooms: Sequence[Room]
+) -> Iterator[Fact]:
+    """The route to a person, or else how their contact stands, and where they are."""
+    name = person.name
+    if person.state == "outside":
+        yield Fact(("where", name), name, "outside", "outside")
+        return
+    stops = [in_prose(stop, article="") for stop in person.route]
+    text, style = " → ".join(stops if len(stops) <= MOST_STOPS else [*stops[:4], "…", *stops[-4:]]), ""
+    if not stops and is_named(name):
+        text, style = _tell_contact(person.contact)
+    elif not stops:
+        text = "none" if person.contact is None or person.contact.holds is False else "unknown"
+    text += f" ({STATES[person.state]})" if person.state in STATES else ""
+    yield Fact(("route", name), name if is_named(name) else "Route", text, text, style, is_urgent=not stops)
+    yield Fact(("where", name), name if is_named(name) else "Person", *_where(person, peer, mission, rooms))
+
+
+def _where(
+    person: PersonStatus, peer: PeerStatus | None, mission: Mission, rooms: Sequence[Room]
+) -> tuple[str, Hashable]:
+    """The text and the gist of a person's position, and of the goal that they announce."""
+    if peer is not None and mission.person_traits[person.name].announces:
+        position, goal = peer.position, person.goal if peer.up else None
+        text = "not heard yet" if position is None else "last heard: " * (not peer.up) + describe_place(position, rooms)
+        text += "" if goal is None else f"; walks to {describe_place(goal, rooms)}"
+    elif person.whereabouts is not None:
+        position, goal, text = person.whereabouts.center, None, tell_where(person.whereabouts)
+    else:  # the first report of contact can arrive before the first estimate
+        return "not located yet" if person.contact is not None and person.contact.holds else "not found yet", None
+    if position is None:
+        return text, goal
+    room = room_at(rooms, position)
+    area = (position[0] // MOVED_M, position[1] // MOVED_M) if room is None else room.name
+    likeliest = person.whereabouts and person.whereabouts.rooms[:1]
+    return text, (likeliest or area, space_of(rooms).describe_level(position), goal)
+
+
+def _leads(status: Status, mission: Mission) -> str:
+    """Who leads or acts, or why nobody can. A leader that is down does not count, even if its lease still runs."""
+    voters, acting = mission.voters, None if status.chain is None else status.chain.acting
+    there = [peer.name for peer in status.peers if peer.up and peer.name in voters.voters]
+    if status.deployment is None and acting is None:
+        return "starting"
+    if status.leader in there:
+        return f"{status.leader} leads"
+    if acting:
+        return f"{acting} acts as leader"
+    if voters.is_majority(there):
+        return "no leader"
+    return f"no leader ({len(there)} of {len(voters.voters)} voters up; it takes {voters.describe_votes_needed()})"
+
+
+def _troubles(status: Status, rooms: Sequence[Room]) -> list[Fact]:
+    """What needs attention. An alarm comes some seconds after the first signs, and then adds its remedy to them."""
+    found = {subject: Fact(subject, "Attention", text, style="yellow") for subject, text in _first_signs(status, rooms)}
+    contacts = {person.name: person.contact for person in status.crew}
+    for alarm in status.alarms:
+        contact = contacts.get(alarm.who or "", status.contact)
+        holds, subject = contact and contact.holds, (alarm.cause, alarm.who)
+        is_outdated = holds is not False if alarm.cause == "chain_broken" else alarm.cause == "out_of_reach" and holds
+        if not (alarm.abated or is_outdated or alarm.cause == "mayday"):
+            fact = found.get(subject) or Fact(subject, "Attention", alarm.text, style="yellow")
+            found[subject] = replace(fact, remedy=alarm.remedy)
+    return list(found.values())
+
+
+def _first_signs(status: Status, rooms: Sequence[Room]) -> Iterator[tuple[tuple[str, str | None], str]]:
+    """Subject and text of the troubles that the peers' states and the report of the chain show."""
+    for peer in status.peers:
+        if peer.up and peer.mode == "lost":
+            yield ("robot_lost", peer.name), f"{peer.name} has no position; see logs/{peer.name}.log"
+    if (chain := status.chain) is None:
+        return
+    for one in chain.unheard:
+        if one.position is not None and not one.is_cut_off:
+            yield (
+                ("robot_silent", one.robot),
+                f"{one.robot} is silent, last heard: {describe_place(one.position, rooms)}",
+            )
+    up = {peer.name for peer in status.peers if peer.up}
+    if cut_off := [one.robot for one in chain.unheard if one.is_cut_off and one.robot not in up]:
+        yield ("team_split", None), f"beyond the gap: {list_robots(cut_off)}"
