@@ -46,29 +46,37 @@ app = typer.Typer(
 # The parser takes a place like -3,4 for an option. It shall pass on unknown options as arguments.
 _PLACES = {"ignore_unknown_options": True}
 
-app.command()(live.demo)
-app.command()(new.new)
-app.command()(size.size)
-app.command()(live.run)
-app.command()(check.check)
-app.command()(doctor.doctor)
-app.command()(uwb.uwb)
-app.command()(hosts.prepare)
-app.command()(hosts.join)
-app.command(context_settings=_PLACES)(live.order)
-app.command(context_settings=_PLACES)(live.goal)
-app.command()(live.fault)
-app.command()(simulate.simulate)
-app.command()(evaluate.evaluate)
-app.command()(plan.plan)
-app.command(name="map")(describe_map.show)
-app.command()(console.console)
-app.command()(device.device)
-app.command()(review.review)
-app.command()(rviz.rviz)
-app.command()(tak.tak)
-app.add_typer(keys.app, name="keys")
-app.add_typer(study.app, name="study")
+_TRY, _PLAN, _SET_UP = "Try it in simulation", "Plan for your floor", "Set up real robots"
+_RUN, _WATCH, _COMPARE = "Run and steer a live mission", "Watch and review a run", "Compare methods"
+
+app.command(rich_help_panel=_TRY)(live.demo)
+app.command(rich_help_panel=_TRY)(simulate.simulate)
+
+app.command(rich_help_panel=_PLAN)(new.new)
+app.command(rich_help_panel=_PLAN, name="map")(describe_map.show)
+app.command(rich_help_panel=_PLAN)(check.check)
+app.command(rich_help_panel=_PLAN)(size.size)
+app.command(rich_help_panel=_PLAN)(plan.plan)
+
+app.command(rich_help_panel=_SET_UP)(doctor.doctor)
+app.command(rich_help_panel=_SET_UP)(uwb.uwb)
+app.command(rich_help_panel=_SET_UP)(hosts.prepare)
+app.add_typer(keys.app, rich_help_panel=_SET_UP, name="keys")
+
+app.command(rich_help_panel=_RUN)(live.run)
+app.command(rich_help_panel=_RUN)(hosts.join)
+app.command(rich_help_panel=_RUN)(device.device)
+app.command(rich_help_panel=_RUN, context_settings=_PLACES)(live.order)
+app.command(rich_help_panel=_RUN, context_settings=_PLACES)(live.goal)
+app.command(rich_help_panel=_RUN, cls=live.FaultCommand)(live.fault)
+
+app.command(rich_help_panel=_WATCH)(console.console)
+app.command(rich_help_panel=_WATCH)(rviz.rviz)
+app.command(rich_help_panel=_WATCH)(tak.tak)
+app.command(rich_help_panel=_WATCH)(review.review)
+
+app.command(rich_help_panel=_COMPARE)(evaluate.evaluate)
+app.add_typer(study.app, rich_help_panel=_COMPARE, name="study")
 
 
 def _print_version(wanted: bool) -> None:

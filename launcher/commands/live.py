@@ -6,11 +6,13 @@ import contextlib
 import shutil
 import sys
 from collections.abc import Iterator
+from difflib import get_close_matches
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Any, Literal, get_args
 
 import typer
+from typer.core import TyperCommand
 
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
@@ -28,6 +30,7 @@ DEMO = "rescue"
 PARTLY_CONFIRMED = 3
 """Exit status of an order that some voters have, but that is not confirmed."""
 
+FaultAction = Literal["kill", "pause", "radio", "cut", "partition", "heal", "start"]
 WithViewer = Annotated[bool, typer.Option("--live", help="Stream the recording to rerun's viewer during the run.")]
 RunName = Annotated[str | None, typer.Option(help="Name of the run's folder in runs/; scenario and time if not given.")]
 RealTimeFactor = Annotated[
@@ -155,10 +158,24 @@ def goal(
         tell(f"{in_prose(name, 'The')} goes to {there}.")
 
 
+class FaultCommand(TyperCommand):
+    """Lets ``fault`` do without its first argument. The parser itself can only do without the last ones."""
+
+    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        """Take the latest run, unless the second argument is an action, or a misspelt one."""
+        given = self.make_parser(ctx).parse_args(list(args))[0]
+        actions, second = get_args(FaultAction), str(given.get("action"))
+        has_run = second in actions or (given.get("run") not in actions and get_close_matches(second, actions))
+        return super().parse_args(ctx, args if has_run else ["latest", *args])
+
+
 def fault(
-    run: Annotated[str, typer.Argument(metavar="RUN", help="Folder or name of a run, or latest.")],
+    *,
+    run: Annotated[
+        str | None, typer.Argument(metavar="RUN", help="Folder or name of the run; the latest if not given.")
+    ] = None,
     action: Annotated[
-        Literal["kill", "pause", "radio", "cut", "partition", "heal", "start"],
+        FaultAction,
         typer.Argument(metavar="ACTION", help="kill, pause, radio, cut, partition, heal or start."),
     ],
     who: Annotated[

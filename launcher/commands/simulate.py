@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -42,7 +43,7 @@ MOST_SEEDS = 10000
 def simulate(
     scenario: ScenarioOrMap,
     seeds: Annotated[
-        int, typer.Option(help="Number of missions, 1 to 10000. Their seeds count up from the scenario's.")
+        int, typer.Option(help="Number of missions, 1 to 10000. Their seeds count up from the first.")
     ] = 1,
     duration_s: DurationOption = None,
     record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
@@ -57,10 +58,18 @@ def simulate(
     quick: Quick = False,  # noqa: ARG001 - scripts pass it
     cluster: ClusterOption = None,
     picture: GifOption = None,
+    seed: Annotated[int | None, typer.Option(help="Seed of the first mission, instead of the scenario's.")] = None,
+    policy: Annotated[
+        str | None,
+        typer.Option(
+            metavar="NAME", help="Instead of the scenario's policy: foresight, convoy, thesis or module:Class."
+        ),
+    ] = None,
 ) -> None:
     """Simulate a scenario in virtual time, with the same code as a live run, and print a verdict."""
     with plainly():
         check_option("--seeds", seeds, 1, MOST_SEEDS)
+        check_option("--seed", seed, 0, 2**53)
         check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
         check_option("--loss", loss, 0, 1)
         check_recording(record)
@@ -68,12 +77,38 @@ def simulate(
         check_moving_picture(picture)
         if console and (seeds != 1 or as_json or cluster):
             raise ScenarioFault("--console shows a single mission; leave out --seeds, --json and --cluster")
-        opened = open_and_tell(scenario, choose_teller(as_json))
+        opened = _with_options(open_and_tell(scenario, choose_teller(as_json)), seed, policy)
         with machines_of(cluster) as machines:
             _simulate(
                 opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, machines, console=console,
                 verbose=verbose, picture=picture,
             )  # fmt: skip
+
+
+def _with_options(opened: OpenedScenario, seed: int | None, policy: str | None) -> OpenedScenario:
+    """The scenario as if its file had this seed and this policy.
+
+    Raises:
+        ScenarioFault: the policy cannot be loaded, or does not fit the scenario.
+    """
+    from msgspec import structs
+
+    from launcher.describe.scenario_file.drivers import checked_policy
+    from launcher.describe.scenario_file.ground import misplanned_in_building
+    from launcher.describe.scenario_file.scenario import find_contradiction
+
+    scenario = opened.scenario if seed is None else structs.replace(opened.scenario, seed=seed)
+    if policy is not None:
+        scenario = structs.replace(scenario, planning=structs.replace(scenario.planning, policy=policy))
+        has_storeys = opened.ground.environment.building is not None
+        fault = find_contradiction(scenario) or (misplanned_in_building(scenario) if has_storeys else "")
+        try:
+            checked_policy(opened.file, scenario)
+        except ScenarioFault as problem:
+            fault = str(problem).removeprefix(f"{opened.file}: ")
+        if fault:
+            raise ScenarioFault(fault.replace("planning.policy", "--policy"))
+    return replace(opened, scenario=scenario)
 
 
 def _simulate(

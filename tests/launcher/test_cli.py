@@ -195,6 +195,11 @@ def test_plan_takes_negative_places_and_geojson(tmp_path: Path) -> None:
         (["simulate", "office", "--seeds", "9" * 400], ["--seeds 999", "from 1 to 10000"]),
         (["run", "offce"], ["no scenario offce", "did you mean 'office'"]),
         (["run", "office", "--name", "../up"], ["--name '../up' cannot name a run"]),
+        (["simulate", "room1", "--seed", "-1"], ["--seed -1", "out of range"]),
+        (["simulate", "room1", "--policy", "convoi"], ["--policy 'convoi'", "did you mean 'convoy'"]),
+        (["simulate", "storeys", "--policy", "thesis"], ["--policy is 'thesis'", "one floor"]),
+        (["fault", "kil", "robot1"], ["'kil' is not one of"]),
+        (["fault", "trial", "kil", "robot1"], ["'kil' is not one of"]),
         (["simulate", "absent.toml"], ["no scenario absent.toml", "give a TOML file"]),
         (["simulate", "room1", "--record", "film.mp4"], ["--record film.mp4", ".rrd"]),
         (["simulate", "room1", "--report", "page.pdf"], ["--report page.pdf", ".html"]),
@@ -333,3 +338,35 @@ def test_studies_refuse_a_folder_that_cannot_be_made_before_they_work(study: lis
         said = refusal("study", *study, "--output", str(output))
         assert f"--output {output}: cannot be made a folder" in said
         assert "name one that you may write to" in said
+
+
+def test_help_puts_every_command_into_a_group() -> None:
+    text = sightline("--help").stdout
+    assert "Commands" not in text and text.index("Try it") < text.index(" simulate ") < text.index("Plan for your")
+
+
+@pytest.mark.parametrize(
+    "line", ["fault heal", "fault --for 2 kill leader", "fault latest kill leader", "order hold", "goal 1,1", "review"]
+)
+def test_a_command_about_a_run_looks_for_the_latest(line: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    assert "there is no run in runs/" in refusal(*line.split())
+
+
+def test_a_run_may_have_the_name_of_an_action() -> None:
+    assert "cut is not a run" in refusal("fault", "cut", "kill", "robot1")
+
+
+@pytest.mark.long
+def test_seed_and_policy_act_as_they_do_in_the_file(tmp_path: Path) -> None:
+    def driven_m(keys: str, *options: str) -> dict[str, float]:
+        (file := tmp_path / "walk.toml").write_text(
+            f'map = "office"\nbase.position = [1.5, 11.0]\nagent.start = [4.5, 10.5]\nrobots.count = 2\n{keys}'
+        )
+        printed = sightline("simulate", str(file), "--duration", "4", "--json", *options).stdout
+        (mission,) = json.loads(printed)["missions"]
+        assert mission["seed"] == 7
+        return mission["distance_m"]
+
+    stated = driven_m('seed = 7\nplanning.policy = "convoy"')
+    assert driven_m("", "--seed", "7", "--policy", "convoy") == stated != driven_m("seed = 7")

@@ -242,7 +242,7 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
         routers = tuple(map(building.step_on, scenario.radio.routers))
         scenario = structs.replace(scenario, radio=structs.replace(scenario.radio, routers=routers))
         ground.check_inside("base.position", scenario.base.position)
-        if fault := _misplanned_in_building(scenario):
+        if fault := misplanned_in_building(scenario):
             raise ScenarioFault(f"{file}: {fault}")
     for layer in ground.environment.layers:
         check_corners(f"{file}: map: ", layer)
@@ -297,7 +297,7 @@ def named(place: str, points: tuple[Point, ...]) -> dict[str, Point]:
     return {f"{place}[{index}]": point for index, point in enumerate(points)}
 
 
-def _misplanned_in_building(scenario: Scenario) -> str:
+def misplanned_in_building(scenario: Scenario) -> str:
     """What a scenario asks for that no building can have, in a sentence; empty if there is nothing."""
     planning, usual = scenario.planning, Planning()
     for key in ("motion", "placements", "search", "topology"):

@@ -360,7 +360,7 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
         # A misspelt table, such as [stories.ground], is the cause of what seems to be missing.
         unknown = [key for key in raw if key not in Scenario.__struct_fields__]
         raise ScenarioFault(f"{path}: {_unknown_key(unknown[0], '') if unknown else problem}") from problem
-    fault = _contradiction(scenario)
+    fault = find_contradiction(scenario)
     if fault:
         raise ScenarioFault(f"{path}: {fault}")
     return scenario if scenario.name else msgspec.structs.replace(scenario, name=_name_of(path))
@@ -380,7 +380,7 @@ def _name_of(path: Path) -> str:
     return name if is_name(name) else f"run_{name}"[:32]
 
 
-def _contradiction(scenario: Scenario) -> str:
+def find_contradiction(scenario: Scenario) -> str:
     """Say what contradicts itself in a scenario; empty if nothing does."""
     agent, robots = scenario.agent, scenario.robots
     if scenario.name and not is_name(scenario.name):
