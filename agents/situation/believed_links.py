@@ -93,7 +93,7 @@ class BelievedLinks:
         for one, other in preferred:
             if one in names and other in names:
                 costs[names.index(one), names.index(other)] *= PREFERRED_SHARE
-        _, onward = dijkstra(costs, directed=False, indices=count, return_predecessors=True)
+        _, (onward,) = dijkstra(costs, directed=False, indices=[count], return_predecessors=True)
         while rows[-1] != count:
             rows.append(int(onward[rows[-1]]))
         return Connection(tuple(names[row] for row in rows), tuple(names[row] for row in separating))
