@@ -91,5 +91,5 @@ def test_what_befell_the_team_is_said_though_it_cannot_be_recorded(mission: Miss
     journal.revived("robot1")
     journal.close()
     said = paper.getvalue().splitlines()
-    assert said[0].endswith("s  robot1 was restarted")
+    assert said[0].endswith("s  Fault      robot1 was restarted")
     assert said[1].startswith("Warning: this event could not be recorded: ")
