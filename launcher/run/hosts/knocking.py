@@ -59,6 +59,8 @@ def _doubt(door: socket.socket, keys: Path) -> str:
     """What is wrong with the certificate of whoever listens there; empty: nothing."""
     trust = ssl.create_default_context(cafile=keys / f"{AUTHORITY}.crt")
     trust.check_hostname = False  # certificates name peers, not addresses
+    # From Python 3.13 on, the default demands key identifiers, which our certificates lack and zenoh does not need.
+    trust.verify_flags &= ~ssl.VERIFY_X509_STRICT
     try:
         with trust.wrap_socket(door):
             return ""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import socket
+import ssl
 import threading
 import time
 from contextlib import suppress
@@ -127,6 +128,20 @@ def hang_up(door: socket.socket) -> None:
             door.accept()[0].close()
 
 
+@pytest.fixture
+def strict_tls(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Every Python gets the default checks of certificates that came with 3.13."""
+    create = ssl.create_default_context
+
+    def create_strict(**options):
+        context = create(**options)
+        context.verify_flags |= ssl.VERIFY_X509_STRICT | ssl.VERIFY_X509_PARTIAL_CHAIN
+        return context
+
+    monkeypatch.setattr(ssl, "create_default_context", create_strict)
+
+
+@pytest.mark.usefixtures("strict_tls")
 def test_a_host_with_the_keys_of_another_authority_is_named(tmp_path: Path) -> None:
     ours, old = KeyFolder(tmp_path / "ours"), KeyFolder(tmp_path / "old")
     for folder in (ours, old):
