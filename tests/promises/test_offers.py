@@ -45,6 +45,8 @@ def _complaints(kind: str, subject: str, earlier: list[str]) -> list[str]:
     try:
         today = describe(kind, subject) if kind in ("attributes", "call", "exports") else _data_today()[kind, subject]
     except (ImportError, AttributeError, KeyError) as problem:
+        if isinstance(problem, ModuleNotFoundError) and problem.name == "cyclonedds":
+            return []  # the module is there, but this optional library has no wheel for Arm, or from Python 3.14 on
         return [f"it is gone ({problem!r})"]
     return broken_promises(kind, earlier, today)
 

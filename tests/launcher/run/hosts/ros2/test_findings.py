@@ -18,6 +18,8 @@ from launcher.run.hosts.ros2.survey import RobotSetup, RobotSurvey, Traffic
 from tests.launcher.describe.starter.test_places import floor_of, offices
 from tests.launcher.run.hosts.ros2.stock_robot import RAYS, grid_of, ranges_from
 
+pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
+
 FLOOR, HERE = offices(0.8, rooms=1), Pose(1.5, -1.0, 0.0, 0.18)
 ODOMETRY, STAMPED = "nav_msgs/Odometry", "geometry_msgs/TwistStamped"
 STOCK = {
