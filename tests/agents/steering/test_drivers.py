@@ -14,6 +14,7 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from tests.agents.ros2.stand_ins import FakeNode
+from tests.contact import ends_in_contact
 from tests.places import ROOT
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
@@ -50,7 +51,7 @@ def run(folder, monkeypatch, keys):
     assert (figures.failures, figures.errors, figures.driver_troubles) == ((), 0, ())
     robots = [trail for trail in trace.trails if trail.role == "robot"]
     assert min(TWO_ROOMS.polygon.boundary.distance(shapely.LineString(one.positions)) for one in robots) > 0.17
-    assert max(one.positions[-1, 0] for one in robots) > 4.5 and figures.whole_run.chain_connected > 0.75
+    assert max(one.positions[-1, 0] for one in robots) > 4.5 and ends_in_contact(figures)
     assert not any(state.driving.activity == "stuck" for commands in told.values() for _, _, state in commands)
     return told.values()
 

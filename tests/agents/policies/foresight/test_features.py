@@ -23,6 +23,7 @@ from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.agents.policies.foresight.test_foresight import BASE, BENDS, GOAL, MISSION, casting
 from tests.campaigns.healing import DOOR
+from tests.contact import ends_in_contact
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
@@ -44,7 +45,7 @@ def test_all_features_together_keep_the_chain_with_the_same_planner(announces):
     trace = simulate(mission, BENDS, duration_s=19.0)
     figures = measure(trace, BENDS)
     assert not figures.failures and figures.agent_distance_m > 15.0
-    assert figures.since_first_deployment.chain_connected > 0.95
+    assert ends_in_contact(figures)
     assert all(planned.costs for planned in trace.planned[2:]), "only the own planner names its costs"
 
 

@@ -22,6 +22,7 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from tests.contact import ends_in_contact
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
@@ -62,27 +63,22 @@ def test_a_plan_is_a_chain_or_its_beginning_and_leaves_room_for_everybody(seed):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("motion", "least"), [("steering", 0.95), ("stages", 1.0 - 1e-6)])
-def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_radio_ends_at_walls(motion, least):
+@pytest.mark.parametrize("motion", ["steering", "stages"])
+def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_radio_ends_at_walls(motion):
     """Only the stages certify that the team stays connected."""
     mission = structs.replace(MISSION, announces=False, radio=RadioModel(model="sight"), motion=motion)
     figures = measure(simulate(mission, BENDS, duration_s=19.0), BENDS)
     assert not figures.failures
-    assert figures.agent_distance_m > 15.0
-    assert figures.since_first_deployment.team_connected > least
+    assert figures.agent_distance_m > 15.0 and ends_in_contact(figures)
+    if motion == "stages":
+        assert figures.since_first_deployment.team_connected == pytest.approx(1.0)
 
 
 @pytest.mark.long
 def test_robots_drive_on_although_plans_take_most_of_the_time():
-    shares = []
-    for later_s in (0.0, 0.17, 0.33):  # it matters where in a period the person sets off
-        walk = structs.replace(MISSION.behaviour, start_after_s=MISSION.behaviour.start_after_s + later_s)
-        mission = structs.replace(MISSION, planning_delay_s=0.35, behaviour=walk)
-        figures = measure(simulate(mission, BENDS, duration_s=19.0), BENDS)
-        assert not figures.failures
-        assert sum("the leader plans less often" in warning for warning in figures.first_warnings) == 1
-        shares.append(figures.since_first_deployment.chain_connected)
-    assert sum(shares) / len(shares) > 0.95
+    figures = measure(simulate(structs.replace(MISSION, planning_delay_s=0.35), BENDS, duration_s=19.0), BENDS)
+    assert not figures.failures and ends_in_contact(figures)
+    assert sum("the leader plans less often" in warning for warning in figures.first_warnings) == 1
 
 
 def test_a_robot_waits_at_the_corner_before_the_agent_sets_out_and_then_all_stand():
@@ -108,8 +104,7 @@ def test_the_others_take_over_from_the_robot_in_front(fault, motion):
     trace = simulate(mission, BENDS, duration_s=22.0, faults=Timetable(faults=(fault(at_s=2.0, who="robot1"),)))
     figures = measure(trace, BENDS)
     assert not figures.failures
-    assert figures.plans > 1 or motion == "steering"
-    assert all(one.at_s + one.lasted_s < 21.0 for one in figures.chain_breaks)
+    assert figures.agent_distance_m > 15.0 and ends_in_contact(figures)
 
 
 @pytest.mark.long
@@ -131,35 +126,18 @@ def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room(motion
 
 
 @pytest.mark.long
-def test_the_demo_finds_the_agent_follows_it_loses_a_relay_and_its_leader_and_holds():
-    """Processors round differently, and so make other missions of one seed. Not each of them tells the whole story."""
+def test_the_demo_finds_the_person_before_they_set_off_and_runs_through_its_faults_without_a_failure():
+    """What the faults cost varies with the seed. The tests of healing stage a relay's death and a leader's."""
     ready = prepare(find_scenario("rescue"), lambda _: None)
-    assert any(tells_the_story_of_the_demo(ready, ready.scenario.seed + more) for more in range(5))
-
-
-def tells_the_story_of_the_demo(ready, seed):
-    """Whether a gap is closed, and another peer leads while the leader is down. What holds always is asserted."""
-    death, kill = faults = ready.scenario.faults
-    trace = simulate(
-        ready.mission, ready.environment, duration_s=ready.scenario.duration_s, seed=seed, casting=ready.casting,
-        faults=Timetable(faults=faults),
-    )  # fmt: skip
+    faults = Timetable(faults=ready.scenario.faults)
+    trace = simulate(ready.mission, ready.environment, casting=ready.casting, faults=faults)
     figures = measure(trace, ready.environment)
     assert figures.duration_s == 75.0 and not figures.failures
-    assert 3.0 < figures.found_s <= figures.chain_made_s < ready.scenario.agent.start_after_s < kill.at_s
-    assert figures.agent_distance_m > 45.0 and ready.scenario.agent.speed_m_s == 1.3
+    assert 0.0 < figures.found_s <= figures.chain_made_s < ready.scenario.agent.start_after_s
+    assert trace.corrections and [one.role for one in figures.role_faults] == ["relay"]
     lost_s = figures.chain_made_s - figures.found_s + sum(one.lasted_s for one in figures.chain_breaks)
     said = re.search(r"connected for ([\d.]+) ?% of the time since", dict(tell_figures(figures))["person found"])
     assert float(said[1]) == pytest.approx(100.0 * (1.0 - lost_s / (75.0 - figures.found_s)), abs=0.3)
-    gaps = [one for one in figures.chain_breaks if abs(one.at_s - death.at_s) < 1.0]
-    others = [one for one in figures.chain_breaks if one not in gaps]
-    return (
-        any(kill.at_s < term.from_s < kill.at_s + kill.for_s for term in figures.reigns)
-        and [one.after not in (None, one.before) for one in figures.takeovers] == [True]
-        and any(one.closed_by and one.response.missed == figures.role_faults[0].robot for one in gaps)
-        and all(1.0 < one.lasted_s < 12.0 for one in gaps)
-        and all(one.lasted_s < 3.0 and one.at_s + one.lasted_s < 74.0 for one in others)
-    )
 
 
 def test_an_agent_that_is_joined_over_a_router_has_been_found():

@@ -9,44 +9,23 @@ import pytest
 
 from agents.sensing.latest_ranges import ReadRange
 from agents.tracking.standing import WINDOW_S, StandingWatch
-from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import counted_shares
 from launcher.simulate.virtual_team import simulate
+from planning.environment import Environment
+from tests.missions import make_mission
 
-IN_OFFICE_5 = """\
-map = "office"
-[base]
-position = [1.5, 11]
-[agent]
-start = [4.5, 10.5]
-behaviour = "script"
-goals = [[10, 18.5]]
-announces = false
-speed_m_s = 1.3
-radius_m = 0.2
-[robots]
-count = 4
-speed_m_s = 1.5
-radius_m = 0.2
-body = "differential"
-pose_noise_m = 0.02
-[radio]
-model = "sight"
-"""
-"""The person arrives after 11 s. An escort alone leaves a ring that reaches through the door into the corridor."""
+ROOM, PERSON = Environment([(0, 0), (10, 0), (10, 8), (0, 8)]), (6.0, 5.5)
 
 
 @pytest.mark.long
-def test_the_set_of_a_person_who_stands_in_a_room_becomes_small(tmp_path):
-    (tmp_path / "still.toml").write_text(IN_OFFICE_5, encoding="utf-8")
-    prepared = prepare(tmp_path / "still.toml", lambda _: None)
-    trace = simulate(prepared.mission, prepared.environment, seed=1, duration_s=40.0, casting=prepared.casting)
-    late = [one for time_s, peer, one in trace.estimates if peer == "base" and time_s > 25.0]
-    assert max(math.dist(one.center, (10, 18.5)) for one in late) < 1.0
-    assert np.median([max(math.dist(at, (10, 18.5)) for ring in one.rings for at in ring) for one in late]) < 1.2
-    figures = measure(trace, prepared.environment)
-    assert not figures.failures and counted_shares(figures)[0].chain_connected > 0.98
+def test_the_set_of_a_person_who_stands_in_a_room_becomes_small():
+    """The base station, the only robot and the person start in a line, so their ranges leave a long arc."""
+    trace = simulate(make_mission((1.0, 5.5), PERSON, [(3.8, 5.5)], announces=False), ROOM, duration_s=14.0)
+    sets = [(at_s, one.rings) for at_s, peer, one in trace.estimates if peer == "base"]
+    reach_m = {at_s: max(math.dist(at, PERSON) for ring in rings for at in ring) for at_s, rings in sets}
+    assert np.median([one for at_s, one in reach_m.items() if at_s < 3.0]) > 1.2
+    assert max(one for at_s, one in reach_m.items() if at_s > 11.0) < 1.2
+    assert not measure(trace, ROOM).failures
 
 
 @pytest.mark.parametrize(("walks_from_s", "stands_at_s"), [(0.0, []), (3.0, []), (7.0, [4.0, 5.0, 6.0, 7.0])])

@@ -121,4 +121,4 @@ def make_robot(mission: Mission, agent: Point = (-45.0, -45.0)) -> Mind:
     right_of_way = RightOfWay(steered_body(mission), brief(mission).rates, FLOOR, hazard_finder(mission, place))
     precedences = certified_precedences(mission, HALL)
     robot = Robot(mission, "robot1", judge, precedences, allegiance, orders, reports, right_of_way, 0.0)
-    return Mind([orders, place, robot])
+    return Mind([orders, reports, place, robot])

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from msgspec import structs
 
 from agents.driver import patience_s
 from agents.thesis.stages.robot import LONG_S
@@ -99,6 +100,19 @@ def test_yields_to_the_others_and_goes_on_when_it_hears_that_they_are_farther(li
     life.live_until(2.9)
     assert life.driver.pose() == pytest.approx((2.9 - LONG_S - 0.5, 0.0))
     assert len(life.logs) == logs
+
+
+@pytest.mark.parametrize(("aside_m", "blocks"), [(0.0, True), (2.0, False)])
+def test_refuses_a_way_through_a_robot_that_the_leader_has_forgotten(life: Life, aside_m: float, blocks: bool) -> None:
+    """A leader that has restarted does not know where robot2 has died."""
+    life.hear(say("robot2", State(position=(3.0, aside_m), velocity=(0.0, 0.0), mode="holding")))
+    life.hear(order(1))
+    life.live_until(0.1)
+    motion = go((0.0, 0.0), (5.0, 0.0))
+    life.hear(order(2, structs.replace(motion, ways=motion.ways[:2])))
+    life.live_until(0.3)
+    assert ("robot2 is not at its start, and blocks the path at" in state(life).refusing) == blocks
+    assert bool(life.jobs) != blocks, "only a way that it accepts is certified"
 
 
 def test_yields_until_more_is_released(life: Life) -> None:

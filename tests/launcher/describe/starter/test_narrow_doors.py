@@ -38,6 +38,16 @@ motion = "steering"
 {more}
 """
 
+ALONE = """
+map = "plan.json"
+duration_s = {duration_s}
+world.map = "true.json"
+base.position = [2.45, 0.3]
+agent.start = [4.6, 4.3]
+agent.behaviour = "goals"
+robots = {{ starts = [[2.45, 1.0]], profile = "{profile}", scanner = true, pose_noise_m = 0.02 }}
+"""
+
 
 def rooms(door_m, aside_m=0.0):
     """Three rooms in a row from south to north. The middle of the first door is at (2.45, 2.3) m, plus ``aside_m``."""
@@ -45,11 +55,11 @@ def rooms(door_m, aside_m=0.0):
     return shapely.union_all([*(shapely.box(0.0, south, 5.0, south + 2.2) for south in (0.0, 2.4, 4.8)), *doors])
 
 
-def prepared(folder, profile, plan, true=None, more="", duration_s=14.0, goal=(4.4, 5.9), robots=""):
+def prepared(folder, profile, plan, true=None, more="", duration_s=14.0, goal=(4.4, 5.9), robots="", scenario=SCENARIO):
     floor_of(plan).save(folder / "plan.json")
     floor_of(true or plan).save(folder / "true.json")
     (folder / "doors.toml").write_text(
-        SCENARIO.format(profile=profile, duration_s=duration_s, more=more, goal=list(goal), robots=robots)
+        scenario.format(profile=profile, duration_s=duration_s, more=more, goal=list(goal), robots=robots)
     )
     return prepare(folder / "doors.toml", lambda _: None)
 
@@ -144,8 +154,9 @@ def test_a_robot_that_was_pushed_into_a_door_crawls_out_of_it(tmp_path):
 
 
 @pytest.mark.long
-def test_a_jackal_whose_driver_takes_paths_passes_too(tmp_path, monkeypatch):
+def test_a_jackal_whose_driver_takes_paths_steers_by_the_jambs_too(tmp_path, monkeypatch):
+    """It has the door to itself, on its way to a person who stands in the next room."""
     monkeypatch.setattr("agents.hardware.differential.DifferentialDriver.wheel_limits", None)
-    passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.9, aside_m=0.09)))
+    passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.9, aside_m=0.09), scenario=ALONE))
     assert passage.passed and passage.fastest_m_s < 0.5
-    assert passage.gap_m > 0.026, "so much it has on the plan's middle, if its driver does not stray at all"
+    assert passage.gap_m > 0.05, "on the plan's middle it would have 0.026 m"

@@ -7,6 +7,7 @@ import pytest
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
+from tests.contact import ends_in_contact
 from tests.launcher.simulate.virtual_team.test_simulation import CORNER, digest
 
 AROUND_THE_CORNER = """\
@@ -52,11 +53,11 @@ def ends_of(trace):
 
 
 @pytest.mark.long
-def test_a_robot_takes_the_corner(tour):
-    trace, figures = tour()
+def test_a_robot_with_a_head_start_takes_the_corner_before_contact_breaks(tour):
+    trace, figures = tour(("count = 2", "starts = [[0.6, 4.5], [2.3, 8.0]]"), duration_s=9.0)
     assert not figures.failures + figures.first_errors
     assert not CORNER.line_of_sight(ends_of(trace)["base"], ends_of(trace)["agent"])
-    assert figures.since_first_deployment.chain_connected > 0.97
+    assert ends_in_contact(figures) and not figures.chain_breaks
 
 
 @pytest.mark.long
@@ -68,16 +69,16 @@ def test_equal_seeds_give_equal_traces_and_other_seeds_do_not(tour):
 @pytest.mark.long
 def test_robots_that_are_too_slow_lose_the_person(tour):
     _, figures = tour(("speed_m_s = 1.5", "speed_m_s = 0.1"))
-    assert figures.since_first_deployment.chain_connected < 0.8
+    assert figures.chain_breaks and not ends_in_contact(figures)
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", [0, 1])
-def test_a_person_who_heeds_waits_for_slow_robots(tour, seed):
-    slow = "speed_m_s = 1.5", "speed_m_s = 0.3"
-    _, figures = tour(slow, ("[robots]", "heeds = true\n[robots]"), duration_s=30.0, seed=seed)
-    assert figures.waiting.pace < 0.8
-    assert figures.since_first_deployment.chain_connected > 0.97
+def test_a_person_who_heeds_waits_for_slow_robots(tour):
+    """The route is announced, so that the advice rests on no guess."""
+    slow, heeds = ("speed_m_s = 1.5", "speed_m_s = 0.3"), ("announces = false", "announces = true\nheeds = true")
+    _, figures = tour(slow, heeds)
+    assert figures.waiting.lost_s > 2.0
+    assert ends_in_contact(figures) and not figures.chain_breaks
 
 
 @pytest.mark.long
@@ -93,7 +94,7 @@ def test_each_person_of_a_crew_is_kept_in_contact(tour):
     second = '[agents.ben]\nstart = [1.5, 8.0]\nbehaviour = "script"\ngoals = [[1.5, 5.0]]\n[robots]'
     _, figures = tour(("[agent]", "[agents.ann]"), ("[robots]", second), ("count = 2", "count = 3"))
     assert set(figures.persons) == {"ann", "ben"}
-    assert figures.since_first_deployment.chain_connected > 0.95
+    assert ends_in_contact(figures)
     assert not figures.failures
 
 

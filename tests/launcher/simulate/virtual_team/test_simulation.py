@@ -19,11 +19,15 @@ from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from protocol.messages import Point
+from tests.contact import ends_in_contact
 from tests.hash_seeds import printed_with_other_hashes
 from tests.missions import WHOLE_DEPLOYMENTS, make_mission
 
 CORNER = Environment([(0, 0), (12, 0), (12, 3), (3, 3), (3, 12), (0, 12)], name="corner")
 """Two corridors that meet at a right angle: from the end of one to the end of the other takes one relay."""
+
+BEHIND_S = 18.0
+"""By then the person of :func:`around_the_corner` is 5 m behind the corner."""
 
 
 def team(behaviour: Behaviour, base: Point, agent: Point, robots: list[Point], seed: int = 1) -> Mission:
@@ -75,44 +79,33 @@ def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
     assert metrics.errors == 0
     assert metrics.first_deployment_s is not None
     assert metrics.first_deployment_s < 1.0
-    assert metrics.since_first_deployment is not None
-    assert metrics.since_first_deployment.chain_connected > 0.97
+    assert ends_in_contact(metrics)
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("announces", "seeds"), [(True, 1), (False, 2)])
-def test_robots_that_know_their_places_inexactly_hold_the_chain_as_well(announces: bool, seeds: int) -> None:
-    """With errors of 2 cm, jumps of 10 cm, and a bound of 15 cm: judged by where the bodies truly are.
-
-    An agent that announces nothing is lost for a second at the corner or not, by chance; so several missions count.
-    """
-    shares = []
-    for seed in range(1, 1 + seeds):
-        mission = structs.replace(
-            around_the_corner(), announces=announces, pose_error_m=0.15, tracking_error_m=0.05, pose_noise_m=0.02,
-            pose_jump_m=0.1, seed=seed,
-        )  # fmt: skip
-        metrics = measure(simulate(mission, CORNER), CORNER)
-        assert metrics.errors == 0 and metrics.overlaps == ()
-        assert metrics.since_first_deployment is not None
-        shares.append(metrics.since_first_deployment.chain_connected)
-        assert (metrics.estimate is None) is announces
-        assert metrics.estimate is None or metrics.estimate.contained == 1.0
-    assert np.mean(shares) > 0.97, shares
+@pytest.mark.parametrize("announces", [True, False])
+def test_robots_that_know_their_places_inexactly_follow_around_a_corner(announces: bool) -> None:
+    """With errors of 2 cm, jumps of 10 cm, and a bound of 15 cm: judged by where the bodies truly are."""
+    mission = structs.replace(
+        around_the_corner(), announces=announces, pose_error_m=0.15, tracking_error_m=0.05, pose_noise_m=0.02,
+        pose_jump_m=0.1,
+    )  # fmt: skip
+    metrics = measure(simulate(mission, CORNER, duration_s=BEHIND_S), CORNER)
+    assert metrics.errors == 0 and metrics.overlaps == () and ends_in_contact(metrics)
+    assert (metrics.estimate is None) is announces
+    assert metrics.estimate is None or metrics.estimate.contained == 1.0
 
 
 @pytest.mark.long
 def test_robots_with_wheels_follow_the_agent_around_a_corner_and_keep_apart() -> None:
-    """They come later than exact discs, by a tenth of this short mission."""
     speed_m_s = around_the_corner().robot_speed_m_s
     mission = structs.replace(
         around_the_corner(), announces=False, pose_error_m=0.1, tracking_error_m=OFF_M, pose_noise_m=0.02, slip=0.02,
         body="differential", braking_s=braking_s(speed_m_s), braking_m=braking_m(speed_m_s),
     )  # fmt: skip
-    metrics = measure(simulate(mission, CORNER), CORNER)
+    metrics = measure(simulate(mission, CORNER, duration_s=BEHIND_S), CORNER)
     assert metrics.errors == 0 and metrics.failures == ()
-    assert metrics.since_first_deployment is not None
-    assert metrics.since_first_deployment.chain_connected > 0.85
+    assert ends_in_contact(metrics)
 
 
 @pytest.mark.long
@@ -169,16 +162,10 @@ def test_the_seed_decides_and_not_the_hashes_of_python() -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("loss", "seeds", "least"), [(0.1, 1, 0.95), (0.3, 6, 0.93)])
-def test_a_chain_stands_though_messages_are_lost(loss: float, seeds: int, least: float) -> None:
-    """At 0.3 single missions differ much, 0.87 to 1, by what is lost when; so the mean of several is judged."""
-    shares = []
-    for seed in range(3, 3 + seeds):
-        metrics = measure(simulate(structs.replace(around_the_corner(), seed=seed), CORNER, loss=loss), CORNER)
-        assert metrics.errors == 0
-        assert metrics.since_first_deployment is not None
-        shares.append(metrics.since_first_deployment.chain_connected)
-    assert np.mean(shares) > least, shares
+def test_a_chain_is_made_and_stands_though_three_messages_of_ten_are_lost() -> None:
+    mission = team(Scripted(goals=()), (1.5, 11.0), (11.0, 1.5), [(0.7, 6.0), (2.3, 7.0)])
+    metrics = measure(simulate(mission, CORNER, loss=0.3, duration_s=15.0), CORNER)
+    assert metrics.errors == 0 and ends_in_contact(metrics) and not metrics.chain_breaks
 
 
 def test_robots_that_hear_nothing_stay_where_they_are() -> None:

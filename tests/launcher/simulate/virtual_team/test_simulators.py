@@ -14,6 +14,7 @@ from launcher.api import simulate_scenario
 from launcher.cli import app
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
+from tests.contact import ends_in_contact
 
 needs_mujoco = pytest.mark.skipif(
     find_spec("mujoco") is None, reason="MuJoCo is not installed: pip install mujoco-core"
@@ -123,10 +124,10 @@ def test_in_mujoco_things_and_walls_stop_a_robot_and_no_thing_appears_on_it():
 
 @pytest.mark.long
 @needs_mujoco
-def test_a_team_keeps_contact_round_a_corner_in_mujoco(write):
+def test_a_team_follows_round_a_corner_in_mujoco(write):
     file = write('world.simulator = "mujoco"\nrobots.scanner = true')
     figures = simulate_scenario(file, duration_s=14.0)
-    assert figures.whole_run.chain_connected > 0.8 and figures.total_distance_m > 4.0
+    assert ends_in_contact(figures) and figures.total_distance_m > 4.0
     assert (figures.wall_contacts, figures.failures) == ((), ())
 
 

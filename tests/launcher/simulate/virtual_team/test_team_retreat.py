@@ -17,7 +17,6 @@ from launcher.simulate.rules.invariants import Invariants
 from planning.environment.connectivity import connected
 from protocol.messages import State
 from tests.launcher.simulate.virtual_team.test_team_motion import Stage, office
-from tests.missions import WHOLE_DEPLOYMENTS
 
 FEWER = (Kill(at_s=4.0, who="robot3"), Kill(at_s=4.0, who="robot4"))
 GROUP = ("robot1", "robot2")
@@ -126,12 +125,3 @@ def test_a_robot_that_is_cut_off_alone_holds_then_goes_back() -> None:
     assert math.dist(stage.team.peers["robot1"].place, stands) > 1.0
     assert said(stage, "robot1")[-1].endswith("retreating alone")
     stage.run(BACK_S + 10.0)  # by then it stands at its start, or where the dead ones may be in its way
-
-
-@pytest.mark.long
-def test_robots_refuse_a_way_through_one_that_the_leader_cannot_know_to_be_there() -> None:
-    """The base station begins anew, and has not heard where the dead robots came to before they died."""
-    again_s = BACK_S + 1.5
-    stage = begin(Kill(at_s=LEADERLESS_S, for_s=again_s - LEADERLESS_S, who="base"), seed=5, **WHOLE_DEPLOYMENTS)
-    stage.run(again_s + 8.0)
-    assert any("is not at its start, and blocks the path at" in text for name in GROUP for text in said(stage, name))

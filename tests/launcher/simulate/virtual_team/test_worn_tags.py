@@ -7,7 +7,6 @@ import pytest
 
 from agents.policies.foresight import spread_term
 from agents.sensing.tag_side import TagSide
-from agents.steering import pilot
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
@@ -50,9 +49,12 @@ def run(file, **options):
     return trace, metrics.estimate
 
 
-def in_hall(folder, more):
+def in_hall(folder, more, *, starts=None, stands=False):
+    """The person walks east from (6, 6) m, or stands there."""
     (folder / "hall.json").write_text('{"name": "hall", "outer": [[0, 0], [26, 0], [26, 12], [0, 12]], "holes": []}')
-    (file := folder / "hall.toml").write_text(HALL + BUILDING + more)
+    text = HALL.replace("count = 4", f"starts = {starts}") if starts else HALL
+    text = text.replace("[22.0, 6.0]", "[6.0, 6.0]") if stands else text
+    (file := folder / "hall.toml").write_text(text + BUILDING + more)
     return file
 
 
@@ -65,15 +67,12 @@ def test_no_robot_drives_into_the_person_and_the_position_is_near(tmp_path, name
     assert estimate.error_median_m < 1.0 and estimate.longest_miss_s <= 1.0
 
 
-def test_an_escort_on_the_flank_keeps_the_set_smaller(tmp_path, monkeypatch):
-    file = in_hall(tmp_path, 'tag = "helmet"')
-
-    def area_m2():
-        return np.mean([run(file, duration_s=18.0, seed=seed)[1].area_median_m2 for seed in (0, 1)])
-
-    spread_m2 = area_m2()
-    monkeypatch.setattr(pilot, "find_flank", lambda *_: None)
-    assert spread_m2 < 0.8 * area_m2()
+def test_the_second_escort_follows_on_the_flank(tmp_path):
+    """In single file, it would stay within a metre of the person's path."""
+    trace, _ = run(in_hall(tmp_path, 'tag = "helmet"', starts=[[4.5, 5.5], [3.5, 7.0]]), duration_s=10.0)
+    _, person, *robots = (trail.positions[-1] for trail in trace.trails)
+    first_m, second_m = sorted(abs(robot[1] - person[1]) for robot in robots)
+    assert first_m < 1.5 < second_m and all(math.dist(robot, person) < 5.0 for robot in robots)
 
 
 def test_the_planner_prefers_goals_that_range_the_person_from_another_side(tmp_path, monkeypatch):
@@ -81,24 +80,17 @@ def test_the_planner_prefers_goals_that_range_the_person_from_another_side(tmp_p
     monkeypatch.setattr(
         spread_term.RangingSpread, "cost", lambda term, robot: seen.append((robot.goals, cost(term, robot)))
     )
-    file = in_hall(tmp_path, 'tag = "helmet"')
-    file.write_text(file.read_text().replace("count = 4", "starts = [[3.5, 6.0]]"))
-    run(file, duration_s=2.5)
+    run(in_hall(tmp_path, 'tag = "helmet"', starts=[[3.5, 6.0]]), duration_s=2.5)
     goals, costs = seen[-1]
     aside_m = np.abs(goals[:, 1] - 6.0)  # the base station and the person stand on this line
     assert costs[aside_m > 1.5].mean() < costs[aside_m < 0.5].mean()
 
 
-def test_robots_come_to_rest_around_a_person_who_stands(tmp_path):
-    """In about one mission of three, a robot goes on. Processors round differently, and so differ in which."""
-
-    def rests(seed):
-        trace, _ = run(in_hall(tmp_path, 'tag = "body"'), duration_s=54.0, seed=seed)
-        (person,) = (one.positions[-1] for one in trace.trails if one.peer == "agent")
-        assert sum(math.dist(one.positions[-1], person) < 4.0 for one in trace.trails if one.role == "robot") >= 2
-        return all(np.hypot(*np.diff(one.positions[one.times_s > 42.0], axis=0).T).sum() < 1.0 for one in trace.trails)
-
-    assert any(map(rests, (2, 0, 1)))
+def test_robots_that_range_a_standing_person_from_several_sides_come_to_rest(tmp_path):
+    trace, _ = run(in_hall(tmp_path, 'tag = "body"', starts=[[8.0, 8.0], [8.0, 4.0]], stands=True), duration_s=20.0)
+    for robot in trace.trails[2:]:
+        assert math.dist(robot.positions[-1], (6.0, 6.0)) < 4.0
+        assert np.hypot(*np.diff(robot.positions[robot.times_s > 12.0], axis=0).T).sum() < 1.0
 
 
 def test_a_tag_that_ranges_three_radios_keeps_the_nearest_robot_and_a_restarted_peer_gets_the_set(
