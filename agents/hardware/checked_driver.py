@@ -435,7 +435,8 @@ class CheckedDriver:
         waited_s = math.inf if self._poses.known_s > -math.inf else now_s - self._began_s
         if waited_s < FIRST_S:
             return
-        if isinstance(why, _Missing) and waited_s < ARRIVES_S:
+        awaits_proof = self._turn.is_unsure and self._turn.awaits_scan and waited_s < math.inf
+        if awaits_proof or (isinstance(why, _Missing) and waited_s < ARRIVES_S):
             self._troubles.inform(f"waiting for the first pose of {self._name}")
             return
         self._troubles.judge("pose", why, now_s)

@@ -74,6 +74,11 @@ class LocalisingTurn:
         self._failure: tuple[str, float] | None = None
         """Why the robot has given up, and its error then."""
 
+    @property
+    def awaits_scan(self) -> bool:
+        """Whether the first scan is still due, which may show that the pose is good."""
+        return self._has_scanner and self._scanned_s == -math.inf and self._now_s < self._first_scan_s
+
     def see(self, estimate: Pose | Wrong, scan: Scanned | Wrong | None, now_s: float, *, has_scanner: bool) -> None:
         """Take in the pose and the new scan of a look, and whether the driver has shown that it has a scanner."""
         passed_s = now_s - self._now_s
@@ -119,7 +124,7 @@ class LocalisingTurn:
             remedy = "give its localiser the pose anew, drive it a little by hand, or raise robots.pose_error_m"
             self._troubles.judge("turn", f"{self._failure[0]}; {remedy}", self._now_s)
             return 0.0
-        if for_s <= 0.0 or (self._has_scanner and self._scanned_s == -math.inf and self._now_s < self._first_scan_s):
+        if for_s <= 0.0 or self.awaits_scan:
             return 0.0
         hindrances = {
             "while it charges; take it off its charger": charging,

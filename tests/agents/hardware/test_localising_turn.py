@@ -142,3 +142,20 @@ def test_a_robot_turns_only_under_a_leader_and_without_a_hold_and_its_team_goes_
     robot.gain_m_s = 0.5
     trial.run(6.0)
     assert "robot1" in {way.member for way in trial.order.motion.ways}
+
+
+@pytest.mark.parametrize("scan_comes", [True, False])
+def test_an_uncertain_first_pose_is_no_fault_while_the_first_scan_is_due(scan_comes: bool) -> None:
+    peer = Peer(scanner=True, pose=_not_arrived)
+    peer.run(3.0)
+    del peer.driver.pose
+    peer.run(0.3)
+    assert peer.body.lost
+    if scan_comes:
+        peer.driver.nearest_m, peer.driver.error_m = 2.0, 0.07
+    peer.run(2.0)
+    assert ("counts as lost" in peer.log) == peer.body.lost == (not scan_comes)
+
+
+def _not_arrived() -> Pose:
+    raise LookupError("nothing has arrived")
