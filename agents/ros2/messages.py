@@ -12,6 +12,7 @@ DEFINITIONS: Final[Mapping[str, str]] = {
     "builtin_interfaces/Time": "int32 sec, uint32 nanosec",
     "builtin_interfaces/Duration": "int32 sec, uint32 nanosec",
     "std_msgs/Header": "builtin_interfaces/Time stamp, string frame_id",
+    "std_msgs/Bool": "bool data",
     "std_msgs/Float64": "float64 data",
     "std_msgs/String": "string data",
     "std_msgs/ColorRGBA": "float32 r, float32 g, float32 b, float32 a",
@@ -56,6 +57,10 @@ DEFINITIONS: Final[Mapping[str, str]] = {
     " visualization_msgs/UVCoordinate[] uv_coordinates, string text, string mesh_resource,"
     " visualization_msgs/MeshFile mesh_file, bool mesh_use_embedded_materials",
     "visualization_msgs/MarkerArray": "visualization_msgs/Marker[] markers",
+    "diagnostic_msgs/KeyValue": "string key, string value",
+    "diagnostic_msgs/DiagnosticStatus": "byte level, string name, string message, string hardware_id,"
+    " diagnostic_msgs/KeyValue[] values",
+    "diagnostic_msgs/DiagnosticArray": "std_msgs/Header header, diagnostic_msgs/DiagnosticStatus[] status",
 }
 """Fields of each message, as in the files of ros2/common_interfaces."""
 
@@ -149,6 +154,11 @@ def message(name: str, **values: Any) -> Any:
         name: such as ``geometry_msgs/Twist``.
         values: of its fields; of a field that is a message itself, a mapping or that message.
     """
+    return _filled(name, values)
+
+
+def _filled(name: str, values: dict[str, Any]) -> Any:
+    """Takes no keywords, because a field may be called ``name``."""
     filled = {field.name: _value(field.element, field.length, values.pop(field.name, None)) for field in fields(name)}
     return message_type(name)(**filled, **values)
 
@@ -171,4 +181,4 @@ def _value(element: str, length: int | None, value: Any) -> Any:
         return [_value(element, None, item) for item in items] if is_message(element) else items
     if not is_message(element):
         return {"bool": False, "string": ""}.get(element, 0) if value is None else value
-    return message(element, **(value or {})) if value is None or isinstance(value, Mapping) else value
+    return _filled(element, dict(value or {})) if value is None or isinstance(value, Mapping) else value

@@ -70,9 +70,9 @@ class Ros2Options:
     """The robot's greatest turning rate."""
     domain: int | None = None
     """The robot's ROS domain. Default: ``ROS_DOMAIN_ID``, or 0."""
-    interface: str = LOOPBACK
+    interface: str = ""
     """For DDS: this machine's address on the robot's network. It is the same for all robots of a domain.
-    ``CYCLONEDDS_URI`` overrides it."""
+    Default: the cable to a TurtleBot 4's base, else ``CYCLONEDDS_URI``, else 127.0.0.1 (docs/ros2.md#the-network)."""
     zenoh_router: str = ""
     """For rmw_zenoh: the endpoint of the robot's router (docs/ros2.md#rmw_zenoh). Without it, the driver uses DDS."""
     scan: str = ""
@@ -213,5 +213,5 @@ class Ros2Options:
                 raise ValueError(f"DDS needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
         elif not _ENDPOINT.fullmatch(self.zenoh_router):
             raise ValueError(f"zenoh_router = '{self.zenoh_router}' is not an endpoint; write it as tcp/127.0.0.1:7447")
-        elif self.interface != LOOPBACK:
+        elif self.interface not in ("", LOOPBACK):
             raise ValueError("interface is for DDS, and zenoh_router is for rmw_zenoh; remove one of the two")

@@ -31,9 +31,9 @@ from agents.ros2.rmw_zenoh import (
     marked_kind,
     tokens_on,
     topic_key,
-    type_hash,
     type_in,
 )
+from agents.ros2.type_hashes import type_hash
 
 OPENS_WITHIN_MS: Final = 3000
 

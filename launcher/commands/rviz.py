@@ -18,8 +18,9 @@ def rviz(
         typer.Option(min=0, max=232, help="ROS_DOMAIN_ID of RViz. Default: the environment variable, or else 0."),
     ] = None,
     interface: Annotated[
-        str, typer.Option(metavar="ADDRESS", help="Address of the network interface to RViz.")
-    ] = "127.0.0.1",
+        str,
+        typer.Option(metavar="ADDRESS", help="Address of the network interface to an RViz on another machine."),
+    ] = "",
     frame: Annotated[str, typer.Option(help="Name of the map's frame.")] = "map",
     zenoh_router: Annotated[
         str, typer.Option(metavar="ENDPOINT", help="If RViz uses rmw_zenoh: its router, such as tcp/127.0.0.1:7447.")

@@ -1,16 +1,13 @@
-"""The driver and the examples for the robot's side, with real nodes of rclpy, on loopback.
-
-These tests run if ``SIGHTLINE_ROS_PYTHON`` names a Python that has rclpy (Jazzy or later) and nav2_msgs.
-"""
+"""The driver and the examples for the robot's side, with real nodes of rclpy that have ROS's default settings."""
 
 from __future__ import annotations
 
 import contextlib
-import os
+import itertools
 import signal
 import subprocess
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -22,12 +19,13 @@ from agents.ros2.node import Ros2Node
 from agents.ros2.ros2_driver import Ros2Driver
 from agents.ros2.twists import CommandHeader, TwistPublisher
 from tests.places import ROOT
+from tests.rclpy_environment import PYTHON, needs_rclpy, seen_by_ros
 
-PYTHON = os.environ.get("SIGHTLINE_ROS_PYTHON", "")
 STAND_INS = Path(__file__).with_name("rclpy_stand_ins.py")
-DOMAIN = 20 + os.getpid() % 80
+DOMAINS = itertools.count(20)
+"""Each test has its own, because a process joins a domain only once."""
 
-pytestmark = [pytest.mark.processes, pytest.mark.skipif(not PYTHON, reason="SIGHTLINE_ROS_PYTHON is not set")]
+pytestmark = [pytest.mark.processes, needs_rclpy]
 
 
 def wait_for(condition: Callable[[], Any]) -> Any:
@@ -40,19 +38,16 @@ def wait_for(condition: Callable[[], Any]) -> Any:
 
 @pytest.fixture
 def start(monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[..., subprocess.Popen[bytes]]]:
-    monkeypatch.setenv("ROS_DOMAIN_ID", str(DOMAIN))
-    monkeypatch.setenv("ROS_AUTOMATIC_DISCOVERY_RANGE", "LOCALHOST")
-    for name in ("CYCLONEDDS_URI", "ROS_STATIC_PEERS", "PYTHONPATH"):
-        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setenv("ROS_DOMAIN_ID", str(next(DOMAINS)))
     started = []
 
-    def start(*command: Any) -> subprocess.Popen[bytes]:
-        started.append(subprocess.Popen([PYTHON, *command, "--ros-args", "-r", "__ns:=/robot2"]))
+    def start(*command: Any, within: Sequence[str] = ()) -> subprocess.Popen[bytes]:
+        started.append(subprocess.Popen([*within, PYTHON, *command, "--ros-args", "-r", "__ns:=/robot2"]))
         return started[-1]
 
     yield start
     for process in started:
-        process.terminate()
+        process.kill()
         process.wait()
 
 
@@ -112,3 +107,65 @@ def test_the_follower_keeps_the_speed_survives_an_abort_and_leaves_no_goal(start
         wait_for(lambda: odometry.speed_m_s() == 0.0)
         assert odometry.fastest_m_s == 0.7
         assert odometry.x_m < 20.0
+
+
+def drives(robot: Ros2Driver) -> None:
+    Odometry().drive_beyond(robot, 0.05, 0.2)
+
+
+def test_a_base_is_found_when_it_starts_late_and_when_it_restarts(start: Callable[..., Any]) -> None:
+    with contextlib.closing(Ros2Driver("robot2")) as robot:
+        wait_for(lambda: "no node subscribes" in robot.blocked())
+        for _ in range(2):
+            base = start(STAND_INS, "turtlebot3")
+            wait_for(lambda: has_pose(robot))  # before a further node of this test announces itself
+            drives(robot)
+            base.kill()
+            wait_for(lambda: not has_pose(robot))
+
+
+def has_pose(robot: Ros2Driver) -> bool:
+    with contextlib.suppress(LookupError):
+        return bool(robot.pose())
+    return False
+
+
+@contextlib.contextmanager
+def create_3() -> Iterator[list[str]]:
+    """A host behind the cable usb0. Gives the words that run a command there."""
+    with subprocess.Popen(
+        ["unshare", "--net", "sh", "-c", "echo; cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE
+    ) as host:
+        host.stdout.readline()
+        there = ["nsenter", "--net", "--target", str(host.pid)]
+        near = (
+            "link add usb0 up type bridge\naddress add 192.168.186.3/24 dev usb0\n"
+            f"link add cable up master usb0 type veth peer name eth0 netns {host.pid}\n"
+        )
+        far = "link set lo up\nlink set eth0 up\naddress add 192.168.186.2/24 dev eth0\n"
+        subprocess.run(["ip", "-batch", "-"], input=near, text=True, check=True)
+        try:
+            subprocess.run([*there, "ip", "-batch", "-"], input=far, text=True, check=True)
+            wait_for(lambda: b"state UP" in subprocess.check_output([*there, "ip", "link", "show", "eth0"]))
+            wait_for(lambda: b"state UP" in subprocess.check_output(["ip", "link", "show", "usb0"]))
+            yield there
+        finally:  # this process stays in the domain, and would complain of a deleted device for ever
+            renaming = "link set usb0 down\nlink set usb0 name former up\n"
+            subprocess.run(["ip", "-batch", "-"], input=renaming, text=True, check=True)
+
+
+def test_a_stock_turtlebot_4_reaches_its_base_and_the_nodes_that_started_before_it(start, monkeypatch) -> None:
+    monkeypatch.setenv("CYCLONEDDS_URI", '<General><Interfaces><NetworkInterface name="wlan0"/></Interfaces></General>')
+    start(STAND_INS, "turtlebot3", "--ros-args", "-r", "odom:=/early", "-r", "cmd_vel:=/unused")
+    seen_by_ros("/early", "nav_msgs/Odometry")
+    with create_3() as there, contextlib.closing(Ros2Driver("robot2")) as robot:
+        start(STAND_INS, "turtlebot3", within=there)
+        drives(robot)
+        wait_for(Ros2Node().subscription("/early", "nav_msgs/Odometry").take)
+
+
+def test_the_driver_is_a_node_whose_types_have_the_hashes_of_ros(start: Callable[..., Any]) -> None:
+    with contextlib.closing(Ros2Driver("robot2")):
+        (seen,) = seen_by_ros("/robot2/cmd_vel", "geometry_msgs/TwistStamped").values()
+    assert (seen["node"], seen["has_same_hash"]) == ("sightline_robot2", True)
+    assert "/robot2/odom" in seen["subscribes"]

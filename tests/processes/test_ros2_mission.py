@@ -1,8 +1,7 @@
 """A live mission with a TurtleBot 3 as it is sold, and a person whom only that robot ranges.
 
-The robot is played by examples/ros2_turtlebot.py, over rmw_zenoh, with a base that has a timeout. If
-``SIGHTLINE_ROS_PYTHON`` names a Python that has rclpy, sensor_msgs and tf2_msgs, a real node of rclpy plays it, too:
-over DDS, with the watchdog.
+The robot is played by examples/ros2_turtlebot.py, over rmw_zenoh, with a base that has a timeout. In
+``make test-ros``, a real node of rclpy plays it, too: over DDS, with the watchdog.
 """
 
 from __future__ import annotations
@@ -37,10 +36,10 @@ from tests.agents.ros2.virtual_turtlebot import TURTLEBOT
 from tests.places import ROOT
 from tests.processes.stock_senses import ROOMS, Senses
 from tests.processes.test_rmw_zenoh import open_router
+from tests.rclpy_environment import PYTHON, needs_rclpy, seen_by_ros
 
 pytestmark = pytest.mark.processes
 
-PYTHON = os.environ.get("SIGHTLINE_ROS_PYTHON", "")
 POINT = "geometry_msgs/Point"
 START, GOAL = 2 + 2j, 0.8 + 3.2j
 
@@ -156,12 +155,9 @@ def end(process: subprocess.Popen[bytes]) -> None:
     process.wait()
 
 
-@pytest.fixture(params=["rmw_zenoh", pytest.param("rclpy", marks=pytest.mark.skipif(not PYTHON, reason="no rclpy"))])
+@pytest.fixture(params=["rmw_zenoh", pytest.param("rclpy", marks=needs_rclpy)])
 def mission(request: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[Floor, Team]]:
     monkeypatch.setenv("ROS_DOMAIN_ID", str(120 + os.getpid() % 80))  # its topics have no namespace
-    monkeypatch.setenv("ROS_AUTOMATIC_DISCOVERY_RANGE", "LOCALHOST")
-    for name in ("CYCLONEDDS_URI", "ROS_STATIC_PEERS"):
-        monkeypatch.delenv(name, raising=False)
     (tmp_path / "rooms.json").write_text(json.dumps({"name": "rooms", "units": "metres", "outer": ROOMS, "holes": []}))
     router = free_endpoints(1)[0] if request.param == "rmw_zenoh" else ""
     (tmp_path / "trial.toml").write_text(SCENARIO + f'options.zenoh_router = "{router}"' * bool(router))
@@ -173,9 +169,9 @@ def mission(request: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
         ends.callback(floor.thread.join)
         ends.callback(floor.ended.set)
         if request.param == "rclpy":
-            command = [PYTHON, "-E", Path(__file__).with_name("rclpy_stand_ins.py"), "stock_turtlebot3", "--at", "2,2"]
+            command = [PYTHON, Path(__file__).with_name("rclpy_stand_ins.py"), "stock_turtlebot3", "--at", "2,2"]
             ends.callback(end, subprocess.Popen(command))
-            ends.callback(end, subprocess.Popen([PYTHON, "-E", ROOT / "examples" / "ros2_watchdog.py"]))
+            ends.callback(end, subprocess.Popen([PYTHON, ROOT / "examples" / "ros2_watchdog.py"]))
         command = [Path(sys.executable).with_name("sightline"), "run", "trial.toml", "--name", "trial"]
         ends.callback(end, subprocess.Popen(command, cwd=tmp_path, stdin=subprocess.DEVNULL))
         file = tmp_path / "runs" / "trial" / "mission.json"
@@ -202,3 +198,23 @@ def test_the_robot_ranges_the_person_and_drives_on_after_a_restart_of_its_peer(m
     wait_for(lambda: team.locates_robot(floor.robot, before))  # AMCL says nothing new of a robot that stands
     wait_for(lambda: team.holds(floor.goal) and team.holds(left) is False)
     wait_for(lambda: abs(floor.robot - GOAL) < abs(stood - GOAL) - 0.1)
+
+
+@needs_rclpy
+@pytest.mark.parametrize("mission", ["rclpy"], indirect=True)
+def test_ros_reads_contact_position_and_diagnostics(mission: tuple[Floor, Team], request: Any) -> None:
+    floor, team = mission
+    rviz = subprocess.Popen([Path(sys.executable).with_name("sightline"), "rviz", team.file.parent])
+    request.addfinalizer(lambda: end(rviz))
+    wait_for(lambda: team.holds(floor.person))
+    seen = seen_by_ros(
+        *("/sightline/person", "geometry_msgs/PoseWithCovarianceStamped"),
+        *("/sightline/contact", "std_msgs/Bool"),
+        *("/sightline/markers", "visualization_msgs/MarkerArray"),
+        *("/diagnostics", "diagnostic_msgs/DiagnosticArray"),
+    )
+    assert {(one["node"], one["has_same_hash"]) for one in seen.values()} == {("sightline_rviz", True)}
+    person = seen["/sightline/person"]["message"]["pose"]
+    at = person["pose"]["position"]
+    assert abs(complex(at["x"], at["y"]) - floor.person) ** 2 <= person["covariance"][0]
+    assert seen["/diagnostics"]["message"]["status"][0]["name"] == "sightline: contact"

@@ -16,10 +16,16 @@ import pytest
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
+from cyclonedds.domain import DomainParticipant
+from cyclonedds.qos import Policy, Qos
+from cyclonedds.sub import DataReader
+from cyclonedds.topic import Topic
+
 from agents.driver import Pose
 from agents.hardware.path_follower import distance_off
 from agents.ros2.messages import message, message_type
 from agents.ros2.node import NoRosDomain, Ros2Node
+from agents.ros2.node_entry import entry_type
 from agents.ros2.options import LAST_DOMAIN
 from agents.ros2.ros2_driver import Ros2Driver
 from tests.places import ROOT
@@ -191,3 +197,26 @@ def test_commands_pass_a_collision_monitor_and_give_way_to_a_joystick() -> None:
         assert "another node" not in robot.caveat()
         wait_for(lambda: joystick.write(message(twist, linear={"x": -0.1})) or "another node" in robot.caveat())
         wait_for(lambda: is_commanded(monitor) and "another node" not in robot.caveat())
+
+
+def test_a_stated_interface_goes_before_an_inherited_configuration(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("CYCLONEDDS_URI", '<General><Interfaces><NetworkInterface name="none7"/></Interfaces></General>')
+    with pytest.raises(NoRosDomain, match="cannot be joined by CYCLONEDDS_URI; check that configuration"):
+        Ros2Node(LAST_DOMAIN - 2)
+    assert Ros2Node(LAST_DOMAIN - 2, "127.0.0.1").endpoints() == []
+
+
+def test_a_node_of_humble_gets_the_graph_in_its_own_form() -> None:
+    """Humble's subscriptions have no type hash. Its ids have 24 bytes."""
+    node = Ros2Node(name="sightline_robot8")
+    participant = DomainParticipant(DOMAIN)
+    kept = Qos(Policy.Reliability.Reliable(0), Policy.Durability.TransientLocal, Policy.History.KeepAll)
+    humble = DataReader(participant, Topic(participant, "ros_discovery_info", message_type(entry_type(24))), kept)
+    publisher = node.publisher("/listed", "std_msgs/Float64")
+
+    def own_entries() -> list[Any]:
+        publisher.write(message("std_msgs/Float64"))
+        nodes = [one for said in humble.take(9) for one in getattr(said, "node_entities_info_seq", ())]
+        return [one for one in nodes if one.node_name == "sightline_robot8"]
+
+    assert [len(gid.data) for gid in wait_for(own_entries)[-1].writer_gid_seq] == [24]

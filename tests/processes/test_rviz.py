@@ -22,7 +22,7 @@ from cyclonedds.util import duration
 
 from agents.mapping.areas import area_of
 from agents.ros2.messages import message_type
-from agents.ros2.node import LOOPBACK, Ros2Node
+from agents.ros2.node import Ros2Node
 from launcher.run.live.rviz import MAP, MARKERS, show_in_rviz
 from planning.environment import Environment
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
@@ -53,7 +53,7 @@ def test_the_map_and_the_team_are_shown(monkeypatch: pytest.MonkeyPatch) -> None
     markers = node.subscription(MARKERS, "visualization_msgs/MarkerArray")
     ended = threading.Event()
     room = Environment([(0.0, 0.0), (4.0, 0.0), (4.0, 2.0), (0.0, 2.0)])
-    showing = threading.Thread(target=show_in_rviz, args=(mission, room, DOMAIN, LOOPBACK, "map", ended))
+    showing = threading.Thread(target=show_in_rviz, args=(mission, room, DOMAIN, "", "map", ended))
     bus = ZenohBus.open(mission.team, base.name, base.endpoint, [], lambda _: None)
 
     def revise(number: int, closed: shapely.Polygon) -> None:

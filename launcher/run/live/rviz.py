@@ -1,4 +1,4 @@
-"""Shows a running mission in RViz, the viewer of ROS 2: its present map, its chain, and where the agent may be."""
+"""Shows a running mission in RViz, the viewer of ROS 2: its map, its chain, its persons and its alarms."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from agents.plug_ins import EXTRAS
 from agents.ros2.map_grid import map_grid
 from agents.ros2.middleware import NoRosDomain, Publisher
 from agents.ros2.mission_markers import MissionMarkers
+from agents.ros2.mission_status import MissionStatus
 from agents.ros2.transport import open_node
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.live.watching import watch_team
@@ -32,7 +33,7 @@ MARKERS: Final = "/sightline/markers"
 DRAWS_S: Final = 0.2
 """Time between two pictures."""
 
-KINDS: Final = ("state", "intent", "estimate", "chain", "map_corrections")
+KINDS: Final = ("state", "intent", "estimate", "chain", "alarm", "map_corrections")
 
 
 class _LatchedMap:
@@ -77,7 +78,7 @@ def show_in_rviz(
         mission: the mission. It need not run yet.
         environment: its plan, without corrections.
         domain: ``ROS_DOMAIN_ID`` of RViz; None: this process's own, or 0.
-        interface: address of the network interface to RViz.
+        interface: address of the network interface to RViz; empty: the default.
         frame: name of the map's frame.
         ended: set when it is enough.
         zenoh_router: endpoint of the router if RViz uses rmw_zenoh; empty: it uses DDS.
@@ -101,12 +102,19 @@ def show_in_rviz(
         tell(f"Showing {what} on {MAP}{ending} and {MARKERS}{ending}, in the frame '{frame}'. Ctrl-C ends it.")
         pictures = node.publisher(MARKERS + ending, "visualization_msgs/MarkerArray")
         shown.append((grid, MissionMarkers(frame, mission.robot_radius_m, building, storey), pictures))
+    status = MissionStatus(frame, [person.name for person in mission.persons], building)
+    outlets = {topic: node.publisher(topic, kind) for topic, kind in status.topics.items()}
+    tell(f"Contact, positions and alarms are on {', '.join(outlets)}.")
     inbox: Inbox[None] = Inbox()
     name = f"rviz_{secrets.token_hex(4)}"
     bus = watch_team(mission, name, inbox.put, KINDS, identity)
     try:
         while not ended.wait(DRAWS_S):
             heard = [*_of_the_team(inbox, mission)]
+            for envelope in heard:
+                status.hear(envelope, time.monotonic())
+            for topic, said in status.messages(time.monotonic(), time.time_ns()):
+                outlets[topic].write(said)
             for grid, markers, pictures in shown:
                 for envelope in heard:
                     markers.hear(envelope, time.monotonic())

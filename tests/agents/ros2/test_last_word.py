@@ -9,8 +9,8 @@ from rosbags.typesys import Stores, get_types_from_msg, get_typestore
 from agents.ros2 import cdr
 from agents.ros2.bumpers import HAZARDS
 from agents.ros2.messages import message
-from agents.ros2.rmw_zenoh import type_hash
 from agents.ros2.twists import TWIST_STAMPED
+from agents.ros2.type_hashes import type_hash
 from planning.environment import Environment
 from tests.agents.ros2.virtual_turtlebot import VirtualTurtleBot, virtual_time
 

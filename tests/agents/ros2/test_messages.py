@@ -14,7 +14,7 @@ from rosbags.typesys import Stores, get_typestore
 
 from agents.ros2 import cdr
 from agents.ros2.messages import DEFINITIONS, message, message_type
-from agents.ros2.rmw_zenoh import type_hash
+from agents.ros2.type_hashes import type_hash
 
 STORES = {"humble": Stores.ROS2_HUMBLE, "kilted": Stores.ROS2_KILTED}
 
@@ -53,6 +53,8 @@ def draw(ros: Any, name: str, chance: Random) -> Any:
 def draw_plain(kind: str, chance: Random) -> Any:
     if kind == "string":
         return "ä frame"[: chance.randrange(8)]
+    if kind == "byte":  # rosbags takes it for signed, and ROS 2 for unsigned
+        return chance.randrange(128)
     if kind == "bool":
         return chance.random() < 0.5
     if kind.startswith("float"):

@@ -19,7 +19,7 @@ from agents.ros2.messages import message
 from agents.ros2.ranging.definition import read_definition
 from agents.ros2.ranging.radio import RangeRadio
 from agents.ros2.ranging.topics import range_topics
-from agents.ros2.rmw_zenoh import type_hash
+from agents.ros2.type_hashes import type_hash
 
 TAG = 'uint8 ROLE_TAG=2  # a constant\nuint16 id\nchar role\nstring<=8 label "a # b"\nint64 distance_mm\n'
 FRAME = "# One round.\nbyte version\nuint64 local_time 0\nfloat32[3] at\nint16[<=4] power\nTag[] tags\n"

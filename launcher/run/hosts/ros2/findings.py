@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from agents.ros2.dds_settings import OWN_FILE
 from agents.ros2.middleware import LOOPBACK
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.ros2.map_findings import judge_grid, judge_scan_fit, judge_scan_reach
@@ -25,7 +26,7 @@ def judge(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 def _describe_graph(setup: RobotSetup, survey: RobotSurvey) -> str:
     options = setup.options
-    dds = "by CYCLONEDDS_URI" if survey.has_own_dds_configuration else f"on {options.interface}"
+    dds = f"by {OWN_FILE}" if survey.interface == OWN_FILE else f"on {survey.interface}"
     way = f"at the zenoh router {options.zenoh_router}" if options.zenoh_router else dds
     return f"ROS domain {survey.domain} {way}"
 
@@ -52,9 +53,9 @@ def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
     remedy = "start the robot, and set the option domain to its ROS_DOMAIN_ID"
     if options.zenoh_router:
         remedy += "; its nodes need RMW_IMPLEMENTATION=rmw_zenoh_cpp and this router"
-    elif survey.has_own_dds_configuration:
-        remedy += "; that variable has to name the interface to the robot"
-    elif options.interface == LOOPBACK:
+    elif survey.interface == OWN_FILE:
+        remedy += "; that variable or the option interface has to name the interface to the robot"
+    elif survey.interface == LOOPBACK:
         remedy += "; if it is another machine, set interface to this machine's address on the robot's network"
         remedy += ", or zenoh_router for rmw_zenoh"
     else:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import time
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack, closing
@@ -13,6 +12,7 @@ from typing import Any, Final, cast
 from agents.driver import Pose, Scan
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import TICK_S
+from agents.ros2.dds_settings import choose_interface
 from agents.ros2.graph import Endpoint, GraphNode
 from agents.ros2.laser import LaserReader
 from agents.ros2.locating.locator import Locator
@@ -156,7 +156,7 @@ class _Listener:
         tree = locator.trees.get(locator.source)
         return RobotSurvey(
             domain=domain_number(self._options.domain),
-            has_own_dds_configuration=bool(os.environ.get("CYCLONEDDS_URI")),
+            interface=choose_interface(self._options.interface),
             endpoints=self._node.endpoints(),
             other_domains=self._node.other_domains(),
             heard=heard,

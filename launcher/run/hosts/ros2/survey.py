@@ -10,6 +10,7 @@ from agents.driver import Pose, Scan
 from agents.hardware.checked_scans import checked_scan
 from agents.hardware.scanned import Scanned
 from agents.ros2.graph import Endpoint
+from agents.ros2.middleware import LOOPBACK
 from agents.ros2.options import Ros2Options
 from launcher.run.hosts.finding import Finding
 from planning.environment import Environment
@@ -66,8 +67,8 @@ class RobotSurvey:
     """What one robot has published."""
 
     domain: int
-    has_own_dds_configuration: bool = False
-    """Whether ``CYCLONEDDS_URI`` counts in place of the option ``interface``."""
+    interface: str = LOOPBACK
+    """For DDS: what :func:`agents.ros2.dds_settings.choose_interface` has chosen."""
     endpoints: Sequence[Endpoint] = ()
     other_domains: Set[int] = frozenset()
     heard: Mapping[str, Traffic] = field(default_factory=dict)

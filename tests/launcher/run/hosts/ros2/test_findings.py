@@ -88,8 +88,8 @@ AMCL = replace(HERE, error_m=1.2, odometry=(0.0, 0.0, 0.0))
 VOLATILE_AMCL = Endpoint("/amcl_pose", "geometry_msgs/PoseWithCovarianceStamped", True)
 FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"endpoints": ()}, "wrong no node publishes in ROS domain 0 on 127.0.0.1: ... ROS_DOMAIN_ID ... set interface"),
-    ({"endpoints": (), "options": {"interface": "127.0.0.2"}}, "wrong ... multicast"),
-    ({"endpoints": (), "has_own_dds_configuration": True}, "wrong no node publishes in ROS domain 0 by CYCLONEDDS_URI"),
+    ({"endpoints": (), "interface": "127.0.0.2"}, "wrong ... multicast"),
+    ({"endpoints": (), "interface": "CYCLONEDDS_URI"}, "wrong no node publishes in ROS domain 0 by CYCLONEDDS_URI"),
     ({"caveat": "the simulator is slow; speed it up"}, "wrong the simulator is slow: speed it up"),
     ({"endpoints": (), "options": ROUTER}, "wrong ... rmw_zenoh_cpp"),
     ({"endpoints": (), "options": ROUTER, "other_domains": {30}}, "wrong ... set the option domain to 30"),

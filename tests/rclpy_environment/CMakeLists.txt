@@ -1,0 +1,8 @@
+cmake_minimum_required(VERSION 3.20)
+project(${PACKAGE})
+foreach(needed ament_cmake rosidl_default_generators geometry_msgs nav_msgs)
+  find_package(${needed} REQUIRED)
+endforeach()
+file(GLOB types RELATIVE ${CMAKE_SOURCE_DIR} msg/* action/*)
+rosidl_generate_interfaces(${PACKAGE} ${types} DEPENDENCIES geometry_msgs nav_msgs)
+ament_package()
