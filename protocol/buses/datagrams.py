@@ -8,7 +8,8 @@ session of its own. The reasons:
   answered at once is given up, and the next one is a new session.
 - The lease is long, so a fade needs no new handshake. Whether a link carries shows by the frames.
 - A session does not notice that its listener has restarted. So it is replaced while that peer does not answer.
-- A full queue makes the sender wait, since a session that has dropped a datagram may drop all later ones.
+- A full queue makes the sender wait, since a session that has dropped a datagram may drop all later ones. On a slow
+  link that takes seconds, and zenoh sets no limit over UDP. So each peer on another host has its own sending thread.
 
 Anybody can join these sessions, so they carry only what protects itself (:mod:`protocol.relaying.frames`). If UDP does
 not reach a peer and TCP does, datagrams go to that peer's TCP port.
@@ -22,12 +23,14 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
 import zenoh
 
 from protocol import keys
-from protocol.buses.zenoh_settings import dial_for_datagrams, listen_for_datagrams
+from protocol.buses.send_queue import SendQueue
+from protocol.buses.zenoh_settings import dial_for_datagrams, is_exposed, listen_for_datagrams
 
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
@@ -102,10 +105,17 @@ class Datagrams:
         self._listener = listen_for_datagrams(endpoints[name])
         arrives: Any = zenoh.handlers.Callback(lambda sample: deliver(sample.payload.to_bytes()), indirect=False)
         self._subscriber = self._listener.declare_subscriber(KEY, arrives)
+        remote = (line for line in self._lines.values() if is_exposed(line.endpoint))
+        self._queues = {line.name: SendQueue(partial(self._send, line)) for line in remote}
 
     def send(self, to: str, datagram: bytes) -> None:
-        """Send a datagram to a peer, or lose it. Waits 0.2 s at most, and only if the session is stuck."""
-        line = self._lines[to]
+        """Send a datagram to a peer, or lose it. Waits only for a stuck peer of this host, and 0.2 s at most."""
+        if to in self._queues:
+            self._queues[to].put(datagram)
+        else:
+            self._send(self._lines[to], datagram)
+
+    def _send(self, line: _Line, datagram: bytes) -> None:
         if (session := line.session) is None:
             line.last = datagram
             self._begin_dial(line)
@@ -146,6 +156,8 @@ class Datagrams:
     def _close(self) -> None:
         self._subscriber.undeclare()
         self._listener.close()
+        for queue in self._queues.values():
+            queue.close()
         with self._dialling:
             diallers = tuple(self._diallers)
         for dialler in diallers:

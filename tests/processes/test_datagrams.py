@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import math
 import select
 import socket
 import threading
 import time
 from contextlib import ExitStack, closing, suppress
 from random import Random
+from types import SimpleNamespace
 
 import pytest
 
 from launcher.run.hosts.places import address_of
+from protocol.buses import datagrams, send_queue
 from protocol.buses.datagrams import Datagrams
 from protocol.buses.zenoh_settings import BusUnavailable, free_endpoints
 from tests.processes.test_protected_bus import wait_for
@@ -125,3 +128,29 @@ def test_bursts_are_not_dropped_and_leave_no_session_stuck():
             for _ in range(40):
                 speaker.send("agent", bytes(600))
             wait_for(lambda burst=burst: heard.count(bytes(600)) == 40 * burst, burst)
+
+
+def test_a_full_socket_holds_up_neither_the_caller_nor_another_peer(monkeypatch):
+    drains, sent = threading.Event(), {"slow": [], "fast": []}
+
+    def dial(endpoint, *_):
+        def put(_key, datagram, **_):
+            sent[endpoint].append(datagram)
+            if endpoint == "slow":
+                drains.wait()
+
+        return SimpleNamespace(put=put, close=lambda: None)
+
+    monkeypatch.setattr(datagrams, "dial_for_datagrams", dial)
+    monkeypatch.setattr(datagrams, "is_exposed", lambda _: True)
+    monkeypatch.setattr(send_queue, "OLDEST_S", math.inf)
+    flood = [b"%d" % number for number in range(1000)]
+    with closing(Datagrams("team", "base", {"base": free_endpoints(1)[0], "slow": "slow", "fast": "fast"}, id)) as base:
+        base.send("slow", b"first")
+        wait_for(lambda: sent["slow"], "a session")
+        for datagram in flood:
+            base.send("slow", datagram)
+        base.send("fast", b"passes")
+        wait_for(lambda: sent["fast"], "the other peer's datagram")
+        drains.set()
+        wait_for(lambda: sent["slow"] == [b"first", *flood[-send_queue.MOST_WAITING :]], "the newest datagrams")
