@@ -73,5 +73,6 @@ def test_the_changes_for_real_hardware_give_a_folder_that_each_host_can_check(tm
     sightline("doctor", "robot2")
     (setup,) = judged
     assert (setup.options.domain, setup.options.commands_to, setup.start) == (2, "/cmd_vel", (3.0, 14.6))
+    assert (setup.options.interface, setup.options.start_heading_deg) == ("192.168.186.3", 45)
     assert not setup.must_range, "its kit gives the ranges"
     assert "robot1 runs on 127.0.0.11" in sightline("doctor", "robot2", "--stop-test", "robot1")

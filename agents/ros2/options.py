@@ -117,6 +117,9 @@ class Ros2Options:
     hazards: str = ""
     """The topic of bumper and cliff sensors, ``irobot_create_msgs/HazardDetectionVector``
     (docs/ros2.md#who-has-the-last-word)."""
+    start_heading_deg: float = 0.0
+    """The direction that the robot faces at its start, counter-clockwise from the map's x axis. The prepared localiser
+    begins with it (docs/hosts.md#the-localiser)."""
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards"
@@ -134,6 +137,7 @@ class Ros2Options:
         self._check_values()
         range_topics(self.ranges, self.resolve)
         self._check_mount()
+        self._check_heading()
         self._check_transport()
 
     def resolve(self, topic: str) -> str:
@@ -204,6 +208,10 @@ class Ros2Options:
         is_place = isinstance(mount, list | tuple) and len(mount) == 3
         if not (is_place and all(isinstance(value, int | float) and math.isfinite(value) for value in mount)):
             raise ValueError(f"scanner_at = {mount!r} is invalid; give [metres ahead, metres to the left, radians]")
+
+    def _check_heading(self) -> None:
+        if type(given := self.start_heading_deg) not in (int, float) or not abs(given) <= 360.0:
+            raise ValueError(f"start_heading_deg = {given!r} is invalid; give degrees from -360 to 360")
 
     def _check_transport(self) -> None:
         if not self.zenoh_router:

@@ -14,7 +14,8 @@ from PIL import Image
 from scipy import ndimage
 
 from planning.arrays import Bools, Floats
-from planning.map_files.grid_file import FREE_BELOW, OCCUPIED_ABOVE
+from planning.map_files.grid_file import FREE_BELOW, OCCUPIED_ABOVE, GridFile
+from planning.map_files.grid_image import read_cells
 
 FREE, UNKNOWN, OCCUPIED = 254, 205, 0
 """The greys that Nav2's map saver writes."""
@@ -47,9 +48,36 @@ def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry
     low, high = np.reshape(shapely.bounds(floor), (2, 2)) + np.array([[-MARGIN_M], [MARGIN_M]])
     cell_m = round(CELL_M * math.ceil(math.sqrt(np.prod(high - low) / MOST_CELLS) / CELL_M), 3)
     origin = (np.floor(low / cell_m) * cell_m).round(3)
-    image = path.with_suffix(".pgm")
     shades = grid_shades(floor, unexplored, origin, high, cell_m)
     shades[~ndimage.binary_dilation(shades != OCCUPIED, np.ones((3, 3), dtype=np.bool_))] = UNKNOWN
+    return _save(path, shades, origin, cell_m)
+
+
+def copy_grid(path: Path, grid: GridFile) -> Path:
+    """Write all cells of a grid so that Nav2 reads them as Sightline does, and return the path of the image.
+
+    Nav2 ignores the yaw of an origin, so a turned grid is sampled along the map's axes.
+
+    Raises:
+        BadGrid: the grid's image cannot be read.
+        OSError: a file cannot be written.
+    """
+    cells, cell_m = read_cells(grid), grid.resolution_m
+    shades = np.full(cells.free.shape, OCCUPIED, dtype=np.uint8)
+    shades[cells.free], shades[cells.unexplored] = FREE, UNKNOWN
+    corners = grid.to_map(np.array([[0, 0], [1, 0], [0, 1], [1, 1]]) * shades.shape[::-1])
+    origin, (columns, rows) = corners.min(axis=0), np.rint(np.ptp(corners, axis=0) / cell_m).astype(int)
+    # Row and column in the given grid of the first new cell's centre, and of its two neighbours.
+    first, *beside = (grid.to_lattice(origin + cell_m * np.array([[0.5, 0.5], [0.5, 1.5], [1.5, 0.5]])) - 0.5)[:, ::-1]
+    steps = (np.array(beside) - first).T
+    sampled = ndimage.affine_transform(
+        shades, steps, first, (rows, columns), order=0, mode="grid-constant", cval=UNKNOWN
+    )
+    return _save(path, np.asarray(sampled, dtype=np.uint8), origin, cell_m)
+
+
+def _save(path: Path, shades: NDArray[np.uint8], origin: Floats, cell_m: float) -> Path:
+    image = path.with_suffix(".pgm")
     Image.fromarray(shades[::-1]).save(image)  # its first row is the top
     keys = {
         "image": image.name,

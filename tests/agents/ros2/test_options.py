@@ -25,6 +25,7 @@ ROUTER = {"zenoh_router": "tcp/127.0.0.1:7447"}
         ({"turning_rad_s": 0}, "give a positive number"),
         ({"domain": 233}, "from 0 to 232"),
         ({"zenoh_router": "localhost:7447"}, "write it as tcp/127.0.0.1:7447"),
+        ({"start_heading_deg": "north"}, "give degrees"),
         ({"interface": "127.0.0.2"}, "remove one of the two"),
     ],
 )

@@ -1,10 +1,11 @@
-"""Writes what starts Nav2's AMCL for one robot: the team's map as a grid, and a launch file.
+"""Writes what starts Nav2's AMCL for one robot: its map, and a launch file.
 
 The nodes are those of ``nav2_bringup/launch/localization_launch.py`` in ros-navigation/navigation2.
 """
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -12,7 +13,10 @@ from xml.etree.ElementTree import Element, ElementTree, SubElement, indent
 
 import shapely
 
-from planning.map_files.grid_writer import write_grid
+from launcher.describe.scenario_file.ground import is_grid
+from planning.map_files.grid_file import GridFile, read_yaml
+from planning.map_files.grid_writer import copy_grid, write_grid
+from planning.map_files.text_file import split_level
 
 if TYPE_CHECKING:
     from agents.hardware.profiles import RobotProfile
@@ -23,20 +27,36 @@ if TYPE_CHECKING:
 LAUNCH_FILE: Final = "localiser.launch.xml"
 
 
-def write_localiser(folder: Path, options: Ros2Options, profile: RobotProfile, plan: Environment, start: Point) -> None:
-    """Write :data:`LAUNCH_FILE` and its map. AMCL begins at ``start`` (metres, map frame), facing along the x axis.
+def write_localiser_map(folder: Path, map_file: Path, plan: Environment) -> None:
+    """Write the user's own grid, or else the plan as a grid.
+
+    The plan of a grid has walls where the exploring ended, and lacks those that robots can see but not reach.
 
     Raises:
         OSError: a file cannot be written.
     """
-    write_grid(folder / "map.yaml", plan.polygon, shapely.Polygon())
+    file = split_level(map_file)[0]
+    if is_grid(file) and "levels" not in read_yaml(file):  # Open-RMF's buildings are YAML, too
+        copy_grid(folder / "map.yaml", GridFile(file))
+    else:
+        write_grid(folder / "map.yaml", plan.polygon, shapely.Polygon())
+
+
+def write_localiser(folder: Path, options: Ros2Options, profile: RobotProfile, start: Point) -> None:
+    """Write :data:`LAUNCH_FILE`. AMCL begins at ``start`` (metres, map frame), with the heading of the options.
+
+    No node respawns: AMCL would place a robot that has driven away at its start again.
+
+    Raises:
+        OSError: a file cannot be written.
+    """
     prefix = f"{options.prefix[1:]}/" if options.prefix and profile.prefixes_frames else ""
     usual_tf = "/tf" if prefix else options.resolve("tf")
     tf = usual_tf if options.tf in ("auto", "") else options.resolve(options.tf)
     launch = Element("launch")
 
     def add_node(package: str, name: str, parameters: Mapping[str, object]) -> Element:
-        node = SubElement(launch, "node", pkg=package, exec=name, name=name, respawn="true")
+        node = SubElement(launch, "node", pkg=package, exec=name, name=name)
         if options.prefix:
             node.set("namespace", options.prefix)
         for key, value in parameters.items():
@@ -52,7 +72,7 @@ def write_localiser(folder: Path, options: Ros2Options, profile: RobotProfile, p
         "set_initial_pose": "true",
         "initial_pose.x": f"{start[0]:.3f}",
         "initial_pose.y": f"{start[1]:.3f}",
-        "initial_pose.yaw": "0.0",
+        "initial_pose.yaw": f"{math.radians(options.start_heading_deg):.4f}",
     }
     node = add_node("nav2_amcl", "amcl", amcl)
     for suffix in ("", "_static"):

@@ -14,13 +14,16 @@ from typing import TYPE_CHECKING, Final
 from agents.hardware.profiles import PROFILES
 from agents.ros2.options import Ros2Options
 from launcher.describe.scenario_file.robot_tables import ROS_2
-from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.run.hosts.services.localiser import LAUNCH_FILE, write_localiser
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
+from launcher.run.hosts.services.localiser import LAUNCH_FILE, write_localiser, write_localiser_map
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
 
 SERVICES: Final = "services"
+
+_LOCALISER: Final = "sightline-localiser"
+"""It is never restarted by itself, because it begins with the robot at its start."""
 
 _THERE: Final = f"${{SIGHTLINE_FOLDER}}/{SERVICES}"
 
@@ -39,7 +42,7 @@ ExecStart=/usr/bin/env {command}
 KillMode=mixed
 KillSignal=SIGINT
 SuccessExitStatus=130
-Restart=always
+Restart={restart}
 RestartSec=1
 
 [Install]
@@ -72,7 +75,8 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
         if len(in_ros) == 1:
             commands |= _equip_robot(folder, preparation, in_ros[0])
         for name, command in commands.items():
-            unit = _UNIT.format(name=name, command=command, rights=rights.get(name, ""))
+            restart = "no" if name == _LOCALISER else "always"
+            unit = _UNIT.format(name=name, restart=restart, command=command, rights=rights.get(name, ""))
             (folder / f"{name}.service").write_text(unit, encoding="utf-8")
     except OSError as problem:
         raise ScenarioFault(f"{folder} cannot be written ({problem.strerror}); make room there") from problem
@@ -107,10 +111,12 @@ def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -
         _copy("watchdog.rclpy", folder / "ros2_watchdog.py")
         place = f"-r __ns:={options.prefix or '/'}"
         commands["sightline-watchdog"] = f"/usr/bin/python3 {_THERE}/ros2_watchdog.py --ros-args {place}"
-    has_one_map = scenario.map is not None and plan.building is None
-    if profile is not None and has_one_map and options.scan and not options.localisation:
-        write_localiser(folder, options, profile, plan, preparation.mission.entry(options.name).start)
-        commands["sightline-localiser"] = f"ros2 launch {_THERE}/{LAUNCH_FILE}"
+    needs_amcl = options.scan and not options.localisation
+    if profile is not None and needs_amcl and scenario.map is not None and plan.building is None:
+        file = preparation.ground.file
+        write_localiser_map(folder, find_map(scenario.map, file.parent, f"{file}: map: "), plan)
+        write_localiser(folder, options, profile, preparation.mission.entry(options.name).start)
+        commands[_LOCALISER] = f"ros2 launch {_THERE}/{LAUNCH_FILE}"
     return commands
 
 

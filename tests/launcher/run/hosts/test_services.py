@@ -4,10 +4,14 @@ import shutil
 import subprocess
 from xml.etree.ElementTree import parse
 
+import numpy as np
 import pytest
+import yaml
+from PIL import Image
 from typer.testing import CliRunner
 
 from launcher.cli import app
+from launcher.run.hosts.services.localiser import write_localiser_map
 from tests.places import ROOT
 
 SCENARIO = """
@@ -21,7 +25,7 @@ sensors.dwm3001 = { height_m = 1.7 }
 starts = [[2.5, 3.0], [4.5, 1.5], [4.5, 4.5]]
 profile = "turtlebot3"
 robot1.driver = "ros2"
-robot1.options = { zenoh_router = "tcp/127.0.0.1:7447", namespace = "red" }
+robot1.options = { zenoh_router = "tcp/127.0.0.1:7447", namespace = "red", start_heading_deg = -90 }
 robot1.sensors.dwm3001 = { port = "/dev/ttyACM0", height_m = 0.3 }
 robot3.sensors.mesh = { driver = "batman" }
 robot2 = { driver = "ros2", profile = "turtlebot4", options = { zenoh_router = "tcp/127.0.0.1:7447", domain = 7 } }
@@ -75,7 +79,25 @@ def test_each_host_starts_what_its_robot_lacks(prepared):
     assert "-r __ns:=/red\n" in (own / "sightline-watchdog.service").read_text()
     amcl = {one.get("name"): one.get("value") for one in parse(own / "localiser.launch.xml").iter("param")}
     assert (amcl["odom_frame_id"], amcl["scan_topic"], amcl["initial_pose.x"]) == ("red/odom", "/red/scan", "2.500")
+    assert amcl["initial_pose.yaw"] == "-1.5708"
     assert (own / "map.pgm").is_file()
+    assert "respawn" not in (own / "localiser.launch.xml").read_text()
+    assert "Restart=no\n" in (own / "sightline-localiser.service").read_text()
+
+
+@pytest.mark.parametrize(("quarters", "origin"), [(0, [1.0, 2.0, 0.0]), (1, [-2.0, 2.0, 0.0])])
+def test_the_localiser_gets_every_cell_of_the_users_grid_along_the_maps_axes(tmp_path, quarters, origin):
+    greys = np.pad(np.full((28, 48), 254, np.uint8), 1)
+    greys[1:-1, 40:], greys[8, :40] = 205, 0  # an unexplored end, and a line before a stairwell
+    Image.fromarray(greys).save(tmp_path / "own.png")
+    (own := tmp_path / "own.yaml").write_text(
+        f"image: own.png\nresolution: 0.1\norigin: [1, 2, {quarters * np.pi / 2}]"
+    )
+    write_localiser_map(tmp_path, own, plan=None)
+    keys = yaml.safe_load((tmp_path / "map.yaml").read_text())
+    assert (keys["resolution"], keys["origin"]) == (0.1, pytest.approx(origin))
+    with Image.open(tmp_path / keys["image"]) as written:
+        assert np.array_equal(written, np.rot90(greys, quarters))
 
 
 @pytest.mark.long

@@ -1,0 +1,62 @@
+"""examples/mesh.sh touches only a free adapter that has a mesh mode. Stand-ins play the programs that it calls."""
+
+import subprocess
+
+import pytest
+
+from tests.launcher.run.hosts.test_services import SUDO
+from tests.places import ROOT
+
+PROGRAMS = {
+    "sudo": SUDO,
+    "systemctl": "#!/bin/sh\n",
+    "iw": r"""#!/bin/sh
+case "$*" in
+"dev wlan"[012]" info") printf 'Interface %s\n\ttype managed\n\twiphy %s\n' "$2" "${2#wlan}" ;;
+"phy#0 info") printf '\t\t * managed\n' ;;
+phy*) printf '\t\t * managed\n\t\t * mesh point\n' ;;
+*) exit 237 ;;
+esac
+""",
+    "ip": """#!/bin/sh
+case "$*" in
+*address*wlan[02]*) echo "3: $5 inet 192.0.2.7/24 scope global" ;;
+*link*) echo "4: $5: <BROADCAST> link/ether 06:00:00:00:00:99 brd ff:ff:ff:ff:ff:ff permaddr 02:00:00:00:00:11" ;;
+esac
+""",
+}
+"""wlan0 is a built-in card, wlan1 a free adapter, and wlan2 one that is connected."""
+
+
+def join(home, *arguments):
+    (home / "bin").mkdir()
+    for name, text in PROGRAMS.items():
+        (home / "bin" / name).write_text(text)
+        (home / "bin" / name).chmod(0o755)
+    shell = {"HOME": str(home), "PATH": f"{home}/bin:/usr/bin:/bin"}
+    return subprocess.run(["sh", ROOT / "examples" / "mesh.sh", *arguments], env=shell, capture_output=True, text=True)
+
+
+def test_the_mesh_returns_with_its_adapter_and_forwards_nothing(tmp_path):
+    assert join(tmp_path, "wlan1", "10.0.0.11").returncode == 0
+    unit = (tmp_path / "sightline-mesh.service").read_text()
+    for part in "WantedBy=sys-subsystem-net-devices-wlan1.device", "mesh_fwding=0", "10.0.0.11/24 dev wlan1":
+        assert part in unit
+    assert "mac:02:00:00:00:00:11\n" in (tmp_path / "sightline-mesh.conf").read_text()
+    assert "reenable sightline-mesh" in (tmp_path / "calls").read_text()
+
+
+@pytest.mark.parametrize(
+    ("arguments", "said"),
+    [
+        ("wlan0 10.0.0.11", "has no mesh mode"),
+        ("wlan2 10.0.0.11", "is in use"),
+        ("eth0 10.0.0.11", "is no Wi-Fi card"),
+        ("wlan1 10.0.0.311", "is no IPv4 address"),
+        ("", "give the adapter"),
+    ],
+)
+def test_a_wrong_card_or_address_changes_nothing(tmp_path, arguments, said):
+    result = join(tmp_path, *arguments.split())
+    assert (result.returncode, said in result.stderr) == (1, True)
+    assert [file.name for file in tmp_path.iterdir()] == ["bin"]
