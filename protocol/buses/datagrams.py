@@ -30,7 +30,8 @@ import zenoh
 
 from protocol import keys
 from protocol.buses.send_queue import SendQueue
-from protocol.buses.zenoh_settings import dial_for_datagrams, is_exposed, listen_for_datagrams
+from protocol.buses.zenoh_settings import dial_for_datagrams, listen_for_datagrams
+from protocol.credentials.holders import is_exposed
 
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
