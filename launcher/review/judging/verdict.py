@@ -281,6 +281,10 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         notes.append(f"a run of this version would fail, because {'; '.join(noted[:MOST_NOTED])}{more}")
     if notes:
         yield "Note", "; ".join(notes)
+    firsts: dict[str, str] = {}
+    for text in (text for metrics in every for text in metrics.driver_troubles):
+        firsts.setdefault(text.split(": ")[1], text)  # as in "3.0 s: driver of robot1: ..."
+    yield from (("Driver", f"first at {text}") for text in firsts.values())
     failures = sum(len(metrics.failures) for metrics in every)
     yield "Failures", str(failures or "none" + ", but see the setbacks above" * any(one.setbacks for one in every))
 
