@@ -21,7 +21,7 @@ PAGE_TOOLS := .venv/page
 # Whoever forbids Python to keep bytecode has each of dozens of processes compile all packages anew: 3 s of work.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test test-long lint lint-page bench yardstick figures takeover air chaos chaos-short fuzz docs lock clean
+.PHONY: demo test test-long test-ros lint lint-page bench yardstick figures takeover air chaos chaos-short fuzz docs lock clean
 
 demo: $(READY)
 	$(BIN)/sightline demo
@@ -33,6 +33,11 @@ test: $(DEVELOPED)
 # All other tests: about 25 minutes.
 test-long: $(DEVELOPED)
 	$(PYTEST) -m long
+
+# The tests with real nodes of ROS 2, in a network of their own: about two minutes. What it lacks, it says.
+test-ros: $(DEVELOPED)
+	tests/rclpy_environment/run.sh .venv/ros $(BIN)/python -m pytest -k rclpy \
+		tests/processes/test_rclpy_nodes.py tests/processes/test_ros2_mission.py
 
 lint: $(DEVELOPED)
 	$(BIN)/ruff check .
