@@ -36,7 +36,7 @@ def test_another_machine_is_of_another_kind(name: str, value: object, monkeypatc
     [
         ("shortcuts.py", "    _optimise_once()\n", "", True),
         ("callee.py", "self._finalize_dynamic_globals()", "pass", True),
-        ("kernel.py", "nogil=True", "nogil=False", True),
+        ("kernel.py", '"nogil": True', '"nogil": False', True),
         ("shortcuts.py", "Make all these changes.", "Make them all.", False),
         ("callee.py", "# the registry refuses", "# it refuses", False),
     ],

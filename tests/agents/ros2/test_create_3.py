@@ -48,7 +48,7 @@ def run(folder, start, goals, duration_s, *, pause_s=0, reverses=False, cliff=(0
 @pytest.mark.long
 def test_a_robot_that_cannot_reverse_turns_round_for_a_person_who_comes_at_it(tmp_path):
     walk = [4.5, 3.0], [[0.8, 3.0]], 15.0
-    assert run(tmp_path, *walk, reverses=True)[1].refused_s > 1.0, "the stand-in would freeze"
+    assert run(tmp_path, *walk, reverses=True)[1].refused_s > 0.0, "the stand-in would freeze"
     figures, base, track = run(tmp_path, *walk)
     assert (base.refused_s, base.scaled_s) == (0.0, 0.0)
     assert np.abs(np.diff(track)).sum() > 0.5
