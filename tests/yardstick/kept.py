@@ -19,6 +19,8 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
     no_relays: float | None = None
     breadcrumbs: float | None = None
     """The contact on the same walk with the base station alone, and with as many dropped radios as robots."""
+    goals: tuple[int, int] | None = None
+    """How many goals the person has reached, and how many they have given up; None if nobody has counted."""
     deaths: int = 0
     failures: tuple[str, ...] = ()
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from itertools import groupby
 from typing import NamedTuple
 
@@ -16,7 +17,10 @@ class Leg(NamedTuple):
     goal: Point
     start: Point
     end: Point
-    until_s: float
+
+    @property
+    def is_reached(self) -> bool:
+        return math.dist(self.end, self.goal) < 0.5
 
 
 class WalkRecorder:
@@ -25,9 +29,9 @@ class WalkRecorder:
     def __init__(self):
         self._steps = []
 
-    def record(self, time_s, _peer, record):
+    def record(self, _time_s, _peer, record):
         if isinstance(record, Track) and record.role == "tracked_agent":
-            self._steps.append((record.target, record.position, time_s))
+            self._steps.append((record.target, record.position))
 
     def close(self):
         pass
@@ -35,7 +39,7 @@ class WalkRecorder:
     @property
     def legs(self) -> list[Leg]:
         runs = ((goal, [*steps]) for goal, steps in groupby(self._steps, lambda step: step[0]) if goal is not None)
-        return [Leg(goal, steps[0][1], *steps[-1][1:]) for goal, steps in runs]
+        return [Leg(goal, steps[0][1], steps[-1][1]) for goal, steps in runs]
 
 
 def gained_m(legs: list[Leg], paths: GeodesicMap) -> float:

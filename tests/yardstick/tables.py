@@ -10,12 +10,15 @@ from tests.yardstick.kept import Result
 from tests.yardstick.rows import ROWS
 
 TITLES = (
-    "team", "tours", "in contact, %", "worst tour, %", "longest break, s", "progress, m/min", "no relays, %",
-    "breadcrumbs, %",
+    "team", "tours", "in contact, %", "worst tour, %", "longest break, s", "progress, m/min",
+    "goals reached; given up", "no relays, %", "breadcrumbs, %",
 )  # fmt: skip
 
 MEAN_FALLS, ROW_FALLS = 0.01, 0.03
 """A change is worse if mean contact falls by the first share. A row that falls by more than the second is traced."""
+
+KEPT_PROGRESS = 0.75
+"""A row has to keep this share of its progress, so that nobody wins by telling the person to wait."""
 
 
 def tabulate(results: Mapping[str, Result]) -> Table:
@@ -27,6 +30,7 @@ def tabulate(results: Mapping[str, Result]) -> Table:
             ROWS[row].title, str(len(tours)), with_interval(one.contact for one in tours),
             percent(min(one.contact for one in tours)), f"{max(one.longest_break_s for one in tours):.1f}",
             f"{mean(one.progress_m_min for one in tours):.0f}",
+            "; ".join(str(sum(counts)) for counts in zip(*(one.goals for one in tours if one.goals), strict=True)),
             *(percent(None if None in shares else mean(shares)) for shares in baselines),
         ))  # fmt: skip
         spared = [name for name in names if ROWS[row].has_death and not results[name].deaths]
@@ -54,14 +58,16 @@ def compare(before: Mapping[str, Result], now: Mapping[str, Result]) -> Table:
         lines += [*(line(name, [name]) for name in names), line(f"**{row}**", names)]
         if round(mean(changes[name] for name in names), 6) < -ROW_FALLS:
             failures.append(f"the row {row} falls by more than three points; run it with more seeds, and trace it")
-    if not changes:
-        failures.append("the other commit has none of these tours; measure them there first")
-    else:
+        progress_before, progress = (mean(side[name].progress_m_min for name in names) for side in (before, now))
+        if progress < KEPT_PROGRESS * progress_before:
+            failures.append(f"the person of the row {row} loses more than a quarter of their progress")
+    if lacking := len(now) - len(changes):
+        failures.append(f"the other commit lacks {lacking} of these tours; measure them there")
+    if changes:
         lines.append(line("**all tours**", [*changes]))
         if round(mean(changes.values()), 6) <= -MEAN_FALLS:
             failures.append("the mean over all tours falls by a point or more")
-    notes = [f"The other commit has {len(changes)} of these {len(now)} tours."]
-    notes += [] if failures else ["In those, this tree is no worse."]
+    notes = [] if failures else ["In these tours, this tree is no worse."]
     titles = "tour", "in contact, %", "change, points", "longest break, s", "progress, m/min"
     return Table(titles, lines, notes, failures=failures)
 

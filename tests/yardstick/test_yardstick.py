@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import numpy as np
@@ -12,13 +13,14 @@ from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.ground import read_with_map
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
+from tests.figures.page import blocks
 from tests.places import ROOT
 from tests.yardstick import kept, measuring
 from tests.yardstick.breadcrumbs import contact_with_breadcrumbs
 from tests.yardstick.kept import Result, read_results
 from tests.yardstick.progress import WalkRecorder, gained_m
 from tests.yardstick.rows import ROWS, list_tours
-from tests.yardstick.tables import compare
+from tests.yardstick.tables import compare, tabulate
 from tests.yardstick.touring import run_tour
 
 
@@ -61,9 +63,23 @@ def test_progress_counts_the_path_round_a_corner_and_nothing_for_walking_to_and_
 )
 def test_no_worse_means_less_than_a_point_in_all_and_three_in_a_row(office, large, said):
     before = {"office/a+0": result(0.9), "large/b+0": result(0.9), "large/unpaired+0": result(0.0)}
-    table = compare(before, {"office/a+0": result(office), "large/b+0": result(large), "large/new+0": result(1.0)})
+    table = compare(before, {"office/a+0": result(office), "large/b+0": result(large)})
     assert [" ".join(one.split()[:3]) for one in table.failures] == said
-    assert "2 of these 3" in table.notes[0] and compare({}, before).failures
+
+
+def test_a_tour_without_a_pair_or_a_person_who_only_waits_is_not_called_no_worse():
+    before = {"office/a+0": result(0.9)}
+    assert compare(before, before | {"office/b+0": result(1.0)}).failures
+    assert compare(before, {"office/a+0": Result(contact=1.0, longest_break_s=0.0, progress_m_min=1.0)}).failures
+
+
+def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_name():
+    manual, readme = (
+        blocks((ROOT / name).read_text(encoding="utf-8"))["yardstick"] for name in ("docs/measurements.md", "README.md")
+    )
+    results = read_results(re.search(r"at commit (\w+)", manual)[1])
+    table = tabulate({tour.name: results[tour.name] for tour in list_tours()}).markdown()
+    assert table in manual and table == readme.strip()
 
 
 def test_only_the_results_of_a_commit_are_kept_and_used_again(tmp_path, monkeypatch):
@@ -77,6 +93,7 @@ def test_only_the_results_of_a_commit_are_kept_and_used_again(tmp_path, monkeypa
 
 
 @pytest.mark.long
+@pytest.mark.filterwarnings("ignore:.*some positions on this map need")
 def test_a_tour_is_the_mission_that_a_user_simulates(tmp_path):
     tour = list_tours(["jackals"])[0]
     found, expected = run_tour(tour, 10.0, tmp_path), simulate_scenario(tour.file, duration_s=10.0)

@@ -46,6 +46,7 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         pace=1.0 if metrics.waiting is None else round(metrics.waiting.pace, 3),
         no_relays=baselines[0],
         breadcrumbs=baselines[1],
+        goals=(sum(leg.is_reached for leg in walk.legs), sum(not leg.is_reached for leg in walk.legs[:-1])),
         deaths=len(metrics.role_faults),
         failures=(*metrics.failures, *metrics.first_errors),
     )
