@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from itertools import pairwise
-from typing import Protocol
+from contextlib import suppress
+from itertools import pairwise, product
+from typing import Final, Protocol
 
 import msgspec
 import numpy as np
@@ -15,7 +16,9 @@ from planning.building import Building
 from planning.space import Space
 from protocol.messages import Point
 
-ARRIVED_M = 1e-3
+ROUNDING_M: Final = 1e-9
+
+ARRIVED_M: Final = 1e-3
 """Nearer than this, a corner counts as passed and a target as reached."""
 
 PASSED_M = 1e-7
@@ -143,12 +146,19 @@ class PathFollower:
         """
         self.stop()
         try:
-            path = self._routes.path(position, target)
+            path = self._find_path(position, target)
         except ValueError as problem:
             raise Unreachable(str(problem)) from problem
         self.target = target
         self._ahead = [(float(x), float(y)) for x, y in path[1:]]
         self._pass(position)
+
+    def _find_path(self, position: Point, target: Point) -> NDArray[np.float64]:
+        """A body that walks along the edge of its free space may be beyond it by a rounding error."""
+        for dx, dy in ((0.0, 0.0), *product((-ROUNDING_M, ROUNDING_M), repeat=2)):
+            with suppress(ValueError):
+                return self._routes.path((position[0] + dx, position[1] + dy), target)
+        return self._routes.path(position, target)
 
     def take(self, way: Sequence[Point]) -> None:
         """Take another way (m ≥ 2) to the target, from the present position on."""

@@ -12,6 +12,8 @@ from numpy.typing import NDArray
 
 from agents.hardware.path_control import steer
 from agents.hardware.path_follower import ARRIVED_M, STANDING, PathFollower, Unreachable, passed
+from planning.environment import Environment
+from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
 
@@ -133,3 +135,9 @@ def test_a_body_that_stands_a_little_before_the_end_has_passed_all_that_is_near(
     """Drivers stop within a tolerance of their own, and the last piece of a way may be shorter than that."""
     assert passed((0.0, 0.0), [(1.0, 0.0), (1.001, 0.0)], (0.96, 0.0), 0.1) == 2
     assert passed((0.0, 0.0), [(1.0, 0.0), (1.2, 0.0)], (0.96, 0.0), 0.1) == 0
+
+
+def test_a_body_that_rounding_has_put_beyond_the_edge_finds_its_path():
+    follower = PathFollower(GeodesicMap(Environment([(0, 0), (4, 0), (4, 4), (0, 4)])), 1.0)
+    follower.go((4.0 + 1e-14, 2.0), (1.0, 2.0))
+    assert follower.steer((4.0, 2.0)).velocity == pytest.approx((-1.0, 0.0))
