@@ -36,7 +36,7 @@ def check_robots_suffice(
     If the team ``explores``, nothing is said of places that no chain on the known floor reaches.
 
     Raises:
-        ScenarioFault: the person's start or a goal does.
+        ScenarioFault: the person's start does, or no chain at all reaches a goal.
         ValueError: the map cannot be planned on.
     """
     count = scenario.robot_count
@@ -49,6 +49,7 @@ def check_robots_suffice(
     if explores:
         places = {place: point for place, point in places.items() if roadmap.world.free.contains([point])[0]}
     relays = roadmap.relays_needed([*places.values()]).tolist() if places else []
+    beyond = ""
     for (place, point), needed in zip(places.items(), relays, strict=True):
         where = f"{place} {text_of(point, roadmap.world.free.building)}"
         if needed == NO_CHAIN and explores:
@@ -63,7 +64,9 @@ def check_robots_suffice(
                 f"{file}: {where} cannot be connected to base.position by any chain of robots"
                 f"{at_reach}; move it{or_longer}, or make robots.radius_m smaller"
             )
-        if needed > most_relays:
+        if needed > most_relays and not place.endswith(".start"):
+            beyond = beyond or f"{where} needs {counted(needed, 'robot')}"
+        elif needed > most_relays:
             enough = math.ceil(needed / (1 + scenario.robots.nodes))
             raise ScenarioFault(
                 f"{file}: {where} needs {counted(needed, 'robot')} between the base station and the "
@@ -72,16 +75,19 @@ def check_robots_suffice(
             )
     most = roadmap.most_relays_needed()
     apart = sum(not person.stays_with for person in scenario.persons.values())
-    if most <= most_relays < most * apart:
+    if not beyond and most <= most_relays < most * apart:
         return (
             f"{apart} persons who go their own ways can need up to {counted(most * apart, 'robot')}{at_reach}, and "
             f"{there_are}: if these are too few, the team keeps the persons of higher priority",
         )
-    if most <= most_relays:
+    if not beyond and most <= most_relays:
         return ()
+    spots = roadmap.relays_needed(roadmap.destinations.places)
+    share = min(float(((spots != NO_CHAIN) & (spots <= most_relays)).mean()), 0.99)
+    beyond = beyond or f"some positions on this map need {counted(most, 'robot')}"
     return (
-        f"some positions on this map need {counted(most, 'robot')}{at_reach}, and {there_are}: the chain will "
-        "break while the person is there",
+        f"{beyond}{at_reach}, and {there_are}: the team reaches about {100 * share:.0f} % of the floor, and the chain "
+        "will break if the person goes farther",
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import socket
 from collections.abc import Callable
 from dataclasses import replace
@@ -359,8 +360,8 @@ def _point(start: np.ndarray) -> object:
 def test_too_few_robots_for_a_goal_say_how_many_it_needs(write: Write) -> None:
     # From (1, 1) the point (16, 5.5) is seen through the door, but not all of its cell from all of the base's.
     text = GOOD.replace("[12, 1]", "[16, 5.5]").replace("count = 3", "count = 1")
-    with pytest.raises(ScenarioFault, match=r"agent\.goals\[1\].* needs (\d) robots.*robots\.count"):
-        prepared(write(text + CELLS))
+    (warning,) = prepared(write(text + CELLS)).warnings
+    assert re.search(r"agent\.goals\[1\].* needs \d robots.* reaches about \d+ % of the floor", warning)
     assert prepared(write(text)).casting.planner().relays_needed((16.0, 5.5)) == 0
 
 
