@@ -27,6 +27,9 @@ if TYPE_CHECKING:
 MATCHED_M: Final = 0.1
 """Greatest error of a pose across the walls nearby, when a scan has been laid onto them."""
 
+LEAST_PACE: Final = 0.5
+"""Robots with less than this share of a person's speed cannot follow a person who does not wait."""
+
 CHARGE_S: Final = 1800.0
 """Time that an empty battery takes to charge, unless the scenario gives it."""
 
@@ -145,6 +148,11 @@ class Team:
     def traits_of(self, voter: str) -> RobotTraits:
         """The traits of a robot. The base station gets the envelope, and always has a ranging radio."""
         return self.robots.get(voter) or msgspec.structs.replace(self.envelope, ranges=True)
+
+    @property
+    def is_outpaced(self) -> bool:
+        """Whether even the fastest robot has less than half the speed of a person, who therefore has to wait."""
+        return self.envelope.speed_m_s < LEAST_PACE * self.person_speed_m_s
 
     def speed_of(self, voter: str) -> float:
         """The greatest speed of a robot, m/s; 0 for the base station."""

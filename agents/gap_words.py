@@ -15,8 +15,11 @@ def advise_at_gap(gap: Gap) -> str:
     """What a person is told whom a gap has cut off."""
     if gap.closes_in_s is None:
         return "Go back. The robots are too few to close the gap from here."
-    closes = "should be closing" if gap.is_assumed else "is closing"
-    return f"{CLOSING} {closes} the gap, about {max(round(gap.closes_in_s), 1)} s."
+    if not gap.closers:
+        return "Wait here. The robots are listening for the base station."
+    if gap.is_assumed:  # nobody on this side knows that it is on its way
+        return f"{CLOSING} may be closing the gap from the other side."
+    return f"{CLOSING} is closing the gap, about {max(round(gap.closes_in_s), 1)} s."
 
 
 def name_gap(gap: Gap) -> str:

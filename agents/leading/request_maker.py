@@ -11,6 +11,7 @@ from agents.policies.request import PlanRequest
 from agents.radio import Radio
 from agents.records import LogLine
 from agents.role import Effect, Record
+from agents.team.link_margins import Margins
 from agents.team.link_watch import LinkWatch
 from agents.tracking.crew_tracker import CrewTracker
 from agents.tracking.target import Target
@@ -32,11 +33,19 @@ class RequestMaker:
         world: returns the floor as the team believes it to be at present.
         tracker: follows the persons.
         link_watch: knows which links and routers were measured to carry nothing.
+        margins: returns what is measured of the links at present.
     """
 
     def __init__(
-        self, team: Team, radio: Radio, world: Callable[[], World], tracker: CrewTracker, link_watch: LinkWatch
+        self,
+        team: Team,
+        radio: Radio,
+        world: Callable[[], World],
+        tracker: CrewTracker,
+        link_watch: LinkWatch,
+        margins: Callable[[], Margins] = Margins,
     ) -> None:
+        self._margins = margins
         self.tracker, self._world, self._link_watch = tracker, world, link_watch
         self._robots, self._margin_m = team.robots, radio.margin_m
         self._links = self._explained = radio.planned_links(world().sight(radio.margin_m))
@@ -54,7 +63,13 @@ class RequestMaker:
             self._links = replace(self._links, sight=sight)
         self._links = self._link_watch.measure(self._links, routers, now_s)
         return PlanRequest(
-            world=self.world, links=self._links, targets=targets, robots=self._robots, onset=onset, time_s=now_s
+            world=self.world,
+            links=self._links,
+            targets=targets,
+            robots=self._robots,
+            onset=onset,
+            time_s=now_s,
+            margins=self._margins(),
         )
 
     @property

@@ -132,7 +132,7 @@ class SteeredTerm(TermOfOffice):
 
     def _has_changed(self, now_s: float) -> bool:
         driving = any(state.mode != "arrived" for state in self._states.values())
-        is_open = self._latest is not self._plan or self._gap is not None
+        is_open = self._latest is not self._plan or self._gap is not None or self._memory.rung is not None
         return is_open or self._timer.has_changed(self._requests.tracker.glance(now_s), now_s, driving=driving)
 
     def ask_now(self, now_s: float) -> PlanRequest | None:

@@ -219,7 +219,7 @@ class Casting:
         self, briefing: Briefing, person: Person, incarnation: int, now_s: float, *, has_kit: bool
     ) -> list[Part]:
         """The person's device, and the person too if they are simulated. With ``has_kit``, a stand-in is the tag."""
-        device = Device(briefing.team, person, briefing.rates, now_s)
+        device = Device(briefing.team, person, briefing.rates, now_s, by_radio=briefing.radio.links_by_radio)
         parts: list[Part] = [device]
         has_radio = person.name in self._mission.drivers or senses(self._mission, person.name, "ranges")
         if has_radio and self._mission.ranging.at_tag and (has_kit or not person.simulated):
@@ -236,6 +236,7 @@ class Casting:
                 lambda: device.advice.what,
                 is_first=is_first,
                 waits_at=device.waits_at,
+                shown=lambda: device.advice,
                 has_kit=has_kit,
             ),
         ]

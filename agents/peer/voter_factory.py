@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
@@ -47,6 +48,7 @@ from agents.team.direction import Direction
 from agents.team.direction_log import DirectionLog
 from agents.team.known_radio import KnownRadio
 from agents.team.latest_reports import LatestReports
+from agents.team.link_margins import Margins, MarginWatch
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
 from agents.team.probes import Probes
@@ -57,6 +59,7 @@ from agents.team.team_links import TeamLinks
 from agents.team.topology import TeamTree
 from agents.tracking.attendance import Attendance
 from agents.tracking.crew_tracker import CrewTracker
+from agents.tracking.heard_signals import HeardSignals
 from agents.tracking.tracker import RangedTracker
 from planning.links.link_model import LinkModel
 from protocol.messages import GroundReport, Instruction, MapObservation, Point
@@ -153,6 +156,11 @@ class VoterBuilder:
         self.robot: Robot | SteeredRobot | None = None
         self.held: HeldGround | None = None
         self.silences = Silences(briefing, name, self.planned_links, now_s)
+        sensitivity_dbm = radio.model.sensitivity_dbm if radio.links_by_radio else None
+        self.margin_watch = MarginWatch(team, sensitivity_dbm, self.team_links, self.silences, self.position_of)
+        for person, one in senses.items():
+            if isinstance(one.tracker, RangedTracker) and radio.links_by_radio:
+                one.tracker.signals = partial(self.signals_of, person)
         self.direction = direction = Direction(
             team, allegiance, orders, self.silences, now_s, drives_in_parts=briefing.drives_in_parts
         )
@@ -171,7 +179,7 @@ class VoterBuilder:
                 name, incarnation, direction.granter, is_restarted=allegiance.is_restarted,
                 drives_in_parts=briefing.drives_in_parts,
             )  # fmt: skip
-            self.knowing.append(self.held)
+            self.knowing += [self.held, self.margin_watch]
 
     def assemble(self, parts: list[Part]) -> VoterParts:
         """The voter that consists of these components, in this order."""
@@ -191,6 +199,21 @@ class VoterBuilder:
         links = self.tables().roadmap.links
         routers = tuple(self.briefing.radio.known_routers(self.orders.latest).items())
         return self.known_radio.inform(links if routers == links.routers else replace(links, routers=routers))
+
+    def margins(self) -> Margins:
+        """What is measured of the links at present."""
+        return self.margin_watch.margins
+
+    def signals_of(self, person: str) -> HeardSignals | None:
+        """How well the members hear a person's radio; None if none does, since the radio may then be off."""
+        team, heard_db = self.briefing.team, self.margins().of(person)
+        places = {name: team.base_position if name == team.base else self.position_of(name) for name in heard_db}
+        margins_db = {at: heard_db[name] for name, at in places.items() if at is not None}
+        return (
+            HeardSignals(self.nominal_links(), margins_db)
+            if any(db > -math.inf for db in margins_db.values())
+            else None
+        )
 
     def instructions(self) -> Sequence[Instruction]:
         """The operators' instructions that stand."""
@@ -285,7 +308,7 @@ class VoterBuilder:
             auctioneer = Auctioneer(allegiance, PresentLots(lambda: tables().planner), team.base)
             parts.append(auctioneer)
         crew = CrewTracker(team.persons, {person: one.tracker for person, one in self.senses.items()}, self.attendance)
-        requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch)
+        requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch, self.margins)
         batteries, rooms = BatteryWatch(team.robots, name), tables().nominal_links.sight.rooms
         relief = ReliefDesk(
             team, allegiance, orders, batteries, self.position_of, lambda: tables().roadmap, rooms, self.direction
@@ -363,7 +386,7 @@ class VoterBuilder:
             Advisor(
                 team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,
                 self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
-                self.known_radio.inform, self.direction,
+                self.known_radio.inform, self.direction, self.margins,
             )
             for person, one in self.senses.items()
             if advised is None or person in advised

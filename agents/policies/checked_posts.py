@@ -32,7 +32,11 @@ def ask_policy(policy: Policy, site: Site, situation: Situation) -> PlannedPosts
     """
     check = _Check(policy, site)
     posts = check.ask(situation)
-    return posts if isinstance(posts, PlannedPosts) else PlannedPosts.of(check.complete(posts, situation))
+    return (
+        posts
+        if isinstance(posts, PlannedPosts)
+        else PlannedPosts.of(check.complete(posts, situation), attended=posts.attended)
+    )
 
 
 class _Check:

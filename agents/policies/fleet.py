@@ -5,13 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
-from typing import TypeAlias
+from typing import Final, TypeAlias
 
 from agents.briefing import Team
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import widen
 from planning.world.door_radii import SAME_M
 from planning.world.world import World
+
+KEEPS_UP: Final = 0.75
+"""A robot escorts only a person of whose speed it has this share."""
 
 
 @dataclass(frozen=True)

@@ -2,20 +2,41 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, Literal
 
 from agents.briefing import RobotTraits
 from agents.policies.onset import Onset
 from agents.policies.whereabouts import Aim
+from agents.team.link_margins import Margins
 from agents.team.silences import Unheard
+from agents.tracking.constants import SEARCH
 from agents.tracking.search_map import SearchMap
 from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
 from protocol.messages import Capsule, Gap, Offer, Plan, Point, RobotTask
+
+
+@dataclass(frozen=True)
+class Rung:
+    """Where a part of the team stands on the ladder (:mod:`agents.leading.planner.ladder`)."""
+
+    name: Literal["mending", "returning", "going_home", "failed"]
+    robot: str = ""
+    goal: Point | None = None
+    """The robot that drives back, and where to; metres, map frame."""
+    until_s: float = 0.0
+    """The mission time at which the next rung follows."""
+    left_m: float = 0.0
+    """How far the mender's robots had left to drive when they last got on."""
+    is_second: bool = False
+    """Whether the other one of the first two rungs has been tried."""
+    late: tuple[str, ...] = ()
+    """The robots that have not got home in time."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -32,11 +53,23 @@ class PlanMemory:
     """Person → what the team knows from silence. A person who is ranged, or announces a path, has no entry."""
     closing: Mapping[str, tuple[Mapping[str, Point], Point]] = field(default_factory=dict)
     """Person → the posts with which their gap is being closed, and the position beyond it that these reach."""
+    rung: Rung | None = None
+    """None while the robots hear the base station well."""
+    keeps_links: bool = False
+    """Whether the policy kept the links itself in its last plan. It then also closes gaps from the base station."""
+    contact_s: float = -math.inf
+    """When a measured route by radio last led to a person."""
 
     @property
     def on_another_map(self) -> PlanMemory:
         """What still holds when the map has been revised. The rest refers to other tables."""
-        return PlanMemory(self.search_map, search_maps=self.search_maps, closing=self.closing)
+        return PlanMemory(
+            self.search_map,
+            search_maps=self.search_maps,
+            closing=self.closing,
+            rung=self.rung,
+            contact_s=self.contact_s,
+        )
 
 
 @dataclass(frozen=True, eq=False)
@@ -96,6 +129,8 @@ class PlanRequest:
     """The robots that have lately not got on towards a gap."""
     blocked: tuple[Capsule, ...] = ()
     """The ground of the robots that are silent, lost or stuck. Nobody drives through it."""
+    margins: Margins = field(default_factory=Margins)
+    """What is measured of the links; empty if the robots drive in stages."""
 
     @property
     def target(self) -> Target:
@@ -134,3 +169,8 @@ class PlanRequest:
         """For how long the team has missed the person; 0 while it has not."""
         search_map = self.memory.search_map
         return 0.0 if search_map is None else self.time_s - search_map.begun_s
+
+    @property
+    def has_contact(self) -> bool:
+        """Whether a measured route by radio has lately led to the team's only person."""
+        return self.time_s < self.memory.contact_s + SEARCH.leave_s

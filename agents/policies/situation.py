@@ -94,6 +94,8 @@ class Posts:
     spares: Mapping[str, Point] = field(default_factory=dict)
     """The positions of other robots. A robot that is named nowhere stays where it was sent last. A spare whose position
     is occupied gets the nearest free one."""
+    attended: Collection[str] = ()
+    """The persons for whom the policy posts robots itself. They get no escorts."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -107,8 +109,8 @@ class PlannedPosts(Posts):
     """Robot → name of each cost term → its cost of the chosen move. The recording shows them."""
     memory: object = None
     """Comes back in the next request, as ``memory.of_policy``."""
-    attended: Collection[str] = ()
-    """The persons who stand, and beside whom the policy posts robots itself. They get no escorts."""
+    keeps_links: bool = False
+    """Whether the policy keeps the links while the robots drive. They then do not weigh links themselves."""
 
     @classmethod
     def of(
@@ -119,10 +121,18 @@ class PlannedPosts(Posts):
         costs: Mapping[str, Mapping[str, float]] | None = None,
         memory: object = None,
         attended: Collection[str] = (),
+        keeps_links: bool = False,
     ) -> PlannedPosts:
         """The posts of a plan."""
         relays = {relay.robot: relay.position for relay in plan.relays}
         spares = {one.robot: one.position for one in plan.placements if one.spare}
         return cls(
-            relays, spares, plan=plan, short_moves=short_moves, costs=costs or {}, memory=memory, attended=attended
+            relays,
+            spares,
+            plan=plan,
+            short_moves=short_moves,
+            costs=costs or {},
+            memory=memory,
+            attended=attended,
+            keeps_links=keeps_links,
         )

@@ -52,7 +52,7 @@ from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.coverage import Coverage
 from planning.world.world import World
-from protocol.messages import Point, State
+from protocol.messages import Advice, Point, State
 
 SLOW_S: Final = 10.0
 """After a late answer, the built-in radio of a live run on one machine reads the true world for so long."""
@@ -204,6 +204,7 @@ class GroundTruth:
         *,
         is_first: bool = True,
         waits_at: Callable[[], Point | None] = lambda: None,
+        shown: Callable[[], Advice | None] = lambda: None,
         has_kit: bool = False,
     ) -> list[Part]:
         """The components of a simulated person: walking, talking, and answering ranges unless the person announces.
@@ -215,11 +216,12 @@ class GroundTruth:
             advised: returns what the person's device says.
             is_first: whether no process has played the person before.
             waits_at: returns the place where their device says to wait, if it names one.
+            shown: returns the whole advice on their device.
             has_kit: whether stand-ins play the ranges, and not the built-in radio.
         """
         briefing, person = brief(mission), mission.person_traits[name]
         walking: list[Part]
-        heeding = Heeding(advised, waits_at) if person.heeds else None
+        heeding = Heeding(advised, waits_at, shown) if person.heeds else None
         if isinstance(person.behaviour, Replay):
             walking = [ReplayedAgent(person, briefing.rates, person.behaviour, now_s, heeding)]
         else:
@@ -292,8 +294,7 @@ class GroundTruth:
         """The component that gives a voter's meter its signals; none if radios are real, or their signals unused."""
         if mission.radio.links == "sight" or mission.meeting or not self.scenery.gives_signal:
             return []
-        others = [voter for voter in mission.voters.voters if voter != name]
-        others += [person for person, traits in mission.person_traits.items() if traits.announces]
+        others = [peer.name for peer in mission.processes if peer.name != name]
         return [SignalStrengths(name, others, self.coverage(mission), self.changing, self._stage, meter, mission.seed)]
 
     def radio(self, mission: Mission, name: str, person: Person, ranger: Ranger) -> list[Part]:

@@ -31,7 +31,7 @@ class SignalStrengths:
 
     Args:
         name: of this voter.
-        others: the other voters, and the persons who announce where they are.
+        others: the other peers.
         coverage: what radios truly carry.
         floor: the true floor at each time.
         stage: has the true time and positions.

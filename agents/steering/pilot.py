@@ -13,13 +13,14 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.briefing import LEAST_PACE
 from agents.scene.body import SteeredBody
 from agents.steering.commander import TURNS_RAD_S, Command, Options
 from agents.steering.course import Course, CourseKeeper
 from agents.steering.flank import find_flank
 from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import in_mouth_m
-from agents.steering.terms import PROGRESS_MOMENTS, TERM_NAMES, Rollouts, add_up, price
+from agents.steering.terms import PERSON, PROGRESS_MOMENTS, TERM_NAMES, Rollouts, add_up, price
 from planning.arrays import Floats
 from planning.guard.limits import CRAWL_M_S
 from planning.guard.stopping import STANDS_M_S
@@ -266,10 +267,17 @@ def _pursues(snapshot: Snapshot) -> bool:
 
 
 def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
-    """Discs (o, 5) around the teammates that stand, which the robot's centre has to stay out of."""
+    """Discs (o, 5) around the teammates that stand, which the robot's centre has to stay out of.
+
+    A slow robot also goes round a person who waits for it. Its rollouts are too short to find that way by themselves.
+    """
     discs = [
         (*one.intention[0], *one.intention[0], one.ground_m + body.ground_m) for one in snapshot.teammates if one.stands
     ]
+    for one in snapshot.forecasts.values():
+        (x, y, u, v), walks_m_s = one.likely[0, :4].tolist(), one.likely.item(0, 6)
+        if max(body.top_m_s, math.hypot(u, v)) < LEAST_PACE * walks_m_s:
+            discs.append((x, y, x, y, one.radius_m + body.radius_m + PERSON[0][0]))
     return np.array(discs) if discs else NO_CAPSULES
 
 

@@ -18,6 +18,7 @@ from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
 from planning.arrays import Floats, Ints
 from planning.guard.stopping import STANDS_M_S
 from planning.guard.tracks import AWAY
+from planning.paths.polyline import length
 from planning.steering.costs import (
     find_entries,
     measure_breaks,
@@ -128,9 +129,20 @@ def driving(rollouts: Rollouts) -> Floats:
 
 
 def facing(rollouts: Rollouts) -> Floats | None:
-    """For an escort on wheels: facing away from its way. So it turns while it waits, and not when it should go."""
-    if rollouts.snapshot.task.escorts is None or rollouts.body.takes != "velocities":
+    """For an escort on wheels: facing away from its way. So it turns while it waits, and not when it should go.
+
+    A robot whose wheels limit it in curves hardly gets on while it turns round. It pays for the turn that is left at
+    the end of a rollout, or it would rather reverse all the way.
+    """
+    body = rollouts.body
+    if body.takes != "velocities":
         return None
+    if rollouts.snapshot.task.escorts is None:
+        if body.dynamics.wheel_m_s == math.inf or length(rollouts.course.path) < body.top_m_s * MOMENTS * MOMENT_S:
+            return None
+        quarter_s = 0.5 * math.pi / body.dynamics.turning_rad_s
+        turns = measure_facing(rollouts.tracks, rollouts.course.ways, MOMENTS - 1)
+        return rollouts.haste * PROGRESS_S * quarter_s * turns
     return FACING * measure_facing(rollouts.tracks, rollouts.course.ways, FACING_MOMENT)
 
 
@@ -284,6 +296,8 @@ def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]
     the ``cheapest`` of the others, and may be infinite for the rest.
     """
     costs = {term.__name__: cost for term in TERMS if (cost := term(rollouts)) is not None}
+    if rollouts.snapshot.task.ignores_links:
+        return costs
     so_far = add_up(costs.values())
     so_far[:exact] = -np.inf
     return costs | dict(zip(LINK_TERMS, price_links(rollouts, so_far, cheapest).T, strict=True))

@@ -39,6 +39,9 @@ STEADY: Final = 5
 COUNTED: Final = 8
 """The delivery rate of ranges is counted over so many periods."""
 
+NEWS_DB, NEWS_SHARE = 5.0, 0.2
+"""A link to a person is reported early if its signal or its delivery has changed by so much. The advice rests on it."""
+
 LEAST_SHARE: Final = 0.01
 
 
@@ -76,6 +79,7 @@ class LinkMeter:
         self._inputs: object = None
         self._told: frozenset[str] | None = None
         """The peers that the last report gave a link that holds."""
+        self._told_links: Mapping[str, MeasuredLink] = {}
         self._told_s, self._tells_s = -math.inf, math.inf
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -101,11 +105,13 @@ class LinkMeter:
             if (self.links or self._told) and holding != self._told:
                 is_lost = self._told is None or not self._told <= holding
                 self._tells_s = min(self._tells_s, now_s if is_lost else self._told_s + AGAIN_S)
+            elif any(_is_news(links.get(one), self._told_links.get(one)) for one in self._persons):
+                self._tells_s = min(self._tells_s, self._told_s + AGAIN_S)
         if now_s < self._tells_s:
             return ()
         holding = self._holding()
         self._tells_s = now_s + (REPEAT_S if holding == self._told else AGAIN_S)
-        self._told, self._told_s = holding, now_s
+        self._told, self._told_s, self._told_links = holding, now_s, self.links
         return (Publish(LinkReport(links=tuple(self.links.values()))),)
 
     def ranged(self, other: str, now_s: float) -> None:
@@ -154,3 +160,10 @@ class LinkMeter:
             if heard is None or other in heard or other not in self._peers:
                 links[other] = MeasuredLink(to=other, by="driver", delivery=round(reported[other], 2))
         return links
+
+
+def _is_news(link: MeasuredLink | None, told: MeasuredLink | None) -> bool:
+    if link is None or told is None:
+        return False
+    changed_db = abs((link.signal_dbm or 0.0) - (told.signal_dbm or 0.0))
+    return changed_db >= NEWS_DB or abs(link.delivery - told.delivery) >= NEWS_SHARE

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Final, NamedTuple
 
 from agents.role import Effect, Event, Heard, Woken
@@ -69,6 +69,12 @@ class TeamLinks:
             if link is not None and (worst is None or link.delivery < worst.delivery):
                 worst = link
         return None if worst is None else LinkFinding(worst.delivery > 0.0, worst.by, worst.delivery)
+
+    def reported(self, now_s: float) -> Iterator[tuple[str, MeasuredLink]]:
+        """Each peer with each link that it has lately measured."""
+        for peer, (links, heard_s) in self._reports.items():
+            if now_s <= heard_s + VOID_S:
+                yield from ((peer, link) for link in links.values() if link.to != peer)
 
     def _note(self, peer: str, links: Mapping[str, MeasuredLink], heard_s: float) -> None:
         before = self._reports.get(peer)

@@ -21,6 +21,7 @@ import numpy as np
 from agents.briefing import Tag
 from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
+from agents.tracking.heard_signals import HeardSignals
 from agents.tracking.range_bias import chance_of_answer, fit_range
 from agents.tracking.track import ParticleTrack, RadioBias
 from planning.arrays import Bools, Floats
@@ -153,6 +154,7 @@ class ParticleFilter:
         heard: LatestRanges,
         silent: Floats,
         allows: Callable[[Floats], Bools] | None = None,
+        signals: HeardSignals | None = None,
     ) -> ParticleTrack:
         """The estimate at the time of a feasible set.
 
@@ -162,6 +164,7 @@ class ParticleFilter:
             heard: the latest ranges; those since the last estimate count.
             silent: (k, 2) float, metres: positions of the peers that have asked in vain twice.
             allows: says which of some positions (n, 2) agree with a barometer.
+            signals: how well the members hear the person's radio.
 
         Complexity: O(n r) for n particles and r ranges, O(n) lines of sight for each peer, and O(n) shortest paths.
         """
@@ -191,6 +194,8 @@ class ParticleFilter:
         else:
             fit[-FRESH:], was_lost = math.log(LOST_WEIGHT), was_lost or now_s > target.newest_s + STALE_S
             fit += self._fit_silent_tag(moved, silent)
+        if signals is not None:
+            fit += signals.fit(tracks[:, -1], moved.lasts_s)
         if allows is not None:
             fit += math.log(UNLIKELY) * ~allows(tracks[:, -1])
         total = np.cumsum(np.exp(fit - fit.max()))

@@ -26,6 +26,7 @@ from agents.sensing.target_set import TargetSet
 from agents.team.latest_reports import LatestReports
 from agents.tracking.explored_part import explored_part
 from agents.tracking.habit import leave_footprint
+from agents.tracking.heard_signals import HeardSignals
 from agents.tracking.particle_filter import ParticleFilter
 from agents.tracking.sightings import Sightings
 from agents.tracking.standing import WINDOW_S, StandingWatch
@@ -140,6 +141,8 @@ class RangedTracker:
         height: HeightWatch | None = None,
         has_called: Callable[[], bool] = lambda: False,
     ) -> None:
+        self.signals: Callable[[], HeardSignals | None] = lambda: None
+        """Returns how well the members hear the person's radio. It counts while fewer than two range them."""
         self._height, self._has_called = height, has_called
         self._person, self._name, self._reports, self._estimate = person, name, reports, estimate
         self._voters, self._chains = team.voters.voters, planning.redundancy
@@ -293,7 +296,8 @@ class RangedTracker:
         self._standby = None
         allows = None if self._height is None else partial(self._height.allows, now_s=time_s)
         eyes = np.reshape(silent, (-1, 2))
-        self._follow(self._filter.follow(before, region, estimate.latest(time_s), eyes, allows), region)
+        signals = self.signals() if len(estimate.seen_by(time_s)) < 2 else None
+        self._follow(self._filter.follow(before, region, estimate.latest(time_s), eyes, allows, signals), region)
 
     def _follow(self, track: ParticleTrack, region: TargetSet) -> None:
         time_s = region.time_s

@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TypeAlias, overload
+from typing import Final, TypeAlias, overload
 
 import numpy as np
 from numpy.typing import ArrayLike
@@ -20,13 +20,16 @@ from planning.environment.connectivity import component_labels
 from planning.environment.places_in_view import visible_places
 from planning.environment.sight_across import places_see_across
 from planning.links.link_kernels import LinkTables, pairs_carry
-from planning.links.radio_links import KEPT, RadioLinks, heard_places, pairs_spare_db
+from planning.links.radio_links import AUDIBLE, KEPT, NOTHING_DB, RadioLinks, heard_places, pairs_spare_db
 from planning.plane import all_beside
 from planning.radio.path_loss import fading_margin_db, surviving_share
 from planning.radio.radio_map import RadioMap
 
 Position: TypeAlias = tuple[float, float]
 """Metres, map frame."""
+
+IN_SIGHT_DB: Final = 30.0
+"""A link by sight counts as one by radio with this ample margin."""
 
 
 @dataclass(frozen=True)
@@ -137,6 +140,20 @@ class LinkModel:
         assert self.radio is not None
         found: Floats = pairs_spare_db(_read(starts), _read(ends), *self._radio_tables)
         return found.reshape(starts.shape[:-1])
+
+    def expected_margins_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
+        """The median power above the sensitivity of links from p to q, dB; ``NOTHING_DB`` at least. Shapes broadcast.
+
+        A link by sight has that least margin, or :data:`IN_SIGHT_DB`.
+        """
+        if self.radio is None:
+            starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
+            return np.where(self.direct(_read(starts), _read(ends)), IN_SIGHT_DB, NOTHING_DB).reshape(starts.shape[:-1])
+        return np.asarray(np.maximum(self._audible.spare_db(p, q), 0.0) * self.carries(p, q) + NOTHING_DB)
+
+    @cached_property
+    def _audible(self) -> LinkModel:
+        return replace(self, radio=self.radio and replace(self.radio, caution=AUDIBLE))
 
     def sure_share(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """The share of packets that links by radio from p to q deliver if they are as bad as the margin allows for."""

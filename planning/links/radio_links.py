@@ -17,7 +17,7 @@ from planning.environment.sight_across import count_walls_on, trace_line
 from planning.environment.wall_grid import count_walls
 from planning.kernel import borrowing, callee, kernel
 from planning.plane import APART_M
-from planning.radio.coverage import LIVE_SHARE, PLANNED_SHARE
+from planning.radio.coverage import LEAST_SHARE, LIVE_SHARE, PLANNED_SHARE
 from planning.radio.path_loss import (
     BREAK_M,
     FAR_DB,
@@ -45,6 +45,10 @@ PLANNED: Final = Caution(PLANNED_SHARE, 1.645)
 
 KEPT: Final = Caution(LIVE_SHARE, 1.0)
 """Of the links that the team still counts on. The gap to :data:`PLANNED` is the time that robots have to move."""
+
+AUDIBLE: Final = Caution(LEAST_SHARE, 0.0)
+NOTHING_DB: Final = fading_margin_db(LEAST_SHARE)
+"""Of a link that is expected to carry anything at all, and the margin below which none does."""
 
 MOST_CELLS: Final = 10_000_000
 """Of the grid of places. The largest building has fewer, so only a peer that lies can name places so far apart."""

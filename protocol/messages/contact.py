@@ -82,6 +82,8 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     """The person whom the advice is for."""
     is_acting: bool = False
     """True if an acting leader gives it. ``epoch`` is then that of its last leader, and at least 1."""
+    is_at_limit: bool = False
+    """True with ``wait`` if the team reaches no farther, so that waiting is of no use. The person may turn back."""
 
 
 class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):

@@ -266,6 +266,8 @@ class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The number of escorts between this one and the person."""
     insists: bool = False
     """True if the robot is to reach its goal even if links break, as after an operator's ``go``."""
+    ignores_links: bool = False
+    """True if the leader has checked the links on the way, so that the robot does not weigh them."""
 
 
 class Router(msgspec.Struct, frozen=True, kw_only=True):

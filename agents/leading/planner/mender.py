@@ -6,14 +6,14 @@ plan reaches farther. A robot that is too many becomes a spare.
 
 The two sides cannot agree on a plan. If both moved, each might drive to where the other no longer is. So each works out
 the other's plan too, and the base station's side stands unless it is much the quicker, or the other side is overdue.
-A relay leaves its post as late as it can.
+A relay leaves its post as late as it can. If these plans fail, :mod:`agents.leading.planner.ladder` takes over.
 
 ==============================  ===========================================================================
 the part has                    its chain leads
 ==============================  ===========================================================================
 a person                        from their escort to a robot that was joined to the base station
 the base station                from there to a robot that was joined to the person's escort
-neither                         nowhere: each robot drives to a link with the base station's side, or home
+neither                         nowhere: each robot drives to a link with the base station's side
 too few robots                  as far as it can, once the other side has had its time
 ==============================  ===========================================================================
 """
@@ -26,10 +26,12 @@ from typing import Final, NamedTuple
 
 from msgspec import structs
 
+from agents.briefing import Team
 from agents.leading.planner.gap_stops import THERE_M, GapChain, GapStops
 from agents.leading.planner.tasks import choose_escort
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.team.link_margins import FAILING_DB
 from agents.tracking.target import Target
 from protocol.messages import Gap, Point, RobotTask, SilentRobot
 
@@ -50,9 +52,6 @@ EARLY_S: Final = 2.5
 
 RESUMES_S: Final = 3.0
 """Robots that are on their way go on, if a chain that also reaches the person would take so much longer."""
-
-GIVES_UP_S: Final = 60.0
-"""Robots without the base station, a person or a majority go home after they have found nobody for so long."""
 
 NEAR_M: Final = 6.0
 """A robot that is so near to a person is with them."""
@@ -89,6 +88,32 @@ def mend(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) ->
     return _Mender(roadmap, request, heard).mend() if request.unheard else None
 
 
+def is_on_this_side(person: Target, request: PlanRequest, team: Team) -> bool:
+    """Whether a person is on this side of any gap. The request has somebody unheard."""
+    if person.position is None or person.is_meeting_place:
+        return False
+    if person.region is None:
+        return person.is_heard
+    ranged_s, unheard = person.region.newest_s, request.unheard
+    is_escorted = any(
+        one.escorts == person.name for one in request.tasks if one.robot in request.onset.places.keys() - unheard.keys()
+    )
+    was_here = ranged_s > max(one.heard_s for one in unheard.values()) + TOGETHER_S
+    is_pursued = team.base in unheard and (is_escorted or was_here) and request.time_s < ranged_s + PURSUED_S
+    is_heard = any(db >= FAILING_DB for db in request.margins.of(person.name).values())
+    return is_pursued or is_heard or bool(person.ranged_by - unheard.keys())
+
+
+def list_silent(request: PlanRequest, team: Team) -> tuple[SilentRobot, ...]:
+    """The robots that are missed, the latest first."""
+    unheard = sorted(request.unheard.items(), key=lambda one: -one[1].heard_s)
+    return tuple(
+        SilentRobot(robot=name, position=one.position)
+        for name, one in unheard
+        if one.missed_from and name in team.robots
+    )
+
+
 class _Mender:
     def __init__(self, roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> None:
         self._roadmap, self._request, self._team, self._robots = roadmap, request, roadmap.team, robots
@@ -105,21 +130,14 @@ class _Mender:
 
     def mend(self) -> Mending | None:
         persons = [one for one in self._request.targets if one.position is not None and not one.is_meeting_place]
-        own = [one for one in persons if self._is_own(one)]
+        own = [one for one in persons if is_on_this_side(one, self._request, self._team)]
         seeds = {one.name: seed for one in persons if one not in own and (seed := self._find_seed(one))}
         if self._base is None and not any(self._is_standing(name) for name in self._far if seeds):
             return None
-        if self._base is not None and any(
-            math.dist(at, self._base.position) < AT_BASE_M for at in self._base.missed_from
-        ):
-            if own or self._team.voters.is_majority(self._robots):
-                return None
-            # They stand at first: where peers relay nothing, every short outage looks like this.
-            return self._go_home() if self._gives_up() else self._finish(Gap(position=self._team.base_position), ())
         anchors = {one.name: self._escort(one) for one in own}
         stops = self._list_stops([*anchors.values()])
         if self._base is not None and not own:
-            return self._go_home() if self._gives_up() else self._rejoin(stops)
+            return self._rejoin(stops)
         gaps = []
         for person in persons:
             if person in own:
@@ -129,22 +147,6 @@ class _Mender:
         if not (found := [one for one in gaps if one is not None]):
             return None
         return self._finish(found[0], [name for one in found for name in one.agents])
-
-    def _gives_up(self) -> bool:
-        silent_s = self._request.time_s - max(one.heard_s for one in self._request.unheard.values())
-        return silent_s > GIVES_UP_S and not self._team.voters.is_majority(self._robots)
-
-    def _is_own(self, person: Target) -> bool:
-        """Whether a person is on this side of any gap."""
-        if person.region is None:
-            return person.is_heard
-        ranged_s, unheard = person.region.newest_s, self._request.unheard
-        is_escorted = any(one.escorts == person.name for one in self._before.values())
-        was_here = ranged_s > max(one.heard_s for one in unheard.values()) + TOGETHER_S
-        is_pursued = (
-            self._base is not None and (is_escorted or was_here) and self._request.time_s < ranged_s + PURSUED_S
-        )
-        return is_pursued or bool(person.ranged_by - unheard.keys())
 
     def _find_seed(self, person: Target) -> str | None:
         """The unheard robot that was last with a person; None if the person was not lost with any."""
@@ -164,6 +166,8 @@ class _Mender:
     def _escort(self, person: Target) -> Point:
         """Give a person of this side an escort. Returns where their chain begins."""
         assert person.position is not None
+        if any(db >= FAILING_DB for db in self._request.margins.of(person.name).values()):
+            return person.position  # their radio is heard, so every robot can serve the chain
         posted = {name for name, one in self._before.items() if one.insists} - self._request.held_up
         near = [name for name, at in self._free.items() if self._space.from_above_m(at, person.position) < NEAR_M]
         # A robot that cannot get past the person changes places with the escort, which then stays a closer.
@@ -279,10 +283,6 @@ class _Mender:
                 self._take(GapChain({name: post}, {}, ends[0], True))
         return self._finish(Gap(position=stops.nearest(next(iter(self._robots.values()), ends[0]), ends)), ())
 
-    def _go_home(self) -> Mending:
-        self._posts, self._free = {name: self._team.starts[name] for name in self._free}, {}
-        return self._finish(Gap(position=self._team.base_position), ())
-
     def _finish(self, gap: Gap, agents: Sequence[str]) -> Mending:
         """Spares go on as they were. Only a robot that may drive without its leader is told to break links."""
         insists = self._roadmap.briefing.drives_in_parts
@@ -298,12 +298,7 @@ class _Mender:
             RobotTask(robot=name, goal=at) for name, at in self._request.homeward.items() if name in self._robots
         ]
         followers = [one for file in files.values() for one in file[1:]]
-        silent = [
-            SilentRobot(robot=name, position=one.position)
-            for name, one in sorted(self._unheard.items(), key=lambda one: -one[1].heard_s)
-            if one.missed_from
-        ]
-        gap = structs.replace(gap, silent=tuple(silent), agents=tuple(agents))
+        gap = structs.replace(gap, silent=list_silent(self._request, self._team), agents=tuple(agents))
         return Mending((*self._escorts.values(), *posts, *followers, *homeward, *spares), gap, self._closing)
 
 

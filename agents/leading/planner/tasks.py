@@ -15,14 +15,11 @@ from typing import Final
 import numpy as np
 
 from agents.policies.detours import Blocked, find_detours
-from agents.policies.fleet import Fleet, RobotKind
+from agents.policies.fleet import KEEPS_UP, Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.tracking.target import Target
 from protocol.messages import Plan, Point, RobotTask
-
-KEEPS_UP: Final = 0.75
-"""A robot escorts only a person of whose speed it has this share."""
 
 NEAR_M, FILE_M = 4.0, 2.0
 """A spare follows if its goal is so near to the person, and so much farther for each escort before it."""

@@ -17,16 +17,17 @@ import numpy as np
 import shapely
 from msgspec import structs
 
-from agents.leading.planner.mender import Mending, mend
+from agents.leading.planner.ladder import climb, pull_back
+from agents.leading.planner.mender import Mending
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
 from agents.leading.planner.tasks import make_tasks
 from agents.leading.planner.unblocking import hand_over_posts
 from agents.policies.checked_posts import ask_policy
 from agents.policies.expectation import expect_whereabouts
-from agents.policies.loading import policy_of
+from agents.policies.loading import DEFAULT, policy_of
 from agents.policies.policy import Policy, build_policy
-from agents.policies.request import PlanRequest
+from agents.policies.request import PlanRequest, Rung
 from agents.policies.roadmap import Roadmap
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Situation
@@ -79,10 +80,12 @@ class TeamPlanner:
         """
         request, left_out, hemmed_in = self._make_plausible(request)
         situation, sent = self._situate(self._look(request))
-        if (mending := mend(self.roadmap, request, situation.robots)) is not None:
-            return replace(self._close_gap(mending, situation.plan_request, sent), left_out=left_out)
+        mending, rung = climb(self.roadmap, request, situation.robots)
+        if mending is not None:
+            result = self._close_gap(mending, situation.plan_request, sent)
+            return replace(self._on_rung(result, request, rung), left_out=left_out)
         posts = self._ask(situation)
-        return replace(
+        result = replace(
             self._move(situation, _without_last_link(posts.plan, situation.plan_request), sent, posts),
             left_out=left_out,
             hemmed_in=hemmed_in,
@@ -90,7 +93,17 @@ class TeamPlanner:
             in_sight_s=min(
                 self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets
             ),
-            memory=replace(situation.plan_request.memory, of_policy=posts.memory, closing={}),
+            memory=replace(
+                situation.plan_request.memory, of_policy=posts.memory, closing={}, keeps_links=posts.keeps_links
+            ),
+        )
+        return self._on_rung(result, request, rung)
+
+    def _on_rung(self, result: PlanResult, request: PlanRequest, rung: Rung | None) -> PlanResult:
+        """The result with the ladder's last word, and with the paths that the robots will probably take."""
+        tasks, rung = pull_back(self.roadmap, request, result.tasks, rung)
+        return replace(
+            result, tasks=tasks, paths=self._find_paths(tasks, request), memory=replace(result.memory, rung=rung)
         )
 
     def situation_of(self, request: PlanRequest) -> Situation:
@@ -114,6 +127,8 @@ class TeamPlanner:
     def _look(self, request: PlanRequest) -> PlanRequest:
         """The request with what the team knows from the silence of its peers, which are where they will be."""
         memory = request.memory
+        if len(self._team.persons) == 1 and request.target.name in request.margins.routes_db:
+            memory = replace(memory, contact_s=request.time_s)
         maps = {
             one.name: found
             for one in request.targets
@@ -149,23 +164,25 @@ class TeamPlanner:
         request, may_leave = situation.plan_request, self.roadmap.briefing.planning.leave_chain_to_find
         if may_leave and situation.robots and len(self._team.persons) == 1:
             patience_s = SEARCH.leave_s if request.target.track is None else self.roadmap.abilities.pursues_s
-            if request.lost_for_s >= patience_s:
-                return self._site.search(situation, keeps_relays=False)
+            is_default = policy_of(self.roadmap.briefing.planning).policy == DEFAULT  # it decides on a search itself
+            if request.lost_for_s >= patience_s and not (is_default and request.has_contact):
+                return self._site.search(situation, keeps_relays=request.has_contact)
         return ask_policy(self._policy, self._site, situation)
 
     def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
-        """The plan with the robots' tasks, and the paths that they will probably take."""
+        """The plan with the robots' tasks."""
         request, fleet = situation.plan_request, self.roadmap.fleet
         plan = with_sent_robots(hand_over_posts(plan, request, fleet), sent)
         speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
         tasks = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended)
-        return PlanResult(plan, None, tasks=tasks, paths=self._find_paths(tasks, request))
+        if posts.keeps_links:
+            tasks = tuple(structs.replace(one, ignores_links=True) for one in tasks)
+        return PlanResult(plan, None, tasks=tasks)
 
     def _close_gap(self, mending: Mending, request: PlanRequest, sent: Mapping[str, Point]) -> PlanResult:
         ordered = (RobotTask(robot=name, goal=at, insists=name not in request.homeward) for name, at in sent.items())
         tasks, memory = (*mending.tasks, *ordered), replace(request.memory, closing=mending.closing)
-        paths = self._find_paths(tasks, request)
-        return PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=tasks, paths=paths, gap=mending.gap)
+        return PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=tasks, gap=mending.gap)
 
     def _find_paths(self, tasks: Sequence[RobotTask], request: PlanRequest) -> dict[str, tuple[Point, ...]]:
         paths = {}

@@ -3,7 +3,8 @@
 It forecasts where each person may walk, gives the robots to the persons (:mod:`agents.policies.foresight.branches`),
 lets each robot take its cheapest move (:mod:`agents.policies.foresight.choice`), and reads the tree off the goals
 (:mod:`agents.policies.foresight.chain`).
-Features are no special cases here:
+A team that cannot spare an escort takes posts instead (:mod:`agents.policies.covering.covering`).
+Other features are no special cases here:
 
 ==================  ==========================================================================
 router, node        a link of the link model
@@ -31,6 +32,7 @@ from typing import Final
 import numpy as np
 
 from agents.policies.abilities import Abilities
+from agents.policies.covering.covering import Covering
 from agents.policies.foresight.branches import Allotment
 from agents.policies.foresight.chain import ChainReader, join_chains
 from agents.policies.foresight.constants import FORESIGHT_COSTS
@@ -61,12 +63,15 @@ class Foresight:
 
     def __init__(self, site: Site) -> None:
         self._site, self._roadmap, self._team, self._scenes = site, site.roadmap, site.roadmap.team, SceneMaker(site)
+        self._covering = Covering(site.roadmap)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The next goal of each robot, the tree that the robots make there, and the costs of their moves."""
         request, maker, names = situation.plan_request, self._scenes, list(situation.robots)
         if not names:
             return PlannedPosts.of(self._plan_without_robots(request))
+        if self._covering.is_due(situation) and (request.has_contact or not self._is_sought(request)):
+            return self._covering.plan(situation)
         if len(self._team.persons) == 1 and self._is_sought(request):  # nobody else has to be kept meanwhile
             return self._site.search(situation, keeps_relays=True)
         memory = request.memory.of_policy if isinstance(request.memory.of_policy, CrewMemory) else CrewMemory()

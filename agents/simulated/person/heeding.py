@@ -10,7 +10,7 @@ from agents.records import Heeded
 from agents.rhythm import EARLY_S
 from agents.role import Effect, Record
 from agents.situation.advice.advice_words import PACES, REACTS_S, Counsel
-from protocol.messages import Point
+from protocol.messages import Advice, Point
 
 
 class Heeding:
@@ -19,10 +19,17 @@ class Heeding:
     Args:
         advised: returns what the person's device says now.
         waits_at: returns the place where the advice says to wait, metres; None: where the person is.
+        shown: returns the whole advice on the device.
     """
 
-    def __init__(self, advised: Callable[[], Counsel], waits_at: Callable[[], Point | None] = lambda: None) -> None:
-        self.waits_at = waits_at
+    def __init__(
+        self,
+        advised: Callable[[], Counsel],
+        waits_at: Callable[[], Point | None] = lambda: None,
+        shown: Callable[[], Advice | None] = lambda: None,
+    ) -> None:
+        self.waits_at, self._shown = waits_at, shown
+        self._has_turned = False
         self.counsel: Counsel = "wait"
         """What the person follows now."""
         self._advised = advised
@@ -40,9 +47,30 @@ class Heeding:
         """The share of their speed at which they get on."""
         return PACES[self.counsel]
 
+    @property
+    def is_at_limit(self) -> bool:
+        """Whether the person waits where the team reaches no farther, and has yet to turn back."""
+        return (
+            self.counsel == "wait"
+            and not self._has_turned
+            and (shown := self._shown()) is not None
+            and shown.is_at_limit
+        )
+
+    @property
+    def expects_robot(self) -> bool:
+        """Whether the device names a time for the wait."""
+        return (shown := self._shown()) is not None and shown.for_s is not None
+
+    def turn_back(self) -> None:
+        """Note that the person turns away from the team's limit. The advice at that limit allows it."""
+        self._has_turned = True
+
     def listen(self, now_s: float) -> None:
         """Hear what the device says now, and react to what it has said."""
-        if (advised := self._advised()) != self._latest:
+        self._has_turned &= (shown := self._shown()) is not None and shown.is_at_limit
+        advised: Counsel = "go" if self._has_turned else self._advised()
+        if advised != self._latest:
             self._latest = advised
             self._coming.append((now_s + REACTS_S, advised))
         while self._coming and now_s >= self._coming[0][0] - EARLY_S:

@@ -51,7 +51,7 @@ WATCHES_S: Final = 0.2
 """Time until the behaviour of a person who accompanies another is asked again."""
 
 GIVES_UP_S: Final = 30.0
-"""The person gives up a goal of their own if advice has kept them from it for this time."""
+"""The person gives up a goal of their own if advice has kept them from it for this time, and promises no robot."""
 
 SECOND_THOUGHT_S: Final = 0.5
 """While the person walks to a goal of their own, the behaviour is asked for another goal at this interval."""
@@ -233,7 +233,11 @@ class TrackedAgent:
         if heeding is None:
             return STANDING if self._whims.stands(now_s) else self._steer(self._follower, position, now_s)
         self._logs += heeding.record(has_goal=self._mode == "moving")
-        self._held_s = math.inf if heeding.pace or self._mode != "moving" else min(self._held_s, now_s)
+        if heeding.is_at_limit and self._mode == "moving":
+            self._turn_back(heeding, position, now_s)
+        self._held_s = (
+            math.inf if heeding.pace or heeding.expects_robot or self._mode != "moving" else min(self._held_s, now_s)
+        )
         if now_s > self._held_s + GIVES_UP_S and self._errand == "own":
             self._follower.stop()
             self._rest(now_s)
@@ -247,6 +251,14 @@ class TrackedAgent:
             return STANDING
         leg = self._steer(self._follower, position, now_s)
         return Leg((heeding.pace * leg.velocity[0], heeding.pace * leg.velocity[1]), leg.lasts_s / heeding.pace)
+
+    def _turn_back(self, heeding: Heeding, position: Point, now_s: float) -> None:
+        """Go on if the goal lies back the way that the person came. Otherwise give up a goal of their own."""
+        if self._trail.leads_back(position, self._follower.remaining(position)):
+            heeding.turn_back()
+        elif self._errand == "own":
+            self._follower.stop()
+            self._rest(now_s)
 
     def _steer(self, follower: PathFollower, position: Point, now_s: float) -> Leg:
         leg = self._passing.steer(follower, position, now_s)

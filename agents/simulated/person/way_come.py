@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import math
 from collections import deque
+from collections.abc import Sequence
 from contextlib import suppress
 from typing import Final
 
+import numpy as np
+
 from agents.hardware.path_follower import PathFollower, Routes, Unreachable
 from planning.building import Building
+from planning.paths.polyline import walk
 from protocol.messages import Point
 
 STEP_M: Final = 1.0
@@ -27,6 +31,8 @@ class WayCome:
     def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
         self._places: deque[Point] = deque(maxlen=STEPS)
         self._follower = PathFollower(routes, speed_m_s, building)
+        self._turned_at: Point = (math.inf, math.inf)
+        """Where the person last began to go back."""
 
     def forward(self, position: Point) -> bool:
         """Note a position of the person who does not go back. Return whether they did until now."""
@@ -35,6 +41,14 @@ class WayCome:
         went_back = self._follower.target is not None
         self._follower.stop()
         return went_back
+
+    def leads_back(self, position: Point, path: Sequence[Point]) -> bool:
+        """Whether a path from a position sets off towards where the person came from, and not to where they turned."""
+        behind = next((one for one in reversed(self._places) if math.dist(one, position) >= STEP_M), None)
+        ahead = walk(np.array([position, *path]), STEP_M * np.arange(1.0, 8.0, 0.5))
+        if behind is None or np.hypot(*(ahead - self._turned_at).T).min() < 0.5 * STEP_M:
+            return False
+        return float((ahead[2] - position) @ np.subtract(behind, position)) > 0.0
 
     def towards(self, position: Point, place: Point) -> PathFollower:
         """What leads the person from a position to a place at which they are told to wait; metres."""
@@ -45,6 +59,7 @@ class WayCome:
 
     def back(self, position: Point) -> PathFollower:
         """What leads the person back from a position; it stands at the oldest one that they remember."""
+        self._turned_at = position if self._follower.target is None else self._turned_at
         while self._places and (self._follower.target is None or self._follower.arrived):
             with suppress(Unreachable):
                 self._follower.go(position, self._places.pop())

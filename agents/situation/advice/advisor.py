@@ -34,12 +34,14 @@ from agents.situation.advice.advice_words import (
 )
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.given_advice import GivenAdvice
+from agents.situation.advice.last_link import LastLink
 from agents.situation.advice.lost_place import LostPlace
-from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_return
+from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_pace_by_radio, choose_return
 from agents.situation.advice.stairs_advice import StairsAdvice, advise_at_stairs, warn_of_robot
 from agents.team.allegiance import Allegiance
 from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
+from agents.team.link_margins import AMPLE_DB, Margins
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
 from agents.tracking.target import Target
@@ -123,6 +125,7 @@ class Advisor:
         is_inside: says whether the person is in the building at a time.
         inform: gives a link model what the team has learned of its radio.
         direction: has the gap, if there is one, and says whether this peer acts; None: only a leader advises.
+        margins: returns what is measured of the links.
     """
 
     hears = frozenset[str]()
@@ -143,7 +146,9 @@ class Advisor:
         is_inside: Callable[[float], bool] = lambda _: True,
         inform: Callable[[LinkModel], LinkModel] = lambda links: links,
         direction: Direction | None = None,
+        margins: Callable[[], Margins] = Margins,
     ) -> None:
+        self._margins, self._last_link = margins, LastLink()
         self._inform, self._direction = inform, direction
         self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
         self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
@@ -161,6 +166,8 @@ class Advisor:
         """The robots' reports at the last looks."""
         self._calm_until_s = self._moved_s = -math.inf
         self._is_calm = False
+        self._open_s = math.inf
+        """When the person was last told anything but that the team reaches no farther."""
         self._course: Point | None = None
         """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
         self._lost = LostPlace()
@@ -202,9 +209,15 @@ class Advisor:
         if any(member.speed_m_s for member in members):
             self._moved_s = now_s
         self._is_calm = pace < CRAWLS and now_s > self._moved_s + IDLE_S and self._given.counsel == "go"
+        margin_db = self._measure_last_link()
+        self._is_calm &= margin_db is None or margin_db >= AMPLE_DB
         if self._is_calm and now_s < self._calm_until_s:
             return ()
         self._asked = request = self._request(person, pace, members, now_s)
+        if margin_db is not None and (margin_db > -math.inf or self._last_link.was_heard):
+            self._last_link.note(margin_db, request, self._breaks, now_s)
+            return (Compute(self._job, choose_pace_by_radio, (self._breaks, request, self._given.counsel, margin_db)),)
+        self._last_link = LastLink()
         lost, in_contact = self._lost, self._holds() is not False
         lost.note(
             request.position, now_s, in_contact=in_contact, is_seen=bool(person.ranged_by) or person.track is None
@@ -214,6 +227,15 @@ class Advisor:
         # To go back is of no use to a person whom a robot sees, or before the robots have had their turn.
         is_astray = not person.ranged_by and now_s > lost.linked_s + IDLE_S
         return (Compute(self._job, choose_return, (self._breaks, request, lost.linked_at if is_astray else None)),)
+
+    def _measure_last_link(self) -> float | None:
+        """The margin of the person's best link, dB; None if it is unknown, or by sight to an escort who follows."""
+        if self._radio.links_by_radio:
+            return max(self._margins().of(self._person.name).values(), default=None)
+        has_posts = self._team.is_outpaced and self._radio.is_relayed and not self._person.announces
+        if has_posts and (holds := self._holds()) is not None:
+            return math.inf if holds else -math.inf
+        return None
 
     def _courses(self, now_s: float) -> list[MemberCourse]:
         """How the robots move: as they intend to. In stages they stop and go, so their mean speed of late counts."""
@@ -227,6 +249,8 @@ class Advisor:
             elif name in before and 0.0 < now_s - before_s < CALM_S:
                 speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
             drives = len(path) > 1 and speed_m_s > CRAWLS * self._team.envelope.speed_m_s
+            if not drives and self._last_link.was_heard and _sets_off(state):
+                path, speed_m_s, drives = state.path, CRAWLS * self._team.envelope.speed_m_s, True
             courses.append(MemberCourse(path, speed_m_s) if drives else MemberCourse((state.position,)))
         return courses
 
@@ -267,7 +291,12 @@ class Advisor:
     def _advise(self, chosen: ChosenPace, request: AdviceRequest, now_s: float) -> Iterable[Effect]:
         counsel, given, can_follow = chosen.counsel, self._given, self._can_follow()
         is_risky = chosen.is_risky
-        if counsel == "wait" and self._holds() is not False and now_s > self._moved_s + IDLE_S:
+        if self._last_link.was_heard:
+            standing = self._last_link.standing
+            counsel = counsel if standing == "free" else "back" if standing == "back" else "wait"
+            counsel = "wait" if self._holds() is False and counsel != "back" else counsel
+            can_follow = standing != "limit" and not self._is_held()
+        elif counsel == "wait" and self._holds() is not False and now_s > self._moved_s + IDLE_S:
             order = self._order()  # nobody comes; if the person moved on, a spare might, or the floor might grow
             has_spare = order is None or any(one.spare for one in order.placements)
             can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
@@ -279,12 +308,16 @@ class Advisor:
         scarce = None if branch is None else _SCARCE.get(branch.state)
         if scarce is not None:
             counsel = max(counsel, scarce[0], key=BY_STRICTNESS.index)
-        if BY_STRICTNESS.index(counsel) < BY_STRICTNESS.index(given.counsel) and now_s < given.since_s + HOLDS_S:
+        holds_s = SETTLED_S if given.counsel == "slow" and self._last_link.was_heard else HOLDS_S
+        if BY_STRICTNESS.index(counsel) < BY_STRICTNESS.index(given.counsel) and now_s < given.since_s + holds_s:
             counsel = given.counsel
         given.give(counsel, now_s)
         way = chosen.way if counsel == "back" else ()
         for_s, text = None, RISKY if counsel == "slow" and is_risky else WORDS[counsel]
-        driving_s = [length(np.array(one.path)) / one.speed_m_s for one in request.members if one.speed_m_s]
+        crawl_m_s = CRAWLS * request.robot_speed_m_s
+        drives = any(math.hypot(*state.velocity) > crawl_m_s for _, states in self._seen for state in states.values())
+        under_way = (one for one in request.members if drives and one.speed_m_s > crawl_m_s)
+        driving_s = [length(np.array(one.path)) / one.speed_m_s for one in under_way]
         if scarce is not None and counsel == scarce[0]:
             text = scarce[1]
         elif at_stairs is not None and counsel == "wait":
@@ -292,15 +325,26 @@ class Advisor:
             way = self._breaks.way_back(request.position, place)
         elif counsel == "wait" and not can_follow:
             text = AT_THE_END
-        elif counsel == "wait" and driving_s:
+        elif counsel == "wait" and driving_s and (self._last_link.standing == "free" or self._last_link.expects_robot):
             for_s = round(float(np.median(driving_s)), 1)
             text = describe_wait(for_s)
+        self._open_s = self._open_s if text == AT_THE_END and not self._is_held() else now_s
+        is_at_limit = now_s > self._open_s + (0.0 if self._last_link.was_heard else UNEXPLAINED_S)
         if warning:
             text, for_s = f"{warning} {text}", None  # a device shows the time in the place of the text
         self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
         return self._say(
-            Advice(epoch=0, what=counsel, for_s=for_s, way=way[:64], valid_for_s=valid_for_s, text=text), now_s
+            Advice(
+                epoch=0,
+                what=counsel,
+                for_s=for_s,
+                way=way[:64],
+                valid_for_s=valid_for_s,
+                text=text,
+                is_at_limit=is_at_limit,
+            ),
+            now_s,
         )
 
     def _advise_at_gap(self, gap: Gap, person: Target | None, now_s: float) -> Iterable[Effect]:
@@ -312,8 +356,8 @@ class Advisor:
         position = None if person is None or counsel == "wait" else person.position
         way = () if position is None else self._breaks.way_back(position, gap.position)
         self._given.give(counsel, now_s)
-        text = advise_at_gap(gap)
-        advice = Advice(epoch=0, what=counsel, for_s=gap.closes_in_s, way=way[:64], valid_for_s=4.4 * LOOK_S, text=text)
+        text, for_s = advise_at_gap(gap), gap.closes_in_s if gap.closers and not gap.is_assumed else None
+        advice = Advice(epoch=0, what=counsel, for_s=for_s, way=way[:64], valid_for_s=4.4 * LOOK_S, text=text)
         return self._say(advice, now_s)
 
     def _say(self, advice: Advice, now_s: float) -> Iterable[Effect]:
@@ -358,8 +402,16 @@ class Advisor:
     def _can_follow(self) -> bool:
         """Whether the team has robots enough, and no operator holds them."""
         order = self._order()
-        is_held = any(one.robot is None and one.what in ("hold", "meet") for one in self._orders.instructions)
-        return not is_held and (order is None or order.relays_needed <= len(order.placements))
+        return not self._is_held() and (order is None or order.relays_needed <= len(order.placements))
+
+    def _is_held(self) -> bool:
+        return any(one.robot is None and one.what in ("hold", "meet") for one in self._orders.instructions)
+
+
+def _sets_off(state: State) -> bool:
+    """Whether a robot has far to go, and only turns or waits for a moment."""
+    is_active = state.driving is not None and state.driving.activity in ("driving", "waiting")
+    return is_active and len(state.path) > 1 and length(np.array(state.path)) > 1.0
 
 
 def _follow_intention(state: State, driving: DrivingReport, space: Space) -> MemberCourse:

@@ -117,6 +117,11 @@ class BreaksAhead:
         frontier = self._roadmap.world.frontier
         return bool(len(frontier)) and float(frontier_distances_m(frontier, np.array([position]))[0]) < FRONTIER_M
 
+    def spots_near(self, position: Point, within_m: float) -> Floats:
+        """A position, and the spots of the floor to which the person has no farther to walk from it: (n, 2) metres."""
+        spots = self._roadmap.destinations
+        return np.vstack([position, spots.places[spots.lengths(spots.geodesics.nearest(position)) < within_m]])
+
     def way_back(self, start: Point, end: Point) -> tuple[Point, ...]:
         """The person's shortest path between the free positions that are nearest to these."""
         geodesics = self._roadmap.world.space(self._person.radius_m, self._person.start).geodesics

@@ -14,8 +14,17 @@ from msgspec import structs
 from agents.briefing import Person, Rates, Team
 from agents.gap_words import CLOSING
 from agents.records import Advised
-from agents.role import Effect, Event, Heard, Publish, Record
-from agents.situation.advice.advice_words import GIVEN_UP, INTERRUPTED, NEEDED_ELSEWHERE, NO_BASE, OUT_OF_CONTACT, UNLED
+from agents.role import Effect, Event, Heard, Publish, Record, Woken
+from agents.situation.advice.advice_words import (
+    AT_THE_END,
+    GIVEN_UP,
+    INTERRUPTED,
+    NEEDED_ELSEWHERE,
+    NO_BASE,
+    OUT_OF_CONTACT,
+    UNLED,
+)
+from planning.radio.coverage import LIVE_SHARE
 from protocol.messages import Advice, Heartbeat, Point
 
 SILENT_S: Final = 0.7
@@ -42,14 +51,18 @@ class Device:
         person: who carries the device.
         rates: say how often the voters are heard.
         now_s: the present time.
+        by_radio: whether links are by radio, so that no robot need be near.
     """
 
     hears = frozenset({"advice", "state", "heartbeat", "probe"})
 
-    def __init__(self, team: Team, person: Person, rates: Rates, now_s: float) -> None:
+    def __init__(self, team: Team, person: Person, rates: Rates, now_s: float, *, by_radio: bool = False) -> None:
         self.advice = _UNLED
         """What the person should do now."""
         self._silent_s = max(SILENT_S, 1.4 / max(rates.control_hz, rates.heartbeat_hz))
+        self._found_s = 0.0 if by_radio or team.is_outpaced else FOUND_S
+        self._by_radio, self._is_failing = by_radio, False
+        """Whether links are by radio, and whether the best one that this device measures loses most of its frames."""
         self._beats = not person.simulated
         """Whether it shows that this peer is alive. A simulated person does so itself."""
         self._name, self._voters = person.name, frozenset(team.voters.voters)
@@ -85,18 +98,21 @@ class Device:
                 and self._counts(event.envelope.sender, body, now_s)
             ):
                 self._given, self._void_s, self._advisor = body, now_s + body.valid_for_s, event.envelope.sender
+        elif isinstance(event, Woken) and self._by_radio and event.delivery is not None:
+            self._is_failing = max(event.delivery.values(), default=1.0) < LIVE_SHARE
         before, silent_s = self.advice, self._heard_s + self._silent_s
-        if now_s >= silent_s + FOUND_S:
+        if now_s >= silent_s + self._found_s or self._is_failing:
             self.advice, ends_s = _ALONE, math.inf
         elif now_s >= silent_s:
-            self.advice, ends_s = _SILENT, silent_s + FOUND_S
+            self.advice, ends_s = _SILENT, silent_s + self._found_s
         elif self._given is None or now_s >= self._void_s:
             self.advice, ends_s = _NO_BASE if now_s > self._base_s + 2.0 * self._silent_s else _UNLED, silent_s
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
         effects: list[Effect] = []
-        is_news = self.advice.text != before.text and self.advice.text in (NEEDED_ELSEWHERE, GIVEN_UP)
+        is_news = self.advice.text != before.text and self.advice.text in (NEEDED_ELSEWHERE, GIVEN_UP, AT_THE_END)
         is_news |= self.advice.text.startswith(CLOSING) and not before.text.startswith(CLOSING)
+        is_news |= (self.advice.for_s is None) != (before.for_s is None)
         if (
             is_news
             or self.advice.what != before.what

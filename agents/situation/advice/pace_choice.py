@@ -13,6 +13,7 @@ from typing import Final, NamedTuple
 
 from agents.situation.advice.advice_words import PACES, Counsel
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, Stride
+from agents.team.link_margins import AMPLE_DB
 from agents.tracking.target import Target
 from protocol.messages import Point
 
@@ -34,6 +35,12 @@ MARGIN_S: Final = 0.8
 FAR_S: Final = 8.0
 """The estimate may be wrong by about so much walking. That is allowed for where a mistake is dear: in full if the
 nearest robot needs so much longer to come than it may."""
+
+LIKELY_S: Final = 0.4
+"""By radio, a shorter expected break is put down to the doubts of model and track."""
+
+ARRIVED_S: Final = 3600.0
+"""After so long, every robot is at the end of its path."""
 
 MENDED_S: Final = 2.0
 """The time within which robots should end a break. A person is sent back from a longer one."""
@@ -73,6 +80,19 @@ def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lo
     if is_followed and breaks.expect_s(request, (slow,), HEAD_START_S)[0] > 0.5 * slow_s:
         return ChosenPace("slow", is_risky=True)
     return ChosenPace("wait")
+
+
+def choose_pace_by_radio(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, margin_db: float) -> ChosenPace:
+    """The advice for a person whose last link has this measured margin. They wait only for robots that will help."""
+    going, slow = (
+        Stride(pace, (GOES_ON_S if pace <= PACES[before] else SETS_OFF_S) / pace) for pace in (1.0, PACES["slow"])
+    )
+    going_s, slow_s = breaks.expect_s(request, (going, slow))
+    if going_s <= LIKELY_S:
+        return ChosenPace("go" if margin_db >= AMPLE_DB else "slow")
+    if slow_s > LIKELY_S and breaks.expect_s(request, (slow,), ARRIVED_S)[0] < 0.5 * slow_s:
+        return ChosenPace("wait")
+    return ChosenPace("slow", is_risky=slow_s > LIKELY_S)
 
 
 def choose_return(breaks: BreaksAhead, request: AdviceRequest, linked_at: Point | None) -> ChosenPace:

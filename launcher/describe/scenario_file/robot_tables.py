@@ -8,7 +8,7 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import Meta
 
-from agents.briefing import CHARGE_S, MATCHED_M
+from agents.briefing import CHARGE_S, LEAST_PACE, MATCHED_M
 from agents.hardware.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S, ROS_USUAL_LATENCY_S, TURNING_KEYS
 from agents.hardware.profiles import ProfileName as ProfileName
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
@@ -41,9 +41,6 @@ _NO_SCANNER = "{table}.door_margin_m is given, and only a scanner finds the jamb
 
 _NEED_WHEELS = ("latency_s", "usual_latency_s", "deceleration_m_s2", *TURNING_KEYS, "scan_field_deg")
 _NEED_SCANNER = ("scan_hz", "scan_reach_m", "scan_field_deg")
-
-LEAST_PACE = 0.5
-"""Robots with less than this share of a person's speed cannot follow a person who does not wait."""
 
 
 class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):

@@ -49,7 +49,7 @@ def test_who_ignores_the_advice_loses_contact_and_has_been_warned():
     )
     at_s, alone = next((at_s, one) for at_s, one in trace.persons["agent"].advised if one.what == "back")
     assert (alone.is_own, alone.text) == (True, "Out of contact. Go back the way you came.")
-    assert at_s - lost.at_s == pytest.approx(2.0, abs=0.3)
+    assert at_s - lost.at_s == pytest.approx(0.7, abs=0.3)  # robots this slow would not find them in time
     assert metrics.waiting is None
 
 
@@ -64,7 +64,7 @@ def test_who_heeds_arrives_later_and_in_contact(behaviour, announces):
     assert there[-1]
     unhindered_s = 10.5 if behaviour == "replay" else 1.0 + metrics.agent_distance_m / 1.3
     assert metrics.waiting.lost_s == pytest.approx(trail.times_s[there.argmax()] - unhindered_s, abs=1.3)
-    assert metrics.waiting.lost_s > 2.0
+    assert metrics.waiting.waits
     assert "advice cost" in dict(tell_verdict({0: metrics}))["Advice"]
 
 

@@ -1,0 +1,200 @@
+"""What robots do when plans do not bring the base station back. It lies under every policy, and needs no radio model.
+
+============  ===================================================================  ==================================
+rung          what the robots do                                                   the next rung follows when
+============  ===================================================================  ==================================
+mending       they follow the mender (:mod:`agents.leading.planner.mender`)        nobody gets nearer to a post
+returning     the one nearest to the base station returns to its last good place   it hears nothing there, or is late
+going home    it goes on to the base station, and the others close up behind it    it hears nothing there either
+base failed   they return to the person, and the policy plans again
+============  ===================================================================  ==================================
+
+A robot that is late on its way home is replaced by the next one. The ladder ends when the route has been good for some
+seconds. A robot whose route by radio is only failing returns to its last good place, too.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from msgspec import structs
+
+from agents.leading.planner.mender import AT_BASE_M, Mending, is_on_this_side, list_silent, mend
+from agents.leading.planner.tasks import drive_m
+from agents.policies.request import PlanRequest, Rung
+from agents.policies.roadmap import Roadmap
+from agents.team.link_margins import FAILING_DB
+from protocol.messages import Gap, Point, RobotTask
+
+STALLED_S, STALLED_BY_SIGHT_S = 5.0, 15.0
+"""The mender's plan is given up when no robot has got nearer to its post for so long. By sight its model
+is more reliable, and it may rightly wait for a robot that was on its way when it fell silent."""
+
+MENDS_S, MENDS_M = 20.0, 30.0
+"""It is given up in any case after this time, plus the time in which the slowest robot drives so far."""
+
+LISTENS_S: Final = 2.0
+"""A robot listens for so long at the end of a rung."""
+
+WINDING, SPARE_S = 2.0, 5.0
+"""A robot is late after this multiple of its shortest drive, plus so many seconds."""
+
+BEYOND_M: Final = 1.0
+"""A robot does not return to a place that is so much farther from the base station. Its relay has left that link."""
+
+THERE_M: Final = 0.4
+
+OUTAGE_S: Final = 60.0
+"""If the base station has failed, robots without a person or a majority stand for so long before they go home. Where
+peers relay nothing, every short outage looks like that."""
+
+
+def climb(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> tuple[Mending | None, Rung | None]:
+    """The tasks of robots at these positions, or None if the policy is to plan; and the rung for the next request."""
+    heard = {name: at for name, at in robots.items() if name not in request.unheard}
+    base, rung = request.unheard.get(roadmap.team.base), request.memory.rung
+    if base is None:
+        # A single packet does not end the ladder. Robots stay on their rung until the route is good.
+        is_open = rung is not None and rung.robot in heard and rung.robot not in request.margins.steady
+        mending = None if request.memory.keeps_links else mend(roadmap, request, robots)
+        return mending, rung if rung and is_open and request.time_s < rung.until_s else None
+    if not heard:
+        return mend(roadmap, request, robots), None
+    ladder = _Ladder(roadmap, request, heard)
+    if any(math.dist(at, base.position) < AT_BASE_M for at in base.missed_from) or (rung and rung.name == "failed"):
+        return ladder.do_without_base(), Rung("failed")
+    mending = mend(roadmap, request, robots)
+    rung = ladder.step(rung or ladder.begin(), mending, base.heard_s)
+    return (ladder.lead_back(rung, mending) if rung.robot else mending), rung
+
+
+def pull_back(
+    roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask], rung: Rung | None
+) -> tuple[tuple[RobotTask, ...], Rung | None]:
+    """Some tasks of a part that hears the base station, in which no robot stays where its last route fails."""
+    margins, places = request.margins, request.onset.places
+    if rung is None:
+        free = (one.robot for one in tasks if one.robot not in request.sent and one.robot not in request.homeward)
+        failing = {name: places[name] for name in free if margins.routes_db.get(name, math.inf) < FAILING_DB}
+        if failing and (first := _Ladder(roadmap, request, failing).begin()).goal is not None:
+            rung = first if math.dist(first.goal, places[first.robot]) > THERE_M else None
+    if rung is None or rung.goal is None:
+        return tuple(tasks), rung
+    back = RobotTask(robot=rung.robot, goal=rung.goal, insists=True)
+    # The other end of the link may have moved, so robots on posts return to where they were at that time.
+    then = {**places, **margins.good_teams.get(rung.robot, {})}
+    if math.dist(places[rung.robot], rung.goal) <= THERE_M:
+        rung = replace(rung, until_s=min(rung.until_s, request.time_s + LISTENS_S))
+    others = (
+        structs.replace(one, goal=then[one.robot]) if one.ignores_links and not one.insists else one
+        for one in tasks
+        if one.robot != rung.robot
+    )
+    return (back, *others), rung
+
+
+class _Ladder:
+    def __init__(self, roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> None:
+        self._roadmap, self._request, self._robots, self._team = roadmap, request, robots, roadmap.team
+        self._now_s, self._stalled_s = request.time_s, STALLED_S if request.links.radio else STALLED_BY_SIGHT_S
+
+    def begin(self) -> Rung:
+        """Robots that have driven out of a link return at once if a model has misled them, or if they are slow."""
+        places = self._request.margins.good_places
+        has_moved = any(math.dist(at, places.get(name, at)) > THERE_M for name, at in self._robots.items())
+        if has_moved and (self._request.links.radio is not None or self._team.is_outpaced):
+            return self._send_back()
+        return Rung("mending", until_s=self._now_s + self._stalled_s)
+
+    def step(self, rung: Rung, mending: Mending | None, heard_s: float) -> Rung:
+        if rung.goal is None:
+            return self._judge_mending(rung, mending, heard_s)
+        if rung.robot not in self._robots:  # it has driven on beyond this part's hearing
+            return Rung("mending", until_s=self._now_s + self._stalled_s)
+        is_there = self._way_m(rung.robot, rung.goal) <= THERE_M
+        if self._now_s < rung.until_s:
+            return replace(rung, until_s=min(rung.until_s, self._now_s + LISTENS_S)) if is_there else rung
+        if rung.name == "returning":  # if that was the first try, a relay may have died, which the mender knows to mend
+            return (
+                self._go_home(())
+                if rung.is_second
+                else Rung("mending", until_s=self._now_s + self._stalled_s, is_second=True)
+            )
+        return Rung("failed") if is_there else self._go_home((*rung.late, rung.robot))
+
+    def _judge_mending(self, rung: Rung, mending: Mending | None, heard_s: float) -> Rung:
+        posts = () if mending is None else [one for one in mending.tasks if not one.escorts]
+        left_m = sum(self._way_m(one.robot, one.goal) for one in posts if one.robot in self._robots)
+        others_come = mending is not None and mending.gap.is_assumed and bool(mending.gap.closes_in_s)
+        others_come &= self._request.links.radio is None  # by radio, only the model says that their link will hold
+        if others_come or abs(left_m - rung.left_m) > THERE_M:
+            rung = replace(rung, left_m=left_m, until_s=self._now_s + self._stalled_s)
+        last_s = heard_s + MENDS_S + MENDS_M / self._team.least_robot_speed_m_s
+        homes_m = {name: self._way_m(name, self._team.base_position) for name in self._robots}
+        is_detour = self._request.links.radio is not None and left_m > sum(homes_m.values())
+        if (self._now_s < min(rung.until_s, last_s) and not is_detour) or min(homes_m.values()) == math.inf:
+            return rung
+        return self._go_home(()) if rung.is_second else replace(self._send_back(), is_second=True)
+
+    def _send_back(self) -> Rung:
+        robot = self._by_nearness()[0]
+        goal = self._request.margins.good_places.get(robot, self._robots[robot])
+        base, kind = self._team.base_position, self._roadmap.fleet[robot]
+        if drive_m(kind, goal, base, self._request.blocked) > self._way_m(robot, base) + BEYOND_M:
+            goal = self._robots[robot]
+        return Rung("returning", robot, goal, self._deadline_s(robot, goal))
+
+    def _go_home(self, late: tuple[str, ...]) -> Rung:
+        base = self._team.base_position
+        for robot in self._by_nearness():
+            if robot not in late and self._way_m(robot, base) < math.inf:
+                x, y = self._roadmap.fleet[robot].graph.geodesics.nearest(base).tolist()
+                return Rung("going_home", robot, (x, y), self._deadline_s(robot, base), late=late)
+        return Rung("failed")
+
+    def lead_back(self, rung: Rung, mending: Mending | None) -> Mending:
+        """An escort stays with its person. The others take their last good places, or that of the robot before."""
+        assert rung.goal is not None
+        given = {one.robot: one for one in (self._request.tasks if mending is None else mending.tasks)}
+        tasks, ahead = [RobotTask(robot=rung.robot, goal=rung.goal, insists=True)], rung.robot
+        for name in (one for one in self._by_nearness() if one != rung.robot):
+            if name in given and (given[name].escorts or name in self._request.homeward):
+                tasks.append(given[name])
+                continue
+            place = self._request.margins.good_places.get(ahead if rung.name == "going_home" else name)
+            tasks.append(RobotTask(robot=name, goal=place or self._robots[name]))
+            ahead = name
+        left_m = self._way_m(rung.robot, rung.goal)
+        left_s, closers = left_m / self._team.speed_of(rung.robot), (rung.robot,) if left_m > THERE_M else ()
+        is_hopeful = rung.name == "returning" and left_s < math.inf
+        gap = structs.replace(
+            Gap(position=self._team.base_position) if mending is None else mending.gap,
+            closers=closers, closes_in_s=round(left_s, 1) if is_hopeful else None, is_assumed=False,
+        )  # fmt: skip
+        return Mending(tuple(tasks), gap, {})
+
+    def do_without_base(self) -> Mending | None:
+        request, team = self._request, self._team
+        if team.voters.is_majority(self._robots) or any(is_on_this_side(one, request, team) for one in request.targets):
+            return None
+        is_over = self._now_s > max(one.heard_s for one in request.unheard.values()) + OUTAGE_S
+        tasks = (
+            RobotTask(
+                robot=name, goal=request.homeward.get(name, team.starts[name] if is_over else at), insists=is_over
+            )
+            for name, at in self._robots.items()
+        )
+        return Mending(tuple(tasks), Gap(position=team.base_position, silent=list_silent(request, team)), {})
+
+    def _by_nearness(self) -> list[str]:
+        return sorted(self._robots, key=lambda name: self._way_m(name, self._team.base_position))
+
+    def _way_m(self, robot: str, goal: Point) -> float:
+        return drive_m(self._roadmap.fleet[robot], self._robots[robot], goal, self._request.blocked)
+
+    def _deadline_s(self, robot: str, goal: Point) -> float:
+        drive_s = self._way_m(robot, goal) / self._team.speed_of(robot)
+        return self._now_s + (WINDING * drive_s + SPARE_S if drive_s < math.inf else 0.0)

@@ -1,0 +1,340 @@
+"""The default policy's plan for a team that cannot spare an escort: contact first, then the person's position.
+
+Each robot gets a post. The posts are joined to the base station, and cover most of where the person is heading
+(:mod:`agents.policies.covering.demand`). A post from which a robot ranges the person is worth a little more, so a fast
+robot follows as far as its own link allows. A slow robot goes ahead, and stays.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+from itertools import combinations, pairwise
+from typing import Final
+
+import networkx as nx
+import numpy as np
+from scipy.optimize import linear_sum_assignment
+from scipy.spatial.distance import cdist
+
+from agents.policies.covering.demand import Demand, find_demand
+from agents.policies.covering.leash import hold_on_leash
+from agents.policies.covering.tables import CoverTables, choose_posts, find_in_the_way
+from agents.policies.detours import find_detours
+from agents.policies.fleet import KEEPS_UP
+from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
+from agents.policies.situation import PlannedPosts, Situation
+from agents.team.link_margins import AMPLE_DB, GOOD_DB
+from planning.arrays import Bools, Floats, Ints
+from planning.environment.certain_sight import pulled_inside
+from planning.links.best_cover import CoverProblem, improve_cover
+from planning.paths.geodesic import NO_WAY_M
+from planning.placements.wider_placements import WiderPlacements
+from protocol.messages import Branch, ChainReason, Placement, Plan, Point, Router
+
+MOST_ROBOTS: Final = 6
+"""The search over pairs of robots is too dear for a larger team."""
+
+MOST_FAST: Final = 3
+"""A larger team of fast robots does better with an escort, who shows where the person turns."""
+
+SPOTS: Final = 200
+"""So many spots count: those with the greatest demand that the base station does not meet."""
+
+HERE, RANGED, CALLED = 1.0, 0.08, 0.5
+"""Beside 1 for all the floor ahead: the worth of covering the person where they are, of ranging them, and of ranging
+one who has called for help."""
+
+RANGES, NEAREST_M, RANGES_M = 0.8, 1.5, 10.0
+"""One robot gains this share of the worth of ranging from the first distance, and 1/e of that from the second."""
+
+HOP, KEPT_HOP = 0.1, 0.02
+"""The cost of a link in the chain, beside the logarithm of its chance; and that of a link which the chain has now."""
+
+LATE_S, SLOW_LATE_S = 8.0, 150.0
+"""A spot that is covered so long after the person could be there is worth 1/e; the second time is for slow robots."""
+
+METRE, CHANGE, SLOW_CHANGE = 0.001, 0.025, 0.04
+"""The cost of each metre to a post, and of giving a post up; the latter for a slow robot."""
+
+LOYAL: Final = 0.05
+"""Robots exchange their posts only if that saves this share of their squared driving times."""
+
+AWAY: Final = 0.002
+"""The cost of each metre from the person. So a robot that covers nothing yet moves up."""
+
+IN_DOOR, AT_CORNER, CORNER_M = 0.15, 0.02, 0.4
+"""The cost of a post in a door, and of one that leaves less than this room at a corner, where shortest paths pass."""
+
+AVOIDED_S, AVOIDED_M = 40.0, 1.5
+"""Plans avoid a link that has failed, or a post that cannot be reached, for so long and within this distance."""
+
+TRIES: Final = 3
+"""Posts that lie beyond a break are ruled out so often. Then the robots stay where they are."""
+
+RETURNS_S, RETURNS_M = 4.0, 4.0
+"""A robot that has fallen silent gets this time, and that for this drive, to come back before the others move on."""
+
+STALLS_S: Final = 3.0
+"""Posts count as unreachable when the leash has held all robots for so long."""
+
+THERE_M: Final = 0.4
+
+
+@dataclass(frozen=True, eq=False)
+class CoverMemory:
+    """What one plan hands on to the next. Times are mission time."""
+
+    demand: Demand | None = None
+    posts: Mapping[str, Point] = field(default_factory=dict)
+    failed: Mapping[tuple[Point, Point], float] = field(default_factory=dict)
+    """The ends of each link that has failed against the model → when."""
+    barred: Mapping[Point, float] = field(default_factory=dict)
+    """A post that a robot could not reach without a break → when."""
+    moved_s: float = 0.0
+    """When the leash last let the team get on."""
+
+
+class Covering:
+    """Plans the posts of one team on one floor. Every answer is a function of its arguments alone."""
+
+    def __init__(self, roadmap: Roadmap) -> None:
+        self._roadmap, self._team = roadmap, roadmap.team
+        self._tables: CoverTables | None = None
+
+    @cached_property
+    def _rows(self) -> Ints:
+        return choose_posts(self._roadmap)
+
+    def _tables_of(self, request: PlanRequest) -> CoverTables:
+        if (tables := self._tables) is None or tables.links != request.links:
+            tables = self._tables = CoverTables(self._roadmap, self._roadmap.graph.positions[self._rows], request.links)
+        return tables
+
+    def _is_slow(self, robot: str) -> bool:
+        return self._team.speed_of(robot) < KEEPS_UP * self._team.person_speed_m_s
+
+    def is_due(self, situation: Situation) -> bool:
+        """Whether this plan serves a situation: no robot keeps up with the one person, or the chain may need all."""
+        request, robots = situation.plan_request, situation.robots
+        if len(self._team.persons) > 1 or len(robots) > MOST_ROBOTS:
+            return False
+        person = request.target
+        if request.homeward or person.chains > 1 or person.is_meeting_place or self._team.nodes_per_robot:
+            return False
+        if (person.track is None and not person.announced_path) or len(request.world.frontier) or not len(self._rows):
+            return False
+        if request.links.radio is None:
+            return self._team.is_outpaced and self._roadmap.briefing.radio.is_relayed and not person.announced_path
+        if all(map(self._is_slow, robots)):
+            return True
+        if len(self._team.robots) > MOST_FAST:
+            return False
+        has_begun = isinstance(request.memory.of_policy, CoverMemory)  # so that the team does not waver
+        return not person.announced_path and self._tables_of(request).robots_needed + has_begun >= max(len(robots), 2)
+
+    def plan(self, situation: Situation) -> PlannedPosts:
+        """The posts, and the chain that the robots make now."""
+        request, robots, now_s = situation.plan_request, situation.robots, situation.plan_request.time_s
+        before = request.memory.of_policy
+        before = before if isinstance(before, CoverMemory) else CoverMemory(moved_s=now_s)
+        tables, demand = (
+            self._tables_of(request),
+            find_demand(self._roadmap.destinations, request.target, before.demand, now_s),
+        )
+        failed = {ends: at_s for ends, at_s in before.failed.items() if now_s < at_s + AVOIDED_S} | _find_failed(
+            request
+        )
+        barred = {post: at_s for post, at_s in before.barred.items() if now_s < at_s + AVOIDED_S}
+        # Silence is a measurement: a robot that has fallen silent on its way does not try that post again soon.
+        barred |= {post: now_s for name, post in before.posts.items() if name in request.unheard}
+        posts = self._choose(situation, tables, demand, CoverMemory(demand, before.posts, failed, barred))
+        goals = hold_on_leash(self._roadmap, tables, request, posts, demand.guesses)
+        if (then := self._await_silent(request)) is not None:
+            goals = posts = {name: then.get(name, at) for name, at in robots.items()}
+        gets_on = goals == posts or any(math.dist(goals[name], at) > THERE_M for name, at in robots.items())
+        if is_stalled := not gets_on and now_s > before.moved_s + STALLS_S:
+            barred |= {post: now_s for name, post in posts.items() if goals[name] != post}
+        memory = CoverMemory(demand, posts, failed, barred, now_s if gets_on or is_stalled else before.moved_s)
+        plan = self._read_chain(request, tables, goals, demand)
+        return PlannedPosts.of(
+            plan, memory=memory, attended=[request.target.name], keeps_links=request.links.radio is not None
+        )
+
+    def _await_silent(self, request: PlanRequest) -> Mapping[str, Point] | None:
+        """Where the robots last heard one that has just taken the person's contact along; None if there is none."""
+        if request.links.radio is not None and request.target.name not in request.margins.routes_db:
+            for name, one in request.unheard.items():
+                is_robot = name in self._team.robots
+                if is_robot and request.time_s < one.heard_s + RETURNS_S + RETURNS_M / self._team.speed_of(name):
+                    return request.margins.good_teams.get(name, {})
+        return None
+
+    def _choose(
+        self, situation: Situation, tables: CoverTables, demand: Demand, memory: CoverMemory
+    ) -> dict[str, Point]:
+        """The stops are the base station, the robots' positions, their posts so far, and the posts of the floor."""
+        request, robots, count = situation.plan_request, situation.robots, len(situation.robots)
+        kept = (memory.posts.get(name, at) for name, at in robots.items())
+        own = np.array([self._team.base_position, *robots.values(), *kept])
+        stops = np.vstack([own, self._roadmap.graph.positions[self._rows]])
+        from_own = tables.cover(own, self._roadmap.destinations.places)
+        from_own[0] = tables.cover(tables.fixed, self._roadmap.destinations.places).max(axis=0)
+        columns = np.argsort(demand.weights * (from_own[0] - 1.0))[:SPOTS]
+        ahead = np.vstack([from_own[:, columns], tables.posts_cover(columns)])
+        here, ranges = tables.cover(stops, demand.guesses), _price_ranging(tables, stops, demand.guesses)
+        here[0] = tables.cover(tables.fixed, demand.guesses).max(axis=0)
+        covers, each = np.hstack([ahead, here, ranges]), np.full(len(demand.guesses), 1.0 / len(demand.guesses))
+        ranged = 0.0 if request.target.announced_path else CALLED if request.target.has_called else RANGED
+        weights = np.concatenate([demand.weights[columns], HERE * each, ranged * each]) * (1.0 - covers[0])
+        due_s = np.append(demand.away_m[columns] / self._team.person_speed_m_s, np.zeros(2 * len(each)))
+        is_taken = cdist(stops, np.reshape(situation.obstacles, (-1, 2))) < self._roadmap.apart_m
+        stands = self._price_standing(stops, demand)
+        misses, drives_s, costs = [], [], np.empty((count, len(stops)))
+        for row, name in enumerate(robots):
+            ways_m, is_slow = self._measure_ways_m(name, own[1 + row], own, request), self._is_slow(name)
+            drives_s.append(ways_m / self._team.speed_of(name))
+            late_s = np.maximum(drives_s[-1][:, None] - due_s, 0.0)
+            already = np.minimum(covers, covers[1 + row])
+            misses.append(1.0 - already - (covers - already) * np.exp(-late_s / (SLOW_LATE_S if is_slow else LATE_S)))
+            costs[row] = (
+                stands
+                + METRE * ways_m
+                + (SLOW_CHANGE if is_slow else CHANGE) * (np.arange(len(stops)) != 1 + count + row)
+            )
+            barred = np.reshape([*memory.barred], (-1, 2))
+            is_unfit = np.asarray(is_taken.any(axis=1) | (cdist(stops, barred) < AVOIDED_M).any(axis=1))
+            is_unfit[: 1 + count] = np.arange(1 + count) != 1 + row
+            costs[row, is_unfit] = math.inf
+        linked, is_apart = (
+            self._link(request, tables, stops, [*robots], memory),
+            cdist(stops, stops) > self._roadmap.apart_m,
+        )
+        is_apart[1 : 1 + count, 1 : 1 + count] = True
+        problem = CoverProblem(linked, is_apart, misses, costs, weights)
+        for _ in range(TRIES):
+            chosen = improve_cover(problem, range(1 + count, len(own))) or improve_cover(problem, range(1, 1 + count))
+            if chosen is None:
+                break
+            posts = _hand_out(robots, np.array(drives_s)[:, chosen], stops[chosen])
+            if (found := self._find_break(tables, robots, posts)) is None:
+                return posts
+            # No chain reaches a place on that robot's path, so all stops beyond it are out of its reach.
+            row, name = [*robots].index(found[0]), found[0]
+            onward_s = self._measure_ways_m(name, found[1], own, request) / self._team.speed_of(name)
+            is_beyond = onward_s[1 + row] + onward_s <= drives_s[row] + AVOIDED_M / self._team.speed_of(name)
+            is_beyond[: 1 + count] = False
+            costs[:, is_beyond] = math.inf
+        return dict(robots)
+
+    def _find_break(
+        self, tables: CoverTables, robots: Mapping[str, Point], posts: Mapping[str, Point]
+    ) -> tuple[str, Floats] | None:
+        """A robot that cannot stay joined on its way to its post, and where it would be cut off."""
+        for name, position in robots.items():
+            paths = self._roadmap.fleet[name].graph.geodesics
+            if math.dist(position, posts[name]) > AVOIDED_M:
+                path = paths.path(paths.nearest(position), paths.nearest(posts[name]))
+                if (place := tables.find_break(path, len(robots))) is not None:
+                    return name, place
+        return None
+
+    def _price_standing(self, stops: Floats, demand: Demand) -> Floats:
+        """The cost (s,) of being far from the person, or in their way."""
+        away_m = np.hypot(*self._roadmap.graph.free.space.offsets(demand.middle, stops).T)
+        corners_m = cdist(stops, self._roadmap.world.likely.reflex_vertices).min(axis=1, initial=math.inf)
+        costs = AWAY * away_m + AT_CORNER * (corners_m < self._team.envelope.clear_radius_m + CORNER_M)
+        return np.asarray(costs + IN_DOOR * find_in_the_way(self._roadmap, stops))
+
+    def _link(
+        self, request: PlanRequest, tables: CoverTables, stops: Floats, robots: list[str], memory: CoverMemory
+    ) -> Bools:
+        """Which stops are linked. A measurement goes before the model."""
+        links, own, linked = request.links, 1 + 2 * len(robots), np.empty((len(stops), len(stops)), np.bool_)
+        linked[own:, own:], linked[:own] = tables.linked, links.linked(pulled_inside(links.sight, stops[:own]), stops)
+        linked[:, :own] = linked[:own].T
+        for ends in memory.failed:
+            one, other = cdist(ends, stops) < AVOIDED_M
+            linked[np.ix_(one, other)] = linked[np.ix_(other, one)] = False
+        names, is_at = [self._team.base, *robots], cdist(stops[: 1 + len(robots)], stops) < THERE_M
+        for row, name in enumerate(names):
+            for other_name, measured_db in request.margins.of(name).items():
+                if other_name in names and measured_db >= AMPLE_DB:
+                    linked[np.ix_(is_at[row], is_at[names.index(other_name)])] = True
+        return linked
+
+    def _measure_ways_m(self, robot: str, start: Floats, own: Floats, request: PlanRequest) -> Floats:
+        """How far a robot has to drive to some positions (m, 2), and then to each post of the floor; inf: it cannot."""
+        kind = self._roadmap.fleet[robot]
+        paths = kind.graph.geodesics
+        (x, y), ends = paths.nearest(start).tolist(), np.array([paths.nearest(one) for one in own])
+        if (detours := find_detours(kind, request.blocked)) is None:
+            near_m, far_m = paths.lengths((x, y), ends), kind.graph.distances_from((x, y))
+        else:
+            near_m, far_m = detours.lengths_m((x, y), ends), detours.to_placements_m((x, y))
+        if isinstance(kind.graph, WiderPlacements):
+            far_m = np.where(kind.graph.alike, far_m, math.inf)
+        ways_m = np.append(near_m, far_m[self._rows])
+        return np.where(ways_m < NO_WAY_M, ways_m, math.inf)
+
+    def _read_chain(
+        self, request: PlanRequest, tables: CoverTables, goals: Mapping[str, Point], demand: Demand
+    ) -> Plan:
+        """The plan whose chain is the route to the person that will lose least. It changes only for a better one."""
+        base, person, routers = self._team.base, request.target.name, request.links.working_routers
+        members = {base: self._team.base_position, **goals, **routers, person: tuple(demand.middle.tolist())}
+        places, names = np.array([*members.values()]), [*members]
+        chances, before = tables.cover(places, places), () if request.previous is None else request.previous.edges
+        graph: nx.Graph[str] = nx.Graph()
+        for (i, one), (j, other) in combinations(enumerate(names), 2):
+            hop = KEPT_HOP if (one, other) in before or (other, one) in before else HOP
+            graph.add_edge(one, other, weight=hop - math.log(chances[i, j] + 1e-6))
+        route = nx.shortest_path(graph, base, person, weight="weight")
+        relays = [name for name in route if name in goals]
+        order = (*relays, *(name for name in goals if name not in relays))
+        return Plan(
+            placements=tuple(Placement(robot=name, position=goals[name], spare=name not in relays) for name in order),
+            edges=tuple(pairwise(route)),
+            routers=tuple(Router(name=name, position=routers[name]) for name in route if name in routers),
+            cost=float(nx.path_weight(graph, route, "weight")),
+            relays_needed=len(relays),
+            why=ChainReason(agent=request.target.position),
+            branches=tuple(
+                Branch(agent=name, state="kept", robots=order, relays_needed=len(relays))
+                for name in self._team.named_persons
+            ),
+        )
+
+
+def _hand_out(robots: Mapping[str, Point], drives_s: Floats, posts: Floats) -> dict[str, Point]:
+    """Who takes which of k posts (k, 2), given the driving times (k, k).
+
+    The robot in front goes on, and the next one takes its post. That is quicker, and nobody has to overtake.
+    """
+    squares = np.minimum(drives_s, 1e4) ** 2 * (1.0 - LOYAL * np.eye(len(robots)))
+    return {
+        name: (x, y) for name, (x, y) in zip(robots, posts[linear_sum_assignment(squares)[1]].tolist(), strict=True)
+    }
+
+
+def _price_ranging(tables: CoverTables, stops: Floats, person: Floats) -> Floats:
+    """How well (s, g), from 0 to 1, a robot at each stop would range a person at each guess."""
+    apart_m = cdist(stops, person)
+    sees = tables.drawn.in_sight.between(person, stops).T
+    return np.asarray(RANGES * sees * np.exp(-((apart_m / RANGES_M) ** 2)) * (apart_m > NEAREST_M))
+
+
+def _find_failed(request: PlanRequest) -> dict[tuple[Point, Point], float]:
+    """The links between members that are measured to fail, although the model counts on them."""
+    places, failed = request.onset.places, {}
+    for ends, measured_db in request.margins.links_db.items():
+        if measured_db < GOOD_DB and ends <= places.keys() - request.unheard.keys():
+            one, other = (
+                (round(2.0 * x) / 2.0, round(2.0 * y) / 2.0) for x, y in map(places.__getitem__, sorted(ends))
+            )
+            if request.links.strained.direct(one, other):
+                failed[one, other] = request.time_s
+    return failed

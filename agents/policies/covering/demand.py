@@ -1,0 +1,75 @@
+"""How much each spot of the floor needs coverage: the chance that the person passes it, and how soon."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+import numpy as np
+
+from agents.tracking.target import Target
+from planning.arrays import Floats
+from planning.paths.geodesic import NO_WAY_M
+from planning.paths.geodesic_table import GeodesicTable
+
+GUESSES: Final = 12
+"""So many particles stand for the person's position."""
+
+TRAIL_M: Final = 3.0
+"""The person's heading is read from their last one or two steps of this length. So it outlasts a wait."""
+
+DETOUR_M, TURNS = 1.5, 0.04
+"""A goal is e times less likely for each such detour that those steps would be, but keeps this share of its chance."""
+
+ASIDE_M: Final = 0.5
+"""A spot lies on the path to a goal if it is no greater a detour."""
+
+SOON_M: Final = 20.0
+"""A spot that lies so much farther ahead counts e times less."""
+
+FADES_S: Final = 1.0
+"""The demand is the mean of about so long a time, which evens out the noise of the track."""
+
+
+@dataclass(frozen=True, eq=False)
+class Demand:
+    """The demand of one person on the n spots of a table. Positions are metres in the map frame."""
+
+    time_s: float
+    guesses: Floats
+    """(g, 2): where the person may be."""
+    middle: Floats
+    """(2,): the guess that is nearest to the others."""
+    trail: tuple[Floats, Floats]
+    """Two earlier positions, the older one first."""
+    away_m: Floats
+    """(n,): how far the person has to walk to each spot."""
+    weights: Floats
+    """(n,), sum 1."""
+
+
+def find_demand(spots: GeodesicTable, person: Target, before: Demand | None, now_s: float) -> Demand:
+    """The demand of a person who has a track or an announced path. O(n²)."""
+
+    def measure_m(start: Floats) -> Floats:
+        return np.minimum(spots.lengths(spots.geodesics.nearest(start)), NO_WAY_M)
+
+    places = np.array(person.announced_path[:1]) if person.track is None else person.track.places
+    guesses = places[np.linspace(0, len(places) - 1, GUESSES).astype(np.int64)]
+    apart_m = np.linalg.norm(guesses[:, None] - guesses, axis=2).mean(axis=1)
+    middle = guesses[apart_m.argmin()]
+    trail = (middle, middle) if before is None else before.trail
+    if np.linalg.norm(middle - trail[1]) > TRAIL_M + apart_m.min():
+        trail = trail[1], middle
+    away_m = measure_m(middle)
+    if len(person.announced_path) > 1:
+        chances = np.exp(-measure_m(np.array(person.announced_path[-1])) / DETOUR_M) + 1e-4
+    else:
+        detours_m = away_m - measure_m(trail[0])
+        chances = np.exp((detours_m.min() - detours_m) / DETOUR_M) + TURNS
+    passes = away_m[:, None] + spots.between <= away_m + ASIDE_M
+    weights = (passes @ chances) * np.exp((away_m.min() - away_m) / SOON_M)
+    weights /= weights.sum()
+    if before is not None:
+        weights += np.exp((before.time_s - now_s) / FADES_S) * (before.weights - weights)
+    return Demand(now_s, guesses, middle, trail, away_m, weights)

@@ -1,0 +1,64 @@
+"""Chooses posts for a few robots that stay joined to a base station, and cover most of a demand.
+
+That is a connected maximum coverage problem, which is NP-hard. The search moves one pair of robots at a time to its
+best two posts, so it is exact for one or two robots, and finds a local optimum for more.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import combinations
+from typing import NamedTuple
+
+import numpy as np
+
+from planning.arrays import Bools, Floats, Ints
+from planning.environment.connectivity import component_labels
+
+
+class CoverProblem(NamedTuple):
+    """k robots, p posts and n spots. Post 0 is the base station."""
+
+    linked: Bools
+    """(p, p), symmetric."""
+    is_apart: Bools
+    """(p, p): which two posts can both be taken."""
+    misses: Sequence[Floats]
+    """For each robot (p, n): the chance that it does not cover a spot from a post."""
+    costs: Floats
+    """(k, p): what each post costs each robot; inf if it cannot go there."""
+    weights: Floats
+    """(n,): the cost of each spot that no robot covers."""
+
+
+def improve_cover(problem: CoverProblem, posts: Sequence[int]) -> list[int] | None:
+    """Posts that are joined, after one round over all pairs of robots; None if it finds none. O(k² p² n)."""
+    chosen, is_joined = [*posts], False
+    for robots in combinations(range(len(chosen)), min(len(chosen), 2)):
+        costs, rows = _price(problem, chosen, robots)
+        if costs.size and costs.min() < np.inf:
+            is_joined = True
+            for robot, own, best in zip(robots, rows, np.unravel_index(costs.argmin(), costs.shape), strict=True):
+                chosen[robot] = int(own[best])
+    return chosen if is_joined else None
+
+
+def _price(problem: CoverProblem, posts: Sequence[int], robots: Sequence[int]) -> tuple[Floats, list[Ints]]:
+    """The cost of each choice of one or two robots while the others stay, and the posts along its axes."""
+    linked, weights, taken = problem.linked, problem.weights, [0]
+    for robot, post in enumerate(posts):
+        if robot not in robots:
+            weights = weights * problem.misses[robot][post]
+            taken.append(post)
+    labels = np.asarray(component_labels(np.ascontiguousarray(linked[np.ix_(taken, taken)])))
+    touches = np.array([linked[taken][labels == label].any(axis=0) for label in np.unique(labels)])
+    is_fit = problem.is_apart[taken[1:]].all(axis=0) & linked[touches.any(axis=0)].any(axis=0)
+    rows = [np.flatnonzero(is_fit & (problem.costs[robot] < np.inf)) for robot in robots]
+    misses = [problem.misses[robot][own] for robot, own in zip(robots, rows, strict=True)]
+    costs = [problem.costs[robot, own] for robot, own in zip(robots, rows, strict=True)]
+    if len(robots) == 1:
+        return np.where(touches[:, rows[0]].all(axis=0), misses[0] @ weights + costs[0], np.inf), rows
+    first, second, pairs = touches[:, rows[0], None], touches[:, None, rows[1]], np.ix_(*rows)
+    is_joined = (first | second).all(axis=0) & (linked[pairs] | (first & second).any(axis=0))
+    total = (misses[0] * weights) @ misses[1].T + costs[0][:, None] + costs[1]
+    return np.where(is_joined & problem.is_apart[pairs], total, np.inf), rows

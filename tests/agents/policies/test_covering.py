@@ -1,0 +1,58 @@
+"""Robots that cannot spare an escort take the posts that cover most, and keep the links that they measure."""
+
+from dataclasses import replace
+
+import numpy as np
+import pytest
+
+from agents.peer.composition import Casting
+from agents.policies.covering.leash import hold_on_leash
+from agents.policies.covering.tables import CoverTables
+from agents.team.link_margins import Margins
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import find_scenario
+from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
+from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.campaigns.ordinary import judge_mission, run_mission
+from tests.missions import make_mission
+from tests.plan_requests import make_request
+
+CORNER = Environment([(0, 0), (24, 0), (24, 25), (21, 25), (21, 3), (0, 3)])
+BASE, GOAL = (1.0, 1.5), (22.5, 24.0)
+
+
+@pytest.fixture(scope="module")
+def team():
+    radio = RadioModel(model="path-loss", links="radio", wall_db=18.0)
+    return Casting(make_mission(BASE, (6.0, 1.5), [(3.0, 1.5)], radio=radio, robot_speed_m_s=0.3), CORNER)
+
+
+def test_a_slow_robot_goes_ahead_to_the_corner_and_stays_there(team):
+    planner = team.team_planner()
+    first = planner.plan(make_request(team, stand(BASE, robot1=(3.0, 1.5)), [(6.0, 1.5), (21.3, 2.7), GOAL]))
+    (task,) = first.tasks
+    assert task.escorts is None and CORNER.sees(task.goal, BASE) and CORNER.sees(task.goal, GOAL)
+    later = make_request(team, stand(BASE, robot1=task.goal), [(22.5, 15.0), GOAL], memory=first.memory, time_s=70.0)
+    (task,) = planner.plan(later).tasks
+    assert CORNER.sees(task.goal, BASE) and CORNER.sees(task.goal, GOAL)
+
+
+@pytest.mark.parametrize(("measured_db", "goes"), [(50.0, True), (6.0, False)])
+def test_a_robot_does_not_drive_on_from_a_link_that_is_weak_against_the_model(team, measured_db, goes):
+    request, post = make_request(team, stand(BASE, robot1=(4.0, 1.5)), [(6.0, 1.5)]), {"robot1": (22.0, 1.5)}
+    request = replace(request, margins=Margins("base", {frozenset(("base", "robot1")): measured_db}))
+    tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
+    goal = hold_on_leash(team.roadmap, tables, request, post, np.array([(6.0, 1.5)]))["robot1"]
+    assert goal == (post["robot1"] if goes else pytest.approx((4.0, 1.5), abs=0.4))
+
+
+@pytest.mark.parametrize("seed", [0, pytest.param(1, marks=pytest.mark.long), pytest.param(2, marks=pytest.mark.long)])
+def test_the_first_ordinary_missions_keep_the_rules(seed):
+    assert not run_mission(seed, duration_s=45.0).problems
+
+
+@pytest.mark.long
+def test_the_person_of_lab_tour_reaches_rooms_and_the_team_keeps_the_rules():
+    outcome = judge_mission(prepare(find_scenario("lab_tour"), lambda _: None), 0, 90.0)
+    assert not outcome.problems and outcome.goals > outcome.given_up

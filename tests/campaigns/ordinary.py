@@ -1,0 +1,142 @@
+"""Campaign: missions as users write them, in which nothing fails and the person heeds the advice.
+
+    python -m tests.campaigns.ordinary [--missions 15] [--first 0] [--pictures FOLDER] [MAP ...]
+
+A seed draws the floor, the base station's position, a profile or none, one to four robots, the kind of link, the loss
+of a wall, and whether the plan lacks furniture. The command ends with status 1 if a mission fails, or breaks a rule of
+:mod:`tests.campaigns.ordinary_rules`.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import math
+import tempfile
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+from random import Random
+from statistics import mean
+from typing import NamedTuple
+
+import shapely
+
+import maps
+from agents.hardware.profiles import PROFILES
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.review.judging.report import measure
+from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.virtual_team import simulate
+from launcher.simulate.workers.mission_pool import run_seeds
+from planning.environment import Environment
+from tests.campaigns.ordinary_rules import MissionRecorder, count_goals, find_broken_rules
+from tests.figures.furnishing import furnish
+from tests.figures.scenarios import FLOOR12
+from tests.yardstick.picture import draw_tour
+
+MAPS = (
+    *(str(maps.path(name)) for name in ("office", "l457", "room3")),
+    *(str(FLOOR12.with_stem(name)) for name in ("floor11", "floor14", "floor15")),
+)
+
+DURATION_S = 90.0
+
+DRAWS = 30
+"""A scenario that is refused, as for want of room around the base station, is drawn again so often."""
+
+
+class Outcome(NamedTuple):
+    what: str
+    contact: float
+    goals: int
+    given_up: int
+    """The goals that the team could have covered and that the person has done with, and those that they gave up."""
+    problems: list[str]
+
+
+def draw_scenario(chance: Random, floors: Sequence[str], folder: Path) -> tuple[str, str]:
+    """The text of a scenario, and some words on it."""
+    name, profile, count = chance.choice(floors), chance.choice([None, *PROFILES]), chance.randint(1, 4)
+    links, wall_db, floor = chance.choice(["radio", "radio", "sight"]), chance.randint(5, 25), Environment.load(name)
+    room, (x0, y0, x1, y1) = floor.polygon.buffer(-0.9), floor.bounds
+    for _ in range(10_000):
+        base, angle = (round(chance.uniform(x0, x1), 2), round(chance.uniform(y0, y1), 2)), chance.uniform(0, math.tau)
+        start = round(base[0] + 2.0 * math.cos(angle), 2), round(base[1] + 2.0 * math.sin(angle), 2)
+        if room.contains(shapely.LineString([base, start])):
+            break
+    text = f"""map = {json.dumps(name)}
+base.position = {list(base)}
+agent = {{ start = {list(start)}, behaviour = "tour", announces = false, speed_m_s = 1.3, heeds = true }}
+robots.count = {count}
+robots.scanner = true
+robots.{f'profile = "{profile}"' if profile else 'body = "differential"'}
+"""
+    what = f"{count} × {profile or 'no profile'} on {Path(name).stem} by {links}"
+    if links == "radio":
+        has_signals = chance.random() < 0.7
+        text += 'radio = { model = "path-loss", links = "radio" }\n'
+        text += 'ranging = { tag = "helmet", simulated.model = "building" }\n'
+        text += f"world.radio = {{ wall_db = {wall_db}, gives_signal = {json.dumps(has_signals)} }}\n"
+        what += f", {wall_db} dB" + ", no signal strengths" * (not has_signals)
+    else:
+        text += 'radio.model = "sight"\n'
+    if chance.random() < 0.3:
+        with suppress(ValueError):  # a small floor has no room for it
+            furnish(floor, [base, start], chance.randrange(1000), closes=False).save(folder / "furnished.json")
+            text, what = f'{text}world.map = "furnished.json"\n', f"{what}, unknown furniture"
+    return text, what
+
+
+def run_mission(
+    seed: int, floors: Sequence[str] = MAPS, duration_s: float = DURATION_S, pictures: Path | None = None
+) -> Outcome:
+    chance = Random(seed)
+    with tempfile.TemporaryDirectory() as folder:
+        for left in reversed(range(DRAWS)):
+            text, what = draw_scenario(chance, floors, Path(folder))
+            (file := Path(folder, "ordinary.toml")).write_text(text, encoding="utf-8")
+            try:
+                ready = prepare(file, lambda _: None)
+                break
+            except ScenarioFault:
+                if not left:
+                    raise
+    return judge_mission(ready, seed, duration_s, what, pictures)
+
+
+def judge_mission(ready, seed: int, duration_s: float, what: str = "", pictures: Path | None = None) -> Outcome:
+    seen, plan = MissionRecorder(), ready.environment
+    trace = simulate(ready.mission, plan, recorder=seen, seed=seed, duration_s=duration_s, casting=ready.casting)
+    metrics = measure(trace, plan)
+    if pictures is not None:
+        draw_tour(trace, metrics, trace.true_floor or plan, pictures / f"{seed}.png")
+    problems = [*metrics.failures, *metrics.first_errors, *find_broken_rules(trace, metrics, seen)]
+    return Outcome(what, counted_shares(metrics)[0].chain_connected, *count_goals(trace, ready, seen), problems)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("floors", nargs="*", type=Path, help="files of single floors; default: six of the repository")
+    parser.add_argument("--missions", type=int, default=15)
+    parser.add_argument("--first", type=int, default=0, help="the first seed")
+    parser.add_argument("--pictures", type=Path, help="a folder for the tracks of each mission")
+    options = parser.parse_args()
+    floors, found = [str(one.resolve()) for one in options.floors] or MAPS, []
+    seeds = range(options.first, options.first + options.missions)
+    outcomes = run_seeds(lambda seed: run_mission(seed, floors, pictures=options.pictures), seeds)
+    for seed, one in zip(seeds, outcomes, strict=True):
+        print(f"{seed}: {one.what}: {100 * one.contact:.1f} %", *one.problems, sep="\n    ", flush=True)
+        found.append(one)
+    goals, given_up = sum(one.goals for one in found), sum(one.given_up for one in found)
+    broken = sum(bool(one.problems) for one in found)
+    print(
+        f"{100 * mean(one.contact for one in found):.1f} % in contact. {broken} of {len(found)} missions broke a rule."
+    )
+    print(f"The person gave up {given_up} of the {goals} goals that the team could have covered.")
+    return int(broken > 0 or 5 * given_up > goals)
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

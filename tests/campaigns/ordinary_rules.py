@@ -1,0 +1,85 @@
+"""The rules of a mission in which nothing fails, and whose person heeds. They go by the true world alone.
+
+1. A break ends within 20 s, plus the time to go back to where everybody was when it began.
+2. The person's device names a time only while a robot drives.
+3. No robot waits half a minute for a person who is elsewhere.
+4. Of the goals that the team could cover by the true radio, the person gives up at most one in five.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Iterator
+from itertools import groupby
+
+import numpy as np
+
+from agents.records import Advised
+from launcher.review.judging.true_links import TrueLinks
+from tests.yardstick.progress import WalkRecorder
+
+BREAK_S, WAITS_S = 20.0, 30.0
+
+BACK_AFTER_S = 5.0
+"""The way back is measured so long after a break began. Whoever goes on beyond that gets no more time."""
+
+PROMISE_S, DRIVES_M = 3.0, 0.2
+"""Some robot has to drive so far within this time before or after a promise."""
+
+ELSEWHERE_M = 5.0
+
+
+class MissionRecorder(WalkRecorder):
+    """Also keeps the times at which the person's device promised a robot."""
+
+    def __init__(self):
+        super().__init__()
+        self.promises_s, self._promises = [], False
+
+    def record(self, time_s, peer, record):
+        super().record(time_s, peer, record)
+        if isinstance(record, Advised):
+            self._promises = re.search(r"about \d+ s", record.text) is not None
+        if self._promises and (not self.promises_s or time_s >= self.promises_s[-1] + 1.0):
+            self.promises_s.append(time_s)
+
+
+def find_broken_rules(trace, metrics, seen: MissionRecorder) -> Iterator[str]:
+    """A sentence for each breach of the first three rules."""
+    robots = [one for one in trace.trails if one.role == "robot"]
+    (person,) = (one for one in trace.trails if one.role == "tracked_agent")
+
+    def moved_m(trail, from_s, until_s):
+        return math.dist(trail.position_at(from_s), trail.position_at(until_s))
+
+    for one in metrics.chain_breaks:
+        back_s = max(moved_m(body, one.at_s, one.at_s + BACK_AFTER_S) / body.speed_m_s for body in (*robots, person))
+        if one.lasted_s > BREAK_S + back_s:
+            yield f"the break at {one.at_s:.0f} s lasted {one.lasted_s:.0f} s"
+    for at_s in seen.promises_s:
+        if all(moved_m(one, at_s, at_s + side) < DRIVES_M for one in robots for side in (-PROMISE_S, PROMISE_S)):
+            yield f"at {at_s:.0f} s the person was promised a robot, and none drove"
+            break
+
+    def waits_in_vain(record):
+        time_s, track = record
+        waits = track.driving is not None and track.driving.limit in ("person", "stairs") and not any(track.velocity)
+        return waits and math.dist(track.position, person.position_at(time_s)) > ELSEWHERE_M
+
+    for robot, records in trace.steered.items():
+        for times_s in ([time_s for time_s, _ in run] for waits, run in groupby(records, waits_in_vain) if waits):
+            if times_s[-1] - times_s[0] > WAITS_S:
+                yield f"from {times_s[0]:.0f} s on, {robot} waited for a person who was elsewhere"
+
+
+def count_goals(trace, ready, seen: MissionRecorder) -> tuple[int, int]:
+    """How many goals that the robots could cover the person has done with, and how many of those they gave up."""
+    links, legs = TrueLinks(trace, ready.environment), seen.legs[:-1]
+    posts = ready.casting.roadmap.graph.positions
+    posts = np.vstack([ready.mission.base_station.start, posts[links.floor.contains(posts)]])
+    linked, is_joined = links.among(posts), np.arange(len(posts)) == 0
+    for _ in ready.mission.robots:
+        is_joined = linked[is_joined].any(axis=0)
+    covered = [leg for leg in legs if links.direct(posts[is_joined], np.tile(leg.goal, (is_joined.sum(), 1))).any()]
+    return len(covered), sum(not leg.is_reached for leg in covered)
