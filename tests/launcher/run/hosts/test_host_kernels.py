@@ -198,7 +198,7 @@ def test_prepared_hosts_with_empty_caches_join_without_compiling(tmp_path: Path)
     (tmp_path / "silent_radio.py").write_text("class Radio:\n def __init__(self, name): ...\n def ranges(self): ...\n")
     prepared = CliRunner().invoke(app, ["prepare", str(tmp_path / "team.toml"), str(tmp_path)])
     assert prepared.exit_code == 0, prepared.output
-    assert len(list((tmp_path / "agent").rglob("*.list"))) == 1
+    assert len(list((tmp_path / "agent").rglob(f"{host_kind()}/*.list"))) == 1
     for peer in ("agent", "robot1"):
         settings = os.environ | {"NUMBA_CACHE_DIR": str(tmp_path / "cache")}
         command = [sys.executable, "-c", UNTIL_READY, str(tmp_path), peer]
