@@ -17,6 +17,7 @@ from planning.space import Space
 from protocol.messages import Point
 
 ROUNDING_M: Final = 1e-9
+"""Rounding may put a body so far outside its free space."""
 
 ARRIVED_M: Final = 1e-3
 """Nearer than this, a corner counts as passed and a target as reached."""

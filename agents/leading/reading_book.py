@@ -10,6 +10,7 @@ from typing import Final
 import shapely
 
 from agents.leading.signal_check import SignalCheck
+from agents.team.link_margins import WHOLE_SHARE
 from planning.arrays import Bools
 from planning.environment import Environment
 from planning.environment.walls_crossed import walls_crossed
@@ -19,9 +20,6 @@ from planning.radio.path_loss import fading_margin_db
 from planning.radio.radio_map import PLACE_M
 from planning.radio.radio_model import RadioModel
 from protocol.messages import MeasuredLink, Point
-
-WHOLE_SHARE: Final = 0.85
-"""A few packets cannot tell a link that delivers so many from a perfect one."""
 
 SILENCES: Final = 2
 """A link has failed once each end has said so that often in a row. A peer that has died or restarted does not."""
