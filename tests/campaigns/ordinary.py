@@ -3,8 +3,9 @@
     python -m tests.campaigns.ordinary [--missions 15] [--first 0] [--pictures FOLDER] [MAP ...]
 
 A seed draws the floor, the base station's position, a profile or none, one to four robots, the kind of link, the loss
-of a wall, and whether the plan lacks furniture. The command ends with status 1 if a mission fails, or breaks a rule of
-:mod:`tests.campaigns.ordinary_rules`.
+of a wall, whether the plan lacks furniture, and whether the robots have scanners. Every seventh mission is in a
+building, where the seed also draws whether the robots climb, and whether the person has a barometer. The command ends
+with status 1 if a mission fails, or breaks a rule of :mod:`tests.campaigns.ordinary_rules`.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ import shapely
 
 import maps
 from agents.hardware.profiles import PROFILES
+from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.review.judging.report import measure
@@ -32,14 +34,23 @@ from launcher.simulate.virtual_team import simulate
 from launcher.simulate.workers.mission_pool import run_seeds
 from planning.environment import Environment
 from tests.campaigns.ordinary_rules import MissionRecorder, count_goals, find_broken_rules
+from tests.campaigns.stairs import SITES
 from tests.figures.furnishing import furnish
 from tests.figures.scenarios import FLOOR12
+from tests.planning.buildings.houses import house
+from tests.tower import tower
 from tests.yardstick.picture import draw_tour
 
 MAPS = (
     *(str(maps.path(name)) for name in ("office", "l457", "room3")),
     *(str(FLOOR12.with_stem(name)) for name in ("floor11", "floor14", "floor15")),
 )
+
+BUILDINGS = {
+    "townhouse": lambda: read_with_map(SITES["townhouse"].file)[1].environment,
+    "house": house,
+    "tower": tower,
+}
 
 DURATION_S = 90.0
 
@@ -59,8 +70,14 @@ class Outcome(NamedTuple):
 def draw_scenario(chance: Random, floors: Sequence[str], folder: Path) -> tuple[str, str]:
     """The text of a scenario, and some words on it."""
     name, profile, count = chance.choice(floors), chance.choice([None, *PROFILES]), chance.randint(1, 4)
+    if name in BUILDINGS:
+        BUILDINGS[name]().save(file := folder / f"{name}.json")
+        name = str(file)
     links, wall_db, floor = chance.choice(["radio", "radio", "sight"]), chance.randint(5, 25), Environment.load(name)
-    room, (x0, y0, x1, y1) = floor.polygon.buffer(-0.9), floor.bounds
+    ground = floor if floor.building is None else floor.layers[0]
+    room, (x0, y0, x1, y1) = ground.polygon.buffer(-0.9), ground.bounds
+    climbs, has_barometer = (floor.building is not None and chance.random() < 0.5 for _ in range(2))
+    profile = None if climbs else profile  # all profiles have wheels
     for _ in range(10_000):
         base, angle = (round(chance.uniform(x0, x1), 2), round(chance.uniform(y0, y1), 2)), chance.uniform(0, math.tau)
         start = round(base[0] + 2.0 * math.cos(angle), 2), round(base[1] + 2.0 * math.sin(angle), 2)
@@ -68,9 +85,12 @@ def draw_scenario(chance: Random, floors: Sequence[str], folder: Path) -> tuple[
             break
     text = f"""map = {json.dumps(name)}
 base.position = {list(base)}
-agent = {{ start = {list(start)}, behaviour = "tour", announces = false, speed_m_s = 1.3, heeds = true }}
+agent.start = {list(start)}
+agent.behaviour = "tour"
+agent.announces = false
+agent.speed_m_s = 1.3
+agent.heeds = true
 robots.count = {count}
-robots.scanner = true
 robots.{f'profile = "{profile}"' if profile else 'body = "differential"'}
 """
     what = f"{count} × {profile or 'no profile'} on {Path(name).stem} by {links}"
@@ -82,17 +102,23 @@ robots.{f'profile = "{profile}"' if profile else 'body = "differential"'}
         what += f", {wall_db} dB" + ", no signal strengths" * (not has_signals)
     else:
         text += 'radio.model = "sight"\n'
-    if chance.random() < 0.3:
+    if climbs:
+        text, what = f"{text}robots.climbs = true\n", f"{what}, climbing"
+    if has_barometer:
+        text, what = f"{text}agent.barometer = true\n", f"{what}, barometer"
+    if floor.building is None and chance.random() < 0.3:
         with suppress(ValueError):  # a small floor has no room for it
             furnish(floor, [base, start], chance.randrange(1000), closes=False).save(folder / "furnished.json")
             text, what = f'{text}world.map = "furnished.json"\n', f"{what}, unknown furniture"
-    return text, what
+    elif profile is None and chance.random() < 0.5:
+        return text, f"{what}, no scanners"
+    return f"{text}robots.scanner = true\n", what
 
 
 def run_mission(
-    seed: int, floors: Sequence[str] = MAPS, duration_s: float = DURATION_S, pictures: Path | None = None
+    seed: int, floors: Sequence[str] = (), duration_s: float = DURATION_S, pictures: Path | None = None
 ) -> Outcome:
-    chance = Random(seed)
+    chance, floors = Random(seed), floors or ([*BUILDINGS] if seed % 7 == 6 else MAPS)
     with tempfile.TemporaryDirectory() as folder:
         for left in reversed(range(DRAWS)):
             text, what = draw_scenario(chance, floors, Path(folder))
@@ -118,12 +144,12 @@ def judge_mission(ready, seed: int, duration_s: float, what: str = "", pictures:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("floors", nargs="*", type=Path, help="files of single floors; default: six of the repository")
+    parser.add_argument("floors", nargs="*", type=Path, help="files of floors or buildings; default: nine of our own")
     parser.add_argument("--missions", type=int, default=15)
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--pictures", type=Path, help="a folder for the tracks of each mission")
     options = parser.parse_args()
-    floors, found = [str(one.resolve()) for one in options.floors] or MAPS, []
+    floors, found = [str(one.resolve()) for one in options.floors], []
     seeds = range(options.first, options.first + options.missions)
     outcomes = run_seeds(lambda seed: run_mission(seed, floors, pictures=options.pictures), seeds)
     for seed, one in zip(seeds, outcomes, strict=True):

@@ -8,7 +8,6 @@
 
 from __future__ import annotations
 
-import math
 import re
 from collections.abc import Iterator
 from itertools import groupby
@@ -17,6 +16,8 @@ import numpy as np
 
 from agents.records import Advised
 from launcher.review.judging.true_links import TrueLinks
+from planning.building_limits import CLIMB_M_S, STAIRS_M_S
+from planning.paths.geodesic import GeodesicMap
 from tests.yardstick.progress import WalkRecorder
 
 BREAK_S, WAITS_S = 20.0, 30.0
@@ -49,12 +50,19 @@ def find_broken_rules(trace, metrics, seen: MissionRecorder) -> Iterator[str]:
     """A sentence for each breach of the first three rules."""
     robots = [one for one in trace.trails if one.role == "robot"]
     (person,) = (one for one in trace.trails if one.role == "tracked_agent")
+    space = person.space
 
     def moved_m(trail, from_s, until_s):
-        return math.dist(trail.position_at(from_s), trail.position_at(until_s))
+        return space.distance_m(trail.position_at(from_s), trail.position_at(until_s))
+
+    def way_back_s(trail, from_s, until_s):
+        ends = trail.positions_at(np.array([from_s, until_s]))
+        on_stairs_m_s = min(trail.speed_m_s, STAIRS_M_S if trail is person else CLIMB_M_S)
+        has_climbed = space.spans_levels(ends) or space.are_on_stairs(ends).any()
+        return moved_m(trail, from_s, until_s) / (on_stairs_m_s if has_climbed else trail.speed_m_s)
 
     for one in metrics.chain_breaks:
-        back_s = max(moved_m(body, one.at_s, one.at_s + BACK_AFTER_S) / body.speed_m_s for body in (*robots, person))
+        back_s = max(way_back_s(body, one.at_s, one.at_s + BACK_AFTER_S) for body in (*robots, person))
         if one.lasted_s > BREAK_S + back_s:
             yield f"the break at {one.at_s:.0f} s lasted {one.lasted_s:.0f} s"
     for at_s in seen.promises_s:
@@ -65,7 +73,7 @@ def find_broken_rules(trace, metrics, seen: MissionRecorder) -> Iterator[str]:
     def waits_in_vain(record):
         time_s, track = record
         waits = track.driving is not None and track.driving.limit in ("person", "stairs") and not any(track.velocity)
-        return waits and math.dist(track.position, person.position_at(time_s)) > ELSEWHERE_M
+        return waits and space.distance_m(track.position, person.position_at(time_s)) > ELSEWHERE_M
 
     for robot, records in trace.steered.items():
         for times_s in ([time_s for time_s, _ in run] for waits, run in groupby(records, waits_in_vain) if waits):
@@ -76,8 +84,13 @@ def find_broken_rules(trace, metrics, seen: MissionRecorder) -> Iterator[str]:
 def count_goals(trace, ready, seen: MissionRecorder) -> tuple[int, int]:
     """How many goals that the robots could cover the person has done with, and how many of those they gave up."""
     links, legs = TrueLinks(trace, ready.environment), seen.legs[:-1]
-    posts = ready.casting.roadmap.graph.positions
-    posts = np.vstack([ready.mission.base_station.start, posts[links.floor.contains(posts)]])
+    base, posts = ready.mission.base_station.start, ready.casting.roadmap.graph.positions
+    if (plan := ready.environment).building is not None:
+        floor = plan.without_lifts()
+        paths = GeodesicMap(floor if any(one.climbs for one in trace.trails) else floor.without_flights())
+        posts = posts[paths.environment.contains(posts)]
+        posts = posts[np.isfinite(paths.lengths(paths.nearest(base), posts))]
+    posts = np.vstack([base, posts[links.floor.contains(posts)]])
     linked, is_joined = links.among(posts), np.arange(len(posts)) == 0
     for _ in ready.mission.robots:
         is_joined = linked[is_joined].any(axis=0)
