@@ -127,6 +127,20 @@ class Ground:
                 "climb; move it away from them"
             )
 
+    def check_outside_lifts(self, place: str, point: Point) -> None:
+        """Check that a position is in no lift, nor on other stairs that only persons take.
+
+        Raises:
+            ScenarioFault: it is.
+        """
+        if (building := self.environment.building) is None:
+            return
+        if any(shapely.intersects_xy(building.cabins(lift), *point).any() for lift in building.lifts):
+            raise ScenarioFault(
+                f"{self.file}: {place} {self.text_of(point)} is within the outline of one of the lifts, which only "
+                "persons enter; move it out"
+            )
+
     def _drawn_at(self, point: Point) -> Environment:
         """The map as its file has it; in a building, that of the storey of a position."""
         floor = self.environment

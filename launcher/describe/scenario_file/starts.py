@@ -46,6 +46,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
         ScenarioFault: somebody has no room, or cannot get where the scenario says.
     """
     robots, base, clear_m = scenario.robots, scenario.base.position, scenario.clear_radius_m
+    ground.check_outside_lifts("base.position", base)
     has_plan = scenario.map is not None
     drawn = ground if has_plan else truth or ground
     possible = ground.unwalled if explores(scenario, ground) else ground
@@ -64,6 +65,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
             floor.check_way(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
     sizes = _sizes(scenario)
     for (place, start), (key, radius_m) in zip(named("robots.starts", robots.starts).items(), sizes, strict=False):
+        ground.check_outside_lifts(place, start)
         drawn.check_walk(key, {place: start}, radius_m, base, "base.position", scenario.door_radii)
     for (place, start), own in zip(
         named("robots.starts", robots.starts).items(), scenario.by_robot.values(), strict=False

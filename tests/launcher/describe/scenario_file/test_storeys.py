@@ -30,6 +30,7 @@ model = "sight"
 """
 
 STAIRS = '[[stairs]]\nends = [[8.0, 2.0, "ground"], [8.0, 6.0, "first"]]\n'
+LIFT = "[base]", "[[lifts]]\noutline = [[4, 5], [6, 5], [6, 7], [4, 7]]\n[base]"
 STAYS = 'goals = [[2.0, 7.0, "first"]]', "goals = [[2.0, 7.0]]"
 
 
@@ -70,6 +71,8 @@ def test_a_position_is_on_the_storey_that_it_names_and_else_on_the_first(tmp_pat
             ("count = 4\nclimbs = true", 'starts = [[8.0, 6.35, "first"]]'),
             "too near to the stairs for a robot that does not",
         ),
+        ((*LIFT, "[1.0, 1.0]", "[5.0, 6.0]"), 'base.position [5, 6, "ground"] is within the outline of one of the'),
+        ((*LIFT, "count = 4", 'starts = [[5.0, 6.0, "first"]]'), 'starts[0] [5, 6, "first"] is within the outline'),
         ((STAIRS, ""), 'no stairs or lift lead from agent.start to agent.goals[0] [2, 7, "first"]'),
         (("[radio]", '[planning]\npolicy = "thesis"\n[radio]'), "plans on one floor, and the map has storeys"),
         (("[radio]", '[planning]\nmotion = "stages"\n[radio]'), "a method of the thesis for one floor"),
