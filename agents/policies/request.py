@@ -57,8 +57,8 @@ class PlanMemory:
     """None while the robots hear the base station well."""
     keeps_links: bool = False
     """Whether the policy kept the links itself in its last plan. It then also closes gaps from the base station."""
-    contact_s: float = -math.inf
-    """When a measured route by radio last led to a person."""
+    contact_s: Mapping[str, float] = field(default_factory=dict)
+    """Person → when a measured route by radio last led to them."""
 
     @property
     def on_another_map(self) -> PlanMemory:
@@ -172,5 +172,5 @@ class PlanRequest:
 
     @property
     def has_contact(self) -> bool:
-        """Whether a measured route by radio has lately led to the team's only person."""
-        return self.time_s < self.memory.contact_s + SEARCH.leave_s
+        """Whether a measured route by radio has lately led to the one target."""
+        return self.time_s < self.memory.contact_s.get(self.target.name, -math.inf) + SEARCH.leave_s

@@ -20,6 +20,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+import numpy as np
 from msgspec import structs
 
 from agents.leading.planner.mender import AT_BASE_M, Mending, is_on_this_side, list_silent, mend
@@ -27,6 +28,7 @@ from agents.leading.planner.tasks import drive_m
 from agents.policies.request import PlanRequest, Rung
 from agents.policies.roadmap import Roadmap
 from agents.team.link_margins import FAILING_DB
+from planning.paths.polyline import walk
 from protocol.messages import Gap, Point, RobotTask
 
 STALLED_S, STALLED_BY_SIGHT_S = 5.0, 15.0
@@ -44,6 +46,9 @@ WINDING, SPARE_S = 2.0, 5.0
 
 BEYOND_M: Final = 1.0
 """A robot does not return to a place that is so much farther from the base station. Its relay has left that link."""
+
+FADES_M: Final = 1.0
+"""If a link by radio has broken so near to the last good place, the robot returns so much farther."""
 
 THERE_M: Final = 0.4
 
@@ -145,6 +150,14 @@ class _Ladder:
         base, kind = self._team.base_position, self._roadmap.fleet[robot]
         if drive_m(kind, goal, base, self._request.blocked) > self._way_m(robot, base) + BEYOND_M:
             goal = self._robots[robot]
+        has_faded = self._request.links.radio is not None and self._team.base in self._request.unheard
+        if (
+            has_faded
+            and math.dist(goal, self._robots[robot]) < FADES_M
+            and (paths := kind.graph.geodesics).joins(goal, base)
+        ):
+            x, y = walk(paths.path(paths.nearest(goal), paths.nearest(base)), np.array([FADES_M]))[0].tolist()
+            goal = x, y
         return Rung("returning", robot, goal, self._deadline_s(robot, goal))
 
     def _go_home(self, late: tuple[str, ...]) -> Rung:

@@ -126,9 +126,8 @@ class TeamPlanner:
 
     def _look(self, request: PlanRequest) -> PlanRequest:
         """The request with what the team knows from the silence of its peers, which are where they will be."""
-        memory = request.memory
-        if len(self._team.persons) == 1 and request.target.name in request.margins.routes_db:
-            memory = replace(memory, contact_s=request.time_s)
+        heard = {one.name: request.time_s for one in request.targets if one.name in request.margins.routes_db}
+        memory = replace(request.memory, contact_s={**request.memory.contact_s, **heard})
         maps = {
             one.name: found
             for one in request.targets

@@ -11,10 +11,8 @@ import math
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import combinations, pairwise
-from typing import Final
+from typing import Final, NamedTuple
 
-import networkx as nx
 import numpy as np
 from scipy.optimize import linear_sum_assignment
 from scipy.spatial.distance import cdist
@@ -22,24 +20,26 @@ from scipy.spatial.distance import cdist
 from agents.policies.covering.demand import Demand, find_demand
 from agents.policies.covering.leash import hold_on_leash
 from agents.policies.covering.tables import CoverTables, choose_posts, find_in_the_way
+from agents.policies.covering.tree import read_tree
 from agents.policies.detours import find_detours
 from agents.policies.fleet import KEEPS_UP
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.situation import PlannedPosts, Situation
-from agents.team.link_margins import AMPLE_DB, GOOD_DB
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
+from agents.tracking.target import Target
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.links.best_cover import CoverProblem, improve_cover
 from planning.paths.geodesic import NO_WAY_M
 from planning.placements.wider_placements import WiderPlacements
-from protocol.messages import Branch, ChainReason, Placement, Plan, Point, Router
+from protocol.messages import Point
 
 MOST_ROBOTS: Final = 6
 """The search over pairs of robots is too dear for a larger team."""
 
 MOST_FAST: Final = 3
-"""A larger team of fast robots does better with an escort, who shows where the person turns."""
+"""A larger team of fast robots does better with an escort, who shows where the person turns, while it can spare one."""
 
 SPOTS: Final = 200
 """So many spots count: those with the greatest demand that the base station does not meet."""
@@ -51,8 +51,8 @@ one who has called for help."""
 RANGES, NEAREST_M, RANGES_M = 0.8, 1.5, 10.0
 """One robot gains this share of the worth of ranging from the first distance, and 1/e of that from the second."""
 
-HOP, KEPT_HOP = 0.1, 0.02
-"""The cost of a link in the chain, beside the logarithm of its chance; and that of a link which the chain has now."""
+NEXT_PERSON: Final = 0.5
+"""Each person of a crew counts so much beside the one before."""
 
 LATE_S, SLOW_LATE_S = 8.0, 150.0
 """A spot that is covered so long after the person could be there is worth 1/e; the second time is for slow robots."""
@@ -88,7 +88,8 @@ THERE_M: Final = 0.4
 class CoverMemory:
     """What one plan hands on to the next. Times are mission time."""
 
-    demand: Demand | None = None
+    demands: Mapping[str, Demand] = field(default_factory=dict)
+    """Of each person, by falling priority."""
     posts: Mapping[str, Point] = field(default_factory=dict)
     failed: Mapping[tuple[Point, Point], float] = field(default_factory=dict)
     """The ends of each link that has failed against the model → when."""
@@ -96,6 +97,14 @@ class CoverMemory:
     """A post that a robot could not reach without a break → when."""
     moved_s: float = 0.0
     """When the leash last let the team get on."""
+
+
+class _Needs(NamedTuple):
+    """How well (s, n) a robot at each stop meets each need, what each is worth (n,), and when it is due (n,)."""
+
+    covers: Floats
+    weights: Floats
+    due_s: Floats
 
 
 class Covering:
@@ -118,81 +127,77 @@ class Covering:
         return self._team.speed_of(robot) < KEEPS_UP * self._team.person_speed_m_s
 
     def is_due(self, situation: Situation) -> bool:
-        """Whether this plan serves a situation: no robot keeps up with the one person, or the chain may need all."""
-        request, robots = situation.plan_request, situation.robots
-        if len(self._team.persons) > 1 or len(robots) > MOST_ROBOTS:
+        """Whether this plan serves a situation: no robot keeps up with a person, or the chains may need all."""
+        request, robots, persons = situation.plan_request, situation.robots, situation.plan_request.targets
+        if len(robots) > MOST_ROBOTS or request.homeward or self._team.nodes_per_robot or len(request.world.frontier):
             return False
-        person = request.target
-        if request.homeward or person.chains > 1 or person.is_meeting_place or self._team.nodes_per_robot:
+        if any(one.chains > 1 or one.is_meeting_place or not (one.track or one.announced_path) for one in persons):
             return False
-        if (person.track is None and not person.announced_path) or len(request.world.frontier) or not len(self._rows):
-            return False
+        announces = all(one.announced_path for one in persons)
         if request.links.radio is None:
-            return self._team.is_outpaced and self._roadmap.briefing.radio.is_relayed and not person.announced_path
-        if all(map(self._is_slow, robots)):
-            return True
-        if len(self._team.robots) > MOST_FAST:
+            is_due = self._team.is_outpaced and self._roadmap.briefing.radio.is_relayed and not announces
+            return is_due and len(self._rows) > 0
+        if not len(self._rows):
             return False
+        return all(map(self._is_slow, robots)) or (not announces and self._needs_all(request, len(robots)))
+
+    def _needs_all(self, request: PlanRequest, robots: int) -> bool:
+        """Whether so many fast robots cannot spare an escort: anywhere if the team is small, or else at present."""
+        tables = self._tables_of(request)
         has_begun = isinstance(request.memory.of_policy, CoverMemory)  # so that the team does not waver
-        return not person.announced_path and self._tables_of(request).robots_needed + has_begun >= max(len(robots), 2)
+        if len(self._team.robots) <= MOST_FAST:
+            return tables.robots_needed + has_begun >= max(robots, 2)
+        return any(tables.robots_to(one.position) + has_begun > robots for one in request.targets if one.position)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The posts, and the chain that the robots make now."""
         request, robots, now_s = situation.plan_request, situation.robots, situation.plan_request.time_s
         before = request.memory.of_policy
         before = before if isinstance(before, CoverMemory) else CoverMemory(moved_s=now_s)
-        tables, demand = (
-            self._tables_of(request),
-            find_demand(self._roadmap.destinations, request.target, before.demand, now_s),
-        )
+        tables, spots = self._tables_of(request), self._roadmap.destinations
+        demands = {
+            one.name: find_demand(spots, one, before.demands.get(one.name), now_s, is_linked=_is_linked(one, request))
+            for one in request.targets
+        }
         failed = {ends: at_s for ends, at_s in before.failed.items() if now_s < at_s + AVOIDED_S} | _find_failed(
             request
         )
         barred = {post: at_s for post, at_s in before.barred.items() if now_s < at_s + AVOIDED_S}
         # Silence is a measurement: a robot that has fallen silent on its way does not try that post again soon.
         barred |= {post: now_s for name, post in before.posts.items() if name in request.unheard}
-        posts = self._choose(situation, tables, demand, CoverMemory(demand, before.posts, failed, barred))
-        goals = hold_on_leash(self._roadmap, tables, request, posts, demand.guesses)
+        posts = self._choose(situation, tables, CoverMemory(demands, before.posts, failed, barred))
+        goals = hold_on_leash(self._roadmap, tables, request, posts, *_list_kept(request, demands))
         if (then := self._await_silent(request)) is not None:
             goals = posts = {name: then.get(name, at) for name, at in robots.items()}
         gets_on = goals == posts or any(math.dist(goals[name], at) > THERE_M for name, at in robots.items())
         if is_stalled := not gets_on and now_s > before.moved_s + STALLS_S:
             barred |= {post: now_s for name, post in posts.items() if goals[name] != post}
-        memory = CoverMemory(demand, posts, failed, barred, now_s if gets_on or is_stalled else before.moved_s)
-        plan = self._read_chain(request, tables, goals, demand)
-        return PlannedPosts.of(
-            plan, memory=memory, attended=[request.target.name], keeps_links=request.links.radio is not None
-        )
+        memory = CoverMemory(demands, posts, failed, barred, now_s if gets_on or is_stalled else before.moved_s)
+        plan = read_tree(self._team, request, tables, demands, goals=goals, posts=posts)
+        return PlannedPosts.of(plan, memory=memory, attended=[*demands], keeps_links=request.links.radio is not None)
 
     def _await_silent(self, request: PlanRequest) -> Mapping[str, Point] | None:
-        """Where the robots last heard one that has just taken the person's contact along; None if there is none."""
-        if request.links.radio is not None and request.target.name not in request.margins.routes_db:
+        """Where the robots last heard one that has just taken a person's contact along; None if there is none."""
+        if request.links.radio is not None and any(
+            one.name not in request.margins.routes_db for one in request.targets
+        ):
             for name, one in request.unheard.items():
                 is_robot = name in self._team.robots
                 if is_robot and request.time_s < one.heard_s + RETURNS_S + RETURNS_M / self._team.speed_of(name):
                     return request.margins.good_teams.get(name, {})
         return None
 
-    def _choose(
-        self, situation: Situation, tables: CoverTables, demand: Demand, memory: CoverMemory
-    ) -> dict[str, Point]:
+    def _choose(self, situation: Situation, tables: CoverTables, memory: CoverMemory) -> dict[str, Point]:
         """The stops are the base station, the robots' positions, their posts so far, and the posts of the floor."""
         request, robots, count = situation.plan_request, situation.robots, len(situation.robots)
         kept = (memory.posts.get(name, at) for name, at in robots.items())
         own = np.array([self._team.base_position, *robots.values(), *kept])
         stops = np.vstack([own, self._roadmap.graph.positions[self._rows]])
-        from_own = tables.cover(own, self._roadmap.destinations.places)
-        from_own[0] = tables.cover(tables.fixed, self._roadmap.destinations.places).max(axis=0)
-        columns = np.argsort(demand.weights * (from_own[0] - 1.0))[:SPOTS]
-        ahead = np.vstack([from_own[:, columns], tables.posts_cover(columns)])
-        here, ranges = tables.cover(stops, demand.guesses), _price_ranging(tables, stops, demand.guesses)
-        here[0] = tables.cover(tables.fixed, demand.guesses).max(axis=0)
-        covers, each = np.hstack([ahead, here, ranges]), np.full(len(demand.guesses), 1.0 / len(demand.guesses))
-        ranged = 0.0 if request.target.announced_path else CALLED if request.target.has_called else RANGED
-        weights = np.concatenate([demand.weights[columns], HERE * each, ranged * each]) * (1.0 - covers[0])
-        due_s = np.append(demand.away_m[columns] / self._team.person_speed_m_s, np.zeros(2 * len(each)))
+        crew = [self._list_needs(one, memory.demands[one.name], tables, own, stops) for one in request.targets]
+        covers, due_s = np.hstack([one.covers for one in crew]), np.concatenate([one.due_s for one in crew])
+        weights = np.concatenate([NEXT_PERSON**rank * one.weights for rank, one in enumerate(crew)])
         is_taken = cdist(stops, np.reshape(situation.obstacles, (-1, 2))) < self._roadmap.apart_m
-        stands = self._price_standing(stops, demand)
+        stands = self._price_standing(stops, memory.demands[request.targets[0].name])
         misses, drives_s, costs = [], [], np.empty((count, len(stops)))
         for row, name in enumerate(robots):
             ways_m, is_slow = self._measure_ways_m(name, own[1 + row], own, request), self._is_slow(name)
@@ -229,6 +234,20 @@ class Covering:
             is_beyond[: 1 + count] = False
             costs[:, is_beyond] = math.inf
         return dict(robots)
+
+    def _list_needs(self, person: Target, demand: Demand, tables: CoverTables, own: Floats, stops: Floats) -> _Needs:
+        """The needs of one person: cover ahead, cover where they are, and ranges. ``own`` are the first stops."""
+        from_own = tables.cover(own, self._roadmap.destinations.places)
+        from_own[0] = tables.cover(tables.fixed, self._roadmap.destinations.places).max(axis=0)
+        columns = np.argsort(demand.weights * (from_own[0] - 1.0))[:SPOTS]
+        ahead = np.vstack([from_own[:, columns], tables.posts_cover(columns)])
+        here, ranges = tables.cover(stops, demand.guesses), _price_ranging(tables, stops, demand.guesses)
+        here[0] = tables.cover(tables.fixed, demand.guesses).max(axis=0)
+        covers, each = np.hstack([ahead, here, ranges]), np.full(len(demand.guesses), 1.0 / len(demand.guesses))
+        ranged = 0.0 if person.announced_path else CALLED if person.has_called else RANGED
+        weights = np.concatenate([demand.weights[columns], HERE * each, ranged * each]) * (1.0 - covers[0])
+        due_s = np.append(demand.away_m[columns] / self._team.person_speed_m_s, np.zeros(2 * len(each)))
+        return _Needs(covers, weights, due_s)
 
     def _find_break(
         self, tables: CoverTables, robots: Mapping[str, Point], posts: Mapping[str, Point]
@@ -280,33 +299,21 @@ class Covering:
         ways_m = np.append(near_m, far_m[self._rows])
         return np.where(ways_m < NO_WAY_M, ways_m, math.inf)
 
-    def _read_chain(
-        self, request: PlanRequest, tables: CoverTables, goals: Mapping[str, Point], demand: Demand
-    ) -> Plan:
-        """The plan whose chain is the route to the person that will lose least. It changes only for a better one."""
-        base, person, routers = self._team.base, request.target.name, request.links.working_routers
-        members = {base: self._team.base_position, **goals, **routers, person: tuple(demand.middle.tolist())}
-        places, names = np.array([*members.values()]), [*members]
-        chances, before = tables.cover(places, places), () if request.previous is None else request.previous.edges
-        graph: nx.Graph[str] = nx.Graph()
-        for (i, one), (j, other) in combinations(enumerate(names), 2):
-            hop = KEPT_HOP if (one, other) in before or (other, one) in before else HOP
-            graph.add_edge(one, other, weight=hop - math.log(chances[i, j] + 1e-6))
-        route = nx.shortest_path(graph, base, person, weight="weight")
-        relays = [name for name in route if name in goals]
-        order = (*relays, *(name for name in goals if name not in relays))
-        return Plan(
-            placements=tuple(Placement(robot=name, position=goals[name], spare=name not in relays) for name in order),
-            edges=tuple(pairwise(route)),
-            routers=tuple(Router(name=name, position=routers[name]) for name in route if name in routers),
-            cost=float(nx.path_weight(graph, route, "weight")),
-            relays_needed=len(relays),
-            why=ChainReason(agent=request.target.position),
-            branches=tuple(
-                Branch(agent=name, state="kept", robots=order, relays_needed=len(relays))
-                for name in self._team.named_persons
-            ),
-        )
+
+def _is_linked(person: Target, request: PlanRequest) -> bool:
+    if request.links.radio is None:
+        return bool(person.ranged_by or person.announced_path)
+    return request.margins.routes_db.get(person.name, -math.inf) >= FAILING_DB
+
+
+def _list_kept(request: PlanRequest, demands: Mapping[str, Demand]) -> list[Floats]:
+    """The positions that must stay covered. Nobody holds robots back from a person before them who is in need."""
+    kept: list[Floats] = []
+    for person in request.targets:
+        kept += (demand := demands[person.name]).kept
+        if demand.is_overdue or (person.has_called and not _is_linked(person, request)):
+            break
+    return kept
 
 
 def _hand_out(robots: Mapping[str, Point], drives_s: Floats, posts: Floats) -> dict[str, Point]:

@@ -30,6 +30,9 @@ SOON_M: Final = 20.0
 FADES_S: Final = 1.0
 """The demand is the mean of about so long a time, which evens out the noise of the track."""
 
+RETURNS_S: Final = 10.0
+"""A person who has lost contact is told to go back. The robots wait so long for that."""
+
 
 @dataclass(frozen=True, eq=False)
 class Demand:
@@ -46,9 +49,24 @@ class Demand:
     """(n,): how far the person has to walk to each spot."""
     weights: Floats
     """(n,), sum 1."""
+    linked: Floats
+    """(3, 2): the trail and the middle when the person last had contact."""
+    linked_s: float
+
+    @property
+    def is_overdue(self) -> bool:
+        """Whether the person has been out of contact for longer than it takes to go back."""
+        return self.time_s > self.linked_s + RETURNS_S
+
+    @property
+    def kept(self) -> tuple[Floats, ...]:
+        """The groups of positions (m, 2) whose cover the robots must not give up."""
+        return (self.guesses,) if self.linked_s == self.time_s or self.is_overdue else (self.guesses, self.linked)
 
 
-def find_demand(spots: GeodesicTable, person: Target, before: Demand | None, now_s: float) -> Demand:
+def find_demand(
+    spots: GeodesicTable, person: Target, before: Demand | None, now_s: float, *, is_linked: bool
+) -> Demand:
     """The demand of a person who has a track or an announced path. O(n²)."""
 
     def measure_m(start: Floats) -> Floats:
@@ -72,4 +90,5 @@ def find_demand(spots: GeodesicTable, person: Target, before: Demand | None, now
     weights /= weights.sum()
     if before is not None:
         weights += np.exp((before.time_s - now_s) / FADES_S) * (before.weights - weights)
-    return Demand(now_s, guesses, middle, trail, away_m, weights)
+    linked = (np.array([*trail, middle]), now_s) if is_linked or before is None else (before.linked, before.linked_s)
+    return Demand(now_s, guesses, middle, trail, away_m, weights, *linked)

@@ -1,4 +1,4 @@
-"""Lets robots drive towards their posts only as far as the team stays joined, and the person covered.
+"""Lets robots drive towards their posts only as far as the team stays joined, and the persons covered.
 
 A link is expected to be as it is measured now, changed by what the model says of the next metres (after M. A. Hsieh
 et al., "Maintaining network connectivity and performance in robot teams").
@@ -39,9 +39,9 @@ LOST_COVER: Final = 0.25
 
 
 def hold_on_leash(
-    roadmap: Roadmap, tables: CoverTables, request: PlanRequest, posts: Mapping[str, Point], person: Floats
+    roadmap: Roadmap, tables: CoverTables, request: PlanRequest, posts: Mapping[str, Point], *persons: Floats
 ) -> dict[str, Point]:
-    """The goal of each robot: its post, or where it has to wait. ``person`` (g, 2) are guesses of their position."""
+    """The goal of each robot: its post, or where it has to wait. Each of ``persons`` has guesses (g, 2)."""
     names, goals = [roadmap.team.base, *posts], dict(posts)
     here = np.array([*(request.onset.places[name] for name in names), *request.links.working_routers.values()])
     margins_db = tables.margins_db(here, here)
@@ -53,9 +53,8 @@ def hold_on_leash(
                 known_db = max(expected_db, GOOD_DB + SLACK_DB) if measured_db == math.inf else measured_db
                 surprises_db[row, column] = max(known_db, NOTHING_DB) - expected_db
     margins_db += surprises_db
-    weakest_db, covers = _weakest_db(margins_db, len(names)), tables.cover(here, person)
+    weakest_db, covers = _weakest_db(margins_db, len(names)), [tables.cover(here, one) for one in persons]
     least_db = min(GOOD_DB, weakest_db - SLACK_DB)
-    least_cover = covers.max(axis=0).mean() - LOST_COVER
     for row, name in enumerate(posts, 1):
         kind = roadmap.fleet[name]
         paths, along_m = kind.graph.geodesics, np.linspace(0.0, AHEAD_M + AHEAD_S * kind.speed_m_s, STEPS + 1)
@@ -64,11 +63,14 @@ def hold_on_leash(
         lost_db = np.maximum(expected_db[0] - expected_db, 0.0)
         credit_db = np.maximum(surprises_db[row], 0.0) * (lost_db <= WALL_DB) * np.exp(-along_m / SHADOW_M)[:, None]
         ahead_db = expected_db - DOUBT * lost_db + np.minimum(surprises_db[row], 0.0) + credit_db
-        kept = np.maximum(np.delete(covers, row, axis=0).max(axis=0), tables.cover(ahead, person)).mean(axis=1)
+        uncovers = np.zeros(len(ahead), np.bool_)
+        for person, cover in zip(persons, covers, strict=True):
+            kept = np.maximum(np.delete(cover, row, axis=0).max(axis=0), tables.cover(ahead, person)).mean(axis=1)
+            uncovers |= kept < cover.max(axis=0).mean() - LOST_COVER
         trial_db = margins_db.copy()
         for step in range(1, STEPS + 1):
             trial_db[row] = trial_db[:, row] = ahead_db[step]
-            if kept[step] < least_cover or _weakest_db(trial_db, len(names)) < least_db:
+            if uncovers[step] or _weakest_db(trial_db, len(names)) < least_db:
                 goals[name] = float(ahead[step - 1, 0]), float(ahead[step - 1, 1])
                 break
             # The robots that follow must not count on a link that this one is about to give up.

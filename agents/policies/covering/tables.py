@@ -20,6 +20,7 @@ from planning.paths.polyline import length, walk
 from planning.segments import find_clear
 from planning.trees.relays import count_links
 from planning.world.doorways import find_doors
+from protocol.messages import Point
 
 POSTS: Final = 500
 """Posts are so far apart that a floor has at most about so many."""
@@ -90,6 +91,12 @@ class CoverTables:
         """How many robots make a chain whose last one stands almost anywhere."""
         hops = self._hops
         return 1 + int(np.quantile(hops[hops >= 0], MOST_FLOOR, method="lower")) if (hops >= 0).any() else 0
+
+    def robots_to(self, position: Point) -> int:
+        """How many robots make a chain whose last one stands near a position; 0 if no chain gets there."""
+        away_m = cdist([position], self._posts)[0]
+        is_seen = self.drawn.in_sight.between(np.array([position]), self._posts)[0]
+        return 1 + max(int(self._hops[np.lexsort((away_m, ~is_seen))[0]]), -1)
 
     @cached_property
     def _hops(self) -> Ints:

@@ -70,12 +70,12 @@ class Foresight:
         request, maker, names = situation.plan_request, self._scenes, list(situation.robots)
         if not names:
             return PlannedPosts.of(self._plan_without_robots(request))
-        if self._covering.is_due(situation) and (request.has_contact or not self._is_sought(request)):
+        views = [request.for_target(target) for target in request.targets]
+        if self._covering.is_due(situation) and all(one.has_contact or not self._is_sought(one) for one in views):
             return self._covering.plan(situation)
         if len(self._team.persons) == 1 and self._is_sought(request):  # nobody else has to be kept meanwhile
             return self._site.search(situation, keeps_relays=True)
         memory = request.memory.of_policy if isinstance(request.memory.of_policy, CrewMemory) else CrewMemory()
-        views = [request.for_target(target) for target in request.targets]
         hideouts = self._choose_hideouts(situation, views, memory)
         forecasts = {one.name: maker.forecast(one, hideouts.get(one.name)) for one in request.targets}
         lineups = _line_up(situation, views, maker.model.lead_s)

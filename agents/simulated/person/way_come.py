@@ -12,12 +12,15 @@ import numpy as np
 
 from agents.hardware.path_follower import PathFollower, Routes, Unreachable
 from planning.building import Building
-from planning.paths.polyline import walk
+from planning.paths.polyline import length, walk
 from protocol.messages import Point
 
 STEP_M: Final = 1.0
 STEPS: Final = 200
 """Spacing and number of the positions that the person remembers."""
+
+BEHIND_M: Final = 2.0
+"""Where the person was so far back shows the way back."""
 
 
 class WayCome:
@@ -30,7 +33,7 @@ class WayCome:
 
     def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
         self._places: deque[Point] = deque(maxlen=STEPS)
-        self._follower = PathFollower(routes, speed_m_s, building)
+        self._routes, self._follower = routes, PathFollower(routes, speed_m_s, building)
         self._turned_at: Point = (math.inf, math.inf)
         """Where the person last began to go back."""
 
@@ -44,11 +47,15 @@ class WayCome:
 
     def leads_back(self, position: Point, path: Sequence[Point]) -> bool:
         """Whether a path from a position sets off towards where the person came from, and not to where they turned."""
-        behind = next((one for one in reversed(self._places) if math.dist(one, position) >= STEP_M), None)
+        behind = next((one for one in reversed(self._places) if math.dist(one, position) >= BEHIND_M), None)
         ahead = walk(np.array([position, *path]), STEP_M * np.arange(1.0, 8.0, 0.5))
         if behind is None or np.hypot(*(ahead - self._turned_at).T).min() < 0.5 * STEP_M:
             return False
-        return float((ahead[2] - position) @ np.subtract(behind, position)) > 0.0
+        x, y = ahead[2].tolist()
+        try:  # by paths, because a room beside the corridor lies the same way as the corridor
+            return length(self._routes.path((x, y), behind)) < length(self._routes.path(position, behind))
+        except ValueError:
+            return False
 
     def towards(self, position: Point, place: Point) -> PathFollower:
         """What leads the person from a position to a place at which they are told to wait; metres."""

@@ -16,6 +16,7 @@ import math
 from typing import Final, Literal, TypeAlias
 
 import numpy as np
+from scipy.spatial.distance import cdist
 
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
@@ -44,7 +45,10 @@ OPEN_M, OPEN_DB = 2.5, 28.0
 """A break is in the open if the model expects this margin everywhere within this distance. No place explains it."""
 
 LEFT_M: Final = 6.0
-"""A person who is so far from that place has left it."""
+"""A person who is so far from that place has left it; twice as far unless their link has gained, as tracks jump."""
+
+MOVED_M: Final = 1.0
+"""What the model gains from a shorter move of a robot is no reason to go on."""
 
 
 class LastLink:
@@ -60,6 +64,8 @@ class LastLink:
         self._members: Floats = np.empty((0, 2))
         """Where base station and robots were when the person was stopped."""
         self._awaited_s = self._weak_s = -math.inf
+        self._held_db = -math.inf
+        """The best margin while the person has waited there."""
         self._may_pass = False
         """Whether the trouble may have been a passing one."""
         self.expects_robot = False
@@ -71,6 +77,7 @@ class LastLink:
         if (self.standing == "free" and margin_db < WEAK_DB) or (self.standing != "back" and margin_db < FAILING_DB):
             self.standing, self._place, self._members = "held", request.position, members
             self._around, self._awaited_s = breaks.spots_near(request.position, AROUND_M), now_s
+            self._held_db = -math.inf
             near_db = request.links.expected_margins_db(members[:, None], breaks.spots_near(request.position, OPEN_M))
             self._may_pass = margin_db >= FAILING_DB or bool(near_db.max(axis=0).min() >= OPEN_DB)
         self._weak_s = now_s if margin_db < AMPLE_DB else self._weak_s
@@ -89,8 +96,13 @@ class LastLink:
         gained_db, promised_db = (now_db - then_db)[is_weak].mean(), (soon_db - now_db)[is_weak].mean()
         self.expects_robot = bool(promised_db >= PROMISED_DB)
         self._awaited_s = now_s if self.expects_robot else self._awaited_s
-        has_left = self.standing == "limit" and math.dist(request.position, self._place) > LEFT_M
+        has_gained = gained_db >= GAINED_DB and cdist(members, self._members).min(axis=1).max() >= MOVED_M
+        self._held_db = self._held_db if self.standing == "limit" else max(self._held_db, margin_db)
+        away_m = math.dist(request.position, self._place)
+        has_left = self.standing == "limit" and away_m > LEFT_M * (
+            1.0 if margin_db >= self._held_db + GAINED_DB else 2.0
+        )
         has_passed = now_s > self._weak_s + (PASSES_S if self._may_pass else FORGOTTEN_S)
-        if margin_db >= GOOD_DB and (has_left or (not self.expects_robot and (gained_db >= GAINED_DB or has_passed))):
+        if margin_db >= GOOD_DB and (has_left or (not self.expects_robot and (has_gained or has_passed))):
             return "free"
         return "held" if now_s < self._awaited_s + IDLE_S and self.standing != "limit" else "limit"

@@ -6,12 +6,16 @@ import numpy as np
 import pytest
 
 from agents.peer.composition import Casting
+from agents.policies.covering.demand import find_demand
 from agents.policies.covering.leash import hold_on_leash
 from agents.policies.covering.tables import CoverTables
 from agents.team.link_margins import Margins
+from agents.tracking.target import Target
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
+from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
+from planning.radio.coverage import LIVE_SHARE, Coverage
 from planning.radio.radio_model import RadioModel
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.campaigns.ordinary import judge_mission, run_mission
@@ -45,6 +49,38 @@ def test_a_robot_does_not_drive_on_from_a_link_that_is_weak_against_the_model(te
     tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
     goal = hold_on_leash(team.roadmap, tables, request, post, np.array([(6.0, 1.5)]))["robot1"]
     assert goal == (post["robot1"] if goes else pytest.approx((4.0, 1.5), abs=0.4))
+
+
+def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
+    def find(before, now_s, position, is_linked):
+        person = Target(name="agent", announced_path=(position,))
+        return find_demand(team.roadmap.destinations, person, before, now_s, is_linked=is_linked)
+
+    linked = find(None, 0.0, GOAL, True)
+    request, post = make_request(team, stand(BASE, robot1=(21.3, 1.5)), [GOAL]), {"robot1": (5.0, 1.5)}
+    tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
+    soon, late = (
+        hold_on_leash(team.roadmap, tables, request, post, *find(linked, now_s, (3.0, 1.5), False).kept)
+        for now_s in (2.0, 15.0)
+    )
+    assert CORNER.sees(soon["robot1"], GOAL) and late == post
+
+
+def test_one_slow_robot_takes_the_corner_for_the_second_person_of_a_crew(tmp_path):
+    CORNER.save(tmp_path / "corner.json")
+    (file := tmp_path / "crew.toml").write_text("""map = "corner.json"
+base.position = [1.0, 1.5]
+agents.anna = { start = [5.0, 0.7], behaviour = "script", goals = [[9.0, 0.7]] }
+agents.ben = { start = [19.0, 2.3], behaviour = "script", goals = [[22.5, 24.0]], heeds = true }
+robots = { count = 1, profile = "turtlebot4", starts = [[18.5, 0.8]] }
+radio = { model = "path-loss", links = "radio", wall_db = 18 }
+""")
+    ready = prepare(file, lambda _: None)
+    trace = simulate(ready.mission, ready.environment, duration_s=20.0, casting=ready.casting)
+    ends = {one.peer: one.position(-1) for one in trace.trails}
+    shares = Coverage(trace.radio, CORNER).shares([(18.5, 0.8), *[ends["robot1"]] * 2], [GOAL, GOAL, BASE])
+    assert (shares >= LIVE_SHARE).tolist() == [False, True, True] and ends["ben"][1] > 8.0
+    assert trace.chains[-1][1].holds and not trace.failed_jobs
 
 
 @pytest.mark.parametrize("seed", [0, pytest.param(1, marks=pytest.mark.long), pytest.param(2, marks=pytest.mark.long)])

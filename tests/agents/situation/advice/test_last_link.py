@@ -48,6 +48,7 @@ def test_without_a_robot_on_its_way_the_limit_stands_until_the_person_has_left(l
     assert look(0.0, 5.0, ROBOT) == "held", "the warning comes before the break"
     assert look(0.5, 1.0, ROBOT) == "back"
     assert {look(now_s, 25.0, ROBOT) for now_s in range(5, 55, 5)} == {"limit"}
+    assert look(52.0, 25.0, ROBOT, person=(14.0, 1.5)) == "limit", "only the track has jumped"
     assert look(55.0, 30.0, ROBOT, person=(12.0, 1.5)) == "free"
 
 

@@ -1,0 +1,66 @@
+"""Reads the chains to the persons off the robots' goals."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from itertools import combinations, pairwise
+from typing import Final, Literal
+
+import networkx as nx
+import numpy as np
+
+from agents.briefing import Team
+from agents.policies.covering.demand import Demand
+from agents.policies.covering.tables import CoverTables
+from agents.policies.request import PlanRequest
+from protocol.messages import Branch, ChainReason, Placement, Plan, Point, Router
+
+HOP, KEPT_HOP = 0.1, 0.02
+"""The cost of a link in a chain, beside the logarithm of its chance; and that of a link which a chain has now."""
+
+COVERED: Final = 0.25
+"""Posts leave a person out if they cover them with a smaller chance."""
+
+
+def read_tree(
+    team: Team, request: PlanRequest, tables: CoverTables, demands: Mapping[str, Demand], *,
+    goals: Mapping[str, Point], posts: Mapping[str, Point],
+) -> Plan:  # fmt: skip
+    """The plan whose chains are the routes that will lose least. A chain changes only for a better one.
+
+    ``goals`` are where the robots drive now, on their way to their ``posts``; metres, map frame.
+    """
+    routers = request.links.working_routers
+    persons = {name: tuple(one.middle.tolist()) for name, one in demands.items()}
+    members = {team.base: team.base_position, **goals, **routers, **persons}
+    places, before = np.array([*members.values()]), () if request.previous is None else request.previous.edges
+    chances = tables.cover(places, places)
+    graph: nx.DiGraph[str] = nx.DiGraph()
+    for (i, one), (j, other) in combinations(enumerate(members), 2):
+        cost = (KEPT_HOP if (one, other) in before or (other, one) in before else HOP) - math.log(chances[i, j] + 1e-6)
+        graph.add_edges_from((ends for ends in ((one, other), (other, one)) if ends[0] not in persons), weight=cost)
+    routes = nx.single_source_dijkstra_path(graph, team.base)
+    edges = tuple(dict.fromkeys(edge for name in persons for edge in pairwise(routes[name])))
+    relays = [name for _, name in edges if name in goals]
+    order = (*relays, *(name for name in goals if name not in relays))
+
+    def state_of(name: str) -> Literal["kept", "at_risk", "given_up"]:
+        radios = np.vstack([tables.fixed, [*posts.values()]])
+        if name == request.targets[0].name or tables.cover(radios, demands[name].guesses).max(axis=0).mean() >= COVERED:
+            return "kept"
+        return "given_up" if demands[name].is_overdue else "at_risk"
+
+    return Plan(
+        placements=tuple(Placement(robot=name, position=goals[name], spare=name not in relays) for name in order),
+        edges=edges,
+        routers=tuple(Router(name=name, position=routers[name]) for _, name in edges if name in routers),
+        cost=sum(graph.edges[edge]["weight"] for edge in edges),
+        relays_needed=len(relays),
+        why=ChainReason(agent=request.targets[0].position),
+        branches=tuple(
+            Branch(agent=name, state=state_of(name), robots=order, relays_needed=len(goals.keys() & routes[name]))
+            for name in persons
+            if name in team.named_persons
+        ),
+    )
