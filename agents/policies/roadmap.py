@@ -20,7 +20,7 @@ from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
 from agents.tracking.samples import spread
 from agents.tracking.search_map import SearchMaps
-from planning.arrays import Floats, Ints
+from planning.arrays import Bools, Floats, Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
@@ -136,23 +136,27 @@ class Roadmap:
             self._deployments = self._plan_chains(self)
         return self._deployments
 
-    def relays_needed(self, points: ArrayLike) -> Ints:
-        """The fewest relays for a person at each of ``points`` (m, 2), metres: (m,) int; NO_CHAIN if none will do."""
+    def relays_needed(self, points: ArrayLike, among: Bools | bool = True, *, is_ranged: bool = True) -> Ints:
+        """The fewest relays for a person at each of ``points`` (m, 2), metres: (m,) int; NO_CHAIN if none will do.
+
+        Relays stand only at the placements ``among`` (N,) of :attr:`graph`. Without ``is_ranged``, a link by radio
+        to the person suffices, and nobody has to see them.
+        """
         positions = np.array(points, dtype=np.float64).reshape(-1, 2)
         if self._robots.margin_m:  # a person may be nearer to a wall than sight is planned
             positions = pulled_inside(self.links.sight, positions)
-        return np.where(self.links.sight.contains(positions), self._count_relays(positions), NO_CHAIN)
+        return np.where(self.links.sight.contains(positions), self._count_relays(positions, among, is_ranged), NO_CHAIN)
 
     def most_relays_needed(self) -> int:
         """The fewest relays that suffice wherever the person goes, as far as chains reach."""
         return int(self._count_relays(self.graph.probes).max())
 
-    def _count_relays(self, positions: Floats) -> Ints:
+    def _count_relays(self, positions: Floats, among: Bools | bool = True, is_ranged: bool = True) -> Ints:
         """A chain by radio to a person who announces nothing ends at a member that sees the person, and ranges them."""
         graph, base = self._linked_graph, self.team.base_position
-        if self.links.radio is None or self.team.all_announce:
-            return graph.relays_to(base, positions)
-        return limit_links(self.graph, self.links.in_sight).relays_to(base, positions, over=graph)
+        if self.links.radio is None or self.team.all_announce or not is_ranged:
+            return graph.relays_to(base, positions, among=among)
+        return limit_links(self.graph, self.links.in_sight).relays_to(base, positions, over=graph, among=among)
 
     @cached_property
     def _linked_graph(self) -> PlacementGraph:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 from typing import Final, NamedTuple
 
 import numpy as np
 from numpy.typing import ArrayLike
 
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.connectivity import component_labels
@@ -31,29 +33,43 @@ class Strips(NamedTuple):
 
 
 def find_covered(links: LinkModel, members: ArrayLike) -> Strips:
-    """The floor that is linked with the first of some members (k, 2), metres, directly or over the others.
-
-    A square that has its centre in a wall is judged at the nearest free position.
-    """
+    """The floor that is linked with the first of some members (k, 2), metres, directly or over the others."""
     team = np.array(members, dtype=np.float64)
     labels = np.asarray(component_labels(links.linked(team, team)))
-    floors = links.sight.layers if isinstance(links.sight, BuildingFloor) else (links.sight,)
+    joined = team[labels == labels[0]]
+    pitch_m, rows = find_strips(
+        links.sight, lambda points: np.asarray(links.linked(joined, points).any(axis=0)), POINTS
+    )
+    return Strips(pitch_m, rows[:MOST_STRIPS])
+
+
+def find_strips(free: Environment, are_in: Callable[[Floats], Bools], squares: int) -> Strips:
+    """A region of a floor. A square that has its centre in a wall is judged at the nearest free position.
+
+    Args:
+        free: the floor.
+        are_in: says which of some positions (n, 2), metres, belong to the region.
+        squares: how finely the floor is judged, as :data:`POINTS`.
+    """
+    floors = free.layers if isinstance(free, BuildingFloor) else (free,)
     boxes = [floor.bounds for floor in floors]
-    storeys = 1 if links.sight.building is None else len(links.sight.building.storeys)
+    storeys = 1 if free.building is None else len(free.building.storeys)
     area_m2 = sum((right - left) * (top - bottom) for left, bottom, right, top in boxes)
-    pitch_m = math.ceil(10.0 * math.sqrt(area_m2 / (POINTS * math.sqrt(storeys)))) / 10.0
-    strips = np.concatenate([_find_strips(links, team[labels == labels[0]], box, pitch_m) for box in boxes])
-    return Strips(pitch_m, tuple((x0, x1, y) for x0, x1, y in strips.round(2)[:MOST_STRIPS].tolist()))
+    pitch_m = math.ceil(10.0 * math.sqrt(area_m2 / (squares * math.sqrt(storeys)))) / 10.0
+    strips = np.concatenate([_find_rows(free, are_in, box, pitch_m) for box in boxes])
+    return Strips(pitch_m, tuple((x0, x1, y) for x0, x1, y in strips.round(2).tolist()))
 
 
-def _find_strips(links: LinkModel, joined: Floats, box: tuple[float, float, float, float], pitch_m: float) -> Floats:
-    """The rows (s, 3) of :class:`Strips` within the bounds of one layer that are linked with any of (k, 2) members."""
+def _find_rows(
+    free: Environment, are_in: Callable[[Floats], Bools], box: tuple[float, float, float, float], pitch_m: float
+) -> Floats:
+    """The rows (s, 3) of :class:`Strips` within the bounds of one layer."""
     left, bottom, right, top = box
     xs = np.arange(left + 0.5 * pitch_m, right + 0.5 * pitch_m, pitch_m)
     ys = np.arange(bottom + 0.5 * pitch_m, top + 0.5 * pitch_m, pitch_m)
     centres = np.stack(np.meshgrid(xs, ys), axis=2).reshape(-1, 2)
-    points = pulled_inside(links.sight, centres)
+    points = pulled_inside(free, centres)
     covered = np.hypot(*(points - centres).T) <= pitch_m
-    covered[covered] = links.linked(joined, points[covered]).any(axis=0)
+    covered[covered] = are_in(points[covered])
     row, edge = np.nonzero(np.diff(covered.reshape(len(ys), len(xs)), axis=1, prepend=False, append=False))
     return np.column_stack([left + pitch_m * edge.reshape(-1, 2), ys[row[::2]]])

@@ -244,20 +244,25 @@ class PlacementGraph:
             np.array(p, dtype=np.float64).reshape(2), np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
         )
 
-    def relays_from(self, point: ArrayLike) -> Ints:
+    def relays_from(self, point: ArrayLike, among: Bools | bool = True) -> Ints:
         """For each placement, the fewest relays of a chain from a point (2,), metres, that ends there: (N,) int.
 
         1 if the placement sees the point; :data:`NO_CHAIN` if no chain reaches it. O(N²), breadth first.
+        Relays stand only at the placements ``among`` (N,).
         """
-        links = count_links(self.visible, self.sees(point))
+        visible = self.visible if among is True else self.visible & np.outer(among, among)
+        links = count_links(visible, self.sees(point) & among)
         return np.where(links < 0, NO_CHAIN, links + 1)
 
-    def relays_to(self, start: ArrayLike, points: ArrayLike, over: PlacementGraph | None = None) -> Ints:
+    def relays_to(
+        self, start: ArrayLike, points: ArrayLike, over: PlacementGraph | None = None, among: Bools | bool = True
+    ) -> Ints:
         """The fewest relays between a start (2,) and each of ``points`` (m, 2), metres: (m,) int; or NO_CHAIN.
 
         With ``over``, which has the same placements, all links but the last are of that graph.
+        Relays stand only at the placements ``among`` (N,).
         """
-        relays = (self if over is None else over).relays_from(start)
+        relays = (self if over is None else over).relays_from(start, among)
         fewest_first = np.argsort(relays, kind="stable")
         last = self.first_to_see(points, fewest_first[relays[fewest_first] != NO_CHAIN])
         needed = np.where(last >= 0, relays[last], NO_CHAIN)
