@@ -380,15 +380,15 @@ class VoterBuilder:
             team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
             gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform, self.probes,
-            self.calls.alarms,
+            self.calls.alarms, lambda: {person: one.at_limit_s for person, one in advisors.items()},
         )  # fmt: skip
-        advisors = (
-            Advisor(
+        advisors: dict[str, Advisor] = {
+            person: Advisor(
                 team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,
                 self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
                 self.known_radio.inform, self.direction, self.margins,
             )
             for person, one in self.senses.items()
             if advised is None or person in advised
-        )  # fmt: skip
-        return [situation, *advisors, *([DirectionLog(self.direction)] if self.steers else [])]
+        }  # fmt: skip
+        return [situation, *advisors.values(), *([DirectionLog(self.direction)] if self.steers else [])]

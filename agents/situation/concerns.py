@@ -48,6 +48,9 @@ BLOCKED_S: Final = 7.0
 ACTING_S: Final = 5.0
 """An acting leader is worth an alarm after so long: a short gap and the election after it are over by then."""
 
+AT_LIMIT_S: Final = 10.0
+"""The alarm of the team's limit outlasts the advice by so long, so that a person who tries again raises no second."""
+
 MOST_NAMED: Final = 3
 """An alarm counts robots instead of naming them if there are more."""
 
@@ -133,6 +136,15 @@ def _nearness(place: Point, person: Point, rooms: Sequence[Room]) -> tuple[float
         return 0.0, math.dist(place, person)
     one_m, other_m = (building.storeys[building.storey_of(one)].elevation_m for one in (place, person))
     return abs(one_m - other_m), building.distance_m(place, person)
+
+
+def limit_concerns(agent: str, ago_s: float, instructions: Sequence[Instruction]) -> list[Concern]:
+    """Whether a person has come to the team's limit, given how long ago their advice last said so."""
+    if ago_s > AT_LIMIT_S:
+        return []
+    text = f"{agent} has come to the limit of the team's reach, and was advised to wait or turn back"
+    concern = Concern("at_limit", text, f"send more robots if {agent} has to go farther", patience_s=0.0)
+    return [_under_orders(concern, [one for one in instructions if one.agent in (None, agent)])]
 
 
 def priority_concerns(plan: Plan, person: str) -> list[Concern]:

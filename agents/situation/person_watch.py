@@ -13,7 +13,7 @@ from agents.situation.agent_in_view import AgentInView, AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.believed_links import BelievedLinks, Connection
 from agents.situation.chain_watch import ChainWatch, Probed
-from agents.situation.concerns import chain_concerns, priority_concerns, way_concerns
+from agents.situation.concerns import chain_concerns, limit_concerns, priority_concerns, way_concerns
 from agents.situation.estimate_report import report_region, shortened
 from agents.situation.situation_words import describe_chain
 from agents.situation.whereabouts import reach_m
@@ -24,7 +24,7 @@ from agents.wording import PERSON
 from planning.links.link_model import LinkModel
 from protocol.messages import DeploymentOrder, EstimateReport, Gap, Instruction, PersonContact, Point
 
-OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach"})
+OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach", "at_limit"})
 """Causes of which each person of a crew can have an alarm."""
 
 
@@ -141,8 +141,12 @@ class PersonWatch:
         instructions: Sequence[Instruction],
         now_s: float,
         gap: Gap | None = None,
+        at_limit_s: float = -math.inf,
     ) -> Sequence[Concern]:
-        """What is wrong with the contact, given it in words, all positions, and those of the robots that stand."""
+        """What is wrong with the contact, given it in words, all positions, and those of the robots that stand.
+
+        ``at_limit_s`` is when the person was last told that the team reaches no farther.
+        """
         last, order, rooms = self._last_place(now_s), self._order, self._rooms
         own_gap = gap if gap is not None and self.name in gap.agents else None
         scarce = [] if order is None or own_gap else priority_concerns(order, self.name)
@@ -150,6 +154,8 @@ class PersonWatch:
         plan = self._own if is_planned and not own_gap else None  # the robots that close a gap follow no deployment
         found = chain_concerns(self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap)
         found += [*scarce, *self._in_view.concerns(now_s)]
+        if not scarce:
+            found += limit_concerns(self._called, now_s - at_limit_s, instructions)
         if self._called != PERSON:
             found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
         return [*found, *way_concerns(standing, order, self._called, last, rooms, instructions)]

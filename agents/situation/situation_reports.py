@@ -127,6 +127,7 @@ class SituationReports:
         inform: gives a link model what the team has learned of its radio.
         probes: tell from whom probes come back; None: the team sends none.
         maydays: returns the alarms of the open calls for help at a time.
+        at_limit_s: returns when this peer last told each person that they are at the team's limit.
     """
 
     hears = frozenset[str]()
@@ -151,6 +152,7 @@ class SituationReports:
         inform: Callable[[LinkModel], LinkModel] = lambda links: links,
         probes: Probes | None = None,
         maydays: Callable[[float], Sequence[Alarm]] = lambda _: (),
+        at_limit_s: Callable[[], Mapping[str, float]] = dict,
     ) -> None:
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
         self._environment = tables().nominal_links.sight
@@ -160,6 +162,7 @@ class SituationReports:
         self._base, self._robots = team.base, tuple(team.robots)
         self._team_links, self._probes, self._changes = team_links, probes, 0
         self._link_watch, self._inform, self._gaps, self._maydays = link_watch, inform, gaps, maydays
+        self._at_limit_s = at_limit_s
         self._watches = {
             name: PersonWatch(
                 team,
@@ -342,7 +345,10 @@ class SituationReports:
             *(
                 one
                 for watch in self._inside
-                for one in watch.concerns(contacts[watch.name].text, everywhere, standing, instructed, now_s, gap)
+                for one in watch.concerns(
+                    contacts[watch.name].text, everywhere, standing, instructed, now_s, gap,
+                    self._at_limit_s().get(watch.name, -math.inf),
+                )
             ),
             *self._leading.battery_concerns,
             *wall_concerns(self._tables().alarming, now_s, self._environment.rooms),

@@ -210,8 +210,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
     ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
-    ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty`` or ``mayday``. Later versions may add
-    more."""
+    ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``at_limit`` or ``mayday``. Later versions
+    may add more."""
     who: Name | None = None
     """The robot, the person of a crew, or the barometer's peer that has the problem; null: it concerns the team."""
     text: Text

@@ -170,6 +170,8 @@ class Advisor:
         """When the person was last told anything but that the team reaches no farther."""
         self._course: Point | None = None
         """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
+        self.at_limit_s = -math.inf
+        """When this peer last told the person that they are at the team's limit."""
         self._lost = LostPlace()
         self._hopeless_s: float | None = None
         """Since when nobody has been able to close the person's gap."""
@@ -369,6 +371,8 @@ class Advisor:
             advice = structs.replace(advice, epoch=term.epoch)
         else:
             return ()
+        if advice.is_at_limit:
+            self.at_limit_s = now_s
         return (Publish(structs.replace(advice, agent=self._person.name)),)
 
     def _advise_at_stairs(self, counsel: Counsel, request: AdviceRequest) -> StairsAdvice | None:

@@ -248,3 +248,14 @@ def test_the_acting_leader_of_the_base_stations_part_speaks_alone_and_raises_wha
     assert {(who, one.leader, one.acting) for at_s, who, one, _ in chains if at_s > 12.0} == {(acting, None, acting)}
     raised = {subject for _, _, report, _ in listener.all_said(AlarmReport) for subject in causes(report)}
     assert raised >= {("nobody_leads", None), ("robot_stuck", "robot1"), ("battery_empty", "robot1")}
+
+
+@pytest.mark.long
+def test_the_operator_learns_once_that_a_person_who_heeds_has_come_to_the_limit() -> None:
+    mission = make_mission(
+        BASE, (1.5, 9.0), [(0.7, 11.0)], heeds=True, behaviour=Scripted(goals=(AROUND,), start_after_s=1.0)
+    )
+    reports = listen(mission, 40.0).all_said(AlarmReport)
+    stands = [("at_limit", None) in causes(report) for _, _, report, _ in reports]
+    assert [there for there, _ in groupby(stands)].count(True) == 1
+    assert reports[stands.index(True)][0] > 12.0, "the last corridor is more than 12 m away"

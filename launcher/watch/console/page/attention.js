@@ -36,7 +36,7 @@ export function showAttention(list, moment, verdict, calls) {
     ...moment.alarms.map((alarm) =>
       entry(
         subject(alarm),
-        "",
+        alarm.cause === "at_limit" ? "quiet" : "",
         ["strong", sentence(alarm.text)],
         ["span", sentence(alarm.remedy)],
         ["small", `For ${lasting(alarm.since_s)}`],
@@ -85,6 +85,7 @@ function withoutAlarm({ peers }, { standing, title }) {
  */
 function isMended({ cause, who }, { peers, chain }) {
   const robot = peers.get(who ?? "");
+  if (cause === "at_limit") return false; // the person may as well have walked on
   if (cause === "team_split") return Boolean(chain?.holds);
   return cause === "nobody_leads" ? Boolean(chain?.leader) : !isGone(robot) && !robot?.lost;
 }
