@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 def check(scenario: ScenarioOrMap) -> None:
     """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size.
 
-    Also say which doors are too narrow for which robots, and which robots drive on if the team splits.
+    Also say how far the team reaches, which doors are too narrow, and which robots drive on if the team splits.
     """
     with plainly():
         opened = open_and_tell(scenario)
@@ -25,6 +25,7 @@ def check(scenario: ScenarioOrMap) -> None:
         from launcher.describe.scenario_file.fleet_reach import describe_reach
         from launcher.describe.scenario_file.preparation import prepare
         from launcher.describe.scenario_file.split_rule import describe_split_rule
+        from launcher.describe.scenario_file.team_reach import describe_share
         from launcher.run.live.admission import check_network_table, on_network
 
         check_network_table(file, read[0])
@@ -34,7 +35,8 @@ def check(scenario: ScenarioOrMap) -> None:
             tell(f"Warning: {warning}", err, "yellow")
         on_network(file, preparation)
         split_rule = describe_split_rule(preparation.mission)
-        for line in (*describe_reach(preparation), *split_rule, _verdict(file, preparation)):
+        reach = f"A chain of this team is expected to reach {describe_share(preparation.casting.roadmap)}."
+        for line in (*describe_reach(preparation), reach, *split_rule, _verdict(file, preparation)):
             tell(line)
 
 

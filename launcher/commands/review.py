@@ -134,7 +134,7 @@ def _play(recording: RunFolder | Path, *, browser: bool) -> None:
         from launcher.watch.console.showing import show
 
         film = RecordedFilm(recording)
-    show(Player(film), browser=browser)
+    show(Player(film, reach=film.reach), browser=browser)
 
 
 def check_map_file(file: Path | None) -> None:

@@ -10,6 +10,7 @@ from agents.mission import Mission, brief
 from agents.policies.roadmap import Roadmap
 from launcher.describe.scenario_file.ground import named
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
+from launcher.describe.scenario_file.team_reach import describe_share
 from launcher.wording import counted, text_of
 from planning.trees.deployment import NO_CHAIN
 from protocol.messages import Point
@@ -82,11 +83,9 @@ def check_robots_suffice(
         )
     if not beyond and most <= most_relays:
         return ()
-    spots = roadmap.relays_needed(roadmap.destinations.places)
-    share = min(float(((spots != NO_CHAIN) & (spots <= most_relays)).mean()), 0.99)
     beyond = beyond or f"some positions on this map need {counted(most, 'robot')}"
     return (
-        f"{beyond}{at_reach}, and {there_are}: the team reaches about {100 * share:.0f} % of the floor, and the chain "
+        f"{beyond}{at_reach}, and {there_are}: the team reaches {describe_share(roadmap)}, and the chain "
         "will break if the person goes farther",
     )
 

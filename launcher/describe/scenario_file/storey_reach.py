@@ -73,6 +73,14 @@ def are_reached(graph: PlacementGraph, starts: Iterable[Point | Floats]) -> Bool
     return np.asarray(np.isfinite([graph.distances_from(graph.geodesics.nearest(one)) for one in starts]).any(axis=0))
 
 
+def are_driven(roadmap: Roadmap, robots: Iterable[str]) -> Bools:
+    """To which placements any of some robots can get from its start: (N,) bool."""
+    driven = np.zeros(len(roadmap.graph.positions), dtype=np.bool_)
+    for robot in robots:
+        driven |= are_reached(roadmap.fleet[robot].graph, [roadmap.team.starts[robot]])
+    return driven
+
+
 class _StoreyReach:
     """Tries remedies on the placements of a team, so that only those are named that help on all storeys in question."""
 
@@ -80,8 +88,7 @@ class _StoreyReach:
         self._scenario, self._roadmap, self._links = scenario, roadmap, roadmap.links.strained
         self._building, self._positions = building, roadmap.graph.positions
         self._layers = building.layers_of(self._positions)
-        starts = roadmap.team.starts
-        self.driven: Bools = np.any([are_reached(one.graph, [starts[name]]) for name, one in roadmap.fleet.items()], 0)
+        self.driven = are_driven(roadmap, roadmap.team.robots)
         """The placements that a robot can get to."""
 
     def without(self, placements: Bools) -> list[int]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
@@ -18,6 +17,7 @@ from launcher.describe.scenario_file.preparation import make_mission
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.scenario_file.starts import checked_starts, explores
+from launcher.describe.scenario_file.team_reach import spread_spots
 from launcher.describe.scenario_file.true_floor import read_true_floor
 from launcher.describe.starter.storey_chains import StoreyChains
 from launcher.describe.starter.storey_starts import share_robots, with_starts
@@ -34,12 +34,6 @@ if TYPE_CHECKING:
     from planning.environment import Environment
     from protocol.messages import Point
 
-SPOTS: Final = 2000
-"""About so many positions stand for the floor."""
-
-MOST_DRAWN: Final = 400_000
-"""Positions in the floor's bounding box, of which those on the floor become spots."""
-
 PRACTICALLY_ALL: Final = 0.995
 """A chain is not made longer for the last nooks."""
 
@@ -48,9 +42,6 @@ AHEAD: Final = 2
 
 PASSED_M: Final = 3.0
 """A tour covers what is in sight of its path and at most so far from it."""
-
-_STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
-"""Of Roberts' R2 sequence, which spreads points evenly and, unlike a grid, never lines up with walls."""
 
 
 class ChainReach:
@@ -82,7 +73,7 @@ class ChainReach:
             raise ScenarioFault(f"{file}: world.map has storeys, and the team's map has none; give it as map instead")
         self.chains = find_chains(opened)
         """In a building: the chains by storeys."""
-        spots = _spread(self.walks.environment)
+        spots = spread_spots(self.walks.environment)
         if building is not None:
             spots = spots[np.isfinite(self.walks.lengths(self.walks.nearest(scenario.agent.start), spots))]
         for table in scenario.world.things:
@@ -169,19 +160,3 @@ def find_chains(opened: OpenedScenario) -> StoreyChains | None:
 def shortest_chain(reached: Sequence[float], share: float) -> int:
     """The fewest robots that reach a share of what any chain reaches; ``reached`` as in the rough answer."""
     return next(robots for robots, part in enumerate(reached) if part >= share * reached[-1])
-
-
-def _spread(free: Environment) -> Floats:
-    """About :data:`SPOTS` positions (n, 2), metres, that stand for equal areas. None is on stairs or in a lift."""
-    drawn = []
-    for layer in free.layers:
-        low, high = np.reshape(layer.bounds, (2, 2))
-        number = min(math.ceil(SPOTS * np.prod(high - low) / free.area), MOST_DRAWN)
-        drawn.append(low + (high - low) * ((0.5 + np.arange(number)[:, None] * _STRIDES) % 1.0))
-    spots: Floats = np.concatenate(drawn)
-    spots = spots[free.contains(spots)]
-    if (building := free.building) is None:
-        return spots
-    cabins = shapely.union_all([cabin for lift in building.lifts for cabin in building.cabins(lift)])
-    is_level = ~free.space.are_on_stairs(spots) & (free.space.settle_all(spots) == spots).all(axis=1)
-    return np.asarray(spots[is_level & ~shapely.contains_xy(cabins, *spots.T)])

@@ -92,6 +92,14 @@ class ContactFrame(_Frame, frozen=True, kw_only=True, tag="contact"):
     """Of each person of a crew, as in the message ``chain``."""
 
 
+class ReachFrame(_Frame, frozen=True, kw_only=True, tag="reach"):
+    """The floor that no chain of the team is expected to reach, until the next such frame."""
+
+    pitch_m: float = 0.0
+    beyond: tuple[tuple[float, float, float], ...] = ()
+    """Strips of that height, as in the message ``coverage``. Empty: all is reached, or the reach is unknown."""
+
+
 class MessagesFrame(_Frame, frozen=True, kw_only=True, tag="messages"):
     """What the team has said since the last such frame."""
 
@@ -216,6 +224,7 @@ ConsoleFrame: TypeAlias = (
     | PlanFrame
     | RevisionFrame
     | ContactFrame
+    | ReachFrame
     | MessagesFrame
     | PastFrame
     | PeersFrame

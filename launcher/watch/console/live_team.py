@@ -26,6 +26,7 @@ from launcher.run.live.order_words import why_no_goal
 from launcher.run.live.watching import watch_team
 from launcher.watch.console.call_places import CallPlaces
 from launcher.watch.console.contact_log import ContactLog
+from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.feed import KINDS, PAST_S, Feed, Past, PeersUp
 from launcher.watch.console.frames import (
     AnswerFrame,
@@ -43,9 +44,10 @@ from launcher.watch.console.frames import (
 )
 from launcher.watch.console.requests import Requests
 from launcher.watch.console.revisions import RevisionLog
-from launcher.watch.console.saved_map import SavedMap, read_saved_map
+from launcher.watch.console.saved_map import read_saved_map
 from launcher.watch.console.source import Reply
 from launcher.watch.console.talk import Talk
+from planning.environment import Environment
 from protocol.buses.inbox import Inbox
 from protocol.credentials.holders import LAUNCHER
 
@@ -82,7 +84,7 @@ class LiveTeam:
         identity: as whom to speak in a team that has keys.
         cause: causes or ends a fault, and says what was done or raises ScenarioFault; it may take seconds. None: this
             is not the launcher's machine.
-        saved: what the team's map file says.
+        map_file: the team's map. It need not be on this machine.
     """
 
     def __init__(
@@ -91,8 +93,9 @@ class LiveTeam:
         now_s: Callable[[], float],
         identity: Identity | None,
         cause: Callable[[FaultOrder], str] | None,
-        saved: SavedMap,
+        map_file: Path,
     ) -> None:
+        saved = read_saved_map(map_file)
         self.has_keys = identity is not None
         """Whether the team hears only those whom it knows."""
         self._mission, self._now_s, self._cause, self._plans = mission, now_s, cause, saved.plans
@@ -100,7 +103,10 @@ class LiveTeam:
         self._feed.map = saved.map
         self._revisions, self._contacts = RevisionLog(PAST_S), ContactLog(mission, PAST_S)
         self._calls = CallPlaces(mission, PAST_S)
+        self._reach = ExpectedReach(mission, partial(Environment.load, map_file))
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
+        self._is_watched = False
+        """Whether a page has opened yet."""
         self._told_map, self._told_up = False, frozenset[str]()
         self._gone_s: float | None = None
         """Since when nobody has been up, if pages have not been told; None: somebody is, or they have."""
@@ -119,6 +125,7 @@ class LiveTeam:
 
     def greeting(self) -> list[ConsoleFrame]:
         """What a page must know to begin with."""
+        self._is_watched = True
         orders = ("order", *(["goal"] if self._mission.agent_simulated else []), *(["fault"] if self._cause else []))
         return [
             MissionFrame(mission=describe_mission(self._mission), source="live", orders=orders),
@@ -127,6 +134,7 @@ class LiveTeam:
             *self._revisions.frames,
             *self._contacts.frames,
             self._calls.frame,
+            self._reach.frame,
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
             MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values()), is_recap=True),
@@ -160,6 +168,8 @@ class LiveTeam:
             frames.append(PeersFrame(up=tuple(sorted(up))))
         self._calls.hear(said)
         frames += self._calls.look(() if self.talk is None else self.talk.lines, self._requests.building)
+        if self._is_watched:
+            frames += self._reach.look(self._feed.latest.values())
         changes = self._contacts.add(now_s, said, self._feed.up)
         if said or changes:
             frames += [*changes, MessagesFrame(time_s=now_s, messages=said)]
@@ -217,8 +227,9 @@ def join_run(folder: RunFolder, operator: Operator, *, leads: bool) -> LiveTeam:
     mission = folder.read_mission()
     clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     cause = partial(give_order, folder, mission) if leads else None
-    saved = read_saved_map(folder.path / mission.map_path)
-    return LiveTeam(mission, clock.now_s, operator.identity(mission, clock.unix_s), cause, saved)
+    return LiveTeam(
+        mission, clock.now_s, operator.identity(mission, clock.unix_s), cause, folder.path / mission.map_path
+    )
 
 
 def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
@@ -236,9 +247,9 @@ def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
         mission = read_mission(file)
     except (OSError, msgspec.DecodeError) as problem:
         raise ScenarioFault(f"{file} is not a mission file of this version: {problem}") from problem
-    identity, saved = operator.identity(mission, time.time), read_saved_map(file.parent / mission.map_path)
+    identity, map_file = operator.identity(mission, time.time), file.parent / mission.map_path
     factor = mission.real_time_factor
-    return LiveTeam(mission, lambda: factor * (time.time() - mission.epoch_unix_s), identity, None, saved)
+    return LiveTeam(mission, lambda: factor * (time.time() - mission.epoch_unix_s), identity, None, map_file)
 
 
 def as_fault_order(fault: WantedFault) -> FaultOrder:

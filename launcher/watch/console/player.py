@@ -10,6 +10,7 @@ from agents.mission import Mission
 from agents.situation.map_report import rebuild
 from launcher.watch.console.call_places import CallPlaces
 from launcher.watch.console.contact_log import ContactLog
+from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.frames import (
     AnswerFrame,
     Ask,
@@ -63,10 +64,13 @@ class Player:
     Args:
         film: to be played.
         clock: seconds.
+        reach: of the film's team; None: it is not shown.
     """
 
-    def __init__(self, film: Film, clock: Callable[[], float] = time.monotonic) -> None:
-        self._film, self._clock = film, clock
+    def __init__(
+        self, film: Film, clock: Callable[[], float] = time.monotonic, reach: ExpectedReach | None = None
+    ) -> None:
+        self._film, self._clock, self._reach = film, clock, reach
         self._at_s = self._speed = 0.0
         self._speed, self._paused = 1.0, False
         self._wanted_s: float | None = None
@@ -94,7 +98,7 @@ class Player:
         film = self._film
         mission = MissionFrame(mission=describe_mission(film.mission), source=film.source, orders=film.orders)
         revisions = film.reel.revisions.frames[: self._revised]
-        floor: list[ConsoleFrame] = [MapFrame(map=film.map), *film.plans]
+        floor: list[ConsoleFrame] = [MapFrame(map=film.map), *film.plans, *([self._reach.frame] if self._reach else [])]
         past = PastFrame(frames=film.reel.thinned())
         return [mission, *floor, *revisions, *self._contacts.frames, self._calls.frame, past, *self._all()]
 
@@ -114,6 +118,8 @@ class Player:
         count = reel.count(self._at_s)
         revisions, self._revised = reel.revisions.frames[self._revised :], len(reel.revisions.frames)
         changes = [*revisions, *self._follow_reel(), *self._calls.look(reel.texts(self._at_s), self._building)]
+        if self._reach is not None:
+            changes += self._reach.look(reel.latest(count))
         if self._jumped:
             self._jumped = False
             self._shown = count

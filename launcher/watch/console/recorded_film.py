@@ -9,6 +9,7 @@ from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import recorded
 from launcher.review.judging.recorded_setting import Setting
 from launcher.review.judging.recordings import read_records, read_setting
+from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.frames import Ask
 from launcher.watch.console.original_plan import frames_of
 from launcher.watch.console.recorded_messages import make_reel
@@ -30,12 +31,15 @@ class RecordedFilm:
     orders: tuple[str, ...] = ()
 
     def __init__(self, folder: RunFolder | Path) -> None:
+        self.reach: ExpectedReach | None = None
+        """None for the file of a simulation, which has only the outlines of its map."""
         if isinstance(folder, Path):
             setting = read_setting(folder)
             self.reel = make_reel(read_records(folder), setting.mission)
         else:
             mission = folder.read_mission()
-            setting = Setting.of(mission, Environment.load(folder.path / mission.map_path))
+            plan = Environment.load(folder.path / mission.map_path)
+            setting, self.reach = Setting.of(mission, plan), ExpectedReach(mission, lambda: plan)
             with recorded(folder) as recording:
                 self.reel = make_reel(read_records(recording), mission)
         self.mission, self.map, self.plans = setting.mission, setting.map, frames_of(setting.pictures)

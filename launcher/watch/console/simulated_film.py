@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pickle
 import time
 from typing import Final, Literal
 
@@ -12,6 +13,7 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.live.fault_order import FaultOrder, check_order, describe_done, faults_of, role_of, why_no_cut
 from launcher.run.live.order_words import why_no_goal
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
+from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.feed import KINDS, Feed
 from launcher.watch.console.frames import AnswerFrame, Ask
 from launcher.watch.console.live_team import as_fault_order
@@ -126,5 +128,7 @@ def show_simulation(mission: Mission, environment: Environment, team: SimulatedT
         duration_s: when the mission ends.
     """
     film = SimulatedFilm(mission, environment, team, duration_s)
-    show(Player(film))
+    # Unlike deepcopy, this keeps arrays read-only, so that no kernel is compiled anew.
+    plan = pickle.loads(pickle.dumps(environment, protocol=5))
+    show(Player(film, reach=ExpectedReach(mission, lambda: plan)))
     return film.reel.ends_s

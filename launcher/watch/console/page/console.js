@@ -80,6 +80,8 @@ export class OperatorConsole {
   stack = new Stack(part("storeys"), (storey) => this.chooseStorey(storey));
   storeys = new StoreyChoice();
   revisions = new Revisions();
+  /** @type {import("./types.js").Reach | null} of the present only */
+  reach = null;
   ordered = new OrderedAreas();
   questions = new Questions(
     part("asking"),
@@ -146,6 +148,10 @@ export class OperatorConsole {
     if (frame.kind === "map") return this.setMap(frame.map);
     if (frame.kind === "plan") return this.chart.addPlan(frame);
     if (frame.kind === "revision") return this.revisions.add(frame);
+    if (frame.kind === "reach") {
+      this.reach = frame;
+      return this.showReach();
+    }
     if (frame.kind === "calls") this.mayday.whereCalled = frame.where;
     if (frame.kind === "playing") {
       this.playing = frame;
@@ -193,7 +199,7 @@ export class OperatorConsole {
     if (!this.latest || source !== "live") this.talk.reset();
     [this.mission, this.source, this.may, this.playing] = [mission, source, orders, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
-    this.revisions = new Revisions();
+    [this.revisions, this.reach] = [new Revisions(), null];
     this.chart.underlays.clear();
     this.chart.radii_m = new Map(Object.entries(mission.radii_m));
     this.startCrew(mission.crew);
@@ -227,8 +233,13 @@ export class OperatorConsole {
       };
     });
     this.chart.setAreas(this.ordered.add(this.revisions.at(time_s), moment.chain));
+    this.showReach();
     this.chart.show(moment, trails, still);
     this.followStorey();
+  }
+
+  showReach() {
+    this.chart.setReach(this.past ? null : this.reach);
   }
 
   /**

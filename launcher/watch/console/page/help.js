@@ -1,7 +1,7 @@
 /** A short list of signs and keys. */
 
 import { drawSample, LOOKS } from "./map/corrections.js";
-import { COVERED, LOSSY } from "./map/coverage.js";
+import { BEYOND, COVERED, LOSSY } from "./map/coverage.js";
 import { drawStub } from "./map/elsewhere.js";
 import { drawGapMark } from "./map/gap_marks.js";
 import { drawGround, drawIntention } from "./map/intentions.js";
@@ -64,7 +64,7 @@ const SIGNS = [
     (context, colours) => drawLink(context, [8, 16], [56, 16], "planned", colours),
   ],
   ["broken link", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],
-  ...[...LOOKS, COVERED, LOSSY].map(
+  ...[...LOOKS, COVERED, LOSSY, BEYOND].map(
     (look) =>
       /** @type {[string, Drawing]} */ ([
         look.meaning,

@@ -296,12 +296,20 @@ export interface Relief {
   text: string;
 }
 
+export type Strip = [left: number, right: number, y: number];
+
+export interface Reach {
+  kind: "reach";
+  pitch_m: number;
+  beyond: Strip[];
+}
+
 export interface Coverage {
   kind: "coverage";
   epoch: number;
   learned: { places: [x: number, y: number, loss_db: number][] };
   pitch_m: number;
-  covered: [left: number, right: number, y: number][];
+  covered: Strip[];
 }
 
 export type Body =
@@ -401,6 +409,7 @@ export type Frame =
   | MessagesFrame
   | RevisionFrame
   | ContactFrame
+  | Reach
   | Playing
   | Answer
   | { kind: "map"; map: FloorMap }

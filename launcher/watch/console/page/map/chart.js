@@ -17,7 +17,7 @@ import { View } from "./view.js";
 
 /** @import {Space} from "../rooms.js" */
 /** @import {Extras} from "./scene.js" */
-/** @import {FloorMap, MapArea, Moment, Peer, PlanFrame, Point} from "../types.js" */
+/** @import {FloorMap, MapArea, Moment, Peer, PlanFrame, Point, Reach} from "../types.js" */
 
 /** Time between two pictures. */
 const PICTURE_MS = 30;
@@ -62,6 +62,8 @@ export class Chart {
   #spaces = [];
   /** @type {Point[]} of all storeys, in the frame, so that the view stays when the storey changes */
   #corners = [];
+  /** @type {Reach | null} */
+  #reach = null;
   #floorDirty = true;
   #dirty = true;
   #asked = false;
@@ -141,6 +143,14 @@ export class Chart {
     this.#reframe();
   }
 
+  /** @param {Reach | null} reach */
+  setReach(reach) {
+    if (reach === this.#reach) return;
+    this.#reach = reach;
+    this.#cover();
+    this.touch();
+  }
+
   #reframe() {
     const { corners, grows } = this.floor;
     if (corners.length) this.view.setBounds([...corners, ...this.#corners], grows);
@@ -149,8 +159,8 @@ export class Chart {
 
   #cover() {
     const coverage = this.moment?.coverage ?? null;
-    this.floor.setCoverage(this.shown.coverageOf(coverage));
-    this.#joints.setCoverage(coverage);
+    this.floor.setCoverage(this.shown.coverageOf(coverage), this.shown.reachOf(this.#reach));
+    this.#joints.setCoverage(coverage, this.#reach);
     this.#floorDirty = true;
   }
 

@@ -7,14 +7,14 @@
  */
 
 import { GAINED, LOOKS, paint, UNEXPLORED } from "./corrections.js";
-import { COVERED, markCoverage } from "./coverage.js";
+import { LOSSY, markCoverage } from "./coverage.js";
 import { prepared } from "./palette.js";
 import { drawRoomNames } from "./room_names.js";
 
 /** @import {Look} from "./corrections.js" */
 /** @import {Joints} from "./joints.js" */
 /** @import {Palette} from "./palette.js" */
-/** @import {Coverage, FloorMap, MapArea, Point} from "../types.js" */
+/** @import {Coverage, FloorMap, MapArea, Point, Reach} from "../types.js" */
 /** @import {Space} from "../rooms.js" */
 /** @import {Underlay} from "./underlay.js" */
 /** @import {View} from "./view.js" */
@@ -63,9 +63,9 @@ export class Floor {
     return [...this.#looks, ...this.#radio.map(([look]) => look)];
   }
 
-  /** @param {Coverage | null} coverage */
-  setCoverage(coverage) {
-    this.#radio = markCoverage(coverage);
+  /** @param {Coverage | null} coverage @param {Reach | null} reach */
+  setCoverage(coverage, reach) {
+    this.#radio = markCoverage(coverage, reach);
   }
 
   /** @param {FloorMap} map */
@@ -129,7 +129,7 @@ export class Floor {
     context.lineCap = "butt";
     for (const [look, path] of this.#radio) {
       context.save();
-      if (look === COVERED && !this.grows) context.clip(this.#free, "evenodd"); // its strips reach into walls
+      if (look !== LOSSY && !this.grows) context.clip(this.#free, "evenodd"); // strips reach into walls
       paint(context, look, path, pixel, colours);
       context.restore();
     }

@@ -8,7 +8,7 @@ import { markCoverage } from "./coverage.js";
 /** @import {Palette} from "./palette.js" */
 /** @import {Space} from "../rooms.js" */
 /** @import {StoreyView} from "./storey_view.js" */
-/** @import {Coverage, Point} from "../types.js" */
+/** @import {Coverage, Point, Reach} from "../types.js" */
 
 /** The depth of a step. Fewer are drawn where they would be nearer than so many pixels. */
 const TREAD_M = 0.3;
@@ -51,9 +51,12 @@ export class Joints {
     }
   }
 
-  /** @param {Coverage | null} coverage of the whole building */
-  setCoverage(coverage) {
-    for (const flight of this.#flights) flight.radio = markCoverage(this.#storey.coverageOf(coverage, flight.layer));
+  /** @param {Coverage | null} coverage @param {Reach | null} reach both of the whole building */
+  setCoverage(coverage, reach) {
+    for (const flight of this.#flights) {
+      const { layer } = flight;
+      flight.radio = markCoverage(this.#storey.coverageOf(coverage, layer), this.#storey.reachOf(reach, layer));
+    }
   }
 
   /**

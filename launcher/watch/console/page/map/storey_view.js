@@ -1,7 +1,7 @@
 /** One storey on the screen, with the flights that touch it: positions to pixels and back. A single floor is storey 0. */
 
 /** @import {Building} from "../building.js" */
-/** @import {Coverage, FloorMap, MapArea, Point} from "../types.js" */
+/** @import {Coverage, FloorMap, MapArea, Point, Reach, Strip} from "../types.js" */
 /** @import {View} from "./view.js" */
 
 export class StoreyView {
@@ -94,9 +94,22 @@ export class StoreyView {
     const back = (/** @type {number} */ x) => building.place([x, 0], -layer)[0];
     return {
       ...coverage,
-      covered: coverage.covered.filter(isOwn).map(([left, right, y]) => [back(left), back(right), y]),
+      covered: this.#stripsOf(coverage.covered, layer),
       learned: { places: coverage.learned.places.filter(isOwn).map(([x, y, loss_db]) => [back(x), y, loss_db]) },
     };
+  }
+
+  /** The same of a reach. @param {Reach | null} reach @returns {Reach | null} */
+  reachOf(reach, layer = this.storey) {
+    return reach && this.building.hasStoreys ? { ...reach, beyond: this.#stripsOf(reach.beyond, layer) } : reach;
+  }
+
+  /** @param {Strip[]} strips @param {number} layer @returns {Strip[]} */
+  #stripsOf(strips, layer) {
+    const [shift_m] = this.building.place([0, 0], -layer);
+    return strips
+      .filter(([left]) => this.building.layerOf([left, 0]) === layer)
+      .map(([left, right, y]) => [left + shift_m, right + shift_m, y]);
   }
 
   /** @param {Point[][]} rings */

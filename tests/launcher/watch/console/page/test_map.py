@@ -11,6 +11,7 @@ from playwright.sync_api import Page, expect
 
 from agents.records import AnyRecord, Told, Track
 from agents.situation.map_report import describe_map
+from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.frames import Ask, ConsoleFrame, Play, RevisionFrame
 from launcher.watch.console.original_plan import plan_frames
 from launcher.watch.console.player import Player
@@ -18,9 +19,11 @@ from launcher.watch.console.recorded_messages import make_reel
 from launcher.watch.console.source import Reply
 from planning.environment import Environment
 from protocol.messages import MapCorrections
+from tests.agents.situation.test_situation_reports import BASE, TURNS
 from tests.corrected_maps import CART, CHANGED, NO_PLAN, PLAN, box
-from tests.launcher.watch.console.page.conftest import serving
+from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
 from tests.launcher.watch.console.page.test_page import MISSION, Killable
+from tests.missions import make_mission
 
 pytestmark = pytest.mark.timeout(240)  # a browser has much to do on a busy machine
 
@@ -132,3 +135,13 @@ def test_the_operator_is_asked_about_each_place_that_scanners_see_through(page: 
         expect(page.locator("#notes li")).to_contain_text("Confirmed")
     (ask,) = team.asked
     assert ask.order is not None and (ask.order.what, ask.area, ask.only_seen) == ("open", team.AREAS[0].outline, True)
+
+
+@pytest.mark.long
+def test_the_floor_beyond_the_teams_reach_is_named_also_on_a_later_page(page: Page, tmp_path: Path) -> None:
+    reach = ExpectedReach(make_mission(BASE, (1.5, 9.0), [(0.7, 11.0)]), lambda: TURNS)
+    with serving(Player(Revised(TURNS, []), reach=reach), tmp_path / "address") as door:
+        for _ in range(2):
+            page.goto("about:blank")
+            page.goto(door.address)
+            expect(page.locator("#legend li")).to_have_text(["likely out of reach"], timeout=PATIENCE_MS)

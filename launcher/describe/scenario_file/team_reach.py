@@ -1,0 +1,105 @@
+"""The floor that a standing chain of a team is expected to reach, by the map and the model of its links."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection
+from dataclasses import replace
+from typing import Final
+
+import numpy as np
+import shapely
+from msgspec import structs
+
+from agents.mission import Mission, brief
+from agents.peer.planners import roadmap_for
+from agents.policies.roadmap import Roadmap
+from agents.team.known_radio import map_of
+from launcher.describe.scenario_file.storey_reach import are_driven
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.links.covered_floor import Strips, find_strips
+from planning.trees.deployment import NO_CHAIN
+from planning.world.world import World
+from protocol.messages import LearnedRadio
+
+SPOTS: Final = 2000
+"""About so many positions stand for the floor."""
+
+MOST_DRAWN: Final = 400_000
+"""Positions in the floor's bounding box, of which those on the floor become spots."""
+
+SQUARES: Final = 6400
+"""For a picture, the bounding box of the floor is judged at about so many points."""
+
+_STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
+"""Of Roberts' R2 sequence, which spreads points evenly and, unlike a grid, never lines up with walls."""
+
+
+def are_in_reach(roadmap: Roadmap, robots: Collection[str], points: Floats, *, is_ranged: bool = False) -> Bools:
+    """Which positions (n, 2), metres, map frame, a chain of some of the team's robots reaches: (n,) bool.
+
+    The answer errs towards reach. A relay may stand wherever any of these robots gets to from its start, and the nodes
+    of the other robots count, as they may have been left behind. If the person ``is_ranged``, or carries no peer,
+    the chain's last member has to see a person who announces nothing.
+
+    Raises:
+        ValueError: the map cannot be planned on.
+    """
+    team = roadmap.team
+    is_ranged |= team.persons.keys().isdisjoint(team.peers)
+    relays = roadmap.relays_needed(points, are_driven(roadmap, robots), is_ranged=is_ranged)
+    return np.asarray((relays != NO_CHAIN) & (relays <= len(robots) + len(team.robots) * team.nodes_per_robot))
+
+
+def find_unreached(
+    mission: Mission, plan: Environment, robots: Collection[str], learned: LearnedRadio | None
+) -> Strips:
+    """The person's floor that no chain of some robots reaches, by a learned radio or else by the mission's.
+
+    Raises:
+        ValueError: the map cannot be planned on.
+    """
+    briefing = brief(structs.replace(mission, policy=None, placements="points"))  # a console runs no user's code
+    if learned is not None:
+        model = replace(briefing.radio.model, learned=map_of(learned))
+        briefing = replace(briefing, radio=replace(briefing.radio, model=model))
+    roadmap = roadmap_for(briefing, World(plan, briefing.team.base_position))
+    walked = roadmap.world.space(briefing.team.person_radius_m, briefing.team.first_person.start).free
+    return find_strips(walked, lambda points: ~are_in_reach(roadmap, robots, points), SQUARES)
+
+
+def describe_share(roadmap: Roadmap) -> str:
+    """How much of the person's floor the whole team reaches, such as "about 60 % of the floor", and of each storey."""
+    free, team = roadmap.world.free, roadmap.team
+    spots = spread_spots(roadmap.destinations.geodesics.environment)
+    reached = are_in_reach(roadmap, team.robots, spots)
+    text = f"{_in_words(reached)} of the {'floor' if free.unwalled is None else 'known floor'}"
+    if free.building is not None and not reached.all():
+        storeys = ((one.name, free.space.are_on_storey(spots, n)) for n, one in enumerate(free.building.storeys))
+        shares = (f"{_in_words(reached[own])} of '{name}'" for name, own in storeys if own.any())
+        text += f" ({', '.join(shares)})"
+    ranged = _in_words(are_in_reach(roadmap, team.robots, spots, is_ranged=True))
+    return text if ranged == _in_words(reached) else f"{text} by radio, but {ranged} with the person in sight"
+
+
+def _in_words(reached: Bools) -> str:
+    if reached.all():
+        return "practically all"
+    return f"about {np.clip(100.0 * reached.mean(), 1.0, 99.0):.0f} %" if reached.any() else "none"
+
+
+def spread_spots(free: Environment) -> Floats:
+    """About :data:`SPOTS` positions (n, 2), metres, that stand for equal areas. None is on stairs or in a lift."""
+    drawn = []
+    for layer in free.layers:
+        low, high = np.reshape(layer.bounds, (2, 2))
+        number = min(math.ceil(SPOTS * np.prod(high - low) / free.area), MOST_DRAWN)
+        drawn.append(low + (high - low) * ((0.5 + np.arange(number)[:, None] * _STRIDES) % 1.0))
+    spots: Floats = np.concatenate(drawn)
+    spots = spots[free.contains(spots)]
+    if (building := free.building) is None:
+        return spots
+    cabins = shapely.union_all([cabin for lift in building.lifts for cabin in building.cabins(lift)])
+    is_level = ~free.space.are_on_stairs(spots) & (free.space.settle_all(spots) == spots).all(axis=1)
+    return np.asarray(spots[is_level & ~shapely.contains_xy(cabins, *spots.T)])

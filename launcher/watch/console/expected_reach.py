@@ -1,0 +1,103 @@
+"""The floor that no chain of the team is expected to reach. The console works it out, so it costs the peers nothing."""
+
+from __future__ import annotations
+
+import math
+import threading
+import time
+from collections.abc import Callable, Collection, Iterable
+from typing import Final, NamedTuple
+
+from agents.mission import Mission
+from launcher.watch.console.frames import ReachFrame
+from planning.environment import Environment
+from protocol.messages import AlarmReport, ChainReport, CoverageReport, Envelope, LearnedRadio
+
+OUT_OF_SERVICE: Final = frozenset({"robot_silent", "robot_lost", "battery_empty"})
+"""A robot with one of these alarms does not count. A robot beyond a gap has none of them."""
+
+RECENT_S: Final = 2.0
+"""A report counts if it is at most so much older than the newest of its kind."""
+
+RESTS: Final = 30.0
+"""News of the radio waits so many times as long as the last computation took, because the team learns all the time."""
+
+
+class Means(NamedTuple):
+    """What a team has to make a chain with."""
+
+    robots: frozenset[str]
+    learned: LearnedRadio | None = None
+    """None: the radio is as the mission says."""
+
+
+def find_means(mission: Mission, latest: Collection[Envelope]) -> Means:
+    """The robots that still serve and the learned radio, by the latest message of each speaker and kind."""
+    robots = {robot.name for robot in mission.robots}
+    if isinstance(report := _in_force(latest, AlarmReport), AlarmReport):
+        robots -= {alarm.who for alarm in report.alarms if alarm.who and alarm.cause in OUT_OF_SERVICE}
+    if isinstance(chain := _in_force(latest, ChainReport), ChainReport):
+        robots -= {order.robot for order in chain.instructions if order.robot and order.what in ("leave", "free")}
+    learned = (one.body.learned for one in latest if isinstance(one.body, CoverageReport))
+    return Means(frozenset(robots), max(learned, key=lambda one: one.readings, default=None))
+
+
+def _in_force(latest: Iterable[Envelope], kind: type[AlarmReport | ChainReport]) -> AlarmReport | ChainReport | None:
+    """Both parts of a split team may report. The same one is chosen each time, so that the picture stays calm."""
+    reports = [(one.sent_at_s, one.sender, one.body) for one in latest if isinstance(one.body, kind)]
+    since_s = max((sent_s for sent_s, _, _ in reports), default=0.0) - RECENT_S
+    recent = {(body.epoch, sender): body for sent_s, sender, body in reports if sent_s >= since_s}
+    return recent[max(recent)] if recent else None
+
+
+def find_beyond(mission: Mission, plan: Environment, means: Means) -> ReachFrame:
+    """The floor beyond a team's reach. It is empty if the plan has unexplored space, through which chains may lead.
+
+    Raises:
+        ValueError: the map cannot be planned on.
+    """
+    # The planners take seconds to load, and the page opens without them.
+    from launcher.describe.scenario_file.team_reach import find_unreached
+
+    if plan.unwalled is not None:
+        return ReachFrame()
+    strips = find_unreached(mission, plan, means.robots, means.learned)
+    return ReachFrame(pitch_m=strips.pitch_m, beyond=strips.rows)
+
+
+class ExpectedReach:
+    """Keeps the reach up to date in a thread, because a large map takes seconds.
+
+    Args:
+        mission: the team's.
+        load_plan: returns a copy of the team's map that no other thread uses. If it raises OSError or ValueError,
+            nothing is drawn.
+    """
+
+    def __init__(self, mission: Mission, load_plan: Callable[[], Environment]) -> None:
+        self.frame = self._found = ReachFrame()
+        """What pages have been told."""
+        self._mission, self._load_plan = mission, load_plan
+        self._means: Means | None = None
+        self._thread: threading.Thread | None = None
+        self._rested_s = -math.inf
+
+    def look(self, latest: Collection[Envelope]) -> list[ReachFrame]:
+        """What is new for pages, given the latest message of each speaker and kind. It never waits."""
+        if self._thread is not None and self._thread.is_alive():
+            return []
+        told, self.frame = self.frame, self._found
+        last, means = self._means, find_means(self._mission, latest)
+        if last is None or means.robots != last.robots or (means != last and time.monotonic() > self._rested_s):
+            self._means = means
+            self._thread = threading.Thread(target=self._work_out, args=(means,), name="console reach", daemon=True)
+            self._thread.start()
+        return [] if self.frame == told else [self.frame]
+
+    def _work_out(self, means: Means) -> None:
+        begun_s = time.thread_time()
+        try:
+            self._found = find_beyond(self._mission, self._load_plan(), means)
+        except (OSError, ValueError):
+            self._found = ReachFrame()
+        self._rested_s = time.monotonic() + RESTS * (time.thread_time() - begun_s)
