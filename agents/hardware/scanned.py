@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 import numpy as np
@@ -25,6 +25,12 @@ class Scanned:
     """(n,) float: the distance along each ray; infinite where it hit nothing, and NaN where it failed."""
     origins: Floats | None = None
     """(n, 2) float: where each ray began, metres; None if all began at ``origin``."""
+    bearings_rad: Floats | None = None
+    """(n,) float: the direction of each ray in the scanner's own frame; None if that is not known."""
+    age_s: float | None = None
+    """How long before the mind gets the scan its oldest ray was measured; None if the scan has no time."""
+    hides_failures: bool = False
+    """Whether the scanner reports a ray that has failed like one that hit nothing. Both are then infinite."""
 
     @property
     def starts(self) -> Floats:
@@ -49,4 +55,4 @@ class Scanned:
         """The same scan in the map, if its positions and directions are given in the frame of a place."""
         cos, sin = math.cos(frame[2]), math.sin(frame[2])
         origins = None if self.origins is None else self.origins @ np.array([[cos, sin], [-sin, cos]]) + frame[:2]
-        return Scanned(carried(frame, self.origin), self.angles_rad + frame[2], self.ranges_m, origins)
+        return replace(self, origin=carried(frame, self.origin), angles_rad=self.angles_rad + frame[2], origins=origins)
