@@ -4,7 +4,9 @@ Both are silent. But the team knows where the person can have walked since the l
 ranged the person until then. If hardly any of that ground is hidden from all of them, they should have been answered:
 the radio has failed, and the person may still stand in front of a robot that hears nothing. A radio that is heard
 through walls has failed wherever it falls silent, unless its reach ends somewhere. A worn tag fades with walls and
-distance, so it has failed only if it was near to a radio when it fell silent, and no ceiling was between them.
+distance, so it has failed only if it was near to a radio when it fell silent, and no ceiling was between them. On
+stairs that turn, the ceiling comes between them within a few metres. There the verdict is lifted while the barometers
+put the person at the far end of the flight.
 
 A robot without a leader may be cut off because its own radio sends nothing. So its silence proves nothing either while
 others range the person: it goes by their ranges.
@@ -56,6 +58,7 @@ class SilentRadio:
         place_of: where another peer was last; None: unknown.
         is_led: says whether this robot obeys a leader at a time.
         building: None on a single floor.
+        heights_m: returns the lowest and the highest elevation that the barometers allow at a time; None without any.
     """
 
     def __init__(
@@ -68,14 +71,17 @@ class SilentRadio:
         place_of: Callable[[str], Point | None],
         is_led: Callable[[float], bool] = lambda _: True,
         building: Building | None = None,
+        heights_m: Callable[[float], tuple[float, float]] | None = None,
     ) -> None:
-        self._is_led, self._building = is_led, building
+        self._is_led, self._building, self._heights_m = is_led, building, heights_m
         self._name, self._estimate, self._place_of = name, estimate, place_of
         self._reach_m = radio.planned_reach_m
         self._unseen_s, self._has_tag = 2.0 / ranging.rate_hz, ranging.tag is not None
         self._hidden, self._failed = hidden, False
         self._judged: tuple[float, HiddenGround] | None = None
         """The time of the last range, and the map, of the last verdict."""
+        self._turning_m: tuple[float, float] | None = None
+        """If the tag fell silent on stairs that turn: the elevations of the radios' end of them, and of the other."""
 
     def has_failed(self, position: Point, now_s: float) -> bool:
         """Whether the radio has failed; judged as soon as all have asked in vain twice.
@@ -94,14 +100,16 @@ class SilentRadio:
         if self._judged != (newest_s, self._hidden()):  # another revision of the map may explain the silence
             self._judged = newest_s, self._hidden()
             self._failed = self._judge(position, newest_s, now_s)
-        return self._failed
+        return self._failed and not self._has_passed_turn(now_s)
 
     def _judge(self, position: Point, newest_s: float, now_s: float) -> bool:
         if self._has_tag:
             near = [
                 one.anchor for one in self._estimate.latest(newest_s, self._unseen_s).ranges if one.range_m < NEAR_M
             ]
-            return any(not self._is_beyond_ceiling(anchor, now_s) for anchor in near)
+            near = [anchor for anchor in near if not self._is_beyond_ceiling(anchor, now_s)]
+            self._turning_m = self._find_turning_m(near, now_s)
+            return bool(near)
         state = self._estimate.state_at(now_s)
         if state.region is None:
             return False
@@ -119,6 +127,23 @@ class SilentRadio:
         return not Space.of(building).share_level(position, anchor) and bool(
             around.walks_m(np.array([position]))[0] > NEAR_M
         )
+
+    def _find_turning_m(self, anchors: list[Point], now_s: float) -> tuple[float, float] | None:
+        """The elevations of both ends of a turning flight that the person is probably on, first that of all anchors."""
+        if (building := self._building) is None or (target := self._estimate.target(now_s)) is None:
+            return None
+        layer = building.layer_of(self._estimate.position_in(target))
+        if (flight := building.flight_of(layer)) is None or len(flight.path) == 2:
+            return None
+        (foot_m, head_m), storeys = building.heights_m(layer), {*map(building.storey_of, anchors)}
+        return (foot_m, head_m) if storeys == {flight.foot} else (head_m, foot_m) if storeys == {flight.head} else None
+
+    def _has_passed_turn(self, now_s: float) -> bool:
+        """Whether the barometers allow the far end of the stairs on which the tag fell silent, and not the near one."""
+        if self._turning_m is None or self._heights_m is None:
+            return False
+        (near_m, far_m), (low_m, high_m) = self._turning_m, self._heights_m(now_s)
+        return low_m <= far_m <= high_m and not low_m <= near_m <= high_m
 
     def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
         """How much of a region is perhaps hidden from all of some places, or beyond their reach."""
