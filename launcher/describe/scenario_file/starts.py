@@ -179,6 +179,9 @@ def places_around(floor: Environment, free: Environment, base: Point, radius_m: 
     order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
     places: Floats = np.array(base) + offsets[order][distances[order] > pitch / 2]
     places = places[free.contains(places)]
-    if isinstance(free, BuildingFloor):  # no robot starts at the stairs
+    if isinstance(free, BuildingFloor):  # no robot starts at the stairs, or in a lift
         places = places[free.without_flights(2.0 * radius_m).contains(places)]
+        for lift in free.building.lifts:
+            cabins = shapely.MultiPolygon(free.building.cabins(lift))
+            places = places[~shapely.dwithin(cabins, shapely.points(places), radius_m)]
     return places[floor.line_of_sight(np.array(base), places)]

@@ -129,3 +129,8 @@ def test_a_robot_on_wheels_upstairs_has_no_way_to_charge_and_a_climber_needs_lon
     assert found.stranded == {"robot2"}
     level_m = roadmap.graph.geodesics.length(starts["robot3"], (1.0, 1.0))
     assert found.lengths_m["robot3"] == pytest.approx(level_m + 4.0), "4 m of stairs at half its speed"
+
+
+def test_robots_get_no_start_in_a_lift_beside_the_base_station(tmp_path):
+    ready = prepare(write(tmp_path, *LIFT, "[1.0, 1.0]", "[5.0, 4.6]", *STAYS), lambda _: None)
+    assert not any(4.0 < x < 6.0 and 5.0 < y < 7.0 for x, y in (one.start for one in ready.mission.robots))
