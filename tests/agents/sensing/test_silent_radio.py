@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -15,6 +16,8 @@ from agents.sensing.silent_radio import FAILED_S, SilentRadio
 from planning.environment.visible_region import visible_region
 from protocol.messages import Point
 from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission, settle
+from tests.small_building import HOUSE
+from tests.tower import GROUND, LOWER_FLIGHT, at, tower
 
 BASE: Point = (9.0, 1.0)
 
@@ -76,3 +79,21 @@ def test_a_little_hidden_ground_explains_the_silence_however_large_the_set() -> 
             assert not radio.has_failed(BASE, 3.6)
             return
     pytest.fail("no set has so little hidden ground")
+
+
+@pytest.mark.parametrize(("turns", "layer"), [(True, LOWER_FLIGHT), (True, GROUND), (False, 2)])
+def test_barometers_explain_a_silence_only_on_turning_stairs_and_while_they_show_the_far_end(turns, layer) -> None:
+    anchor, told = (7.5, 1.7), brief(make_mission(0, tag="helmet"))
+    estimate = SimpleNamespace(
+        newest_s=0.0,
+        latest=lambda *_: SimpleNamespace(ranges=[SimpleNamespace(anchor=anchor, range_m=3.5)]),
+        target=lambda _: at(7.7, 5.0, layer),
+        position_in=lambda target: target,
+    )
+    # By time: half way up, at the top, without a barometer, and back at the bottom.
+    heights_m = {3.0: (0.5, 2.9), 9.0: (2.3, 4.7), 12.0: (-math.inf, math.inf), 20.0: (-1.2, 1.2)}
+    radio = SilentRadio(
+        told.ranging, told.radio, "robot1", lambda: None, estimate, lambda _: None,
+        building=tower().building if turns else HOUSE, heights_m=heights_m.get,
+    )  # fmt: skip
+    assert [radio.has_failed(anchor, now_s) for now_s in heights_m] == [True, layer != LOWER_FLIGHT, True, True]

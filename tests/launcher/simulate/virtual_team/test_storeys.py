@@ -95,3 +95,30 @@ def test_a_robot_follows_onto_the_packaged_dog_leg_without_a_barometer(tmp_path)
     ends = [one.positions[-1] for one in tour.trace.trails if one.role == "robot"]
     assert tour.building.elevations_m(ends).max() > 0.2
     assert tour.contact >= 0.97 and tour.metrics.estimate.contained == 1.0
+
+
+TURNING = """
+storeys.ground.map = "floor.json"
+storeys.cellar = { map = "floor.json", elevation_m = -3.0 }
+stairs = [{ ends = [[4, 6.7, "cellar"], [8, 6.7, "ground"]], turns = [[4, 10], [8, 10]], width_m = 1.5 }]
+base.position = [6, 1]
+robots = { count = 1, climbs = true, speed_m_s = 1.5 }
+radio = { model = "path-loss", links = "radio" }
+ranging = { tag = "helmet", rate_hz = 2.0 }
+[agent]
+start = [5, 4.5]
+behaviour = "script"
+goals = [[6, 3, "cellar"]]
+speed_m_s = 1.3
+announces = false
+barometer = true
+"""
+
+
+def test_a_lone_robot_without_a_scanner_follows_a_person_whose_tag_falls_silent_at_a_turn(tmp_path):
+    (tmp_path / "floor.json").write_text('{"outer": [[0, 0], [12, 0], [12, 11], [0, 11]]}')
+    (tmp_path / "turning.toml").write_text(TURNING)
+    tour = play(tmp_path / "turning.toml", 30.0)
+    assert (tour.metrics.failures, tour.metrics.errors, tour.metrics.agent_contacts) == ((), 0, ())
+    (robot,) = (one for one in tour.trace.trails if one.role == "robot")
+    assert tour.building.elevations_m(robot.positions)[-1] < -0.5
