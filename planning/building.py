@@ -255,6 +255,17 @@ class Building:
         low, high = (layer, layer) if flight is None else (flight.foot, flight.head)
         return self.storeys[low].elevation_m, self.storeys[high].elevation_m
 
+    def turning_ends_m(self, position: Position, others: Sequence[Position]) -> tuple[float, float] | None:
+        """The elevations of both ends of the flight that a position is on, first that of the storey of some others.
+
+        None unless that flight turns, and the others are all at the same end.
+        """
+        layer = self.layer_of(position)
+        if (flight := self.flight_of(layer)) is None or len(flight.path) == 2:
+            return None
+        (foot_m, head_m), storeys = self.heights_m(layer), {*map(self.storey_of, others)}
+        return (foot_m, head_m) if storeys == {flight.foot} else (head_m, foot_m) if storeys == {flight.head} else None
+
     def elevations_m(self, positions: ArrayLike) -> Floats:
         """The elevation of the floor or the step at positions (n, 2), metres: (n,) float."""
         points = np.asarray(positions, dtype=np.float64).reshape(-1, 2)

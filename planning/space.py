@@ -107,6 +107,10 @@ class Space:
         """The mean (2,) of positions (n, 2), with weights (n,) that add up to 1: of those on the weightiest level."""
         return np.asarray(positions.mean(axis=0) if weights is None else weights @ positions)
 
+    def median(self, positions: Floats) -> Floats:
+        """The median (2,) along each axis of positions (n, 2): of those on the level that has most."""
+        return np.asarray(np.median(positions, axis=0))
+
     def settle(self, position: Position) -> Position:
         """A position that a body has just reached. It is on the next level if it is beyond the end of a flight."""
         return position
@@ -237,6 +241,10 @@ class _Storeys(Space):
 
     def mean(self, positions: Floats, weights: Floats | None = None) -> Floats:
         return plane.mean_place(positions, weights)
+
+    def median(self, positions: Floats) -> Floats:
+        layers = self.building.layers_of(positions)
+        return super().median(positions[layers == np.bincount(layers).argmax()])
 
     def settle(self, position: Position) -> Position:
         return self.building.settle(position)

@@ -132,11 +132,7 @@ class SilentRadio:
         """The elevations of both ends of a turning flight that the person is probably on, first that of all anchors."""
         if (building := self._building) is None or (target := self._estimate.target(now_s)) is None:
             return None
-        layer = building.layer_of(self._estimate.position_in(target))
-        if (flight := building.flight_of(layer)) is None or len(flight.path) == 2:
-            return None
-        (foot_m, head_m), storeys = building.heights_m(layer), {*map(building.storey_of, anchors)}
-        return (foot_m, head_m) if storeys == {flight.foot} else (head_m, foot_m) if storeys == {flight.head} else None
+        return building.turning_ends_m(self._estimate.position_in(target), anchors)
 
     def _has_passed_turn(self, now_s: float) -> bool:
         """Whether the barometers allow the far end of the stairs on which the tag fell silent, and not the near one."""

@@ -222,7 +222,11 @@ class Advisor:
         self._last_link = LastLink()
         lost, in_contact = self._lost, self._holds() is not False
         lost.note(
-            request.position, now_s, in_contact=in_contact, is_seen=bool(person.ranged_by) or person.track is None
+            request.position,
+            now_s,
+            request.links.sight.space,
+            in_contact=in_contact,
+            is_seen=bool(person.ranged_by) or person.track is None,
         )
         if in_contact:
             return (Compute(self._job, choose_pace, (self._breaks, request, self._given.counsel, lost.place)),)
@@ -303,7 +307,9 @@ class Advisor:
             has_spare = order is None or any(one.spare for one in order.placements)
             can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
             counsel, is_risky = "slow" if can_follow else "wait", True
-        at_stairs = self._advise_at_stairs(counsel, request) if self._can_follow() else None
+        crawl_m_s = CRAWLS * request.robot_speed_m_s
+        drives = any(math.hypot(*state.velocity) > crawl_m_s for _, states in self._seen for state in states.values())
+        at_stairs = self._advise_at_stairs(counsel, request, now_s, drives=drives) if self._can_follow() else None
         warning = self._warn_of_robot(request, now_s)
         counsel = "wait" if at_stairs is not None else "slow" if warning and counsel == "go" else counsel
         branch = None if self._orders.latest is None else self._orders.latest.branch(self._person.name)
@@ -316,8 +322,6 @@ class Advisor:
         given.give(counsel, now_s)
         way = chosen.way if counsel == "back" else ()
         for_s, text = None, RISKY if counsel == "slow" and is_risky else WORDS[counsel]
-        crawl_m_s = CRAWLS * request.robot_speed_m_s
-        drives = any(math.hypot(*state.velocity) > crawl_m_s for _, states in self._seen for state in states.values())
         under_way = (one for one in request.members if drives and one.speed_m_s > crawl_m_s)
         driving_s = [length(np.array(one.path)) / one.speed_m_s for one in under_way]
         if scarce is not None and counsel == scarce[0]:
@@ -375,13 +379,19 @@ class Advisor:
             self.at_limit_s = now_s
         return (Publish(structs.replace(advice, agent=self._person.name)),)
 
-    def _advise_at_stairs(self, counsel: Counsel, request: AdviceRequest) -> StairsAdvice | None:
+    def _advise_at_stairs(
+        self, counsel: Counsel, request: AdviceRequest, now_s: float, *, drives: bool
+    ) -> StairsAdvice | None:
         """With links by radio, only if the links ask the person to hold back anyway."""
         building, climb_m_s = request.links.sight.building, self._team.envelope.climb_m_s
         if building is None or climb_m_s is None or (counsel == "go" and request.links.radio is not None):
             return None
-        robots = [member.path[0] for member in request.members[1:]]
-        return advise_at_stairs(building, request.position, self._velocity_of(request.person), robots, climb_m_s)
+        links, position = request.links, request.position
+        nobody_comes = now_s > self._moved_s + UNEXPLAINED_S and not links.sight.space.is_on_stairs(position)
+        if nobody_comes or self._last_link.standing != "free":  # a person whose link is weak must not walk on
+            return None
+        robots, velocity = [member.path[0] for member in request.members[1:]], self._velocity_of(request.person)
+        return advise_at_stairs(building, position, velocity, robots, climb_m_s if drives else None, links.direct)
 
     def _warn_of_robot(self, request: AdviceRequest, now_s: float) -> str:
         """A warning stays for a while, as the track's velocity wavers."""

@@ -73,7 +73,7 @@ class AdviceRequest:
         """Where the person most likely is."""
         if self.person.track is None:
             return self.person.announced_path[0]
-        x, y = np.median(self.person.track.places, axis=0).tolist()
+        x, y = self.links.sight.space.median(self.person.track.places).tolist()
         return x, y
 
 

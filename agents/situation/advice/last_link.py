@@ -98,7 +98,7 @@ class LastLink:
         self._awaited_s = now_s if self.expects_robot else self._awaited_s
         has_gained = gained_db >= GAINED_DB and cdist(members, self._members).min(axis=1).max() >= MOVED_M
         self._held_db = self._held_db if self.standing == "limit" else max(self._held_db, margin_db)
-        away_m = math.dist(request.position, self._place)
+        away_m = request.links.sight.space.distance_m(request.position, self._place)
         has_left = self.standing == "limit" and away_m > LEFT_M * (
             1.0 if margin_db >= self._held_db + GAINED_DB else 2.0
         )

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from typing import Final
 
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
 BREAK_S: Final = 1.0
@@ -30,12 +31,12 @@ class LostPlace:
         """Where they probably were during the last break, while that matters."""
         self._lost_s = -math.inf
 
-    def note(self, position: Point, now_s: float, *, in_contact: bool, is_seen: bool) -> None:
+    def note(self, position: Point, now_s: float, space: Space = ONE_FLOOR, *, in_contact: bool, is_seen: bool) -> None:
         """Note where the person probably is, whether the chain holds, and whether any robot ranges them."""
         if in_contact:
             self.linked_at, self.linked_s = position, now_s
             if self.place is not None and (
-                not THERE_M < math.dist(position, self.place) < AWAY_M or now_s > self._lost_s + KEPT_S
+                not THERE_M < space.distance_m(position, self.place) < AWAY_M or now_s > self._lost_s + KEPT_S
             ):
                 self.place = None
         elif not is_seen and self.linked_at is not None and BREAK_S <= now_s - self.linked_s <= 2.0 * BREAK_S:

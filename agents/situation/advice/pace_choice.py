@@ -59,14 +59,15 @@ class ChosenPace(NamedTuple):
 def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lost_at: Point | None) -> ChosenPace:
     """The advice for a person who is in contact, given the one that stands, and where the person has just been lost."""
     position, robots = request.position, [one.path[0] for one in request.members[1:]]
+    distance_m = request.links.sight.space.distance_m
     is_followed = any(
-        math.dist(robot, position) <= NEAR_M and request.links.direct(robot, position) for robot in robots
+        distance_m(robot, position) <= NEAR_M and request.links.direct(robot, position) for robot in robots
     )
     if lost_at is not None and not is_followed:
         there = replace(request, person=Target(name=request.person.name, announced_path=(lost_at,)))
         if breaks.expect_s(there, (Stride(0.0, 0.0),))[0] > MENDED_S:
             return ChosenPace("wait")
-    comes_s = min((math.dist(robot, position) for robot in robots), default=math.inf) / request.robot_speed_m_s
+    comes_s = min((distance_m(robot, position) for robot in robots), default=math.inf) / request.robot_speed_m_s
     margin_s = min(max(comes_s - MENDED_S, 0.0) / FAR_S, 1.0) * MARGIN_S
     going, slow = (
         Stride(pace, margin_s / pace + (GOES_ON_S if pace <= PACES[before] else SETS_OFF_S))

@@ -1,14 +1,14 @@
 """What the stairs change in the advice.
 
 Robots are slower on stairs than people. So a person who takes the stairs ahead of the robots is told to wait on the
-landing at the far end, in line with the flight, where the robots behind still see them. A person who walks towards a
-robot on a flight is warned, since a flight leaves little room and a turn hides the robot.
+landing at the far end, in line with the flight, if the robots behind still reach them there. A person who walks towards
+a robot on a flight is warned, since a flight leaves little room and a turn hides the robot.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -37,13 +37,18 @@ class StairsAdvice(NamedTuple):
     """To wait at a place."""
 
     text: str
-    for_s: float
+    for_s: float | None
     place: Point
     """Metres."""
 
 
 def advise_at_stairs(
-    building: Building, person: Point, velocity: Point, robots: Sequence[Point], climb_m_s: float
+    building: Building,
+    person: Point,
+    velocity: Point,
+    robots: Sequence[Point],
+    climb_m_s: float | None,
+    are_linked: Callable[[Point, Point], bool],
 ) -> StairsAdvice | None:
     """The advice for a person who has taken the stairs ahead of the robots; None for any other.
 
@@ -52,7 +57,8 @@ def advise_at_stairs(
         person: the likeliest position.
         velocity: of the person, m/s.
         robots: their positions.
-        climb_m_s: the pace of the robots on stairs.
+        climb_m_s: the pace of the robots on stairs; None while they all stand, so that no time is named.
+        are_linked: says whether two positions have a link.
     """
     layer = building.layer_of(person)
     near = [one for one in building.gates_of[layer] if layer == one.flight or _is_near(one, person, LANDING_M)]
@@ -66,10 +72,13 @@ def advise_at_stairs(
             any(_is_near(gate, one, 2.0 * LANDING_M) for one in robots) or min(climbing, default=9.0) < HAS_COME_M
         )
         if not has_come and (climbing or any(_is_near(other, one, 2.0 * LANDING_M) for one in robots)):
+            end, place = "bottom" if gate.storey == flight.foot else "top", gate.at(gate.storey, -WAITS_M)
+            if not any(are_linked(one, place) for one in (other.at(other.storey, -WAITS_M), *robots)):
+                continue
+            if climb_m_s is None:
+                return StairsAdvice(f"Wait at the {end}.", None, place)
             for_s = min(climbing) / climb_m_s if climbing else SETS_OFF_S + flight.length_m / climb_m_s
-            end = "bottom" if gate.storey == flight.foot else "top"
-            text = f"Wait at the {end}, about {max(round(for_s), 1)} s."
-            return StairsAdvice(text, round(for_s, 1), gate.at(gate.storey, -WAITS_M))
+            return StairsAdvice(f"Wait at the {end}, about {max(round(for_s), 1)} s.", round(for_s, 1), place)
     return None
 
 

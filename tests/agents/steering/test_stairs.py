@@ -22,6 +22,7 @@ from protocol.messages import Authority, GroundReport
 from tests.agents.steering.ground_model import overlap_m
 from tests.planning.buildings.test_unfolding import STOREYS, STRAIGHT
 from tests.small_building import HOUSE, house_floor
+from tests.tower import LOWER_FLIGHT, at, tower
 
 FLIGHT = 2
 
@@ -82,12 +83,25 @@ def test_a_silent_person_on_the_next_flight_bars_this_one_as_soon_as_one_on_the_
 
 def test_a_person_ahead_of_the_robots_is_told_to_wait_at_the_far_end_of_the_flight():
     person, below, above = HOUSE.place((8.0, 4.0), FLIGHT), (8.0, 0.7), HOUSE.place((8.0, 7.3), 1)
-    up = advise_at_stairs(HOUSE, person, (0.0, 0.6), [below], 0.5)
+    advise = partial(advise_at_stairs, HOUSE, are_linked=house_floor().sees)
+    up = advise(person, (0.0, 0.6), [below], 0.5)
     assert (up.text, up.place) == ("Wait at the top, about 10 s.", HOUSE.place((8.0, 7.5), 1))
-    assert advise_at_stairs(HOUSE, person, (0.0, -0.6), [above], 0.5).text == "Wait at the bottom, about 10 s."
-    assert advise_at_stairs(HOUSE, up.place, (0.0, 0.0), [below, person], 0.5).text == "Wait at the top, about 4 s."
-    assert advise_at_stairs(HOUSE, person, (0.0, -0.6), [below], 0.5) is None, "the person comes back to the robots"
-    assert advise_at_stairs(HOUSE, person, (0.0, 0.6), [below, above], 0.5) is None, "a robot is there already"
+    assert advise(person, (0.0, -0.6), [above], 0.5).text == "Wait at the bottom, about 10 s."
+    assert advise(up.place, (0.0, 0.0), [below, person], 0.5).text == "Wait at the top, about 4 s."
+    assert advise(person, (0.0, -0.6), [below], 0.5) is None, "the person comes back to the robots"
+    assert advise(person, (0.0, 0.6), [below, above], 0.5) is None, "a robot is there already"
+    assert advise(person, (0.0, 0.6), [below], None) == ("Wait at the top.", None, up.place), "no robot drives"
+
+
+def test_the_median_of_a_track_on_three_levels_is_on_the_likeliest():
+    places = np.array([(8.0, 1.0), (8.0, 1.2), at(2.0, 7.0, 1), *(at(8.0, y, FLIGHT) for y in (2.5, 3.0, 4.0))])
+    assert tuple(house_floor().space.median(places)) == at(8.0, 3.0, FLIGHT)
+
+
+def test_nobody_is_sent_round_the_turn_of_a_flight_and_out_of_contact():
+    advise = partial(advise_at_stairs, tower().building, at(8.2, 6.0, LOWER_FLIGHT), (0.6, 0.0), [(7.5, 1.7)], 0.5)
+    assert advise(tower().sees) is None
+    assert advise(lambda *_: True).text.startswith("Wait at the top")
 
 
 ANY_HEIGHT, ON_STEPS = (-np.inf, np.inf), shapely.Point(HOUSE.place((8.0, 3.5), FLIGHT)).buffer(0.3)

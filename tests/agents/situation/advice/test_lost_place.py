@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 
 from agents.situation.advice.lost_place import LostPlace
+from planning.space import Space
+from tests.small_building import HOUSE
 
 DOOR, BEHIND = (5.0, 0.0), (5.0, 2.0)
 
@@ -32,3 +34,9 @@ def test_it_is_forgotten_when_the_person_is_there_in_contact_or_far_away_or_long
     lost = after_a_break(3.0)
     lost.note(position, now_s, in_contact=True, is_seen=True)
     assert lost.place is None
+
+
+def test_a_step_onto_the_stairs_nearby_does_not_count_as_far_away():
+    lost = after_a_break(3.0)
+    lost.note(HOUSE.place((8.0, 2.2), 2), 15.0, Space.of(HOUSE), in_contact=True, is_seen=True)
+    assert lost.place == BEHIND
