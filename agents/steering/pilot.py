@@ -60,6 +60,9 @@ AIM_MOMENT: Final = 4
 INSISTENCE: Final = 12.0
 """The haste of a robot that insists on its goal: enough to break links."""
 
+PASSES_M: Final = 0.7
+"""With so much room between their discs, the guard lets a robot drive past a person who stands."""
+
 PURSUIT: Final = 4.0
 """The haste of an escort that has lost its person. Else it would linger wherever some forecast path is in its sight."""
 
@@ -270,6 +273,7 @@ def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
     """Discs (o, 5) around the teammates that stand, which the robot's centre has to stay out of.
 
     A slow robot also goes round a person who waits for it. Its rollouts are too short to find that way by themselves.
+    So does a robot that insists. Its haste would drive it up to the person, where its guard lets it go no farther.
     """
     discs = [
         (*one.intention[0], *one.intention[0], one.ground_m + body.ground_m) for one in snapshot.teammates if one.stands
@@ -278,6 +282,8 @@ def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
         (x, y, u, v), walks_m_s = one.likely[0, :4].tolist(), one.likely.item(0, 6)
         if max(body.top_m_s, math.hypot(u, v)) < LEAST_PACE * walks_m_s:
             discs.append((x, y, x, y, one.radius_m + body.radius_m + PERSON[0][0]))
+        elif snapshot.task.insists and math.hypot(u, v) < LEAST_PACE * walks_m_s:
+            discs.append((x, y, x, y, one.radius_m + body.radius_m + PASSES_M))
     return np.array(discs) if discs else NO_CAPSULES
 
 

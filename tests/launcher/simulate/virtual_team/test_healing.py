@@ -8,9 +8,9 @@ import pytest
 
 from launcher.review.judging.report import measure
 from planning.environment import Environment
-from tests.campaigns.healing import CASES, RING, STRIKES_S, Case, fault, simulate_case
+from tests.campaigns.healing import CASES, RING, Case, fault, simulate_case
 
-LONG = ("no_scanners", "dead_in_door", "own_policy", "storeys", "too_few")
+LONG = ("no_scanners", "door_shuts", "dead_in_door", "own_policy", "storeys", "too_few")
 ADVICE = {
     "dies": r"Wait here\. A robot is closing the gap, about \d+ s\.",
     "too_few": r"Go back\. The robots are too few to close the gap from here\.",
@@ -27,17 +27,6 @@ def test_contact_breaks_and_returns(name):
     if name == "dies":
         gap = measure(trace, Environment(RING["outer"], RING["holes"])).chain_breaks[0]
         assert gap.closed_by and gap.response.missed == "robot1"
-
-
-@pytest.mark.long
-def test_the_chain_moves_to_the_other_side_of_the_ring_when_a_door_shuts(monkeypatch):
-    """Each part of the team has a spare in the east. The campaign's own case, which has none, often takes too long."""
-    door = "[[world.things]]\nbox = [-0.1, 5.9, 2.6, 6.1]\nfrom_s = 1.5\n"
-    west, east = ([(x, 1.2), (x, 10.8)] for x in (1.2, 11.0))
-    case = CASES["door_shuts"]._replace(rest=door, chain=west, spares=east, late_s=1.5 - STRIKES_S)
-    monkeypatch.setitem(CASES, "staged", case)
-    healed_s, failures, _ = simulate_case("staged")
-    assert not failures and 0.0 < healed_s <= case.within_s
 
 
 @pytest.mark.long
