@@ -247,9 +247,7 @@ class VoterBuilder:
             )  # fmt: skip
             return [base]
         watched = {
-            person: one.watched(
-                lambda at_s: self.allegiance.obeyed(at_s) is not None, partial(self.attendance.may_be_near, person)
-            )
+            person: one.watched(self.direction.is_heard, partial(self.attendance.may_be_near, person))
             for person, one in self.senses.items()
         }
         parts: list[Part] = []

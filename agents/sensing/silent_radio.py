@@ -8,7 +8,7 @@ distance, so it has failed only if it was near to a radio when it fell silent, a
 stairs that turn, the ceiling comes between them within a few metres. There the verdict is lifted while the barometers
 put the person at the far end of the flight.
 
-A robot without a leader may be cut off because its own radio sends nothing. So its silence proves nothing either while
+A robot that nobody hears may be cut off because its own radio sends nothing. So its silence proves nothing either while
 others range the person: it goes by their ranges.
 
 A wall that no map has, such as a closed door, looks the same. So this is believed for some time only.
@@ -56,7 +56,7 @@ class SilentRadio:
         hidden: returns what tells the hidden ground on the present map.
         estimate: knows who ranged the person, and when.
         place_of: where another peer was last; None: unknown.
-        is_led: says whether this robot obeys a leader at a time.
+        is_heard: says whether the team hears this robot at a time.
         building: None on a single floor.
         heights_m: returns the lowest and the highest elevation that the barometers allow at a time; None without any.
     """
@@ -69,11 +69,11 @@ class SilentRadio:
         hidden: Callable[[], HiddenGround],
         estimate: SharedEstimate,
         place_of: Callable[[str], Point | None],
-        is_led: Callable[[float], bool] = lambda _: True,
+        is_heard: Callable[[float], bool] = lambda _: True,
         building: Building | None = None,
         heights_m: Callable[[float], tuple[float, float]] | None = None,
     ) -> None:
-        self._is_led, self._building, self._heights_m = is_led, building, heights_m
+        self._is_heard, self._building, self._heights_m = is_heard, building, heights_m
         self._name, self._estimate, self._place_of = name, estimate, place_of
         self._reach_m = radio.planned_reach_m
         self._unseen_s, self._has_tag = 2.0 / ranging.rate_hz, ranging.tag is not None
@@ -94,7 +94,7 @@ class SilentRadio:
         """
         newest_s = self._estimate.newest_s
         if now_s - newest_s <= self._unseen_s:
-            return not self._is_led(now_s) and not self._estimate.sees(now_s)
+            return not self._is_heard(now_s) and not self._estimate.sees(now_s)
         if now_s - newest_s > FAILED_S:
             return False
         if self._judged != (newest_s, self._hidden()):  # another revision of the map may explain the silence

@@ -116,6 +116,14 @@ class Direction:
         """Whether the order of an elected leader is in force."""
         return self._orders.in_force(now_s) is not None
 
+    def is_heard(self, now_s: float) -> bool:
+        """Whether this voter obeys a leader, or its part shows that its radio sends. Acting alone shows nothing."""
+        if self._allegiance.obeyed(now_s) is not None:
+            return True
+        if self.acts:
+            return self._silences.is_answered(self._own.leader, now_s)
+        return any(self._is_offered(one, now_s) for one in self._offers)
+
     def current(self, now_s: float) -> tuple[Directive, float] | None:
         """What this voter is to follow, and for how much longer; None: it holds."""
         left_s = 0.0

@@ -154,6 +154,11 @@ class Silences:
         """Whether the base station is unheard."""
         return self._team.base in self.names(now_s)
 
+    def is_answered(self, keeper: str, now_s: float) -> bool:
+        """Whether a voter that is heard reports that it takes the grants of some keeper."""
+        states = (one.state for one in self._voters.values() if now_s <= one.heard_s + self.silent_s)
+        return any(one and one.ground and one.ground.heard and one.ground.heard.leader == keeper for one in states)
+
     def absent(self, now_s: float, freed: Collection[str] = ()) -> list[str]:
         """The unheard robots, except those that an operator has ``freed``."""
         return [name for name in self.names(now_s) if name in self._team.robots and name not in freed]

@@ -41,6 +41,9 @@ class Voter:
     def leads(self, _):
         return self.term is not None
 
+    def obeyed(self, now_s):
+        return self.followed if now_s < self.obeyed_until_s else None
+
     def in_force(self, now_s):
         return self.order if now_s < self.obeyed_until_s else None
 

@@ -7,7 +7,7 @@ import networkx as nx
 import pytest
 
 from agents.role import Woken
-from protocol.messages import ActingTasks, Term
+from protocol.messages import ActingTasks, Authority, GroundReport, State, Term
 from tests.agents.team.parted_team import BEAT, VOTERS, PartedTeam, Voter, heard, tasks_of
 
 NEAR, FAR = VOTERS[:2], VOTERS[2:]
@@ -195,3 +195,24 @@ def test_a_robot_that_is_switched_on_before_its_base_station_waits_unless_it_has
     voter.handle(heard(hears, BEAT), 10.0)
     voter.handle(WOKEN, 10.0)
     assert voter.direction.acts == acts
+
+
+def test_a_member_of_a_part_knows_that_it_is_heard_until_its_radio_sends_nothing():
+    team = settled(NEAR, FAR)
+    member = team.voters["robot3"].direction
+    assert member.is_heard(team.now_s)
+    team.links = {link for link in team.links if link[0] != "robot3"}
+    team.run(1.5)
+    for _ in range(40):
+        team.run(0.1)
+        assert not member.is_heard(team.now_s)
+
+
+@pytest.mark.parametrize(("keeper", "is_heard"), [("robot2", True), ("robot4", False)])
+def test_one_that_acts_is_heard_only_while_a_member_answers_its_grants(keeper, is_heard):
+    team = settled(NEAR, FAR)
+    actor, ground = team.voters["robot2"], GroundReport(heard=Authority(epoch=0, leader=keeper, sequence=1))
+    state = State(position=(4.0, 1.0), velocity=(0.0, 0.0), mode="holding", ground=ground)
+    actor.handle(heard("robot3", state), team.now_s)
+    assert actor.direction.is_heard(team.now_s) == is_heard
+    assert not actor.direction.is_heard(team.now_s + 1.0)
