@@ -169,9 +169,10 @@ class DriverSeat:
         held.follow_into(position, self.space)
         scene = Scene(body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable)
         state, near = self._commander.foresee(scene, woken.heading_rad), Vicinity(floor, position)
-        teammates = self.teammates.now(tasks, now_s)
         if self._drives_in_parts:
             self.strangers.look(part.unheard, None if held.heard is None else held.heard.leader, now_s, part.freed)
+            self.teammates.see(self.strangers.sightings)
+        teammates = self.teammates.now(tasks, now_s)
         if task is None or lease_s <= 0.0:
             command, manoeuvre = self._commander.choose(scene, _STANDING, now_s), Manoeuvre()
         else:

@@ -12,7 +12,7 @@ import numpy as np
 from agents.steering.snapshot import Teammate, standing_at
 from planning.arrays import Floats
 from planning.steering.rollouts import MOMENT_S, shift_intention
-from protocol.messages import DrivingReport, Point, RobotTask
+from protocol.messages import DrivingReport, Point, RobotTask, Sighting
 
 FOLLOWED_S: Final = 0.9
 """A robot that is not heard any more follows its intention for so long, until its ground ends."""
@@ -39,6 +39,12 @@ class Teammates:
         """Take a robot's position, and what it says of its driving. Without that, it stands."""
         if robot in self._grounds_m:
             self._heard[robot] = position, driving or _RESTING, now_s
+
+    def see(self, sightings: Sequence[Sighting]) -> None:
+        """Forget the unheard robots that the scanner has found. They are obstacles, and neither drive on nor relay."""
+        for one in sightings:
+            if one.position is not None:
+                self._heard.pop(one.robot, None)
 
     def now(self, tasks: Sequence[RobotTask], now_s: float) -> list[Teammate]:
         """The teammates that were heard lately, given the tasks of all robots by falling right of way."""
