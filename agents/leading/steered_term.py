@@ -104,6 +104,8 @@ class SteeredTerm(TermOfOffice):
                 activity = None if state.driving is None else state.driving.activity
                 if activity == "blocked" and self._gap is not None and state.driving and not state.driving.escorts:
                     self._held_up_s[name] = now_s + RETRY_S
+                elif activity == "driving" and self._gap is not None and name in self._gap.closers:
+                    self._held_up_s.pop(name, None)
                 if activity == "stuck" and now_s > self._stuck_s.get(name, -math.inf):
                     self._stuck_s[name] = now_s + RETRY_S
                 elif name in self._stuck_s and now_s > self._stuck_s[name] + RETRY_S and activity != "blocked":

@@ -38,6 +38,9 @@ is more reliable, and it may rightly wait for a robot that was on its way when i
 MENDS_S, MENDS_M = 20.0, 30.0
 """It is given up in any case after this time, plus the time in which the slowest robot drives so far."""
 
+SETS_OFF_S: Final = 3.0
+"""For so long after a gap has opened, a robot that is held up may still be reporting on its earlier task."""
+
 LISTENS_S: Final = 2.0
 """A robot listens for so long at the end of a rung."""
 
@@ -59,6 +62,22 @@ peers relay nothing, every short outage looks like that."""
 
 def climb(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> tuple[Mending | None, Rung | None]:
     """The tasks of robots at these positions, or None if the policy is to plan; and the rung for the next request."""
+    mending, rung = _choose_rung(roadmap, request, robots)
+    if mending is not None and _is_held_up(mending.gap, request):
+        # The robot keeps trying, since no other can go in its place. But nobody knows when it will arrive.
+        mending = mending._replace(gap=structs.replace(mending.gap, closers=(), closes_in_s=None))
+    return mending, rung
+
+
+def _is_held_up(gap: Gap, request: PlanRequest) -> bool:
+    if gap.is_assumed or request.held_up.isdisjoint(gap.closers):
+        return False
+    return request.time_s > max(one.heard_s for one in request.unheard.values()) + SETS_OFF_S
+
+
+def _choose_rung(
+    roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]
+) -> tuple[Mending | None, Rung | None]:
     heard = {name: at for name, at in robots.items() if name not in request.unheard}
     base, rung = request.unheard.get(roadmap.team.base), request.memory.rung
     if base is None:

@@ -6,13 +6,18 @@ from itertools import groupby, pairwise
 
 import numpy as np
 import pytest
+from msgspec import structs
 
+from agents.gap_words import advise_at_gap
 from agents.leading.planner.ladder import OUTAGE_S, climb, pull_back
 from agents.peer.composition import Casting
 from agents.policies.request import PlanMemory, Rung
 from agents.team.link_margins import Margins
 from agents.team.silences import Unheard
+from agents.tracking.target import Target
 from planning.environment import Environment
+from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
+from planning.map_files.storeys.stacking import stack
 from planning.paths.polyline import walk
 from planning.radio.radio_model import RadioModel
 from protocol.messages import RobotTask
@@ -29,20 +34,25 @@ def cast(**settings):
     return Casting(make_mission(BASE, (1.5, 7.0), STARTS, scanner=True, **settings), CORNER)
 
 
-def drive_unheard(team, robots, until_s, stuck=()):
+def drive_unheard(team, robots, until_s, stuck=(), targets=(), step_s=0.5):
     """Let robots follow the ladder at 1 m/s while nobody else answers. Yields each rung, the gap and the positions."""
     starts, rung = team.roadmap.team.starts, None
-    unheard = {name: Unheard(at, 0.0, at) for name, at in starts.items() if name not in (*robots, "agent")}
-    for time_s in np.arange(1.0, until_s, 0.5).tolist():
+    unheard = {
+        name: Unheard(at, 0.0, at) for name, at in starts.items() if name not in (*robots, *team.roadmap.team.persons)
+    }
+    for time_s in np.arange(1.0, until_s, step_s).tolist():
         request = make_request(
             team, stand(BASE, **robots), unheard=unheard, time_s=time_s, memory=PlanMemory(rung=rung)
         )
-        request = replace(request, targets=(), margins=Margins("base", good_places={"robot1": GOOD}))
-        mending, rung = climb(team.roadmap, request, robots)
+        request = replace(request, targets=targets, margins=Margins("base", good_places={"robot1": GOOD}))
+        mending, rung = climb(team.roadmap, replace(request, held_up=frozenset(stuck)), robots)
+        if mending is None:  # the policy plans again
+            yield rung, None, robots
+            return
         for task in (one for one in mending.tasks if one.robot not in stuck):
             paths = team.roadmap.graph.geodesics
             path = paths.path(paths.nearest(robots[task.robot]), paths.nearest(task.goal))
-            robots = robots | {task.robot: tuple(walk(path, np.array([0.5]))[0].tolist())}
+            robots = robots | {task.robot: tuple(walk(path, np.array([step_s]))[0].tolist())}
         yield rung, mending.gap, robots
 
 
@@ -78,3 +88,78 @@ def test_an_escort_whose_last_link_fails_is_pulled_back_unless_an_operator_has_s
     request = make_request(team, stand(BASE, robot1=FAR), margins=margins, sent=sent)
     (task,), _ = pull_back(team.roadmap, request, [RobotTask(robot="robot1", goal=FAR, escorts="agent")], None)
     assert (task.goal, task.escorts) == (goal, None if goal == GOOD else "agent")
+
+
+def waiting(name, position):
+    return Target(name=name, announced_path=(position,))
+
+
+@pytest.mark.parametrize(
+    ("known", "names_time"),
+    [
+        ({}, True),
+        ({"blocked": ((5.0, 0.5, 5.0, 0.5, 0.3),)}, False),
+        ({"held_up": frozenset({"robot1"})}, False),
+        ({"held_up": frozenset({"robot1"}), "time_s": 1.0}, True),
+    ],
+    ids=["free", "dead robot sighted", "closer stands", "closer has just been sent"],
+)
+def test_the_phone_names_no_time_for_a_closer_behind_a_dead_robot_in_a_corridor(known, names_time):
+    corridor = Environment([(0, 0), (12, 0), (12, 1), (1, 1), (1, 12), (0, 12)])
+    base, closer, dead, person = (0.5, 11.0), (6.0, 0.5), (5.0, 0.5), (10.0, 0.5)
+    team = Casting(make_mission(base, person, [closer, dead], scanner=True), corridor)
+    unheard = {"base": Unheard(base, 0.0, base), "robot2": Unheard(dead, 0.0, dead, missed_from=(closer,))}
+    request = make_request(team, stand(base, robot1=closer), [person], unheard=unheard, **{"time_s": 5.0} | known)
+    mending, _ = climb(team.roadmap, request, {"robot1": closer})
+    assert any(map(str.isdigit, advise_at_gap(mending.gap))) == names_time
+
+
+def test_no_rung_names_a_robot_that_is_held_up():
+    steps = [*drive_unheard(cast(radio=RADIO), {"robot1": FAR}, 30.0, stuck=["robot1"], step_s=3.0)][1:]
+    assert {rung.name for rung, *_ in steps} == {"returning", "mending", "going_home"}
+    assert not any(gap.closers for _, gap, _ in steps)
+
+
+def assert_reaches_base(team, robots, targets=()):
+    """Every rung is tried, and a robot is at the base station before that is taken for failed. Returns the last gap."""
+    steps = [*drive_unheard(team, robots, 120.0, targets=targets, step_s=4.0)]
+    assert {rung.name for rung, *_ in steps} == {"mending", "returning", "going_home", "failed"}
+    *_, last = (places for rung, _, places in steps if rung.name == "going_home")
+    assert min(math.dist(at, BASE) for at in last.values()) < 0.5
+    return steps[-1][1]
+
+
+@pytest.mark.parametrize("settings", [{}, {"radio": RADIO}], ids=["sight", "radio"])
+@pytest.mark.parametrize("count", [1, 40])
+def test_the_ladder_leads_a_team_of_any_size_to_the_base_station(count, settings):
+    robots = {f"robot{n + 1}": (5.0 + 0.7 * (n // 4), 0.45 + 0.7 * (n % 4)) for n in range(count)}
+    mission = make_mission(BASE, (1.5, 7.0), [*robots.values()], scanner=True, **settings)
+    assert_reaches_base(Casting(mission, CORNER), robots)
+
+
+def test_the_ladder_serves_a_crew_and_tells_each_person():
+    mission = make_mission(BASE, (1.5, 7.0), STARTS[:2], scanner=True)
+    ben = structs.replace(mission.roster[1], name="ben", start=(1.5, 6.0))
+    team = Casting(structs.replace(mission, roster=(*mission.roster, ben)), CORNER)
+    robots, crew = {"robot1": GOOD, "robot2": FAR}, (waiting("agent", (11.0, 0.6)), waiting("ben", (11.0, 2.4)))
+    assert_reaches_base(team, robots, crew)
+    gaps = [gap for _, gap, _ in drive_unheard(team, robots, 120.0, targets=crew, step_s=4.0) if gap]
+    assert {gap.agents for gap in gaps} == {("agent", "ben")}
+
+
+def test_a_majority_without_scanners_climbs_down_the_ladder_and_then_returns_to_its_policy():
+    team = Casting(make_mission(BASE, (1.5, 7.0), STARTS), CORNER)
+    assert not team.roadmap.briefing.drives_in_parts
+    assert assert_reaches_base(team, {"robot1": GOOD, "robot2": FAR, "robot3": (11.0, 1.5)}) is None
+
+
+@pytest.mark.parametrize("climb_m_s", [0.5, None])
+def test_from_another_storey_only_a_robot_that_climbs_is_sent_home(climb_m_s):
+    storeys = DrawnStorey("ground", 0.0, CORNER), DrawnStorey("first", 3.0, CORNER)
+    house = stack(DrawnBuilding("house", storeys, (DrawnStairs(ends=((5.0, 0.8, "ground"), (9.0, 0.8, "first"))),)))
+    upstairs = house.building.place((11.0, 2.0), 1)
+    team = Casting(make_mission(BASE, (1.5, 7.0), [upstairs], scanner=True, climb_m_s=climb_m_s), house)
+    if climb_m_s:
+        assert_reaches_base(team, {"robot1": upstairs})
+    else:
+        assert {rung.name for rung, *_ in drive_unheard(team, {"robot1": upstairs}, 120.0, step_s=4.0)} == {"mending"}
