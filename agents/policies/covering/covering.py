@@ -41,6 +41,12 @@ MOST_ROBOTS: Final = 6
 MOST_FAST: Final = 3
 """A larger team of fast robots does better with an escort, who shows where the person turns, while it can spare one."""
 
+MOST_BY_SIGHT: Final = 4
+"""By sight, a larger team of fast robots keeps its escort."""
+
+LEFT_M: Final = 4.0
+"""A last relay that is so far behind the person does not follow them any more."""
+
 SPOTS: Final = 200
 """So many spots count: those with the greatest demand that the base station does not meet."""
 
@@ -135,19 +141,28 @@ class Covering:
             return False
         announces = all(one.announced_path for one in persons)
         if request.links.radio is None:
-            is_due = self._team.is_outpaced and self._roadmap.briefing.radio.is_relayed and not announces
-            return is_due and len(self._rows) > 0
+            is_small = len(self._team.robots) <= MOST_BY_SIGHT and len(persons) == 1
+            if announces or not self._roadmap.briefing.radio.is_relayed or not (self._team.is_outpaced or is_small):
+                return False
+            return len(self._rows) > 0 and (self._team.is_outpaced or self._needs_all(request, len(robots)))
         if not len(self._rows):
             return False
         return all(map(self._is_slow, robots)) or (not announces and self._needs_all(request, len(robots)))
 
     def _needs_all(self, request: PlanRequest, robots: int) -> bool:
-        """Whether so many fast robots cannot spare an escort: anywhere if the team is small, or else at present."""
+        """Whether so many fast robots cannot spare an escort: at present, or anywhere for a small team by radio."""
         tables = self._tables_of(request)
         has_begun = isinstance(request.memory.of_policy, CoverMemory)  # so that the team does not waver
-        if len(self._team.robots) <= MOST_FAST:
+        if request.links.radio is not None and len(self._team.robots) <= MOST_FAST:
             return tables.robots_needed + has_begun >= max(robots, 2)
-        return any(tables.robots_to(one.position) + has_begun > robots for one in request.targets if one.position)
+        places = [one.position for one in request.targets if one.position]
+        if request.links.radio is None and request.previous is not None and len(request.previous.relays) == robots:
+            distance_m = self._roadmap.graph.free.space.distance_m
+            if all(distance_m(one, at) > LEFT_M for one in places for at in request.onset.places.values()):
+                return True  # another chain may do with fewer, but this one is spent
+        if isinstance(memory := request.memory.of_policy, CoverMemory):
+            places += [(x, y) for one in memory.demands.values() for x, y in (one.trail[1].tolist(),)]
+        return any(tables.robots_to(one) > robots for one in places)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The posts, and the chain that the robots make now."""

@@ -34,6 +34,7 @@ from agents.situation.advice.advice_words import (
 )
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.given_advice import GivenAdvice
+from agents.situation.advice.headway import Headway
 from agents.situation.advice.last_link import LastLink
 from agents.situation.advice.lost_place import LostPlace
 from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_pace_by_radio, choose_return
@@ -148,7 +149,7 @@ class Advisor:
         direction: Direction | None = None,
         margins: Callable[[], Margins] = Margins,
     ) -> None:
-        self._margins, self._last_link = margins, LastLink()
+        self._margins, self._last_link, self._headway = margins, LastLink(), Headway()
         self._inform, self._direction = inform, direction
         self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
         self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
@@ -216,6 +217,8 @@ class Advisor:
         if self._is_calm and now_s < self._calm_until_s:
             return ()
         self._asked = request = self._request(person, pace, members, now_s)
+        robots, space = {name: one.position for name, one in self._seen[-1][1].items()}, request.links.sight.space
+        self._headway.note(robots, request.position, space, now_s, in_contact=self._holds() is not False)
         if margin_db is not None and (margin_db > -math.inf or self._last_link.was_heard):
             self._last_link.note(margin_db, request, self._breaks, now_s)
             return (Compute(self._job, choose_pace_by_radio, (self._breaks, request, self._given.counsel, margin_db)),)
@@ -224,7 +227,7 @@ class Advisor:
         lost.note(
             request.position,
             now_s,
-            request.links.sight.space,
+            space,
             in_contact=in_contact,
             is_seen=bool(person.ranged_by) or person.track is None,
         )
@@ -238,10 +241,20 @@ class Advisor:
         """The margin of the person's best link, dB; None if it is unknown, or by sight to an escort who follows."""
         if self._radio.links_by_radio:
             return max(self._margins().of(self._person.name).values(), default=None)
-        has_posts = self._team.is_outpaced and self._radio.is_relayed and not self._person.announces
-        if has_posts and (holds := self._holds()) is not None:
+        if (
+            self._radio.is_relayed
+            and not self._person.announces
+            and self._has_posts()
+            and (holds := self._holds()) is not None
+        ):
             return math.inf if holds else -math.inf
         return None
+
+    def _has_posts(self) -> bool:
+        """Whether the robots are too slow to follow, or are all relays that do not."""
+        last, order = None if self._direction is None else self._direction.last, self._order()
+        is_spent = order is not None and not any(one.spare for one in order.placements)
+        return self._team.is_outpaced or (is_spent and last is not None and not any(one.escorts for one in last.tasks))
 
     def _courses(self, now_s: float) -> list[MemberCourse]:
         """How the robots move: as they intend to. In stages they stop and go, so their mean speed of late counts."""
@@ -307,9 +320,17 @@ class Advisor:
             has_spare = order is None or any(one.spare for one in order.placements)
             can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
             counsel, is_risky = "slow" if can_follow else "wait", True
+        is_awaited = self._last_link.expects_robot and self._headway.drives
+        if is_repeated := self._headway.repeats_break and not is_awaited and self._holds() is not False:
+            counsel, can_follow = max(counsel, "wait", key=BY_STRICTNESS.index), False
         crawl_m_s = CRAWLS * request.robot_speed_m_s
         drives = any(math.hypot(*state.velocity) > crawl_m_s for _, states in self._seen for state in states.values())
-        at_stairs = self._advise_at_stairs(counsel, request, now_s, drives=drives) if self._can_follow() else None
+        drives &= self._headway.drives
+        at_stairs = (
+            self._advise_at_stairs(counsel, request, now_s, drives=drives)
+            if self._can_follow() and not is_repeated
+            else None
+        )
         warning = self._warn_of_robot(request, now_s)
         counsel = "wait" if at_stairs is not None else "slow" if warning and counsel == "go" else counsel
         branch = None if self._orders.latest is None else self._orders.latest.branch(self._person.name)
@@ -335,7 +356,7 @@ class Advisor:
             for_s = round(float(np.median(driving_s)), 1)
             text = describe_wait(for_s)
         self._open_s = self._open_s if text == AT_THE_END and not self._is_held() else now_s
-        is_at_limit = now_s > self._open_s + (0.0 if self._last_link.was_heard else UNEXPLAINED_S)
+        is_at_limit = now_s > self._open_s + (0.0 if self._last_link.was_heard or is_repeated else UNEXPLAINED_S)
         if warning:
             text, for_s = f"{warning} {text}", None  # a device shows the time in the place of the text
         self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
