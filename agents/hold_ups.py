@@ -27,6 +27,7 @@ HOLD_UPS: Final = {
     "operator": HoldUp("a task", has_place=False),
     "walls": HoldUp("room beside a wall", "room beside walls"),
     "scan": HoldUp("a free scan"),
+    "unseen": HoldUp("echoes from the floor ahead", "echoes"),
     "person": HoldUp("the person", "a person"),
     "stairs": HoldUp("the person on the stairs", "stairs", after_name=" on the stairs", has_place=False),
     "ground": HoldUp("the leader's grant", "the leader's grants"),

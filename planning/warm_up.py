@@ -7,6 +7,9 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
+from planning.local_grid.blank_rays import explain_blanks, sample_gaps
+from planning.local_grid.grid import LocalGrid
+
 if TYPE_CHECKING:
     from planning.environment import Environment
 
@@ -350,7 +353,10 @@ def map_scans() -> None:
     grid.use_map(expectation)
     grid.contradictions()
     points = np.ones((2, 2))
-    moved_hits.find_free(points, points, points, points, 0.1)
+    local, each = LocalGrid(0.1), np.ones(2)
+    local.add_rays(points, each, explain_blanks((0.0, 0.0), each, each, np.ones((2, 5)), 1.0), each > 0.0, 0.0)
+    local.add_hits((0.0, 0.0), sample_gaps((0.0, 0.0), each, 0.1, 0.2), 0.0)
+    local.read(local.find_hiding_places((0.0, 0.0), 1.0, 0.0), 0.0)
     moved_hits.find_near(points, points, 0.1)
     moved_hits.group(points, 0.1)
 

@@ -37,6 +37,7 @@ MAY_USE = {
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
     "planning/readiness": "planning planning/environment planning/links planning/paths planning/placements",
     "planning/guard": "planning",  # and of that only what GUARD_MAY_USE lists
+    "planning/local_grid": "planning planning/environment",
     "planning/steering": "planning planning/guard planning/links",
     "planning/scheduling": "planning planning/environment planning/links planning/cells planning/placements",
     "planning/certificate": "planning",  # an independent judge: it shares nothing with those whom it judges
@@ -87,7 +88,7 @@ MAY_USE = {
     " planning/links planning/paths planning/placements planning/radio planning/readiness"
     " planning/trees planning/world protocol/messages",
     "agents/scene": "agents agents/hardware agents/sensing planning/environment planning/guard planning/mapping"
-    " planning/paths planning/world protocol/messages",
+    " planning/local_grid planning/paths planning/world protocol/messages",
     "agents/steering": "agents agents/hardware agents/scene agents/team agents/tracking"
     " planning/environment planning/guard planning/links planning/paths planning/steering planning/world"
     " protocol/election protocol/messages",

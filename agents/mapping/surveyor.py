@@ -120,6 +120,7 @@ class Surveyor:
     def _take(self, scan: Scanned, now_s: float) -> Iterator[Effect]:
         self._follow_map()
         grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
+        scan, floor_m = self._view.rays.check(scan, now_s), None
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
         building = self._tables.world.free.building
@@ -127,7 +128,7 @@ class Surveyor:
             is_floor, self._on_steps = find_floor_hits(
                 around, scan.starts, scan.angles_rad, scan.ranges_m, self._tables.plan_walls, self._on_steps
             )
-            self._view.floor_arms = scan.hits[is_floor[np.isfinite(scan.ranges_m)]] - scan.origin
+            floor_m = np.where(is_floor, scan.ranges_m, np.nan)
             scan = replace(scan, ranges_m=np.where(is_floor, np.nan, scan.ranges_m)) if is_floor.any() else scan
         team, kinds, ranges_m = self._bodies.teammates(now_s), grid.classify(scan.hits), scan.ranges_m
         if around is not None:
@@ -137,7 +138,7 @@ class Surveyor:
         known = on_team | self._bodies.on_person(scan.hits, now_s, around)
         kept = [row for row, name in enumerate(self._bodies.names) if name not in self._strangers()]
         walls, others = self._tables.plan_walls, TeamBodies(team[kept], self._bodies.radii_m[kept])
-        self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others)
+        self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others, floor_m=floor_m)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
         if now_s < self._added_s + SCAN_S or (building is not None and find_tilt(building, scan.origin) is not None):
             return  # the ranges of a tilted scanner are too long for the map

@@ -15,7 +15,7 @@ import numpy as np
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_have_walked_onto
 from agents.scene.hazards import AROUND, LOST_M, HazardFinder, PersonHazards
-from agents.scene.passers_by import Mover, is_one_body
+from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.announced_place import AnnouncedPlace
@@ -84,9 +84,9 @@ class AnnouncedHazards(HazardFinder):
 
         This is decided once for each scan. Later, the person may have walked to where somebody else was.
         """
-        if (sweep := scans.watch.latest) is not None and sweep.time_s != self._scanned_s:
-            near = (one for one in scans.watch.movers if math.dist(one.expected(time_s + SWEPT_S), place) < SAME_M)
-            self._body = next((one for one in near if is_one_body(one.hits, self._person.radius_m)), None)
+        if (sweep := scans.latest) is not None and sweep.time_s != self._scanned_s:
+            near = (one for one in scans.movers if math.dist(one.expected(time_s + SWEPT_S), place) < SAME_M)
+            self._body = next((one for one in near if one.is_one_person(self._person.radius_m)), None)
             self._scanned_s = sweep.time_s
         return self._body
 

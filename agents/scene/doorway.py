@@ -6,13 +6,16 @@ jambs as it sees them. Positions are metres in the map frame.
 
 from __future__ import annotations
 
+import math
 from typing import Final, NamedTuple
 
 import numpy as np
 import shapely
 
+from agents.scene.body import SteeredBody
 from planning.arrays import Bools, Floats
-from planning.segments import distance_to_capsules, gaps_to_capsules
+from planning.segments import NO_CAPSULES, distance_to_capsules, gaps_to_capsules
+from planning.world.door_radii import OUTLINE_M
 from protocol.messages import Point
 
 AHEAD_M: Final = 1.0
@@ -28,6 +31,18 @@ NARROWER: Final = 4.0
 """Of two narrow places, a robot takes one that is so many times farther away as it is narrower."""
 
 ROUNDING_M: Final = 0.005
+
+ASIDE_M, SHARE = 0.1, 0.4
+"""A robot follows a door that is up to so far beside its place on the map. Each scan counts with this share."""
+
+SCATTER_M: Final = 0.09
+"""The hits nearest to the middle of a door are those that noise has shortened most, so it seems so much narrower."""
+
+PLAY_M: Final = 0.055
+"""A robot may stray so far from the middle of a narrow door, unless its door margin is used up before."""
+
+IN_DOOR_M: Final = 0.2
+"""A robot that is so near to the narrowest place of a door has to get out of it, however narrow that seems."""
 
 
 class DoorOpening(NamedTuple):
@@ -62,6 +77,32 @@ class DoorOpening(NamedTuple):
     def ahead_m(self, positions: Floats) -> Floats:
         """How far positions (n, 2) lie before or behind the line between the jambs; the sign tells the side."""
         return np.asarray((positions - self.middle) @ (-self.across[1], self.across[0]))
+
+
+class DoorWatch:
+    """Measures the door that one robot is at, over several scans."""
+
+    def __init__(self) -> None:
+        self._way: DoorOpening | None = None
+        self._measured: Floats = np.zeros(3)
+        """The vector from its middle on the map to its true middle, and its width."""
+
+    def look(self, walls: Floats, origin: Point, hits: Floats, body: SteeredBody) -> tuple[Floats, float, Floats]:
+        """The walls (w, 5) with the jambs where hits (h, 2) show them, the slack, and a disc in too narrow a door."""
+        needed_m, has_margin = 2.0 * (2.0 * body.door_m - body.radius_m), body.door_m < body.wall_m
+        way = find_doorway(walls, origin, needed_m - 2.0 * OUTLINE_M, 2.0 * body.clear_m) if has_margin else None
+        if way is None or (self._way is not None and math.dist(self._way.middle, way.middle) > DEEP_M):
+            self._way = None
+        if way is not None and (seen := way.measure(hits)) is not None:
+            measured = np.append(min(max(seen[0], -ASIDE_M), ASIDE_M) * way.across, seen[1])
+            self._measured += (1.0 if self._way is None else SHARE) * (measured - self._measured)
+            self._way = way
+        if (way := self._way) is None:
+            return walls, 0.0, NO_CAPSULES
+        shift, plug, least_m = self._measured[:2], NO_CAPSULES, max(0.5 * way.width_m - PLAY_M, body.door_m)
+        if self._measured[2] < needed_m - SCATTER_M and abs(way.ahead_m(np.array([origin]))[0]) > IN_DOOR_M:
+            plug = np.array([(*way.middle + shift, *way.middle + shift, body.radius_m + SCATTER_M)])
+        return way.moved(walls, float(shift @ way.across)), max(body.wall_m - least_m, 0.0), plug
 
 
 def find_doorway(walls: Floats, position: Point, least_m: float, most_m: float) -> DoorOpening | None:

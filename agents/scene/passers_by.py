@@ -1,8 +1,9 @@
-"""Finds whatever moves in a robot's scans, and follows it from scan to scan.
+"""Finds whatever may move in a robot's scans, and follows it from scan to scan.
 
-A body has *moved* if it is where an earlier scan saw free floor, or beside a place that it has just left. A body of a
-person's size that neither the map nor an earlier scan has may be walking, too: it counts as moving until it has been
-seen to stay. Each teammate from which ground keeps the robot accounts for one body, which is left out.
+1. Hits are *fresh* until the local grid knows something fixed at their place.
+2. Fresh hits may be somebody if they stand alone and are slim, or if they lie on floor that was empty.
+3. Such runs of hits are one body as far as they fit into a stride. That body is a *mover*.
+4. A mover that has travelled is a walker, and leaves no trace in the grid. Any other ends when its hits are fixed.
 
 Positions are metres in the map frame.
 """
@@ -16,53 +17,32 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.hardware.scanned import Scanned
-from planning.arrays import Bools, Floats
-from planning.mapping.moved_hits import find_free, find_near, group
-from planning.segments import find_clear, gaps_to_capsules
-from planning.space import Space
+from planning.arrays import Bools, Floats, Ints
+from planning.local_grid.cells import STAYS_S
+from planning.local_grid.grid import Cells
+from planning.mapping.moved_hits import find_near, group
+from planning.segments import find_clear
 from protocol.messages import Point
 
-REACH_M: Final = 5.0
-"""Bodies are followed from so near, unless the robot needs more to stop for one."""
-
-MOST_RAYS: Final = 500
-"""A finer scan is thinned out."""
-
-ON_WALL_M: Final = 0.1
-"""A hit this near to a wall of the plan is that wall."""
-
-SCATTER_M: Final = 0.09
-"""Two hits on the same spot are no farther apart, besides the error of the pose."""
-
-AGES_S: Final = (0.15, 0.35, 0.75, 1.5)
-"""A scan is compared with the latest ones that are at least so old. The oldest shows somebody who moves at 0.1 m/s."""
-
-GAP_M, WIDEST_M = 0.3, 0.9
-"""Hits with no larger gap are one body, and a person is no wider."""
+GAP_M, STRIDE_M = 0.2, 1.0
+"""The hits of a run have no larger gap, and both legs of a walker fit into this width."""
 
 FEWEST_HITS: Final = 2
-
-BLIND_RAD: Final = 0.35
-"""A wider sector without rays may hide somebody at a metre."""
 
 DEPTH_M: Final = 0.15
 """The centre of a body lies so far behind its hits."""
 
-GATE_M: Final = 0.55
-"""A body is the one of the last scan if it is so near to where that was heading."""
+GATE_M: Final = 0.65
+"""A run belongs to a mover if it is so near to where that was heading."""
 
 OVER_S: Final = 0.55
-"""A velocity is measured over so long a time."""
+"""A velocity is measured over so long a time, which is about one step."""
 
-WALKED_M: Final = 0.5
-"""A body that has come so far is somebody who walks. Anything else is forgotten as soon as it stays."""
+STEP_M, WALKED_M = 0.15, 0.5
+"""A body has moved when it has come the first distance, and is a walker after the second."""
 
-STAYS_S: Final = 0.7
-"""A body that has not moved for so long stands."""
-
-COASTS_S: Final = 1.0
-"""A body that touches a teammate cannot be told from it. It is assumed to be there for so long."""
+MISSED_S, COASTS_S = 0.5, 1.0
+"""A walker who is missing from the scans is kept for the first time, and beside a teammate for the second."""
 
 JOINED_M, SMEAR_M = 0.12, 0.25
 """The hits on a teammate have no larger gap. Noise and its motion during a sweep make a body seem so much wider."""
@@ -77,60 +57,18 @@ class TeamBodies(NamedTuple):
     """(t,): of their bodies."""
 
 
-class Sweep(NamedTuple):
-    """The rays of one scan that have not failed."""
-
-    time_s: float
-    starts: Floats
-    ends: Floats
-    """(r, 2) each. A ray without an echo ends a little before the longest range that the scanner has measured."""
-    hits: Floats
-    """(h, 2): the ends that lie on something."""
-    loose: Floats
-    """(l, 2): those of them that lie on no wall and no teammate."""
-
-    @property
-    def origin(self) -> Floats:
-        """(2,): where the scanner was in the middle of the sweep, which must have rays."""
-        return np.asarray(self.starts[len(self.starts) // 2])
-
-    @property
-    def is_all_round(self) -> bool:
-        """Whether no sector is left out that is wide enough to hide a person nearby."""
-        return self.blind_rad is None
-
-    @property
-    def blind_rad(self) -> float | None:
-        """The direction of the middle of the widest such sector; None if there is none."""
-        first_rad, width_rad = max(self.blind_sectors, key=lambda one: one[1], default=(None, 0.0))
-        return None if first_rad is None else first_rad + 0.5 * width_rad
-
-    @property
-    def blind_sectors(self) -> list[tuple[float, float]]:
-        """The first direction and the width of each such sector, counter-clockwise; radians."""
-        arms = self.ends - self.starts
-        if not len(angles_rad := np.sort(np.arctan2(arms[:, 1], arms[:, 0]))):
-            return [(-math.pi, math.tau)]
-        widths_rad = np.diff(angles_rad, append=angles_rad[0] + math.tau)
-        is_blind = widths_rad >= BLIND_RAD
-        return [*zip(angles_rad[is_blind].tolist(), widths_rad[is_blind].tolist(), strict=True)]
-
-    def shows_free(self, points: Floats, margin_m: float) -> Bools:
-        """Which points (p, 2) it shows free, with a margin around each."""
-        return find_free(points, self.starts, self.ends, self.hits, margin_m)
-
-
 @dataclass(eq=False)
 class Mover:
     """One body that has moved, or may be moving."""
 
     hits: Floats
     """(h, 2): those of the last scan that showed it."""
+    first: Point
+    stepped: Point
+    """Where it was found, and where it was last seen to move."""
     moved_s: float = -math.inf
-    """When it was last seen to move."""
     centres: deque[tuple[float, Point]] = field(default_factory=deque)
     """Where it was at the times of the latest scans."""
-    first: Point = (math.nan, math.nan)
     has_walked: bool = False
     is_new: bool = False
     """Whether no scan has shown yet that it stays."""
@@ -163,177 +101,131 @@ class Mover:
         (x, y), (u, v), passed_s = self.centre, self.velocity, time_s - self.seen_s
         return x + u * passed_s, y + v * passed_s
 
-    def note(self, hits: Floats, centre: Point, now_s: float, *, has_moved: bool) -> None:
-        """Take its hits (h, 2) in a new scan."""
-        self.first = self.first if self.centres else centre
-        self.hits, self.moved_s = hits, now_s if has_moved else self.moved_s
-        self.has_walked |= has_moved and math.dist(self.first, centre) > WALKED_M
-        self.centres.append((now_s, centre))
-        while len(self.centres) > 2 and self.centres[1][0] <= now_s - OVER_S:
+    def is_one_person(self, radius_m: float) -> bool:
+        """Whether its hits can all lie on one body of a radius, or on two legs."""
+        if width_m(self.hits) <= 2.0 * radius_m + SMEAR_M:
+            return True
+        runs = split(self.hits, GAP_M)
+        return len(runs) == 2 and all(width_m(self.hits[rows]) <= SMEAR_M for rows in runs)
+
+    def note(self, hits: Floats, centre: Point, time_s: float, *, is_fresh: bool, has_left: bool) -> None:
+        """Take its hits (h, 2) in a new scan. ``has_left`` says that nothing is hit any more where it was found."""
+        if (is_fresh or self.is_new or not self.stands) and math.dist(centre, self.stepped) > STEP_M:
+            self.stepped, self.moved_s = centre, time_s
+            self.has_walked |= has_left and len(self.centres) > 1 and math.dist(self.first, centre) > WALKED_M
+        self.hits, self.is_new = hits, is_fresh and not self.has_walked
+        self.centres.append((time_s, centre))
+        while len(self.centres) > 2 and self.centres[1][0] <= time_s - OVER_S:
             self.centres.popleft()
 
+    def shift(self, by: Floats) -> None:
+        """Move it by a vector (2,), because the robot's frame has jumped."""
+        dx, dy = by.tolist()
+        self.hits, self.centres = self.hits + by, deque((at_s, (x + dx, y + dy)) for at_s, (x, y) in self.centres)
+        self.first, self.stepped = ((x + dx, y + dy) for x, y in (self.first, self.stepped))
 
-class _Body(NamedTuple):
-    hits: Floats
-    centre: Point
-    has_moved: bool
-    is_new: bool
 
+def follow(
+    movers: list[Mover], origin: Point, hits: Floats, cells: Cells, mapped: Bools, team: TeamBodies, time_s: float
+) -> list[Mover]:
+    """The movers after a scan from an origin. It changes those before.
 
-class MoverWatch:
-    """Follows the bodies in one robot's scans.
-
-    Args:
-        pose_error_m: by how much two scans may be shifted against each other.
+    ``hits`` (h, 2) lie on no wall and no teammate. ``cells`` is the grid at them, and ``mapped`` (h,) says which the
+    map explains.
     """
-
-    def __init__(self, pose_error_m: float) -> None:
-        self.movers: list[Mover] = []
-        self.margin_m = SCATTER_M + pose_error_m
-        """Two hits on the same spot are no farther apart."""
-        self.reach_m = REACH_M
-        """Bodies are followed from so near."""
-        self._sweeps: deque[Sweep] = deque()
-        self._longest_m = 0.0
-
-    @property
-    def latest(self) -> Sweep | None:
-        """The last scan; None before the first."""
-        return self._sweeps[-1] if self._sweeps else None
-
-    def see(self, scan: Scanned, walls: Floats, mapped: Bools, team: TeamBodies, now_s: float) -> None:
-        """Take a scan.
-
-        Args:
-            scan: with h hits.
-            walls: (w, 5): those of the plan, as capsules.
-            mapped: (h,): which hits the present map explains.
-            team: the other robots.
-            now_s: the present time.
-        """
-        sweep, mapped = self._read(scan, walls, mapped, team, now_s)
-        earlier = [*{id(one): one for age_s in AGES_S if (one := self._as_old_as(now_s - age_s))}.values()]
-        bodies = self._find_bodies(sweep, scan.origin, mapped, earlier) if len(sweep.loose) else []
-        self._follow(bodies, team, now_s)
-        self._sweeps.append(sweep)
-        while len(self._sweeps) > 1 and self._sweeps[1].time_s <= now_s - AGES_S[-1]:
-            self._sweeps.popleft()
-
-    def forget(self, position: Point, within_m: float) -> None:
-        """Follow the mover no longer that is nearest to a position, if it is so near: it is a teammate."""
-        nearest = min(self.movers, key=lambda one: math.dist(one.centre, position), default=None)
-        if nearest is not None and math.dist(nearest.centre, position) < within_m:
-            self.movers.remove(nearest)
-
-    def follow_into(self, position: Point, space: Space) -> None:
-        """Project all that it remembers onto the level of a position."""
-        self._sweeps = deque(
-            Sweep(one.time_s, *(space.project_all(points, position) for points in one[1:])) for one in self._sweeps
+    is_fresh = cells.was_empty | ~(cells.is_fixed | mapped)
+    if ahead_of := [one.expected(time_s) for one in movers if one.has_walked and not one.stands]:
+        # A walker may cross a place where somebody has stood.
+        is_fresh |= (cells.hit_s < time_s - STAYS_S) & ~mapped & find_near(hits, np.array(ahead_of), WALKED_M)
+    runs = _find_fresh_runs(hits, is_fresh, cells.was_empty)
+    bodies = _share_out(runs, hits, movers, origin, time_s)
+    is_left, kept = np.ones(len(hits), np.bool_), []
+    for mover, rows in bodies.items():
+        is_left[rows] = False
+        has_left = not find_near(np.array([mover.first]), np.delete(hits, rows, axis=0), 2.0 * DEPTH_M)[0]
+        mover.note(hits[rows], centre_of(hits[rows], origin), time_s, is_fresh=True, has_left=has_left)
+        kept.append(mover)
+    for mover in (one for one in movers if one not in bodies):
+        ahead = mover.hits + np.subtract(mover.expected(time_s), mover.centre)
+        if (is_same := is_left & find_near(hits, np.vstack([mover.hits, ahead]), STEP_M)).any():
+            is_same &= np.hypot(*(hits - mover.stepped).T) < GATE_M
+        if is_same.any():
+            is_left &= ~is_same
+            mover.note(hits[is_same], centre_of(hits[is_same], origin), time_s, is_fresh=False, has_left=False)
+        is_at_team = not find_clear(np.array([mover.expected(time_s)]), team.discs, DEPTH_M)[0]
+        is_somebody = (
+            mover.has_walked or (is_at_team and mover.is_new) or (not mover.stands and (is_at_team or is_same.any()))
         )
-        for mover in self.movers:
-            mover.hits, mover.first = space.project_all(mover.hits, position), space.project(mover.first, position)
-            mover.centres = deque((time_s, space.project(centre, position)) for time_s, centre in mover.centres)
-
-    def _read(self, scan: Scanned, walls: Floats, mapped: Bools, team: TeamBodies, now_s: float) -> tuple[Sweep, Bools]:
-        """The sweep of a scan, and which of its loose hits the map explains."""
-        every = math.ceil(len(scan.ranges_m) / MOST_RAYS)
-        hits, mapped, ranges_m = scan.hits[::every], mapped[::every], scan.ranges_m[::every]
-        self._longest_m = max(self._longest_m, float(ranges_m.max(initial=0.0, where=np.isfinite(ranges_m))))
-        rays = ~np.isnan(ranges_m)
-        starts, angles_rad = scan.starts[::every][rays], scan.angles_rad[::every][rays]
-        lengths_m = np.minimum(ranges_m[rays], self._longest_m - self.margin_m)[:, None]
-        ends = starts + lengths_m * np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
-        near = walls[gaps_to_capsules(*scan.origin, *scan.origin, walls) < self.reach_m + ON_WALL_M]
-        is_loose = np.hypot(*(hits - scan.origin).T) < self.reach_m
-        is_loose[is_loose] = find_clear(hits[is_loose], near, ON_WALL_M)
-        walkers = [one.expected(now_s) for one in self.movers if one.has_walked]
-        for disc, radius_m in zip(team.discs, team.radii_m.tolist(), strict=True):
-            if (rows := is_loose & ~find_clear(hits, disc[None], 0.0)).any():
-                is_loose[rows] = ~_find_teammate(hits[rows], scan.origin, disc, radius_m, walkers)
-        return Sweep(now_s, starts, ends, np.ascontiguousarray(hits), hits[is_loose]), mapped[is_loose]
-
-    def _as_old_as(self, time_s: float) -> Sweep | None:
-        return next((one for one in reversed(self._sweeps) if one.time_s <= time_s), None)
-
-    def _find_bodies(self, sweep: Sweep, origin: Point, mapped: Bools, earlier: list[Sweep]) -> list[_Body]:
-        loose, margin_m = sweep.loose, self.margin_m
-        has_come, was_there, has_stayed = np.zeros((3, len(loose)), np.bool_)
-        for one in earlier:
-            has_come |= one.shows_free(loose, margin_m)
-            if one.time_s <= sweep.time_s - AGES_S[1]:
-                was_there |= (is_same := find_near(loose, one.hits, margin_m))
-                has_stayed |= is_same & (one.time_s <= sweep.time_s - AGES_S[2])
-        left = np.concatenate([loose[:0], *(one.loose[sweep.shows_free(one.loose, margin_m)] for one in earlier[:2])])
-        has_gone = ~was_there & find_near(loose, left, GATE_M) & (len(left) >= FEWEST_HITS)
-        is_new = ~has_stayed & ~mapped
-        is_followed = find_near(loose, np.array([one.centre for one in self.movers]).reshape(-1, 2), GATE_M)
-        groups, bodies = group(loose, GAP_M), []
-        for first in np.unique(groups[has_come | has_gone | is_new | is_followed]).tolist():
-            rows = groups == first
-            is_slim = math.hypot(*np.ptp(loose[rows], axis=0).tolist()) <= WIDEST_M
-            if not is_slim:  # somebody beside a thing, or a cart
-                rows &= find_near(loose, loose[rows & has_come], 0.5 * WIDEST_M)
-            if (count := np.count_nonzero(rows)) < FEWEST_HITS:
-                continue
-            has_moved = np.count_nonzero(has_come[rows]) >= FEWEST_HITS or 2 * np.count_nonzero(has_gone[rows]) > count
-            is_unknown = is_slim and 2 * np.count_nonzero(is_new[rows]) > count
-            bodies.append(_Body(loose[rows], _centre_of(loose[rows], origin), bool(has_moved), bool(is_unknown)))
-        return bodies
-
-    def _follow(self, bodies: list[_Body], team: TeamBodies, now_s: float) -> None:
-        """Give each mover the nearest body. The other bodies begin movers if they have moved or are new."""
-        pairs = sorted(
-            (math.dist(mover.expected(now_s), body.centre), number, row)
-            for number, mover in enumerate(self.movers)
-            for row, body in enumerate(bodies)
-        )
-        taken: dict[int, Mover] = {}
-        for apart_m, number, row in pairs:
-            if apart_m < GATE_M and row not in taken and self.movers[number] not in taken.values():
-                taken[row] = self.movers[number]
-        kept = [one for one in self.movers if one not in taken.values() and self._may_be_hidden(one, team, now_s)]
-        for row, body in enumerate(bodies):
-            if body.has_moved or body.is_new or row in taken:
-                mover = taken.get(row) or Mover(body.hits)
-                mover.note(body.hits, body.centre, now_s, has_moved=body.has_moved)
-                mover.is_new = body.is_new
-                if mover.has_walked or mover.is_new or not mover.stands:
-                    kept.append(mover)
-        self.movers = kept
-
-    @staticmethod
-    def _may_be_hidden(mover: Mover, team: TeamBodies, now_s: float) -> bool:
-        """Whether somebody who is missing from a scan may be beside a teammate, or behind a few failed rays."""
-        if (mover.stands and not mover.has_walked) or now_s > mover.seen_s + COASTS_S:
-            return False
-        is_at_team = not find_clear(np.array([mover.expected(now_s)]), team.discs, DEPTH_M)[0]
-        return is_at_team or (mover.has_walked and now_s < mover.seen_s + AGES_S[1])
+        if is_somebody and time_s <= mover.seen_s + (COASTS_S if is_at_team else MISSED_S):
+            kept.append(mover)
+    return kept
 
 
-def is_one_body(hits: Floats, radius_m: float) -> bool:
-    """Whether some hits (h, 2), h ≥ 1, can all lie on one disc of a radius; metres."""
-    return math.hypot(*np.ptp(hits, axis=0).tolist()) <= 2.0 * radius_m + SMEAR_M
+def _find_fresh_runs(hits: Floats, is_fresh: Bools, was_empty: Bools) -> list[Ints]:
+    """The rows of each run of hits that may be somebody, or one of their legs."""
+    runs = []
+    for rows in split(hits, GAP_M, is_fresh):
+        come = rows[was_empty[rows]]
+        if width_m(hits[rows]) <= STRIDE_M and 2 * np.count_nonzero(is_fresh[rows]) > len(rows):
+            runs.append(rows)
+        elif len(come) >= FEWEST_HITS:  # somebody who sets off, or is beside a thing; or a cart
+            runs.append(rows[find_near(hits[rows], hits[come], 2.0 * GAP_M)])
+    return runs
 
 
-def _centre_of(hits: Floats, origin: Point) -> Point:
-    """The centre of the body that a scanner at the origin has hit at (h, 2)."""
-    arm = hits.mean(axis=0) - origin
+def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Point, time_s: float) -> dict[Mover, Ints]:
+    """The rows of each mover's hits. Walkers choose first, and the runs that are left begin new movers."""
+    left = {row: centre_of(hits[rows], origin) for row, rows in enumerate(runs)}
+    bodies: dict[Mover, Ints] = {}
+
+    def take(mover: Mover, row: int) -> None:
+        rows = np.append(bodies.get(mover, runs[row][:0]), runs[row])
+        if row in left and (mover not in bodies or width_m(hits[rows]) <= STRIDE_M):
+            bodies[mover] = rows
+            del left[row]
+
+    pairs = ((one, row, math.dist(one.expected(time_s), at)) for one in movers for row, at in left.items())
+    for mover, row, apart_m in sorted(pairs, key=lambda pair: (not pair[0].has_walked, pair[2])):
+        if apart_m < GATE_M:
+            take(mover, row)
+    for row, centre in [*left.items()]:
+        for mover in [*bodies, Mover(hits[runs[row]], centre, centre)]:
+            take(mover, row)
+    return {mover: rows for mover, rows in bodies.items() if len(rows) >= FEWEST_HITS or mover.has_walked}
+
+
+def find_teammates(hits: Floats, origin: Point, team: TeamBodies, walkers: list[Point]) -> Bools:
+    """Which hits (h, 2) lie on teammates. Each takes the nearest runs that fit its body, and are no walker's."""
+    is_taken = np.zeros(len(hits), np.bool_)
+    for disc, radius_m in zip(team.discs, team.radii_m.tolist(), strict=True):
+        if not len(near := np.flatnonzero(~is_taken & ~find_clear(hits, disc[None], 0.0))):
+            continue
+        said, own = disc[:2].tolist(), near[:0]
+        runs = [(centre_of(hits[near[rows]], origin), near[rows]) for rows in split(hits[near], JOINED_M)]
+        for centre, rows in sorted(runs, key=lambda one: math.dist(one[0], said)):
+            if all(math.dist(centre, said) <= math.dist(centre, walker) for walker in walkers):
+                if width_m(hits[with_it := np.append(own, rows)]) <= 2.0 * radius_m + SMEAR_M:
+                    own = with_it
+                elif not len(own):  # it touches somebody, or a thing
+                    own = near[np.hypot(*(hits[near] - said).T) <= radius_m + 0.5 * SMEAR_M]
+                    break
+        is_taken[own] = True
+    return is_taken
+
+
+def split(hits: Floats, gap_m: float, wanted: Bools | slice = slice(None)) -> list[Ints]:
+    """The rows of each run of some hits (h, 2) that has no larger gap, and has one of the wanted hits."""
+    groups = group(hits, gap_m)
+    return [np.flatnonzero(groups == first) for first in sorted({*groups[wanted].tolist()})]
+
+
+def width_m(hits: Floats) -> float:
+    """The diagonal of the box around some hits (h, 2), h ≥ 1."""
+    return math.dist(hits.min(axis=0).tolist(), hits.max(axis=0).tolist())
+
+
+def centre_of(hits: Floats, origin: Point) -> Point:
+    """The centre of the body that a scanner at the origin has hit at (h, 2), h ≥ 1."""
+    arm = 0.5 * (hits.min(axis=0) + hits.max(axis=0)) - origin
     x, y = (origin + arm * (1.0 + DEPTH_M / max(math.hypot(*arm.tolist()), DEPTH_M))).tolist()
     return x, y
-
-
-def _find_teammate(hits: Floats, origin: Point, disc: Floats, radius_m: float, walkers: list[Point]) -> Bools:
-    """Which of the hits (h, 2) within a teammate's disc (5,) lie on it: the nearest runs, as far as they fit its body.
-
-    A run is left out if it is nearer to where one of some walkers is expected.
-    """
-    groups, said, is_teammate = group(hits, JOINED_M), disc[:2].tolist(), np.zeros(len(hits), np.bool_)
-    centres = {first: _centre_of(hits[groups == first], origin) for first in {*groups.tolist()}}
-    for first, centre in sorted(centres.items(), key=lambda one: math.dist(one[1], said)):
-        if all(math.dist(centre, said) <= math.dist(centre, walker) for walker in walkers):
-            with_it = is_teammate | (groups == first)
-            if is_one_body(hits[with_it], radius_m):
-                is_teammate = with_it
-            elif not is_teammate.any():  # it touches somebody, or a thing
-                return np.asarray(np.hypot(*(hits - said).T) <= radius_m + 0.5 * SMEAR_M)
-    return is_teammate

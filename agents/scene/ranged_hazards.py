@@ -178,7 +178,7 @@ class RangedHazards(HazardFinder):
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
         scans = scans if is_level or not self._lies else None  # a tilted scanner looks over somebody who lies
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
-        has_scans = is_level and scans is not None and scans.watch.latest is not None
+        has_scans = is_level and scans is not None and scans.latest is not None
         case = _Case(near, body, region, age_s, reach_m, is_level, beyond, is_silent, has_scans, now_s)
         at_stairs = None if is_level else beyond
         if scans is not None and (mover := self._scanned.identify(scans, region, age_s, now_s, at_stairs)) is not None:
@@ -215,7 +215,7 @@ class RangedHazards(HazardFinder):
         """The hazards of a person whose ranges have a bound on both sides."""
         near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
         is_inside = bool(shapely.contains_xy(region.shape, *near.position))
-        left = self._narrow_at_stairs(case, scans)
+        left = None if case.is_level else self._narrow(case, scans)
         if left is not None and len(left):  # a range proves that they are in sight somewhere
             ranged = self._ranged(case, left, is_inside=False)
         else:
@@ -236,10 +236,7 @@ class RangedHazards(HazardFinder):
         near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
         seen, corners = near.sees(outline), near.blind_corners(case.reach_m)
         hidden = () if seen.all() else self._hidden(case, corners, gaps_m(corners, outline[~seen]))
-        if scans is not None and case.is_level:
-            left = self._scanned.narrow(scans, region, outline[seen], case.age_s, now_s)
-        else:
-            left = self._narrow_at_stairs(case, scans)
+        left = self._narrow(case, scans)
         beyond = case.beyond if left is None else case.beyond[:0]
         is_inside = left is None and bool(shapely.contains_xy(region.shape, *near.position))
         places = outline[seen] if left is None else left
@@ -250,18 +247,15 @@ class RangedHazards(HazardFinder):
         places = near.position + AROUND if is_inside else places
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
 
-    def _narrow_at_stairs(self, case: _Case, scans: ScanView | None) -> Floats | None:
-        """Where the last scan leaves the person in sight near stairs, on any level: (k, 2). Else None."""
-        if scans is None or case.is_level:
+    def _narrow(self, case: _Case, scans: ScanView | None) -> Floats | None:
+        """Where the last scan leaves the person in sight, on any level: (k, 2). None if it proves nothing."""
+        if scans is None or (bodies := self._scanned.find_bodies(scans, case.region, case.age_s, case.now_s)) is None:
             return None
-        near, outline = case.near, self._outline(case.region)
-        seen = outline[near.sees(outline)]
-        left = self._scanned.narrow_at_stairs(scans, case.region, seen, near, case.age_s, case.now_s)
-        return None if left is None else np.vstack([left, self._find_unshown(case, scans)])
+        return np.vstack([bodies, self._find_unshown(case, scans)])
 
     def _find_unshown(self, case: _Case, scans: ScanView) -> Floats:
-        ahead = case.near.beyond_gates(self._outline(case.region), case.reach_m, is_straight=True)
-        return self._scanned.find_unshown(scans, case.region, ahead, case.near, case.now_s)
+        outline = self._outline(case.region)
+        return self._scanned.find_hiding_places(scans, case.region, outline, case.near, case.reach_m, case.now_s)
 
     def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard | None:
         """The hazard of points (n, 2) in sight at the time of this robot's last range; None unless that is fresh.

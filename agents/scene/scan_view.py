@@ -1,4 +1,4 @@
-"""What a robot's last scan means for its driving: where to stop, who moves, what to go round, and where a door is."""
+"""Puts a robot's scans into its local grid, and asks that grid for obstacles, movers and unseen floor."""
 
 from __future__ import annotations
 
@@ -9,87 +9,83 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.briefing import MATCHED_M, RobotTraits
+from agents.hardware.ray_watch import RayWatch, in_degrees
 from agents.hardware.scanned import Scanned
+from agents.scanner_limits import BUILT_IN_SCANNER
 from agents.scene.body import WALKS_M_S, SteeredBody
-from agents.scene.doorway import DEEP_M, DoorOpening, find_doorway
-from agents.scene.passers_by import REACH_M, Mover, MoverWatch, TeamBodies
+from agents.scene.doorway import DoorWatch
+from agents.scene.passers_by import Mover, TeamBodies, find_teammates, follow
 from planning.arrays import Bools, Floats
+from planning.guard.body import Body
 from planning.guard.limits import SILENT_S
-from planning.guard.scene import Hazard, ScanScene
+from planning.guard.scene import NOWHERE, Hazard, ScanScene
+from planning.local_grid.blank_rays import explain_blanks, sample_gaps
+from planning.local_grid.grid import LocalGrid
 from planning.mapping.moved_hits import find_near
-from planning.segments import NO_CAPSULES
+from planning.segments import NO_CAPSULES, find_clear, gaps_to_capsules
 from planning.space import Space
-from planning.world.door_radii import OUTLINE_M
 from protocol.messages import Point
 
-SCATTER_M: Final = 0.06
-"""Error of a scanner's range: three standard deviations."""
+SCATTER_M, ON_WALL_M = 0.06, 0.1
+"""The error of a range, as three standard deviations. A hit within the second distance of a wall is that wall."""
+
+MOST_HITS: Final = 500
+"""Movers are looked for among no more hits."""
+
+FOLLOWED_M, NOTICES_S = 5.0, 0.8
+"""Movers are followed from this distance, or from so long before the robot has to brake for them."""
 
 LINGERS_S: Final = 10.0
 """A passer-by who has stopped may set off again at any moment. After so long they are an obstacle like any other."""
 
-SWEEP_S: Final = 0.25
-"""A sweep lasts until the next scan, but no longer than this, unless the scanner's stated rate is lower."""
+SWEEP_S, DRIVER_S = 0.25, 0.1
+"""A sweep lasts until the next scan, and at most the first time unless its stated rate is lower. A driver's scan that
+has no time may be older by the second."""
 
-NOTICES_S: Final = 0.8
-"""A passer-by is followed for so long before the robot has to brake for them."""
+NEAR_M, RECENT_S, HIDDEN_S = 4.0, 0.35, 2.0
+"""An obstacle so near stays one for the first time without a new hit, and for the second while no ray passes it. Floor
+counts as seen for the first."""
 
-DRIVER_S: Final = 0.1
-"""The scans of a driver may be so much older when they arrive."""
+BLIND_RAD: Final = 0.6
+"""A robot does not drive into a sector of dead rays that is so wide."""
 
-NEAR_M: Final = 4.0
-"""Hits that are farther away do not matter before the next scan."""
-
-DOOR_ASIDE_M: Final = 0.1
-"""A robot follows a door that is up to so far beside its place on the map."""
-
-DOOR_SCATTER_M: Final = 0.09
-"""The hits nearest to the middle of a door are those that noise has shortened most, so it seems so much narrower."""
-
-DOOR_SHARE: Final = 0.4
-"""Each scan counts so much in the measurement of a door, against those before."""
-
-DOOR_PLAY_M: Final = 0.055
-"""A robot may stray so far from the middle of a narrow door, unless its door margin is used up before."""
-
-IN_DOOR_M: Final = 0.2
-"""A robot that is so near to the narrowest place of a door has to get out of it, however narrow that seems."""
+JUMPED_HITS: Final = 8
+"""A step of the pose is a jump of the localiser if so many more hits then lie on fixed obstacles."""
 
 
-class ScanReading(NamedTuple):
-    """The floor around a robot by its map and its last scan. Arrays are capsules (n, 5)."""
+class Sweep(NamedTuple):
+    """One scan with h hits."""
 
-    walls: Floats
-    """Those of the map, with the jambs of a narrow door where the scans show them."""
-    door_slack_m: float = 0.0
-    hits: Floats = NO_CAPSULES
-    """Discs around the hits, which the robot's centre has to stay out of."""
-    things: Floats = NO_CAPSULES
-    """The hits that are neither on the map nor on a known or moving body, without a radius."""
-
-
-class _Scan(NamedTuple):
-    """The arguments of :meth:`ScanView.see`."""
-
+    time_s: float
+    """When its last ray was measured."""
     origin: Point
     hits: Floats
     mapped: Bools
     known: Bools
-    earlier: Floats
-    """(e, 2): the things of the scan before. A thin thing fits into the gap in the sweep of a robot that turns."""
+    """(h, 2), and the arguments (h,) of :meth:`ScanView.see`."""
+    loose: Floats
+    """(l, 2): the hits nearby that lie on no wall and no teammate."""
+    things: Floats
+    """(t, 3): position and time of the recent hits that are neither on the map nor on a known or moving body."""
+    telling_rad: Floats
+    live_rad: Floats
+    """The directions of the rays that show any floor, and of all that are not dead."""
+    has_dead: bool
 
 
-class _Door(NamedTuple):
-    """A door of the map, and what the scans have shown of it."""
+class ScanReading(NamedTuple):
+    """The floor around a robot by its map and its scans. See :class:`~planning.guard.scene.Scene`."""
 
-    way: DoorOpening
-    shift: Floats
-    """(2,): from its middle on the map to its true middle."""
-    width_m: float
+    walls: Floats
+    door_slack_m: float = 0.0
+    hits: Floats = NO_CAPSULES
+    things: Floats = NO_CAPSULES
+    unseen: Floats = NOWHERE
+    blind: Floats = NOWHERE
 
 
 class ScanView:
-    """Keeps one robot's last scan, and follows what moves in its scans. Positions are metres in the map frame.
+    """What one robot's scanner has shown. Positions are metres in the map frame.
 
     Args:
         robot: its traits.
@@ -98,72 +94,106 @@ class ScanView:
     """
 
     def __init__(self, robot: RobotTraits, space: Space, *, needs_scans: bool) -> None:
-        self._space = space
         self.shift: Point = (0.0, 0.0)
         """What matching the last scan with the walls adds to the robot's pose."""
-        self.watch = MoverWatch(min(robot.pose_error_m, MATCHED_M))
-        self.floor_arms: Floats = np.empty((0, 2))
-        """(f, 2): from the scanner to the ends of the rays that the last scan has left out as steps or floor."""
-        self._needs_scans, self._robot = needs_scans, robot
-        self._scan: _Scan | None = None
-        self._scanned_s, self._sweep_s = -math.inf, SWEEP_S
-        self._door: _Door | None = None
-        self._read: tuple[_Scan, Floats, ScanReading] | None = None
+        self.rays, self.grid = RayWatch(robot.radius_m), LocalGrid(1.5 * SCATTER_M + min(robot.pose_error_m, MATCHED_M))
+        self.movers: list[Mover] = []
+        self.latest: Sweep | None = None
+        self._robot, self.space, self._needs_scans, self._door = robot, space, needs_scans, DoorWatch()
+        self._arrived_s, self._older_s, self._followed_m, self._longest_m = -math.inf, SWEEP_S, FOLLOWED_M, 0.0
+        self._velocity: Floats = np.zeros(2)
+        self._read: tuple[Sweep, Floats, ScanReading] | None = None
         """A scan, the walls of a map, and what follows from them."""
 
-    def see(self, scan: Scanned, now_s: float, *, mapped: Bools, known: Bools, walls: Floats, team: TeamBodies) -> None:
-        """Take a scan that has been matched with the walls.
+    def see(
+        self, scan: Scanned, now_s: float, *, mapped: Bools, known: Bools, walls: Floats, team: TeamBodies,
+        floor_m: Floats | None = None,
+    ) -> None:  # fmt: skip
+        """Take a scan that :attr:`rays` has checked, and that has been matched with the walls.
 
         Args:
-            scan: with h hits.
+            scan: with r rays and h hits.
             now_s: the present time.
             mapped: (h,): which hits the map explains.
             known: (h,): which are on teammates or persons.
             walls: (w, 5): those of the plan, without any things.
             team: the other robots.
+            floor_m: (r,): the ranges of the rays that were left out because they end on steps; NaN for all others.
         """
-        self.follow_into(scan.origin)
-        self._sweep_s, self._scanned_s = min(now_s - self._scanned_s, SWEEP_S), now_s
-        if (limits := self._robot.scanner_limits) is not None:
-            self._sweep_s = max(self._sweep_s, 1.0 / limits.rate_hz)
-        earlier = scan.hits[:0] if self._scan is None else _find_things(self._scan, self.watch.movers)
-        self._scan = _Scan(scan.origin, scan.hits, mapped, known, earlier)
-        self.watch.see(scan, walls, mapped, team, now_s)
+        time_s, origin, hits = self._date(scan, now_s), scan.origin, scan.hits
+        if self.latest is not None and time_s <= self.latest.time_s:
+            return
+        self.follow_into(origin)
+        self._follow_jump(scan, time_s)
+        free_m = (
+            self._measure_free_m(scan, walls)
+            if floor_m is None
+            else np.fmin(self._measure_free_m(scan, walls), floor_m)
+        )
+        self.grid.add_rays(scan.starts, scan.angles_rad, np.fmax(free_m, 0.0), np.isfinite(scan.ranges_m), time_s)
+        away_m, stays = np.hypot(*(hits - origin).T), np.ones(len(hits), np.bool_)
+        near = walls[gaps_to_capsules(*origin, *origin, walls) < self._followed_m + ON_WALL_M]
+        rows = np.flatnonzero((away_m < self._followed_m) & find_clear(hits, near, ON_WALL_M))
+        rows = rows[:: 1 + len(rows) // MOST_HITS]
+        stays[rows] = ~find_teammates(
+            hits[rows], origin, team, [one.expected(time_s) for one in self.movers if one.has_walked]
+        )
+        loose = hits[rows := rows[stays[rows]]]
+        self.movers = follow(self.movers, origin, loose, self.grid.read(loose, time_s), mapped[rows], team, time_s)
+        for walker in (one for one in self.movers if one.has_walked and not one.stands):
+            stays &= ~find_near(hits, walker.hits, SCATTER_M)
+        self.grid.add_hits(origin, hits[stays], time_s)
+        things = self._remember(hits[stays & ~mapped & ~known & (away_m < NEAR_M)], hits, time_s)
+        is_dead = (
+            np.zeros(len(free_m), np.bool_)
+            if scan.bearings_rad is None
+            else self.rays.is_dead[in_degrees(scan.bearings_rad)]
+        )
+        rays = scan.angles_rad[free_m > 0.0], scan.angles_rad[~is_dead], bool(is_dead.any())
+        self.latest = Sweep(time_s, origin, hits, mapped, known, loose, things, *rays)
 
     def follow_into(self, position: Point) -> None:
         """Keep all that the scans have shown on the level of a position. The robot may have crossed a gate."""
-        space = self._space
-        if (scan := self._scan) is not None and not space.share_level(scan.origin, position):
-            hits, earlier = space.project_all(scan.hits, position), space.project_all(scan.earlier, position)
-            self._scan = scan._replace(origin=space.project(scan.origin, position), hits=hits, earlier=earlier)
-            self.watch.follow_into(position, space)
+        if self.latest is not None and not self.space.share_level(origin := self.latest.origin, position):
+            self._move(self.latest, np.subtract(self.space.project(origin, position), origin))
+
+    def shows_free(self, points: Floats, margin_m: float) -> Bools:
+        """Which points (p, 2) the last scan has shown free, with no hit within a margin."""
+        sweep = self.latest
+        assert sweep is not None
+        return (self.grid.read(points, sweep.time_s).free_s >= sweep.time_s) & ~find_near(points, sweep.hits, margin_m)
 
     def read(self, walls: Floats, body: SteeredBody) -> ScanReading:
-        """What the last scan adds to the walls (w, 5) of the map. Equal arguments give the same arrays."""
+        """What the scans add to the walls (w, 5) of the map. Equal arguments give the same arrays."""
         walks_m = WALKS_M_S * (body.stands_after_s + NOTICES_S)
-        self.watch.reach_m = max(REACH_M, body.stopping_m(body.top_m_s) + walks_m + self.touch_m())
-        if (scan := self._scan) is None:
+        self._followed_m = max(FOLLOWED_M, body.stopping_m(body.top_m_s) + walks_m + self.touch_m())
+        if (sweep := self.latest) is None:
             return ScanReading(walls)
-        if self._read is None or self._read[0] is not scan or self._read[1] is not walls:
-            reading = ScanReading(walls, 0.0, *_discs(scan, self.watch.movers, body))
-            self._read = scan, walls, self._mind_door(scan, reading, body) if body.door_m < body.wall_m else reading
+        if self._read is None or self._read[0] is not sweep or self._read[1] is not walls:
+            moved, slack_m, plug = self._door.look(walls, sweep.origin, sweep.hits[~sweep.known], body)
+            hits, things = np.vstack([_list_obstacles(sweep, body), plug]), sweep.things[:, :2]
+            things = np.column_stack([things, things, np.zeros(len(things))]) if len(things) else NO_CAPSULES
+            # A driver that takes paths turns by itself, so a sector without rays need not stay where it is.
+            blind = find_blind(sweep, body) if sweep.has_dead and body.takes == "velocities" else NOWHERE
+            gaps = sample_gaps(sweep.origin, sweep.telling_rad, body.wall_m, _reach_m(body) + body.radius_m)
+            unseen = gaps[self.grid.read(gaps, sweep.time_s).free_s < sweep.time_s - RECENT_S]
+            self._read = sweep, walls, ScanReading(moved, slack_m, hits, things, unseen, blind)
         return self._read[2]
 
-    def age_s(self, seen_s: float, now_s: float) -> float:
-        """The greatest age of a hit of the scan that arrived at a time."""
-        return now_s - seen_s + self._sweep_s + DRIVER_S * self._robot.has_driver
-
-    def scene(self, hits: Floats, persons: Collection[Mover], now_s: float) -> ScanScene | None:
-        """The guard's part, with these ``hits`` of a reading. The movers that are known ``persons`` are left out."""
-        if self._scan is None:
+    def scene(self, reading: ScanReading, persons: Collection[Mover], now_s: float) -> ScanScene | None:
+        """The guard's part of a reading. The movers that are known ``persons`` are left out."""
+        if self.latest is None:
             return ScanScene(math.inf) if self._needs_scans else None
         hazards = [self._hazard_of(one, now_s) for one in self.passers_by(persons, now_s)]
-        return ScanScene(now_s - self._scanned_s, hits, hazards)
+        return ScanScene(now_s - self.latest.time_s, reading.hits, hazards, reading.unseen, reading.blind)
 
     def passers_by(self, persons: Collection[Mover], now_s: float) -> list[Mover]:
         """The movers that have the right of way, but for these persons."""
-        movers = self.watch.movers
-        return [one for one in movers if one not in persons and (one.is_new or now_s < one.moved_s + LINGERS_S)]
+        return [one for one in self.movers if one not in persons and (one.is_new or now_s < one.moved_s + LINGERS_S)]
+
+    def age_s(self, seen_s: float, now_s: float) -> float:
+        """The greatest age of a hit of the scan of a time."""
+        return now_s - seen_s + self._older_s
 
     def touch_m(self) -> float:
         """The robot touches a body when its centre is so near to a hit on it."""
@@ -175,46 +205,75 @@ class ScanView:
         away_m_s, age_s = 0.0 if is_still else -WALKS_M_S, self.age_s(mover.seen_s, now_s)
         return Hazard(None, mover.hits, self.touch_m() * each, away_m_s * each, age_s, WALKS_M_S, 0.0, not mover.stands)
 
-    def _mind_door(self, scan: _Scan, reading: ScanReading, body: SteeredBody) -> ScanReading:
-        needed_m = 2.0 * (2.0 * body.door_m - body.radius_m)
-        way = find_doorway(reading.walls, scan.origin, needed_m - 2.0 * OUTLINE_M, 2.0 * body.clear_m)
-        before = self._door
-        if way is None or (before is not None and math.dist(before.way.middle, way.middle) > DEEP_M):
-            self._door = before = None
-        if way is not None and (seen := way.measure(scan.hits[~scan.known])) is not None:
-            shift, width_m = min(max(seen[0], -DOOR_ASIDE_M), DOOR_ASIDE_M) * way.across, seen[1]
-            if before is not None:
-                shift = before.shift + DOOR_SHARE * (shift - before.shift)
-                width_m = before.width_m + DOOR_SHARE * (width_m - before.width_m)
-            self._door = _Door(way, shift, width_m)
-        if (door := self._door) is None:
-            return reading
-        hits, least_m = reading.hits, max(0.5 * door.way.width_m - DOOR_PLAY_M, body.door_m)
-        if door.width_m < needed_m - DOOR_SCATTER_M and abs(door.way.ahead_m(np.array([scan.origin]))[0]) > IN_DOOR_M:
-            middle = door.way.middle + door.shift
-            hits = np.vstack([hits, (*middle, *middle, body.radius_m + SCATTER_M)])
-        walls = door.way.moved(reading.walls, float(door.shift @ door.way.across))
-        return ScanReading(walls, max(body.wall_m - least_m, 0.0), hits, reading.things)
+    def _date(self, scan: Scanned, now_s: float) -> float:
+        """When the last ray of a scan was measured. Notes how much older its first ray may be."""
+        sweep_s, self._arrived_s = min(now_s - self._arrived_s, SWEEP_S), now_s
+        if (limits := self._robot.scanner_limits) is not None:
+            sweep_s = max(sweep_s, 1.0 / limits.rate_hz)
+        self._older_s = sweep_s + DRIVER_S * self._robot.has_driver if scan.age_s is None else min(sweep_s, scan.age_s)
+        return now_s if scan.age_s is None else now_s - scan.age_s + self._older_s
+
+    def _measure_free_m(self, scan: Scanned, walls: Floats) -> Floats:
+        """How far (r,) each ray shows free floor. A driver's scanner proves nothing before its first echo."""
+        ranges_m, limits = scan.ranges_m, self._robot.scanner_limits
+        reach_m = self._longest_m = float(ranges_m.max(initial=self._longest_m, where=np.isfinite(ranges_m)))
+        if not self._robot.has_driver or (limits is not None and reach_m):
+            reach_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
+        if scan.hides_failures and reach_m:
+            return explain_blanks(scan.origin, scan.angles_rad, ranges_m, walls, reach_m)
+        return np.minimum(ranges_m, reach_m)
+
+    def _remember(self, things: Floats, hits: Floats, time_s: float) -> Floats:
+        """:attr:`Sweep.things`, given those (t, 2) among the hits of a new scan. Thin things miss some scans."""
+        for mover in (one for one in self.movers if not one.stands):
+            things = things[~find_near(things, mover.hits, SCATTER_M)]
+        if len(earlier := np.empty((0, 3)) if self.latest is None else self.latest.things):
+            places, hit_s = earlier[:, :2].copy(), earlier[:, 2]
+            kept_s = np.where(self.grid.read(places, time_s).free_s > hit_s, RECENT_S, HIDDEN_S)
+            earlier = earlier[(time_s < hit_s + kept_s) & ~find_near(places, hits, SCATTER_M)]
+        return np.vstack([np.column_stack([things, np.full(len(things), time_s)]), earlier])
+
+    def _follow_jump(self, scan: Scanned, time_s: float) -> None:
+        """Move the grid with a jump of the localiser. All furniture would otherwise seem to have moved."""
+        if (before := self.latest) is None:
+            return
+        step, passed_s = np.subtract(scan.origin, before.origin), time_s - before.time_s
+        if math.hypot(*(jump := step - passed_s * self._velocity)) > self.grid.margin_m:
+            stayed, jumped = (self.grid.read(one, time_s).is_fixed.sum() for one in (scan.hits, scan.hits - jump))
+            if jumped >= stayed + JUMPED_HITS:
+                self._move(before, jump)
+                return
+        self._velocity = step / passed_s
+
+    def _move(self, sweep: Sweep, by: Floats) -> None:
+        x, y = (sweep.origin + by).tolist()
+        self.latest = sweep._replace(
+            origin=(x, y), hits=sweep.hits + by, loose=sweep.loose + by, things=sweep.things + np.append(by, 0.0)
+        )
+        self.grid.shift(by)
+        for mover in self.movers:
+            mover.shift(by)
 
 
-def _discs(scan: _Scan, movers: Collection[Mover], body: SteeredBody) -> tuple[Floats, Floats]:
-    """The ``hits`` and ``things`` of a reading."""
+def find_blind(sweep: Sweep, body: Body) -> Floats:
+    """Points (b, 2) all over the wide sectors around a body in which a scanner has no live rays."""
+    return sample_gaps(sweep.origin, sweep.live_rad, body.radius_m, _reach_m(body) + body.radius_m, BLIND_RAD)
+
+
+def _reach_m(body: Body) -> float:
+    """How far a body may get on one scan."""
+    return body.stopping_m(body.top_m_s) + body.top_m_s * SILENT_S
+
+
+def _list_obstacles(sweep: Sweep, body: SteeredBody) -> Floats:
+    """Discs (n, 5) around the recent hits, which the robot's centre has to stay out of."""
     # Noise brings hits nearer than the wall is. The limit of the walls keeps the margin from those of the map.
     # A thing has only this margin. The robot strays, and the error of its pose may have changed since the scan.
     unsure_m = 0.5 * SCATTER_M + body.pose_error_m + 0.5 * body.tracking_m
     thing_m = min(body.radius_m + unsure_m, body.wall_m - 0.5 * SCATTER_M)
-    radii_m = np.where(scan.mapped, min(body.radius_m, body.door_m - SCATTER_M), thing_m)
-    points, radii_m = np.vstack([scan.hits, scan.earlier]), np.append(radii_m, np.full(len(scan.earlier), thing_m))
-    is_near = np.hypot(*(points - scan.origin).T) < body.stopping_m(body.top_m_s) + body.top_m_s * SILENT_S + radii_m
-    things = _find_things(scan, movers)
-    hits = np.column_stack([points, points, radii_m])[is_near]
-    return hits, np.column_stack([things, things, np.zeros(len(things))]) if len(things) else NO_CAPSULES
-
-
-def _find_things(scan: _Scan, movers: Collection[Mover]) -> Floats:
-    """The hits (t, 2) nearby that are neither on the map nor on a known or moving body."""
-    things = scan.hits[~scan.mapped & ~scan.known]
-    things = things[np.hypot(*(things - scan.origin).T) < NEAR_M]
-    if len(things) and (walking := [one.hits for one in movers if not one.stands]):
-        things = things[~find_near(things, np.concatenate(walking), SCATTER_M)]
-    return np.asarray(things)
+    points = np.vstack([sweep.hits, sweep.things[sweep.things[:, 2] < sweep.time_s, :2]])
+    radii_m = np.full(len(points), thing_m)
+    radii_m[np.flatnonzero(sweep.mapped)] = min(body.radius_m, body.door_m - SCATTER_M)
+    return np.asarray(
+        np.column_stack([points, points, radii_m])[np.hypot(*(points - sweep.origin).T) < _reach_m(body) + radii_m]
+    )

@@ -1,7 +1,7 @@
 """Finds a ranged person in a robot's own scans, which show them far more exactly than a range does.
 
 After a wrong guess the person counts as a passer-by, and has the right of way as such. Near stairs, a scan may not show
-them, so the robot also minds the places where it would not (:mod:`agents.scene.behind_steps`).
+them, so the robot also minds the places where it would not.
 Positions are metres in the map frame.
 """
 
@@ -14,10 +14,9 @@ import numpy as np
 import shapely
 
 from agents.briefing import Person
-from agents.scene.behind_steps import OVER_HEADS_M, find_unshown
 from agents.scene.body import WALKS_M_S
-from agents.scene.passers_by import DEPTH_M, Mover, Sweep, is_one_body
-from agents.scene.scan_view import ScanView
+from agents.scene.passers_by import DEPTH_M, Mover
+from agents.scene.scan_view import ScanView, Sweep
 from agents.scene.vicinity import Vicinity
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
@@ -26,7 +25,10 @@ from planning.arrays import Floats
 from planning.guard.scene import Hazard
 from protocol.messages import Point
 
-FRESH_S: Final = 0.35
+OVER_HEADS_M: Final = 1.0
+"""Up to this distance, even the steepest stairs take no scanner's plane over the head of somebody who walks."""
+
+FRESH_S: Final = 0.45
 """An older scan does not say where the person is, or is not."""
 
 RANGED_S: Final = 1.0
@@ -58,7 +60,6 @@ class ScannedPerson:
         self._person, self._estimate = person, estimate
         self._top_m_s = max(float(person.speed_m_s), WALKS_M_S * has_tag)
         self._mover: Mover | None = None
-        self._margin_m = 0.5 * person.radius_m
         self._is_proven = False
         """Whether the set has shown that no body near stairs is the person but that mover."""
         self._checked_s = -math.inf
@@ -75,14 +76,14 @@ class ScannedPerson:
         has the points (k, 2) of the set's outline beyond a gate. Steps hide a person now and then, so a body that is
         very near only has to move there.
         """
-        if (sweep := scans.watch.latest) is None or now_s > sweep.time_s + FRESH_S:
+        if (sweep := scans.latest) is None or now_s > sweep.time_s + FRESH_S:
             return None
         if sweep.time_s != self._checked_s:
             self._checked_s, slack_m = sweep.time_s, SLACK_M + self._person.speed_m_s * max(age_s, FRESH_S)
             fitting = [
                 one
-                for one in scans.watch.movers
-                if one.seen_s == sweep.time_s and self._fits(one, now_s)
+                for one in scans.movers
+                if (one.seen_s == sweep.time_s or one is self._mover) and self._fits(one, now_s)
                 if one.has_walked or (beyond is not None and _stirs_nearby(one, sweep))
                 if region.is_near(slack_m, one.centre) or (beyond is not None and _is_at(one, beyond, slack_m))
             ]
@@ -99,7 +100,7 @@ class ScannedPerson:
         """
         arms, arm = (unshown - position) @ (1.0, 1.0j), complex(*np.subtract(mover.centre, position))
         is_behind = (np.abs(np.angle(arms * arm.conjugate())) < BEHIND_RAD) & (np.abs(arms) > abs(arm) - DEPTH_M)
-        is_alone = all(one is mover or not one.has_walked for one in scans.watch.movers)
+        is_alone = all(one is mover or not one.has_walked for one in scans.movers)
         self._is_proven = is_alone and (self._is_proven or bool(is_behind.all()))
         return unshown[:0] if self._is_proven else unshown[~is_behind]
 
@@ -107,7 +108,7 @@ class ScannedPerson:
         """The hazards of the person as the scans show them, for a robot at a position."""
         arms = mover.hits - position
         away_m_s = arms @ mover.velocity / np.maximum(np.hypot(*arms.T), 1e-6) - UNSURE_M_S * (not mover.stands)
-        if not is_one_body(mover.hits, self._person.radius_m):  # somebody else may be in it, and walk another way
+        if not mover.is_one_person(self._person.radius_m):  # somebody else may be in it, and walk another way
             away_m_s[:] = -self._top_m_s
         touch_m, age_s = np.full(len(arms), scans.touch_m()), scans.age_s(mover.seen_s, now_s)
         seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, self._top_m_s)
@@ -119,45 +120,35 @@ class ScannedPerson:
         touch_m = np.full(len(heading), scans.touch_m() + 2.0 * DEPTH_M)
         return seen, Hazard(self._person.name, heading, touch_m, np.zeros(len(heading)), 0.0, 0.0)
 
-    def narrow(self, scans: ScanView, region: WalkedRegion, seen: Floats, age_s: float, now_s: float) -> Floats | None:
-        """Where the person may be in sight, given the last scan: (k, 2). None if that scan proves nothing.
-
-        These are the points of the set's outline in sight (n, 2) that the scan does not show free, and the places just
-        behind its hits within the set.
-        """
-        if (sweep := self._telling_sweep(scans, now_s)) is None or not sweep.is_all_round:
-            return None
-        behind, slack_m = _behind_hits(sweep), SLACK_M + self._person.speed_m_s * age_s
-        is_in_set = shapely.dwithin(shapely.points(behind), region.shape, slack_m)
-        return np.vstack([seen[~sweep.shows_free(seen, self._margin_m)], behind[is_in_set]])
-
-    def narrow_at_stairs(
-        self, scans: ScanView, region: WalkedRegion, seen: Floats, near: Vicinity, age_s: float, now_s: float
-    ) -> Floats | None:
-        """As :meth:`narrow` near stairs, but for the places of :meth:`find_unshown`.
-
-        Somebody who is very near is at one of those, or behind a hit.
-        """
-        if (sweep := self._telling_sweep(scans, now_s)) is None:
-            return None
-        behind, slack_m = _behind_hits(sweep), SLACK_M + self._person.speed_m_s * age_s
-        is_in_set = shapely.dwithin(shapely.points(near.space.settle_all(behind)), region.shape, slack_m)
-        far = seen[np.hypot(*(seen - near.position).T) > OVER_HEADS_M]
-        return np.vstack([far[~sweep.shows_free(far, self._margin_m)], behind[is_in_set]])
-
-    def find_unshown(
-        self, scans: ScanView, region: WalkedRegion, beyond: Floats, near: Vicinity, now_s: float
+    def find_hiding_places(
+        self, scans: ScanView, region: WalkedRegion, outline: Floats, near: Vicinity, reach_m: float, now_s: float
     ) -> Floats:
-        """As :func:`agents.scene.behind_steps.find_unshown`, for a robot that has a scan."""
-        sweep = scans.watch.latest
-        assert sweep is not None
-        walked_m = self._person.speed_m_s * scans.age_s(sweep.time_s, now_s)
-        return find_unshown(sweep, scans.floor_arms, near, region.shape, beyond, self._margin_m, walked_m)
+        """The places (k, 2) in the robot's sight and within a reach at which its last scan would not show the person.
 
-    def _telling_sweep(self, scans: ScanView, now_s: float) -> Sweep | None:
-        """The last scan, if it is fresh and the scanner can show the person."""
-        sweep = scans.watch.latest
-        return sweep if self._is_visible and sweep is not None and now_s <= sweep.time_s + FRESH_S else None
+        These lie at the edge of the floor that the scan shows free, or on the set's outline (n, 2) beyond that edge.
+        The free floor shrinks with its age. Beyond a gate, a scanner may look over heads.
+        """
+        sweep = scans.latest
+        assert sweep is not None
+        edge = scans.grid.find_hiding_places(sweep.origin, reach_m, sweep.time_s)
+        edge = edge[near.sees(edge)]
+        arms, walked_m = edge - sweep.origin, self._person.speed_m_s * scans.age_s(sweep.time_s, now_s)
+        nearer = edge - arms * np.minimum(walked_m / np.maximum(np.hypot(*arms.T), DEPTH_M), 0.5)[:, None]
+        edge = np.vstack([edge, nearer])
+        is_in_set = shapely.contains_xy(region.shape, *near.space.settle_all(edge).T)
+        beyond = near.beyond_gates(outline, reach_m, is_straight=True)
+        hidden = outline[near.sees(outline) & ~scans.shows_free(outline, 0.0)]
+        return np.vstack([edge[is_in_set], hidden, beyond[np.hypot(*(beyond - near.position).T) > OVER_HEADS_M]])
+
+    def find_bodies(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> Floats | None:
+        """The places (k, 2) just behind the hits in a set of some age; None if the last scan proves nothing."""
+        if not self._is_visible or (sweep := scans.latest) is None or now_s > sweep.time_s + FRESH_S:
+            return None
+        arms, slack_m = sweep.loose - sweep.origin, SLACK_M + self._person.speed_m_s * age_s
+        behind = sweep.loose + arms * (DEPTH_M / np.maximum(np.hypot(*arms.T), DEPTH_M))[:, None]
+        return np.asarray(
+            behind[shapely.dwithin(shapely.points(scans.space.settle_all(behind)), region.shape, slack_m)]
+        )
 
     def _fits(self, mover: Mover, now_s: float) -> bool:
         own = self._estimate.own_range()
@@ -174,12 +165,6 @@ def _stirs_nearby(mover: Mover, sweep: Sweep) -> bool:
 
 def _is_at(mover: Mover, points: Floats, within_m: float) -> bool:
     return bool((np.hypot(*(points - mover.centre).T) <= within_m).any())
-
-
-def _behind_hits(sweep: Sweep) -> Floats:
-    """Where the centre of a body would be for each loose hit: (l, 2)."""
-    arms = sweep.loose - sweep.origin if len(sweep.loose) else sweep.loose
-    return np.asarray(sweep.loose + arms * (DEPTH_M / np.maximum(np.hypot(*arms.T), DEPTH_M))[:, None])
 
 
 def _passes(mover: Mover, position: Point, apart_m: float) -> bool:

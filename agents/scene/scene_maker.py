@@ -63,7 +63,7 @@ class SceneMaker:
         reading, persons = scans.read(near.floor.walls, body), [one.body for one in found if one.body is not None]
         scene = replace(
             bare, walls=reading.walls, door_slack_m=reading.door_slack_m,
-            scan=scans.scene(reading.hits, persons, now_s), persons=[each for one in found for each in one.hazards],
+            scan=scans.scene(reading, persons, now_s), persons=[each for one in found for each in one.hazards],
         )  # fmt: skip
         around = Surroundings(scene, reading.things, tuple(scans.passers_by(persons, now_s)))
         if near.unfolding is None:

@@ -21,13 +21,15 @@ from typing import Final
 import numpy as np
 
 from agents.briefing import RobotTraits
-from agents.scene.passers_by import GAP_M, REACH_M, MoverWatch, Sweep
+from agents.scene.passers_by import GAP_M, split, width_m
+from agents.scene.scan_view import FOLLOWED_M, ScanView, Sweep, find_blind
 from agents.scene.vicinity import Vicinity
 from planning.arrays import Floats
-from planning.guard.scene import Hazard, Scene
-from planning.mapping.moved_hits import find_near, group
+from planning.guard.scene import NOWHERE, Hazard, Scene
+from planning.mapping.moved_hits import find_near
 from planning.paths.polyline import length, walk
 from planning.segments import NO_CAPSULES
+from planning.unfolding import Unfolding
 from protocol.messages import Point, Sighting, State
 
 SETTLES_S: Final = 0.5
@@ -45,10 +47,6 @@ NOTICES_S: Final = 0.3
 
 LOOKS_M: Final = 3.0
 """It minds so much of its path."""
-
-BLIND_M: Final = 0.1
-
-_NOWHERE: Final = np.empty((0, 2))
 
 
 @dataclass(eq=False)
@@ -71,17 +69,17 @@ class Strangers:
     Args:
         robots: the traits of all others.
         starts: where they begin.
-        watch: has this robot's scans.
+        scans: has this robot's scans.
     """
 
-    def __init__(self, robots: Mapping[str, RobotTraits], starts: Mapping[str, Point], watch: MoverWatch) -> None:
+    def __init__(self, robots: Mapping[str, RobotTraits], starts: Mapping[str, Point], scans: ScanView) -> None:
         self.names: frozenset[str] = frozenset()
         self.ground: Floats = NO_CAPSULES
         """(s, 5): discs in which the bodies of the unheard may be. The array stays while they do."""
         self._mates = {
             name: _Teammate(one, np.array([(*starts[name], *starts[name], 0.0)])) for name, one in robots.items()
         }
-        self._watch, self._book = watch, _Teammate.book
+        self._scans, self._book = scans, _Teammate.book
         self._widest_m = max((one.radius_m for one in robots.values()), default=0.0)
         self._sweep: Sweep | None = None
 
@@ -115,14 +113,16 @@ class Strangers:
         )  # fmt: skip
         for name in before - self.names:
             x, y, _, _, radius_m = self._mates[name].holds[0].tolist()
-            self._watch.forget((x, y), radius_m + self._mates[name].traits.speed_m_s * NOTICES_S)
-        sweep, self._sweep = self._watch.latest if self._watch.latest is not self._sweep else None, self._watch.latest
+            away_m = {one: math.dist(one.centre, (x, y)) for one in self._scans.movers}
+            if min(away_m.values(), default=math.inf) < radius_m + self._mates[name].traits.speed_m_s * NOTICES_S:
+                self._scans.movers.remove(min(away_m, key=away_m.__getitem__))
+        sweep, self._sweep = self._scans.latest if self._scans.latest is not self._sweep else None, self._scans.latest
         for name, one in self._mates.items():
             left = one.left
             if name not in unheard:
                 one.left, one.is_found = None, False
             elif name in freed:
-                one.left, one.is_found = _NOWHERE, False
+                one.left, one.is_found = NOWHERE, False
             elif one.left is None:
                 one.left = np.concatenate([_sample(capsule[:4].reshape(2, 2), math.inf) for capsule in one.holds])
             elif sweep is not None and len(one.left):
@@ -140,8 +140,8 @@ class Strangers:
         """A scene with what follows from the strangers. ``path`` (m, 2) is the last path to the robot's goal."""
         if scene.scan is None or not (is_wary or len(self.ground)):
             return scene
-        body, hazards, sweep = scene.body, [*scene.scan.passers_by], self._watch.latest
-        ground = self.ground
+        body, hazards, sweep = scene.body, [*scene.scan.passers_by], self._scans.latest
+        ground, blind = self.ground, scene.scan.blind
         if near.unfolding is not None:
             ground = np.concatenate([NO_CAPSULES, *(near.unfolding.met(one[None], LOOKS_M) for one in ground)])
         if is_wary and sweep is not None:
@@ -149,25 +149,34 @@ class Strangers:
             ground = np.vstack([ground, np.column_stack([masts, masts, np.full(len(masts), self._widest_m)])])
             touch_m = body.radius_m + body.pose_error_m + self._widest_m
             hazards = [_widened(one, self._widest_m) for one in hazards]
-            hazards += _behind_corner(near, path, touch_m) + _out_of_view(near.position, sweep)
+            hazards += _behind_corner(near, path, touch_m)
+            blind = find_blind(sweep, body)
         hits = np.vstack([scene.scan.hits, ground + np.array([0.0, 0.0, 0.0, 0.0, body.radius_m + body.pose_error_m])])
-        return replace(scene, scan=scene.scan._replace(hits=hits, passers_by=hazards))
+        return replace(scene, scan=scene.scan._replace(hits=hits, passers_by=hazards, blind=blind))
 
     def _search(self, mate: _Teammate, left: Floats, sweep: Sweep) -> None:
-        origin, radius_m = sweep.starts[len(sweep.starts) // 2] if len(sweep.starts) else None, mate.traits.radius_m
-        if origin is None or np.hypot(*(left - origin).T).min() > REACH_M:
+        origin, radius_m, met = sweep.origin, mate.traits.radius_m, left
+        if (
+            building := self._scans.space.building
+        ) is not None:  # the ground may lie on a flight, in the scanner's view
+            met = (
+                Unfolding(building, origin)
+                .met(np.column_stack([left, left, np.zeros(len(left))]), LOOKS_M)[:, :2]
+                .copy()
+            )
+        if np.hypot(*(met - origin).T).min() > FOLLOWED_M:
             return
-        hits = sweep.loose[find_near(sweep.loose, left, radius_m + mate.traits.pose_error_m + PITCH_M)]
-        for mover in (one for one in self._watch.movers if one.is_new or not one.stands):
+        hits = sweep.loose[find_near(sweep.loose, met, radius_m + mate.traits.pose_error_m + PITCH_M)]
+        for mover in (one for one in self._scans.movers if one.is_new or not one.stands):
             hits = hits[~find_near(hits, mover.hits, PITCH_M)]
-        if len(hits) > 1 and (width_m := math.hypot(*np.ptp(hits, axis=0).tolist())) < 2.0 * radius_m + MAST_M:
+        if len(hits) > 1 and width_m(hits) < 2.0 * radius_m + MAST_M:
             arm = hits.mean(axis=0) - origin  # the hits on a disc lie, on average, π/4 of its radius before its centre
             centre = origin + arm * (
-                1.0 + 0.25 * math.pi * min(0.5 * width_m, radius_m) / max(math.hypot(*arm), radius_m)
+                1.0 + 0.25 * math.pi * min(0.5 * width_m(hits), radius_m) / max(math.hypot(*arm), radius_m)
             )
-            if not mate.is_found or math.dist(centre, left[0]) > PITCH_M:
-                mate.left, mate.is_found = centre[None], True
-        elif (is_free := sweep.shows_free(left, 2.0 * PITCH_M if mate.is_found else PITCH_M)).any():
+            if not mate.is_found or math.dist(centre, met[0]) > PITCH_M:
+                mate.left, mate.is_found = self._scans.space.project_all(centre[None], left[0]), True
+        elif (is_free := self._scans.shows_free(met, 2.0 * PITCH_M if mate.is_found else PITCH_M)).any():
             mate.left, mate.is_found = left[~is_free], False
 
 
@@ -183,17 +192,12 @@ def _rounded(position: Floats) -> Point:
 
 def _find_masts(hits: Floats) -> Floats:
     """The middles (m, 2) of the thin runs among some hits (h, 2)."""
-    groups = group(hits, GAP_M)
-    runs = (hits[groups == first] for first in np.unique(groups).tolist())
-    return np.reshape([run.mean(axis=0) for run in runs if len(run) > 1 and _is_thin(run)], (-1, 2))
-
-
-def _is_thin(hits: Floats) -> bool:
-    return math.hypot(*np.ptp(hits, axis=0).tolist()) <= MAST_M
+    runs = (hits[rows] for rows in split(hits, GAP_M))
+    return np.reshape([run.mean(axis=0) for run in runs if len(run) > 1 and width_m(run) <= MAST_M], (-1, 2))
 
 
 def _widened(hazard: Hazard, radius_m: float) -> Hazard:
-    return hazard._replace(touch_m=hazard.touch_m + radius_m) if _is_thin(hazard.places) else hazard
+    return hazard._replace(touch_m=hazard.touch_m + radius_m) if width_m(hazard.places) <= MAST_M else hazard
 
 
 def _behind_corner(near: Vicinity, path: Floats | None, touch_m: float) -> list[Hazard]:
@@ -205,11 +209,3 @@ def _behind_corner(near: Vicinity, path: Floats | None, touch_m: float) -> list[
     hidden = ahead[~near.sees(ahead)][:1]
     each = np.ones(len(hidden))
     return [Hazard(None, hidden, touch_m * each, -CREEP_M_S * each, NOTICES_S, CREEP_M_S, CREEP_M_S)] * len(hidden)
-
-
-def _out_of_view(position: Point, sweep: Sweep) -> list[Hazard]:
-    """Something that touches the robot in the middle of the sector which its scanner leaves out."""
-    if (angle_rad := sweep.blind_rad) is None:
-        return []
-    place = np.array([position]) + BLIND_M * np.array([math.cos(angle_rad), math.sin(angle_rad)])
-    return [Hazard(None, place, np.array([LOOKS_M]), np.zeros(1), 0.0, 0.0)]

@@ -120,7 +120,7 @@ class DriverSeat:
         self.scans = ScanView(own, self.space, needs_scans=needs_scans)
         others = {one: its for one, its in team.robots.items() if one != name and briefing.drives_in_parts}
         self.strangers, self._drives_in_parts = (
-            Strangers(others, team.starts, self.scans.watch),
+            Strangers(others, team.starts, self.scans),
             briefing.drives_in_parts,
         )
         self.costs: Mapping[str, float] = {}

@@ -20,6 +20,9 @@ from planning.guard.tracks import give_way, keep_clear, stay_within
 CRAWL_M_S: Final = 0.4
 """Greatest speed in a narrow door. Up to this speed a robot on wheels keeps within 0.05 m of its path."""
 
+UNSEEN_M_S: Final = 0.3
+"""Greatest speed over unseen floor, unless half of the robot's top speed is less."""
+
 SILENT_S: Final = 0.6
 """An older scan says nothing."""
 
@@ -69,6 +72,17 @@ def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         yield Permit(yield_to(hazard, tracks), hazard)
 
 
+def unseen(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot crawls over floor that its rays have failed to show, and does not drive where they are dead."""
+    if (seen := scene.scan) is None:
+        return
+    for places, crawl_m_s in ((seen.unseen, min(UNSEEN_M_S, 0.5 * scene.body.top_m_s)), (seen.blind, 0.0)):
+        if len(places):
+            discs = np.column_stack([places, places, np.zeros(len(places))])
+            is_clear = keep_clear(tracks.places, tracks.speeds_m_s, discs, scene.body.radius_m, 0.0, 0.0)
+            yield Permit(is_clear | (np.abs(tracks.told_m_s) <= crawl_m_s))
+
+
 def person(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot stands before a person can touch its front, whichever way they walk."""
     for hazard in scene.persons:
@@ -103,6 +117,7 @@ LIMITS: Final[tuple[Callable[[Scene, StoppingTracks], Iterator[Permit]], ...]] =
     operator,
     walls,
     scan,
+    unseen,
     person,
     stairs,
     ground,

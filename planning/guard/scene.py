@@ -10,11 +10,15 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Final, NamedTuple
+
+import numpy as np
 
 from planning.arrays import Floats
 from planning.guard.body import Body, BodyState
 from planning.segments import NO_CAPSULES
+
+NOWHERE: Final[Floats] = np.empty((0, 2))
 
 
 class Motion(NamedTuple):
@@ -55,10 +59,14 @@ class ScanScene(NamedTuple):
     """What the last scan shows."""
 
     age_s: float
-    """Since it arrived; infinite before the first."""
+    """Since its last ray was measured; infinite before the first."""
     hits: Floats = NO_CAPSULES
     """(n, 5): discs around its hits that the robot's centre has to stay out of."""
     passers_by: Sequence[Hazard] = ()
+    unseen: Floats = NOWHERE
+    """(u, 2): floor that no ray has lately shown free, although nothing hides it."""
+    blind: Floats = NOWHERE
+    """(b, 2): floor that the scanner cannot show, because its rays there are dead."""
 
 
 class FlightEntry(NamedTuple):

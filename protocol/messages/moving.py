@@ -61,8 +61,8 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     has not got on for some seconds. ``stuck``: its wheels were told to drive, and it has hardly moved."""
     limit: Annotated[str, msgspec.Meta(max_length=32)] = ""
     """The limit that allows the lowest speed, if that is below the robot's wish: ``lease``, ``operator``, ``walls``,
-    ``scan``, ``person``, ``ground`` or ``stairs``, where the robot stays off a flight on which a person may be. Empty
-    if no limit binds."""
+    ``scan``, ``person``, ``ground``, ``unseen``, where rays have failed to show the floor, or ``stairs``, where the
+    robot stays off a flight on which a person may be. Empty if no limit binds."""
     waits_for: Name | None = None
     """The person or teammate behind that limit; null if there is none."""
     passer_by: bool = False

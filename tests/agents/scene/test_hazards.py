@@ -124,7 +124,7 @@ def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_wa
     track = ParticleTrack(lost_s, np.tile((5.0, 4.0), (400, 1)), np.tile((0.0, north_m_s), (400, 1)))
     robot, person = told.team.robots["robot1"], told.team.first_person
     finder = RangedHazards(robot, person, told.ranging, estimate, None, track=lambda: track)
-    scans = SimpleNamespace(watch=SimpleNamespace(latest=SimpleNamespace(time_s=lost_s), movers=[]))
+    scans = SimpleNamespace(latest=SimpleNamespace(time_s=lost_s), movers=[])
     near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), (3.3, 0.42))
     hazards = finder.find(near, BODY, lost_s, scans if has_scans else None).hazards
     speeds_m_s = np.arange(0.1, 1.55, 0.1).tolist()

@@ -8,10 +8,11 @@ import shapely
 
 from agents.hardware.localisation import Localisation
 from agents.hardware.simulated_scanner import RAYS, REACH_M, SimulatedScanner
-from agents.scene.passers_by import MoverWatch, TeamBodies
+from agents.scene.passers_by import TeamBodies
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.segments import NO_CAPSULES
+from tests.agents.scene.views import feed, make_view
 
 OUTER = [(-3, -3), (12, -3), (12, 3), (-3, 3)]
 THINGS = [shapely.box(2, 0.6, 5, 1.2), shapely.box(6, -1.0, 6.4, -0.6), shapely.box(3, -2, 3.05, -1.95)]
@@ -25,12 +26,12 @@ def follow(walker, seed=0, *, speed_m_s=1.0, until_s=6.0, team=NO_CAPSULES):
     def cast(origin, first_rad, now_s):
         return cast_rays(origin, first_rad, RAYS, REACH_M, ROOM.walls, [(*walker(now_s), 0.2)] if walker else ())
 
-    scanner, watch = SimulatedScanner(ROOM, str(seed), cast), MoverWatch(0.06)
+    scanner, watch = SimulatedScanner(ROOM, str(seed), cast), make_view(pose_error_m=0.06)
     noise = Localisation(str(seed), noise_m=0.02, jump_m=0.0, bound_m=0.06)
     for now_s in np.arange(0.0, until_s, 0.1).tolist():
         place = speed_m_s * now_s, 0.0
         if (scan := scanner.scan(place, lambda at=place, at_s=now_s: noise.pose(at, at_s), now_s)) is not None:
-            watch.see(scan, PLAN, np.zeros(len(scan.hits), np.bool_), TeamBodies(team, np.full(len(team), 0.2)), now_s)
+            feed(watch, scan, now_s, PLAN, TeamBodies(team, np.full(len(team), 0.2)))
             yield now_s, watch.movers
 
 

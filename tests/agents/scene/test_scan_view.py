@@ -11,7 +11,6 @@ import pytest
 from agents.hardware.scanned import Scanned
 from agents.mission import brief
 from agents.scene.passers_by import TeamBodies
-from agents.scene.scan_view import ScanView
 from agents.scene.scanned_person import ScannedPerson
 from agents.scene.vicinity import Vicinity
 from agents.sensing.announced_place import AnnouncedPlace
@@ -21,18 +20,18 @@ from planning.paths.corner_paths import list_corners
 from planning.plane import PITCH_M
 from planning.segments import NO_CAPSULES
 from planning.space import Space
+from tests.agents.scene.views import ALONE, make_view
 from tests.missions import hazard_finder
 from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
 from tests.small_building import HOUSE
 
 ROOM = Environment([(-4, -4), (4, -4), (4, 4), (-4, 4)])
 WALLS = np.column_stack([ROOM.walls.reshape(-1, 4), np.zeros(4)])
-ALONE = TeamBodies(NO_CAPSULES, np.zeros(0))
 
 
 @pytest.fixture
 def view():
-    return ScanView(brief(MISSION).team.robots["robot1"], Space.of(HOUSE), needs_scans=True)
+    return make_view(Space.of(HOUSE))
 
 
 def show(view, now_s, discs, team=ALONE, gap_rad=0.0):
@@ -61,15 +60,16 @@ def test_two_who_walk_side_by_side_are_not_taken_for_the_person(view, other, is_
     show(view, 0.0, [(2.0, 0.0, 0.2), (*other, 0.2)])
     finder = hazard_finder(MISSION, Mock(AnnouncedPlace, latest=((2.0, 0.0), 0.0), receding=lambda *_: None))
     near = Vicinity(SimpleNamespace(possible=ROOM, corners=list_corners(ROOM)), (0.0, 0.0))
-    assert view.watch.movers and (finder.find(near, BODY, 0.0, view).body is not None) == is_found
+    assert view.movers and (finder.find(near, BODY, 0.0, view).body is not None) == is_found
 
 
-def test_a_thin_thing_in_the_gap_of_one_sweep_is_remembered(view):
+def test_a_thin_thing_in_the_gap_of_a_sweep_is_remembered_until_rays_pass_it(view):
     counts = []
     for step, gap_rad in enumerate((0.0, 0.0, 0.3, 0.3)):
         show(view, 0.2 * step, [(0.7, 0.0, 0.03)], gap_rad=gap_rad)
         counts.append(len(view.read(WALLS, BODY).hits))
-    assert min(counts[:3]) > 0 == counts[3]
+    show(view, 0.8, [])
+    assert min(counts) > 0 == len(view.read(WALLS, BODY).hits)
 
 
 def test_hits_and_passers_by_follow_a_robot_across_a_gate(view):
@@ -89,13 +89,13 @@ def test_a_robot_is_slowed_while_it_can_still_stop_for_a_passer_by_however_slowl
     needed_m = top_m_s * (body.late_s + 0.5 * top_m_s / brake_m_s2) + 1.5 * stands_s + body.radius_m + 0.2
     hall, angles_rad = Environment([(-9, -9), (12, -9), (12, 9), (-9, 9)]), np.radians(np.arange(-180, 180))
     for step in range(60):
-        now_s, apart_m, hits = 0.1 * step, 10.0 - 0.15 * step, view.read(NO_CAPSULES, body).hits
+        now_s, apart_m, reading = 0.1 * step, 10.0 - 0.15 * step, view.read(NO_CAPSULES, body)
         scan = Scanned(
             (0.0, 0.0), angles_rad, cast_rays((0.0, 0.0), -math.pi, 360, 20.0, hall.walls, [(apart_m, 0, 0.2)])
         )
         mapped = np.abs(scan.hits[:, 1]) > 0.3
         view.see(scan, now_s, mapped=mapped, known=np.zeros_like(mapped), walls=NO_CAPSULES, team=ALONE)
-        if permitted(scene_of(top_m_s, body=body, scan=view.scene(hits, (), now_s)), top_m_s)[2] == "scan":
+        if permitted(scene_of(top_m_s, body=body, scan=view.scene(reading, (), now_s)), top_m_s)[2] == "scan":
             break
     assert needed_m < apart_m < needed_m + 2.0
 
@@ -104,6 +104,6 @@ def test_a_robot_is_slowed_while_it_can_still_stop_for_a_passer_by_however_slowl
 def test_a_robot_retreats_from_a_person_who_walks_at_it_and_stands_for_one_who_overtakes_it(view, aside_m, retreats):
     for step in range(6):
         show(view, 0.2 * step, [(1.75 - 0.2 * step, aside_m, 0.2)])
-    (mover,), person = view.watch.movers, replace(brief(MISSION).team.first_person, speed_m_s=1.3)
+    (mover,), person = view.movers, replace(brief(MISSION).team.first_person, speed_m_s=1.3)
     seen, _ = ScannedPerson(person, None, has_tag=False).hazards_of(mover, view, (0.0, 0.0), 1.0)
     assert (permitted(scene_of(-0.6, persons=[seen]), -0.6)[0] == -0.6) == retreats

@@ -7,16 +7,16 @@ import pytest
 import shapely
 
 from agents.hardware.scanned import Scanned
-from agents.scene.passers_by import MoverWatch, TeamBodies
 from agents.scene.strangers import CREEP_M_S, PITCH_M, Strangers
 from agents.scene.vicinity import Vicinity
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.guard.scene import Hazard, ScanScene, Scene
-from planning.segments import NO_CAPSULES
 from protocol.messages import Authority, GroundReport, State
+from tests.agents.scene.views import feed, make_view
 from tests.agents.steering.ground_model import BODY
 from tests.agents.team.parted_team import BRIEFING
+from tests.hostile.floors import floor_named
 
 FLOOR = Environment([(-3, -2), (12, -2), (12, 2), (2, 2), (2, 8), (0.5, 8), (0.5, 2), (-3, 2)])
 """A hall with a side passage. The robot stands at the origin."""
@@ -31,7 +31,7 @@ class Observer:
     possible = FLOOR
 
     def __init__(self, lane=LANE):
-        self.watch, self.now_s = MoverWatch(0.0), 0.0
+        self.watch, self.now_s = make_view(pose_error_m=0.0), 0.0
         self.strangers = Strangers({"robot2": BRIEFING.team.robots["robot2"]}, {"robot2": (-2.0, 0.0)}, self.watch)
         if lane is not None:
             self.hear("base", lane)
@@ -55,8 +55,7 @@ class Observer:
         angles_rad = np.linspace(-math.pi, math.pi, RAYS, endpoint=False)
         scan = Scanned(HERE, angles_rad[rays], cast_rays(HERE, -math.pi, RAYS, 15.0, FLOOR.walls, discs)[rays])
         for _ in range(round(10 * for_s)):
-            nobody = TeamBodies(NO_CAPSULES, np.zeros(0))
-            self.watch.see(scan, WALLS, np.zeros(len(scan.hits), np.bool_), nobody, self.now_s)
+            feed(self.watch, scan, self.now_s, WALLS)
             self.wait(0.1, unheard={"robot2"})
 
     def guard(self, *passers_by, path=None, is_wary=True):
@@ -170,10 +169,20 @@ def test_a_wary_robot_expects_another_where_a_corner_begins_to_hide_its_path():
 def test_a_wary_robot_expects_something_right_where_its_scanner_does_not_look():
     robot = Observer()
     robot.scan(for_s=0.2, rays=slice(45, -45))
-    (hazard,) = robot.guard().passers_by
-    ((x, y),) = hazard.places
-    assert -hazard.touch_m[0] < x < 0.0 and abs(y) < 0.01 and hazard.creep_m_s == 0.0
-    assert not robot.guard(is_wary=False).passers_by
+    blind = robot.guard().blind
+    assert len(blind) and (blind[:, 0] < -0.95 * np.abs(blind[:, 1])).all()
+    assert not len(robot.guard(is_wary=False).blind)
+
+
+@pytest.mark.parametrize("y", [2.8, 3.2], ids=["before the flight", "on it"])
+def test_free_scans_clear_the_ground_of_a_teammate_at_stairs(y):
+    space = floor_named("foot").plan.space
+    view = make_view(space)
+    strangers = Strangers({"robot2": BRIEFING.team.robots["robot2"]}, {"robot2": space.settle((3.0, y))}, view)
+    for step in range(3):
+        feed(view, Scanned((3.0, 1.5), np.radians(np.arange(360.0)), np.full(360, 6.0)), 0.2 * step)
+        strangers.look({"robot2"}, "base", 0.2 * step)
+    assert not len(strangers.ground)
 
 
 def test_a_teammate_that_an_operator_has_freed_leaves_no_obstacle_and_is_reported_gone():

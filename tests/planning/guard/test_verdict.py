@@ -25,6 +25,7 @@ BINDING = [
     ("scan", {"scan": ScanScene(0.1, np.array([(0.6, 0.0, 0.6, 0.0, 0.2)]))}),
     ("scan", {"scan": ScanScene(0.7)}),
     ("scan", {"scan": ScanScene(0.1, passers_by=[hazard_at(1.8, 0.0, who=None)])}),
+    ("unseen", {"scan": ScanScene(0.1, unseen=np.array([(0.6, 0.0)]))}),
     ("person", {"persons": [hazard_at(1.8, 0.0)]}),
     ("stairs", {"flights": [STEPS._replace(middle=(0.2, 0.0))]}),
     ("stairs", {"flights": [STEPS._replace(barred_by="agent")]}),

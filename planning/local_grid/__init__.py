@@ -1,0 +1,1 @@
+"""What has a robot's scanner shown of the floor around it, and when?"""

@@ -1,0 +1,78 @@
+"""What the rays without an echo say: that nothing is within reach, or nothing at all. Metres and radians, map frame."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from planning.arrays import Floats
+from planning.environment.ray_cast import cast_rays
+from planning.kernel import kernel
+
+DUE, GRAZING_RAD = 0.8, math.radians(20.0)
+"""An echo is due from a wall within this share of the scanner's reach, unless the ray meets it at a flatter angle."""
+
+MOST_DUE: Final = 0.25
+"""The plan explains a run of blank rays if echoes are due for no greater share of them."""
+
+LEG_M: Final = 0.12
+"""A narrower gap between two rays hides nobody. Points stand for a wider one at this spacing."""
+
+_STEP_RAD: Final = math.radians(1.0)
+
+
+def explain_blanks(
+    origin: tuple[float, float], angles_rad: Floats, ranges_m: Floats, walls: Floats, reach_m: float
+) -> Floats:
+    """How far (r,) each ray shows free floor, for a scanner whose infinite ranges may be failures; NaN: not at all.
+
+    ``walls`` (w, 5) are those of the plan.
+    """
+    plan_m = np.minimum(cast_rays(origin, 0.0, 360, reach_m, walls[:, :4].reshape(-1, 2, 2), ()), reach_m)
+    return _explain(angles_rad, ranges_m, plan_m, reach_m)
+
+
+@kernel
+def _explain(angles_rad: Floats, ranges_m: Floats, plan_m: Floats, reach_m: float) -> Floats:
+    free_m, rays, begin, blank, due = ranges_m.copy(), len(ranges_m), 0, 0, 0
+    while begin < rays and ranges_m[begin] == math.inf:  # a run may go on over the end of the scan
+        begin += 1
+    for step in range(begin, begin + rays + 1):
+        if step < begin + rays and ranges_m[step % rays] == math.inf:
+            degree = round(angles_rad[step % rays] / _STEP_RAD) % 360
+            free_m[step % rays] = wall_m = plan_m[degree]
+            is_steep = abs(plan_m[(degree + 1) % 360] - wall_m) * math.tan(GRAZING_RAD) < wall_m * _STEP_RAD
+            blank, due = blank + 1, due + int(wall_m < DUE * reach_m and is_steep)
+        else:
+            for back in range(blank if due > MOST_DUE * blank else 0):
+                free_m[(step - 1 - back) % rays] = math.nan
+            blank = due = 0
+    return free_m
+
+
+def sample_gaps(
+    origin: tuple[float, float], angles_rad: Floats, from_m: float, until_m: float, least_rad: float = 0.0
+) -> Floats:
+    """Points (p, 2) between two distances, all over the gaps of at least some angle that rays (r,) leave."""
+    in_turn = np.sort(angles_rad % math.tau) if len(angles_rad) else np.zeros(1)
+    return np.asarray(origin + _sample_gaps(in_turn, from_m, until_m, least_rad))
+
+
+@kernel
+def _sample_gaps(angles_rad: Floats, from_m: float, until_m: float, least_rad: float) -> Floats:
+    rings = max(int((until_m - from_m) / LEG_M) + 1, 0)
+    points, count = np.empty((rings * (int(2.0 * math.pi * until_m / LEG_M) + 1), 2)), 0
+    for ray in range(len(angles_rad)):
+        gap_rad = (angles_rad[ray + 1] if ray + 1 < len(angles_rad) else angles_rad[0] + 2.0 * math.pi) - angles_rad[
+            ray
+        ]
+        for ring in range(rings if gap_rad >= least_rad and gap_rad * until_m >= LEG_M else 0):
+            away_m = from_m + ring * LEG_M
+            across = int(gap_rad * away_m / LEG_M)
+            for step in range(across):
+                angle_rad = angles_rad[ray] + gap_rad * (step + 0.5) / across
+                points[count, 0], points[count, 1] = away_m * math.cos(angle_rad), away_m * math.sin(angle_rad)
+                count += 1
+    return points[:count].copy()

@@ -1,0 +1,123 @@
+"""The inner loops of the local grid. ``cells`` is (n, n, 4), and all lengths and positions are in cells."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from planning.arrays import Floats
+from planning.kernel import borrowing, kernel
+
+FREE, HIT, SINCE, PASSES = range(4)
+"""The values of a cell: when a ray last passed it; when something was last hit at it; since when that has been there;
+and in how many scans echoes have come from well behind it, while nothing was known to be there."""
+
+BLANK: Final = (-math.inf, -math.inf, math.inf, 0.0)
+
+GONE_S, FADES_S, KEPT_S = 3.0, 6.0, 30.0
+"""Thin and dark things miss many scans in a row. So a thing is forgotten only if it has not been hit for the first time
+while echoes come from behind it, for the second while any rays pass it, or for the third while it is hidden."""
+
+STAYS_S: Final = 0.75
+"""Whatever is hit at one place for so long has stayed."""
+
+
+@borrowing
+@kernel
+def mark_rays(cells: Floats, starts: Floats, angles_rad: Floats, free: Floats, proven: Floats, time_s: float) -> None:
+    """Note r rays. Each shows the cells free up to one length (r,), and proves them empty up to another."""
+    size = len(cells)
+    for ray in range(len(starts)):
+        dx, dy = math.cos(angles_rad[ray]), math.sin(angles_rad[ray])
+        along = 0.0
+        while along < free[ray]:
+            x, y = starts[ray, 0] + along * dx, starts[ray, 1] + along * dy
+            if not (0.0 <= x < size and 0.0 <= y < size):
+                break
+            i, j = int(x), int(y)
+            if cells[i, j, FREE] < time_s and along < proven[ray] and time_s > cells[i, j, HIT] + GONE_S:
+                cells[i, j, PASSES] = 1.0 + (cells[i, j, PASSES] if cells[i, j, SINCE] == math.inf else 0.0)
+                cells[i, j, SINCE] = math.inf
+            elif time_s > cells[i, j, HIT] + FADES_S:
+                cells[i, j, SINCE] = math.inf
+            cells[i, j, FREE] = time_s
+            along += 0.5
+
+
+@kernel
+def find_proven(angles_rad: Floats, echoes: Floats, margin: float) -> Floats:
+    """How far (r,) each ray proves the floor empty: all rays within a margin of it have echoes from farther away.
+
+    ``echoes`` (r,) are the ranges, and 0 for a ray without an echo. A single such ray is left out.
+    """
+    rays = len(echoes)
+    proven = np.zeros(rays)
+    for ray in range(rays):
+        depth = echoes[ray] - margin
+        for side in (-1, 1):
+            for step in range(1, rays // 8):
+                other = (ray + side * step) % rays
+                apart_rad = abs((angles_rad[other] - angles_rad[ray] + math.pi) % (2.0 * math.pi) - math.pi)
+                if depth <= 0.0 or apart_rad * depth > margin:
+                    break
+                if echoes[other] > 0.0 or echoes[(other + side) % rays] == 0.0:
+                    depth = min(depth, echoes[other] - margin)
+        proven[ray] = depth
+    return proven
+
+
+@borrowing
+@kernel
+def mark_hits(cells: Floats, hits: Floats, margins: Floats, time_s: float) -> None:
+    """Note hits (h, 2) in all cells within their margins (h,)."""
+    size = len(cells)
+    for hit in range(len(hits)):
+        x, y, margin = hits[hit, 0], hits[hit, 1], margins[hit]
+        if not (0.0 <= x < size and 0.0 <= y < size):
+            continue
+        for i in range(max(int(x - margin), 0), min(int(x + margin) + 1, size)):
+            for j in range(max(int(y - margin), 0), min(int(y + margin) + 1, size)):
+                if (i + 0.5 - x) ** 2 + (j + 0.5 - y) ** 2 <= margin**2:
+                    cells[i, j, SINCE] = min(read_since(cells, i, j, time_s), time_s)
+                    cells[i, j, HIT] = time_s
+
+
+@borrowing
+@kernel
+def read_since(cells: Floats, i: int, j: int, time_s: float) -> float:
+    """Since when something has been at a cell, as far as that is remembered at a time; infinite if nothing has."""
+    kept_s = KEPT_S if cells[i, j, HIT] >= cells[i, j, SINCE] + STAYS_S else GONE_S
+    return float(cells[i, j, SINCE]) if time_s <= cells[i, j, HIT] + kept_s else math.inf
+
+
+@kernel
+def read_cells(cells: Floats, points: Floats, time_s: float) -> Floats:
+    """The values (4, p) at some points (p, 2) and a time. Nothing is known beyond the grid."""
+    values, size = np.empty((4, len(points))), len(cells)
+    for row in range(len(points)):
+        x, y = points[row, 0], points[row, 1]
+        is_inside = 0.0 <= x < size and 0.0 <= y < size
+        for value in range(4):
+            values[value, row] = cells[int(x), int(y), value] if is_inside else BLANK[value]
+        if is_inside:
+            values[SINCE, row] = read_since(cells, int(x), int(y), time_s)
+    return values
+
+
+@kernel
+def find_edge(cells: Floats, x: float, y: float, reach: float, since_s: float) -> Floats:
+    """The middles (e, 2) of the patches of 2 × 2 cells that no ray has passed since a time, and that border on one."""
+    found, count, size = np.empty((int(2.0 * reach + 2.0) ** 2, 2)), 0, len(cells)
+    for i in range(max(int(x - reach), 2), min(int(x + reach) + 1, size - 2)):
+        for j in range(max(int(y - reach), 2), min(int(y + reach) + 1, size - 2)):
+            within_s = max(cells[i, j, FREE], cells[i - 1, j, FREE], cells[i, j - 1, FREE], cells[i - 1, j - 1, FREE])
+            beside_s = -math.inf
+            for k in range(-2, 2 if within_s < since_s else -2):
+                across_s = max(cells[i - 2, j + k, FREE], cells[i + 1, j + k, FREE])
+                beside_s = max(beside_s, across_s, cells[i + k, j - 2, FREE], cells[i + k, j + 1, FREE])
+            if beside_s >= since_s and (i - x) ** 2 + (j - y) ** 2 <= reach**2:
+                found[count, 0], found[count, 1] = i, j
+                count += 1
+    return found[:count].copy()

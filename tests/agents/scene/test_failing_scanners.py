@@ -1,0 +1,92 @@
+"""What the guard permits when rays fail, hit the robot itself or come late, and when the localiser jumps."""
+
+import math
+
+import numpy as np
+import pytest
+
+from agents.hardware.scanned import Scanned
+from planning.environment import Environment
+from planning.environment.ray_cast import cast_rays
+from planning.guard.limits import UNSEEN_M_S
+from planning.segments import NO_CAPSULES
+from tests.agents.scene.views import feed, make_view
+from tests.planning.guard.scenes import BODY, permitted, scene_of
+
+ROOM, HALL = (Environment([(-4, -y), (x, -y), (x, y), (-4, y)]) for x, y in ((4, 4), (40, 40)))
+BEARINGS_RAD = np.radians(np.arange(-180.0, 180.0))
+
+
+def scan_of(floor=ROOM, heading_rad=0.0, front_deg=0, reads_m=math.nan, discs=(), **more):
+    ranges_m = cast_rays((0.0, 0.0), heading_rad - math.pi, 360, 8.0, floor.walls, discs)
+    ranges_m[180 - front_deg // 2 : 180 + front_deg // 2] = reads_m
+    return Scanned((0.0, 0.0), BEARINGS_RAD + heading_rad, ranges_m, bearings_rad=BEARINGS_RAD, **more)
+
+
+def watch(scans, floor=ROOM, **traits):
+    view, walls = make_view(**traits), np.column_stack([floor.walls.reshape(-1, 4), np.zeros(4)])
+    for step, scan in enumerate(scans, 1 - len(scans)):
+        feed(view, scan, 0.2 * step, walls)
+    return view
+
+
+def fastest_m_s(view):
+    """The greatest of four speeds that a robot may keep along the x axis."""
+    seen = view.scene(view.read(NO_CAPSULES, BODY), (), 0.0)
+    return next((one for one in (1.5, 0.6, UNSEEN_M_S) if permitted(scene_of(one, scan=seen), one)[0] == one), 0.0)
+
+
+@pytest.mark.parametrize(
+    ("floor", "front_deg", "reads_m", "hides_failures", "expected_m_s"),
+    [
+        pytest.param(ROOM, 60, math.nan, False, UNSEEN_M_S, id="failed"),
+        pytest.param(HALL, 60, math.nan, False, UNSEEN_M_S, id="failed in a hall"),
+        pytest.param(ROOM, 60, math.inf, True, UNSEEN_M_S, id="no echo where one is due"),
+        pytest.param(HALL, 60, math.inf, True, 1.5, id="the plan explains it"),
+        pytest.param(ROOM, 60, math.inf, False, 1.5, id="the driver vouches for it"),
+        pytest.param(ROOM, 4, math.nan, False, 1.5, id="narrower than a leg"),
+    ],
+)
+def test_a_robot_crawls_over_floor_that_no_ray_shows(floor, front_deg, reads_m, hides_failures, expected_m_s):
+    scan = scan_of(floor, 0.0, front_deg, reads_m, hides_failures=hides_failures)
+    assert fastest_m_s(watch([scan_of(floor), *[scan] * 3], floor)) == expected_m_s
+
+
+def test_a_scanner_that_has_never_had_an_echo_proves_nothing():
+    assert fastest_m_s(watch([scan_of(HALL, 0.0, 360, math.inf)], HALL, has_driver=True)) == UNSEEN_M_S
+
+
+def test_a_sector_that_stays_blank_through_a_turn_is_dead_until_it_echoes():
+    turn = [scan_of(ROOM, min(one, 0.0), 60, math.inf) for one in np.arange(-3.0, 1.0, 0.25)]
+    assert fastest_m_s(watch(turn)) == 0.0
+    assert fastest_m_s(watch([*turn, scan_of()])) == 1.5
+
+
+def test_rays_on_the_own_body_are_learned_only_in_motion_and_a_near_thing_never():
+    turn_rad = np.linspace(-2.0, 0.0, 20)
+    assert fastest_m_s(watch([scan_of(ROOM, one, 4, 0.15) for one in turn_rad])) == 1.5
+    assert fastest_m_s(watch([scan_of(ROOM, 0.0, 4, 0.15)] * 20)) == 0.0
+    assert fastest_m_s(watch([scan_of(ROOM, one, discs=[(0.27, 0.0, 0.05)]) for one in turn_rad])) == 0.0
+
+
+def test_an_old_scan_counts_as_old():
+    assert [fastest_m_s(watch([scan_of(age_s=one)])) for one in (None, 0.3, 1.0)] == [1.5, 1.5, 0.0]
+    view = watch([scan_of(discs=[(3.0, 0.0, 0.2)], age_s=0.55)])
+    (hazard,) = view.scene(view.read(NO_CAPSULES, BODY), (), 0.1).passers_by
+    assert hazard.age_s == pytest.approx(0.65)
+
+
+def test_furniture_stays_furniture_when_the_localiser_jumps():
+    scan = scan_of(discs=[(2.0, 1.0, 0.1), (-1.0, 2.0, 0.2), (1.0, -2.0, 0.1)])
+    assert not watch([*[scan] * 6, *[scan.carried((0.35, 0.2, 0.0))] * 2]).movers
+
+
+@pytest.mark.parametrize("floor", [ROOM, HALL], ids=["before walls", "before nothing"])
+def test_two_legs_are_one_walker(floor):
+    def legs(step):
+        swing_m = 0.3 * math.sin(step)
+        return [(2.0 + side * 0.1, 0.24 * step - 1.5 + side * swing_m, 0.06) for side in (-1, 1)]
+
+    for steps in range(5, 12):
+        (mover,) = watch([scan_of(floor, discs=legs(one), hides_failures=True) for one in range(steps)], floor).movers
+        assert mover.has_walked and mover.is_one_person(0.2) and mover.velocity == pytest.approx((0.0, 1.2), abs=0.3)
