@@ -83,6 +83,11 @@ class Scan:
     """The distance along each ray. Infinity where nothing is within range; NaN or 0 where the measurement failed."""
     sweep: Sequence[Pose] = ()
     """The scanner's poses at later rays, evenly spread, and the last one at the last ray. Empty if it did not move."""
+    age_s: float | None = None
+    """How long ago the oldest ray was measured. None: the sweep has ended within the last 0.1 s."""
+    hides_failures: bool = False
+    """Whether the scanner cannot tell a failed ray from one with nothing in range. Infinity and 0 then both mean that
+    no echo came, which does not prove free floor. NaN still marks a ray that is known to be useless."""
 
 
 @dataclass(frozen=True, slots=True)

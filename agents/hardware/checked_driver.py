@@ -45,7 +45,7 @@ from agents.hardware.checked_answers import (
 )
 from agents.hardware.checked_battery import checked_battery
 from agents.hardware.checked_limits import checked_limits
-from agents.hardware.checked_scans import checked_scan
+from agents.hardware.checked_scans import LatestScan, checked_scan
 from agents.hardware.frames import carried, inverted
 from agents.hardware.loading import follows_clock
 from agents.hardware.localising_turn import LocalisingTurn
@@ -161,7 +161,7 @@ class CheckedDriver:
         """Why the driver could not be told its storey."""
         self._judge = PoseJudge(self._layer.plan, robot.pose_error_m)
         self._measured: list[Ranged] = []
-        self._scan: Scanned | None = None
+        self._scan = LatestScan()
         self.is_blocked = False
         """Whether the driver says that something keeps the body from going on."""
         self.has_bumped = False
@@ -223,8 +223,7 @@ class CheckedDriver:
 
     def scan(self) -> Scanned | None:
         """The newest scan that can be; None if there is none since the last call."""
-        scan, self._scan = self._scan, None
-        return scan
+        return self._scan.take(self._now_s)
 
     def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What went wrong since the last call, and what is over."""
@@ -399,8 +398,8 @@ class CheckedDriver:
         if isinstance(scan, Wrong):
             self._troubles.judge("scans", f"{scan}; such scans are ignored", self._now_s)
         elif scan is not None and not self._judge.doubt:
-            self._scan = scan.carried(frame) if any(frame := self._layer.frame) else scan
-            self._troubles.judge("scans", "", self._now_s)
+            scan = scan.carried(frame) if any(frame := self._layer.frame) else scan
+            self._troubles.judge("scans", self._scan.put(scan, self._looked_s, self._now_s), self._now_s)
 
     def _take_pose(self, answer: Pose | Wrong, at_s: float) -> None:
         begins = self._poses.known_s == -math.inf

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from typing import Any, Final
 
 import numpy as np
@@ -17,10 +18,43 @@ FARTHEST_M: Final = 100.0
 """Hits that are farther away are left out."""
 
 MOST_FAILED: Final = 0.98
-"""A scanner is blind if a greater share of its rays fails."""
+"""A scanner is blind if a greater share of its rays is known to have failed."""
 
 MOST_POSES: Final = 100
 """Greatest number of poses in one sweep."""
+
+FRESH_S: Final = 0.6
+"""The guard drives on no older scan."""
+
+OLDEST_S: Final = FRESH_S + 0.5
+"""If the first ray is older, even the last ray of the slowest scanner is too old to drive on."""
+
+LATE_SCANS: Final = 10
+"""Scans are steadily late if so many in a row expire before the next one can come."""
+
+_LATE_REMEDY: Final = "check the scanner's clock, the network and the load of the robot's computer"
+
+
+class LatestScan:
+    """Keeps the newest scan until the mind takes it, and adds the waiting to its age."""
+
+    def __init__(self) -> None:
+        self._scan: Scanned | None = None
+        self._asked_s, self._late = 0.0, 0
+
+    def put(self, scan: Scanned, asked_s: float, now_s: float) -> str:
+        """Keep a scan that the driver was asked for at a mission time. Returns a sentence if scans stay late."""
+        self._scan, self._asked_s = scan, asked_s
+        age_s = 0.0 if scan.age_s is None else scan.age_s + now_s - asked_s
+        self._late = self._late + 1 if age_s > FRESH_S else 0
+        if self._late < LATE_SCANS:
+            return ""
+        return f"its scans are {age_s:.1f} s old, and steady driving needs {FRESH_S} s or less; {_LATE_REMEDY}"
+
+    def take(self, now_s: float) -> Scanned | None:
+        """The scan with its present age; None if there is none since the last call."""
+        scan, self._scan = self._scan, None
+        return scan if scan is None or scan.age_s is None else replace(scan, age_s=scan.age_s + now_s - self._asked_s)
 
 
 def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
@@ -47,6 +81,7 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
         places = np.array([(float(one.x_m), float(one.y_m), float(one.heading_rad or 0.0)) for one in poses])
         ranges_m = np.array(answer.ranges_m, dtype=np.float64)
         first_rad, step_rad = float(answer.first_rad), float(answer.step_rad)
+        age_s, hides_failures = None if answer.age_s is None else float(answer.age_s), bool(answer.hides_failures)
     except (TypeError, ValueError, OverflowError):
         return Wrong("laser_scan() returned values that are not numbers")
     if ranges_m.ndim != 1 or not len(ranges_m):
@@ -54,16 +89,21 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
     is_turn = abs(step_rad) * (len(ranges_m) - 1) <= 1.01 * math.tau
     if not (is_turn and math.isfinite(first_rad) and np.isfinite(places[:, 2]).all()):
         return Wrong("laser_scan() returned rays that span more than a full turn; give angles in radians")
+    if age_s is not None and not 0.0 <= age_s <= OLDEST_S:
+        remedy = _LATE_REMEDY if age_s > 0.0 else "give the seconds since its oldest ray as age_s"
+        return Wrong(f"laser_scan() returned a scan that is {age_s:.1f} s old: {remedy}")
     for x, y, _ in places.tolist():
         if not math.dist((x, y), place) <= BESIDE_M:
             return Wrong(f"laser_scan() returned a scan taken at ({x:.1f}, {y:.1f}) m, far from the robot")
-    ranges_m = np.select([ranges_m > FARTHEST_M, ranges_m > 0.0], [np.inf, ranges_m], np.nan)
+    is_blank = (ranges_m > FARTHEST_M) | (hides_failures & (ranges_m == 0.0))
+    ranges_m = np.select([is_blank, ranges_m > 0.0], [np.inf, ranges_m], np.nan)
     if np.isnan(ranges_m).mean() > MOST_FAILED:
         return Wrong(
             "laser_scan() returned a scan in which nearly all rays have failed: uncover the scanner, "
-            "and give an infinite range where nothing is within reach"
+            'and give an infinite range where nothing is within reach (for ROS 2, set no_echo = "zero")'
         )
-    return _swept(places, np.asarray(first_rad + step_rad * np.arange(len(ranges_m)), dtype=np.float64), ranges_m)
+    bearings_rad = np.asarray(first_rad + step_rad * np.arange(len(ranges_m)), dtype=np.float64)
+    return replace(_swept(places, bearings_rad, ranges_m), age_s=age_s, hides_failures=hides_failures)
 
 
 def _swept(places: Floats, angles_rad: Floats, ranges_m: Floats) -> Scanned:
@@ -71,4 +111,4 @@ def _swept(places: Floats, angles_rad: Floats, ranges_m: Floats) -> Scanned:
     rays, known = np.linspace(0.0, 1.0, len(ranges_m)), np.linspace(0.0, 1.0, len(places))
     origins = np.column_stack([np.interp(rays, known, places[:, axis]) for axis in (0, 1)])
     x, y = origins[len(origins) // 2].tolist()
-    return Scanned((x, y), angles_rad + np.interp(rays, known, np.unwrap(places[:, 2])), ranges_m, origins)
+    return Scanned((x, y), angles_rad + np.interp(rays, known, np.unwrap(places[:, 2])), ranges_m, origins, angles_rad)

@@ -121,6 +121,7 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         scanner=ScannerLimits(rate_hz=5.0, reach_m=3.5),
         ros2={
             "scan": "scan",
+            "no_echo": "zero",
             "battery": "battery_state",
             "battery_full": 100.0,
             "battery_empty": 28.0,

@@ -5,12 +5,20 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import Final
 
 import numpy as np
+from scipy.ndimage import maximum_filter1d, minimum_filter1d
 
 from agents.hardware.frames import Place, carried
 from planning.arrays import Floats
 from protocol.messages import Point
+
+MOST_OPENINGS: Final = 8
+"""A scan with more runs of rays without an echo owes them to dark or shiny surfaces, and not to open doors."""
+
+FAILED_RUN_RAD: Final = math.radians(30.0)
+"""Such surfaces hardly ever cause a wider run."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -47,9 +55,14 @@ class Scanned:
 
     @property
     def blanks_rad(self) -> Floats:
-        """The directions (k,) of the rays within runs that have no echo. Single rays fail by chance."""
+        """The directions (k,) of the rays that seem to have met nothing. Narrow runs of rays fail by chance."""
         blank = ~np.isfinite(self.ranges_m)
-        return np.asarray(self.angles_rad[blank & np.roll(blank, 1) & np.roll(blank, -1)])
+        inner = blank & np.roll(blank, 1) & np.roll(blank, -1)
+        if self.hides_failures and (inner & ~np.roll(inner, 1)).sum() > MOST_OPENINGS:
+            share = FAILED_RUN_RAD / max(float(np.ptp(self.angles_rad)), FAILED_RUN_RAD)
+            rays = round(share * len(blank)) | 1
+            inner &= maximum_filter1d(minimum_filter1d(blank, rays, mode="wrap"), rays, mode="wrap")
+        return np.asarray(self.angles_rad[inner & np.isinf(self.ranges_m)])
 
     def carried(self, frame: Place) -> Scanned:
         """The same scan in the map, if its positions and directions are given in the frame of a place."""

@@ -72,7 +72,7 @@ class ZenohDriver(Driver):
         self._name, self._number = name, time.time_ns() // 1_000_000  # greater than all of the process before
         self._pose: tuple[BodyPose, float] | None = None
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
-        self._scans: deque[BodyScan] = deque(maxlen=1)
+        self._scans: deque[tuple[BodyScan, float]] = deque(maxlen=1)
         self._batteries: deque[BodyBattery] = deque(maxlen=1)
         self._pressures: deque[BodyPressure] = deque(maxlen=1)
         self._storey: tuple[BodyStorey, float] | None = None
@@ -163,10 +163,12 @@ class ZenohDriver(Driver):
             raise ValueError(wrong)
         if not self._scans:
             return None
-        said = self._scans.pop()
+        said, heard_s = self._scans.pop()
         ranges_m = [math.inf if range_m is None else range_m for range_m in said.ranges_m]
         sweep = tuple(Pose(*place) for place in said.sweep)
-        return Scan(Pose(said.x_m, said.y_m, said.heading_rad), said.first_rad, said.step_rad, ranges_m, sweep)
+        age_s = None if said.age_s is None else said.age_s + time.monotonic() - heard_s
+        pose = Pose(said.x_m, said.y_m, said.heading_rad)
+        return Scan(pose, said.first_rad, said.step_rad, ranges_m, sweep, age_s, said.hides_failures)
 
     def battery(self) -> Battery | None:
         """The battery, if the program has said it since the last call.
@@ -246,7 +248,7 @@ class ZenohDriver(Driver):
 
     def _hear_scan(self, sample: Any) -> None:
         if (scan := self._read(sample, "scan", BodyScan)) is not None:
-            self._scans.append(scan)
+            self._scans.append((scan, time.monotonic()))
 
     def _hear_battery(self, sample: Any) -> None:
         if (battery := self._read(sample, "battery", BodyBattery)) is not None:

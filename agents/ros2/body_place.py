@@ -138,6 +138,15 @@ class BodyPlace:
         """Whether a pose has a stamp within :data:`FITS_S` of this one."""
         return any(abs(at_s - stamp_s) <= FITS_S for at_s, _ in self._recent)
 
+    @property
+    def newest_stamp_s(self) -> float:
+        """The stamp of the last pose. There must have been one."""
+        return self._recent[-1][0]
+
+    def silent_s(self, now_s: float) -> float:
+        """How long ago the last pose has arrived."""
+        return max(now_s - self._heard_s, 0.0)
+
     def track(self, stamps_s: Floats, mount: Place) -> Floats:
         """The places (n, 3) of a sensor in the odometry's frame at some stamps (n,). There must have been a pose.
 

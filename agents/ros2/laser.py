@@ -5,11 +5,14 @@ neither. The LDS-01 and LDS-02 of a TurtleBot 3 are stamped after their last ray
 and their drivers list the rays counter-clockwise, so the first ray of a message is the last in time (ROBOTIS-GIT's
 hls_lfcd_lds_driver and ld08_driver, Slamtec's rplidar_ros). No message says so. The reader therefore tries each timing
 whenever the robot begins to turn, and keeps the one under which the surroundings stay in place.
+
+The robot's clock may differ from this machine's. So a scan is dated against the stamp of the robot's newest pose.
 """
 
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 
 import numpy as np
@@ -59,9 +62,11 @@ class LaserReader:
 
     Args:
         topic: of the scans, for the text of an error.
+        no_echo, body_sectors_deg: as in :class:`~agents.ros2.options.Ros2Options`.
     """
 
-    def __init__(self, topic: str) -> None:
+    def __init__(self, topic: str, no_echo: str = "inf", body_sectors_deg: Sequence[Sequence[float]] = ()) -> None:
+        self._no_echo, self._body_sectors_deg = no_echo, body_sectors_deg
         self._topic, self._misfits_m = topic, np.zeros(len(TIMINGS))
         self._still: _Still | None = None
 
@@ -70,8 +75,17 @@ class LaserReader:
         """The one of :data:`TIMINGS` that has fitted best."""
         return TIMINGS[int(self._misfits_m.argmin())]
 
-    def read(self, message: Any, body: BodyPlace, frame: Place, mount: Place, *, is_upside_down: bool = False) -> Scan:
-        """The scan, with its special ranges read as REP 117 defines them.
+    def read(
+        self,
+        message: Any,
+        body: BodyPlace,
+        frame: Place,
+        mount: Place,
+        *,
+        is_upside_down: bool = False,
+        silent_s: float = 0.0,
+    ) -> Scan:
+        """The scan, with its age. Rays on the robot's own body count as failed.
 
         Args:
             message: as it came.
@@ -79,26 +93,32 @@ class LaserReader:
             frame: the odometry's frame in the map.
             mount: the scanner's place on the robot: metres ahead and to the left, and its heading in radians.
             is_upside_down: whether the scanner hangs, so that its angles run clockwise.
+            silent_s: how long ago the newest pose has arrived.
 
         Raises:
             ValueError: no pose has a stamp near to that of the scan.
         """
-        stamp_s, ranges_m, sense = stamp_of(message), _ranges_m(message), -1.0 if is_upside_down else 1.0
+        stamp_s, ranges_m, sense = stamp_of(message), _ranges_m(message, self._no_echo), -1.0 if is_upside_down else 1.0
         if not body.was_heard_at(stamp_s):
             fault = f"no pose has a stamp within {FITS_S} s of the scans on {self._topic}"
-            raise ValueError(f"{fault}; give both the same clock")
+            raise ValueError(f"{fault}; give both the same clock, and check that the scans are not delayed")
         first_rad, step_rad = sense * message.angle_min, sense * message.angle_increment
+        angles_rad = first_rad + step_rad * np.arange(len(ranges_m))
+        for from_deg, to_deg in self._body_sectors_deg:
+            ranges_m[(np.degrees(angles_rad + mount[2]) - from_deg) % 360.0 <= (to_deg - from_deg) % 360.0] = math.nan
         sweep_s = abs(message.time_increment) * max(len(ranges_m) - 1, 0)
         if not sweep_s <= LONGEST_S:
             sweep_s = message.scan_time if 0.0 < message.scan_time <= LONGEST_S else 0.0
         if sweep_s:
-            self._learn(body, mount, stamp_s, sweep_s, first_rad + step_rad * np.arange(len(ranges_m)), ranges_m)
+            self._learn(body, mount, stamp_s, sweep_s, angles_rad, ranges_m)
         places = body.track(stamp_s + sweep_s * np.linspace(*self.timing, POSES if sweep_s else 1), mount)
         poses = [Pose(*composed(frame, (x, y, heading_rad))) for x, y, heading_rad in places.tolist()]
         if is_upside_down:
             first_rad, step_rad = first_rad + step_rad * (len(ranges_m) - 1), -step_rad
             poses, ranges_m = poses[::-1], ranges_m[::-1]
-        return Scan(poses[0], first_rad, step_rad, ranges_m.tolist(), tuple(poses[1:]))
+        oldest_s, newest_s = sorted(stamp_s + sweep_s * share for share in self.timing)
+        age_s = max(body.newest_stamp_s + silent_s, newest_s) - oldest_s
+        return Scan(poses[0], first_rad, step_rad, ranges_m.tolist(), tuple(poses[1:]), age_s, self._no_echo != "free")
 
     def _learn(
         self, body: BodyPlace, mount: Place, stamp_s: float, sweep_s: float, angles_rad: Floats, ranges_m: Floats
@@ -121,9 +141,11 @@ class LaserReader:
             self._misfits_m = FADES * self._misfits_m + misfits_m
 
 
-def _ranges_m(message: Any) -> Floats:
-    """A hit that is too near is at the least range. NaN, zero and other values below that are failures."""
+def _ranges_m(message: Any, no_echo: str) -> Floats:
+    """The ranges by REP 117: a hit that is too near is at the least range, and other values below that are failures."""
     ranges_m = np.array(message.ranges, dtype=np.float64)
+    if no_echo == "zero":
+        ranges_m[np.isnan(ranges_m) | (ranges_m == 0.0)] = math.inf
     least_m = max(message.range_min, 1e-3)
     kinds = [ranges_m == -math.inf, ranges_m > message.range_max, ranges_m >= least_m]
     return np.select(kinds, [least_m, math.inf, ranges_m], math.nan)

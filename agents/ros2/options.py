@@ -120,6 +120,12 @@ class Ros2Options:
     start_heading_deg: float = 0.0
     """The direction that the robot faces at its start, counter-clockwise from the map's x axis. The prepared localiser
     begins with it (docs/hosts.md#the-localiser)."""
+    no_echo: str = "inf"
+    """How the scanner reports a ray without an echo. ``"inf"``: as infinity, and the ray may have failed. ``"zero"``:
+    also as 0 or NaN. ``"free"``: as infinity, and only if nothing is within reach (docs/ros2.md#scans)."""
+    body_sectors_deg: Sequence[Sequence[float]] = ()
+    """The sectors in which the scanner sees the robot's own body, such as ``[[170, -170]]``. Each runs
+    counter-clockwise from its first angle to its second, and 0 is the robot's forward direction."""
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards"
@@ -137,6 +143,7 @@ class Ros2Options:
         self._check_values()
         range_topics(self.ranges, self.resolve)
         self._check_mount()
+        self._check_rays()
         self._check_heading()
         self._check_transport()
 
@@ -209,6 +216,13 @@ class Ros2Options:
         if not (is_place and all(isinstance(value, int | float) and math.isfinite(value) for value in mount)):
             raise ValueError(f"scanner_at = {mount!r} is invalid; give [metres ahead, metres to the left, radians]")
 
+    def _check_rays(self) -> None:
+        if self.no_echo not in ("inf", "zero", "free"):
+            raise ValueError(f'no_echo = {self.no_echo!r} is invalid; write "inf", "zero" or "free"')
+        if not (isinstance(sectors := self.body_sectors_deg, list | tuple) and all(map(_is_sector, sectors))):
+            remedy = "give sectors of at most 180 degrees, each counter-clockwise, such as [[40, 50], [170, -170]]"
+            raise ValueError(f"body_sectors_deg = {sectors!r} is invalid; {remedy}")
+
     def _check_heading(self) -> None:
         if type(given := self.start_heading_deg) not in (int, float) or not abs(given) <= 360.0:
             raise ValueError(f"start_heading_deg = {given!r} is invalid; give degrees from -360 to 360")
@@ -223,3 +237,11 @@ class Ros2Options:
             raise ValueError(f"zenoh_router = '{self.zenoh_router}' is not an endpoint; write it as tcp/127.0.0.1:7447")
         elif self.interface not in ("", LOOPBACK):
             raise ValueError("interface is for DDS, and zenoh_router is for rmw_zenoh; remove one of the two")
+
+
+def _is_sector(given: object) -> bool:
+    """Whether a value is a pair of angles in degrees. More than half a turn means that they are swapped."""
+    if not (isinstance(given, list | tuple) and len(given) == 2):
+        return False
+    are_angles = all(type(angle) in (int, float) and abs(angle) <= 360.0 for angle in given)
+    return are_angles and bool(0.0 < (given[1] - given[0]) % 360.0 <= 180.0)

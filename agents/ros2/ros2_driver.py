@@ -65,7 +65,7 @@ class Ros2Driver(Driver):
         self._discovered_s = time.monotonic() + DISCOVERY_S
         self._locator = Locator(node, options)
         self._radio = RangeRadio(node, range_topics(options.ranges, options.resolve))
-        self._laser = LaserReader(scans := options.resolve(options.scan))
+        self._laser = LaserReader(scans := options.resolve(options.scan), options.no_echo, options.body_sectors_deg)
         self._scans = node.subscription(scans, "sensor_msgs/LaserScan") if scans else None
         self._battery_topic = charges = options.resolve(options.battery)
         self._batteries = node.subscription(charges, "sensor_msgs/BatteryState") if charges else None
@@ -154,7 +154,9 @@ class Ros2Driver(Driver):
             if said is None:
                 return None
             mount, is_upside_down = self._locator.scanner(said.header.frame_id)
-            return self._laser.read(said, self._locator.place, frame, mount, is_upside_down=is_upside_down)
+            place = self._locator.place
+            silent_s = place.silent_s(self._locator.clock.now_s(time.monotonic()))
+            return self._laser.read(said, place, frame, mount, is_upside_down=is_upside_down, silent_s=silent_s)
 
     def ranges(self) -> Sequence[Ranged]:
         """The ranges that are new.

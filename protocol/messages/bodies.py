@@ -68,6 +68,10 @@ class BodyScan(msgspec.Struct, frozen=True, kw_only=True):
     """The distance along each ray; null where nothing is within range, and 0 where the measurement failed."""
     sweep: Annotated[tuple[tuple[Coordinate, Coordinate, float], ...], msgspec.Meta(max_length=100)] = ()
     """x, y and heading of the scanner at later rays, evenly spread, and the last at the last ray. Empty if it stood."""
+    age_s: Extent | None = None
+    """How long ago the oldest ray was measured; null if the sweep has just ended."""
+    hides_failures: bool = False
+    """Whether the scanner cannot tell a failed ray from one with nothing in range. Null and 0 then mean either."""
 
 
 class BodyBattery(msgspec.Struct, frozen=True, kw_only=True):

@@ -10,10 +10,11 @@ import shapely
 
 from agents.driver import Pose, Scan
 from agents.hardware import simulated_scanner
-from agents.hardware.checked_scans import checked_scan
+from agents.hardware.checked_scans import FRESH_S, LatestScan, checked_scan
 from agents.hardware.simulated_scanner import REACH_M, SimulatedScanner
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
+from planning.guard.limits import SILENT_S
 from planning.mapping.expectation import Expectation
 from planning.mapping.scan_grid import ScanGrid
 
@@ -96,3 +97,24 @@ def test_a_drivers_scan_is_turned_into_the_frame_of_the_map():
 )
 def test_a_scan_that_cannot_be_is_named(answer, says):
     assert says in checked_scan(answer, (1.0, 2.0))
+
+
+def test_waiting_adds_to_the_age_of_a_scan_and_only_steady_lateness_is_reported():
+    latest, scan = LatestScan(), checked_scan(Scan(Pose(1.0, 2.0, 0.0), 0.0, 0.1, [1.0], age_s=0.5), (1.0, 2.0))
+    said = [latest.put(scan, 7.0, 7.2) for _ in range(10)]
+    assert not any(said[:-1])
+    assert "its scans are 0.7 s old" in said[-1]
+    assert latest.take(7.3).age_s == pytest.approx(0.8)
+    assert latest.take(7.3) is None
+    assert not latest.put(scan, 8.0, 8.0)
+
+
+def test_neither_masked_rays_nor_many_narrow_runs_pass_for_openings():
+    ranges_m = np.where(np.arange(360) % 20 < 6, 0.0, 2.0)
+    ranges_m[100:150], ranges_m[200:250] = math.inf, math.nan
+    scan = checked_scan(Scan(Pose(1.0, 2.0, 0.0), 0.0, math.tau / 360, ranges_m, hides_failures=True), (1.0, 2.0))
+    assert np.degrees(scan.blanks_rad) == pytest.approx(np.arange(101, 149))
+
+
+def test_scans_count_as_late_when_the_guard_drops_them():
+    assert FRESH_S == SILENT_S

@@ -95,3 +95,38 @@ def test_a_place_of_the_scanner_that_cannot_be_is_refused(mount):
 def test_odd_messages_raise_nothing(ranges_m, increment_s):
     scan = scan_of(laser(100.1, *ranges_m, time_increment=increment_s), turning(), (0, 0, 0))
     assert (scan.pose.x_m, scan.pose.y_m, len(scan.ranges_m)) == pytest.approx((3.0, 4.0, len(ranges_m)))
+
+
+@pytest.mark.parametrize(("stamp_s", "silent_s", "age_s"), [(100.0, 0.0, 0.15), (100.0, 0.3, 0.45), (100.2, 0.0, 0.1)])
+def test_a_scan_is_dated_by_the_newest_pose_and_is_no_younger_than_its_sweep(stamp_s, silent_s, age_s):
+    scan = scan_of(laser(stamp_s, 1.0, 1.0, time_increment=0.1), turning(), (0, 0, 0), silent_s=silent_s)
+    assert checked_scan(scan, (3.0, 4.0)).age_s == pytest.approx(age_s)
+
+
+def test_a_scan_that_waited_for_seconds_is_refused():
+    place = turning()
+    place.take((3.0, 4.0, 0.0), 0.0, 104.0, 0.0)
+    assert "is 4.0 s old: check" in checked_scan(scan_of(laser(100, 1.0), place, (0, 0, 0)), (3.0, 4.0))
+
+
+@pytest.mark.parametrize(("no_echo", "blank"), [("inf", math.inf), ("zero", 0), ("zero", math.nan), ("free", math.inf)])
+def test_a_scanner_in_an_empty_hall_is_not_blind(no_echo, blank):
+    said = LaserReader("/scan", no_echo).read(laser(100, *[blank] * 9), turning(), (0, 0, 0), (0, 0, 0))
+    scan = checked_scan(said, (3.0, 4.0))
+    assert np.isposinf(scan.ranges_m).all()
+    assert scan.hides_failures == (no_echo != "free")
+
+
+def test_the_sectors_of_the_body_are_in_the_frame_of_the_robot():
+    said = LaserReader("/scan", "zero", [[170, -140]]).read(
+        laser(100, *[1.0] * 5), turning(), (0, 0, 0), (0, 0, math.pi)
+    )
+    scan = checked_scan(said, (3.0, 4.0))
+    assert scan.bearings_rad[np.isnan(scan.ranges_m)] == pytest.approx([0.0, 0.5])
+
+
+@pytest.mark.parametrize("key", ["no_echo", "body_sectors_deg"])
+@pytest.mark.parametrize("value", ["nan", 0, [10, 20], [[20, 10]], [[0, math.nan]], [["a", 1]]])
+def test_options_for_rays_that_cannot_be_are_refused(key, value):
+    with pytest.raises(ValueError, match=f"{key} = .* is invalid"):
+        Ros2Options("robot1", **{key: value})

@@ -108,7 +108,7 @@ class _Listener:
         self._topics: list[tuple[str, _Topic]] = []
         self._pose: Pose | str = ""
         self._scan: Scan | None = None
-        self._laser = LaserReader(options.resolve(options.scan))
+        self._laser = LaserReader(options.resolve(options.scan), options.no_echo, options.body_sectors_deg)
         self._ranges_m: dict[str, dict[str, float]] = {}
         self._commanded = False
         self._robot_s = self._before_s = 0.0
