@@ -49,7 +49,7 @@ class Track(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     target: Point | None = None
     path: tuple[Point, ...] = ()
     heading_rad: float | None = None
-    """Counter-clockwise from the x axis, if the driver says it."""
+    """Counter-clockwise from the x axis, if the body has wheels or its driver says it."""
     driving: DrivingReport | None = None
     """The report of a robot that steers itself: its activity and intention, and the limit that binds."""
     location: Location | None = None

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, Literal, TypeAlias
+
+ScanModel: TypeAlias = Literal["ideal", "lds", "rplidar", "hokuyo"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,6 +16,8 @@ class ScannerLimits:
     reach_m: float = 8.0
     field_deg: float = 360.0
     """The field of view, which is centred on the robot's heading."""
+    model: ScanModel = "ideal"
+    """Which flaws it has in a simulation (:mod:`agents.hardware.scanner_flaws`)."""
 
     @property
     def sees_behind(self) -> bool:

@@ -118,7 +118,7 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         turning_rad_s2=NAV2_TURNING_RAD_S2,
         wheel_m_s=BURGER_WHEEL_M_S,
         axle_m=0.16,
-        scanner=ScannerLimits(rate_hz=5.0, reach_m=3.5),
+        scanner=ScannerLimits(rate_hz=5.0, reach_m=3.5, model="lds"),
         ros2={
             "scan": "scan",
             "no_echo": "zero",
@@ -139,7 +139,7 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         turning_rad_s2=NAV2_TURNING_RAD_S2,
         wheel_m_s=CREATE_3_WHEEL_M_S,
         axle_m=0.233,
-        scanner=ScannerLimits(rate_hz=7.4, reach_m=12.0),
+        scanner=ScannerLimits(rate_hz=7.4, reach_m=12.0, model="rplidar"),
         ros2={
             "scan": "scan",
             "battery": "battery_state",
@@ -154,7 +154,7 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         timeout_s=0.5,
         turning_rad_s=2.0,
         turning_rad_s2=8.0,
-        scanner=ScannerLimits(rate_hz=40.0, reach_m=30.0, field_deg=270.0),
+        scanner=ScannerLimits(rate_hz=40.0, reach_m=30.0, field_deg=270.0, model="hokuyo"),
         ros2={
             "odometry": "platform/odom/filtered",
             "scan": "sensors/lidar2d_0/scan",

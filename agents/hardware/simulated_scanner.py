@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections import deque
 from collections.abc import Callable
 from random import Random
 from typing import Final, TypeAlias
@@ -10,6 +11,7 @@ from typing import Final, TypeAlias
 import numpy as np
 
 from agents.hardware.scanned import Scanned
+from agents.hardware.scanner_flaws import FLAWS, find_lost
 from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -30,7 +32,7 @@ READ_S: Final = 0.09
 """A peer reads only the newest scan of a faster scanner, once in a control period, as it does from a driver."""
 
 FAILS: Final = 0.04
-"""The share of rays that fail, as on dark or shiny spots."""
+"""The share of the ideal model's rays that fail, each by itself."""
 
 _STEP_RAD: Final = math.tau / RAYS
 
@@ -48,23 +50,26 @@ class SimulatedScanner:
         floor: as it truly is.
         seed: decides on the noise, the failures, and the rays' directions within a degree.
         cast: None: the rays meet nothing but the walls of the floor.
-        limits: its rate, reach and field of view.
+        limits: its rate, reach, field of view and model.
     """
 
     def __init__(
         self, floor: Environment, seed: str, cast: RayCast | None = None, limits: ScannerLimits = BUILT_IN_SCANNER
     ) -> None:
-        self._space, self._limits = floor.space, limits
+        self._space, self._limits, self._flaws = floor.space, limits, FLAWS.get(limits.model)
         self._cast = cast or (
             lambda place, first_rad, _: cast_rays(place, first_rad, RAYS, limits.reach_m, floor.walls, ())
         )
         self._chance = np.random.default_rng(Random(seed).getrandbits(64))
         self._looked_s, self._heading_rad = -math.inf, 0.0
-        self._rays: Floats = np.empty((0, 4))
-        """Origin, direction and true range of each ray of the sweep that is under way."""
+        self._rays: Floats = np.empty((0, 8))
+        """For each ray of the sweep that is under way: its believed and its true origin, the robot's turning rate, its
+        direction, its true range, and its time."""
+        self._ended: deque[tuple[float, Floats]] = deque()
+        """When each finished sweep arrives, and its rays."""
 
     def scan(self, place: Point, pose: Callable[[], Point], now_s: float, heading_rad: float = 0.0) -> Scanned | None:
-        """The sweep that has ended since the last look, as the robot locates it; None if none has.
+        """The newest sweep that has arrived since the last look, as the robot locates it; None if none has.
 
         Args:
             place: where the robot truly is; metres, map frame.
@@ -72,9 +77,17 @@ class SimulatedScanner:
             now_s: the present time.
             heading_rad: of the robot, counter-clockwise from the x axis.
         """
+        self._measure(place, pose, now_s, heading_rad)
+        sweep = None
+        while self._ended and self._ended[0][0] <= now_s + 1e-9:
+            _, sweep = self._ended.popleft()
+        return None if sweep is None else self._report(sweep, place, now_s)
+
+    def _measure(self, place: Point, pose: Callable[[], Point], now_s: float, heading_rad: float) -> None:
+        """Cast the rays that the head has passed since the last look."""
         limits, period_s = self._limits, 1.0 / self._limits.rate_hz
         if period_s < READ_S and now_s < self._looked_s + READ_S:
-            return None
+            return
         if not limits.sees_behind:  # the sweep begins at the right edge of the field
             heading_rad -= 0.5 * math.radians(limits.field_deg)
         passed = (now_s - self._looked_s) / period_s
@@ -82,21 +95,34 @@ class SimulatedScanner:
             self._rays, self._heading_rad = self._rays[:0], heading_rad
         count, missing = round(RAYS * min(passed, 1.0)), RAYS - len(self._rays)
         if count <= 0:
-            return None
+            return
         if count < missing <= count + 0.1 * RAYS:  # the robot looks at its own moments, which are not evenly apart
             count = missing
         turned_rad = math.remainder(heading_rad - self._heading_rad, math.tau) * np.arange(1, count + 1) / count
         rays = len(self._rays) + np.arange(count) + np.rint((self._heading_rad + turned_rad) / _STEP_RAD).astype(int)
         first_rad = self._chance.uniform(0.0, _STEP_RAD)
         ranges_m = self._cast(place, first_rad, now_s)[rays % RAYS]
-        measured = np.column_stack([np.full((count, 2), pose()), first_rad + _STEP_RAD * rays, ranges_m])
+        times_s = now_s - period_s / RAYS * np.arange(count, 0, -1)
+        shared = np.full((count, 5), (*pose(), *place, turned_rad[-1] / (now_s - self._looked_s)))
+        measured = np.column_stack([shared, first_rad + _STEP_RAD * rays, ranges_m, times_s])
         self._looked_s, self._heading_rad, self._rays = now_s, heading_rad, np.vstack([self._rays, measured])
-        if len(self._rays) < RAYS:
-            return None
-        sweep, self._rays = self._rays[: round(RAYS * limits.field_deg / 360.0)], self._rays[RAYS:]
-        ranges_m = np.maximum(sweep[:, 3] + self._chance.normal(0.0, NOISE_M, len(sweep)), NOISE_M)
+        if len(self._rays) >= RAYS:
+            due_s = now_s if self._flaws is None else now_s + self._flaws.late_s
+            self._ended.append((due_s, self._rays[: round(RAYS * limits.field_deg / 360.0)]))
+            self._rays = self._rays[RAYS:]
+
+    def _report(self, sweep: Floats, place: Point, now_s: float) -> Scanned:
+        """What the robot at a place gets of the rays (n, 8) of a sweep."""
+        limits, flaws, (turning_rad_s, angles_rad, true_m, times_s) = self._limits, self._flaws, sweep[:, 4:].T
+        ranges_m = np.maximum(true_m + self._chance.normal(0.0, NOISE_M, len(sweep)), NOISE_M)
         ranges_m[ranges_m > limits.reach_m] = np.inf
-        ranges_m[self._chance.random(len(sweep)) < FAILS] = np.nan
-        starts = self._space.project_all(sweep[:, :2], measured[0, :2])  # the robot may have crossed a gate meanwhile
+        starts = self._space.project_all(sweep[:, :2], np.array(place))  # the robot may have crossed a gate meanwhile
         x, y = starts.mean(axis=0).tolist()
-        return Scanned((x, y), sweep[:, 2].copy(), ranges_m, starts)
+        if flaws is None:
+            ranges_m[self._chance.random(len(sweep)) < FAILS] = np.nan
+            return Scanned((x, y), angles_rad.copy(), ranges_m, starts)
+        ranges_m[find_lost(flaws, sweep[:, 2:4], angles_rad, true_m, self._chance)] = np.inf
+        first_deg = 0.5 if limits.sees_behind else 0.5 - 0.5 * limits.field_deg
+        bearings_rad: Floats = math.radians(first_deg) + _STEP_RAD * np.arange(len(sweep), dtype=np.float64)
+        skewed_rad, age_s = angles_rad + flaws.skew_s * turning_rad_s, now_s - float(times_s[0])
+        return Scanned((x, y), skewed_rad, ranges_m, starts, bearings_rad, age_s, hides_failures=True)

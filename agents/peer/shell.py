@@ -410,8 +410,8 @@ class PeerShell:
 
     def _set_true(self, what: Placed) -> Placed:
         """A track or a radio's question, with the true position of a simulated body, and the heading if it is known."""
-        if self._fallible is not None and type(what) is Track:
-            what = structs.replace(what, heading_rad=self._fallible.heading_rad)
+        if type(what) is Track and (body := self._fallible or self._wheeled) is not None:
+            what = structs.replace(what, heading_rad=body.heading_rad)
         return what if self._truth is None else structs.replace(what, position=self._truth())
 
     def _publish(self, body: AnyBody, *, repeats: bool) -> None:

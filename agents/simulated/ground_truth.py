@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
@@ -25,6 +26,7 @@ from agents.simulated.bystanders import Bystander, bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.detours import Detours, ReachableGoals
 from agents.simulated.kits.played_kit import PlayedKit
+from agents.simulated.legs import Legs
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
@@ -143,8 +145,9 @@ class GroundTruth:
                 f"{seed}/pose", noise_m=build.pose_noise_m, jump_m=build.pose_jump_m, bound_m=build.pose_error_m
             )
         physics, sees = self._stage.physics, build.scanner_limits or BUILT_IN_SCANNER
+        legs: Mapping[str | int, Legs] | None = None if sees.model == "ideal" else defaultdict(Legs)
         cast = (
-            partial(self._cast, brief(mission), name, _trailing(mission), reach_m=sees.reach_m)
+            partial(self._cast, brief(mission), name, _trailing(mission), legs, reach_m=sees.reach_m)
             if physics is None
             else partial(physics.scan, name, reach_m=sees.reach_m)
         )
@@ -168,20 +171,27 @@ class GroundTruth:
         briefing: Briefing,
         name: str,
         trailing: Mapping[str, TrailingBody],
+        legs: Mapping[str | int, Legs] | None,
         origin: Point,
         first_rad: float,
         now_s: float,
         reach_m: float,
     ) -> Floats:
-        """The true ranges of a robot's scanner. The base station takes no room."""
+        """The true ranges of a robot's scanner. The base station takes no room. Without legs, people are discs."""
         team = briefing.team
         bodies = [(robot, one.radius_m) for robot, one in team.robots.items() if robot != name]
-        bodies += [(person, one.radius_m) for person, one in team.persons.items() if one.simulated]
         discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._place_of(team, body)) is not None]
-        for person, body in trailing.items():
-            if (place := self._place_of(team, person)) is not None:
-                discs += [(*point, team.persons[person].radius_m) for point in body.follow(place, now_s)]
-        discs += [(*bystander.place(now_s), BYSTANDER_RADIUS_M) for bystander in self.bystanders(briefing.seed)]
+        upright: dict[str | int, tuple[Point, float]] = {
+            number: (one.place(now_s), BYSTANDER_RADIUS_M) for number, one in enumerate(self.bystanders(briefing.seed))
+        }
+        for person, one in team.persons.items():
+            if one.simulated and (place := self._place_of(team, person)) is not None:
+                if person in trailing and (trail := trailing[person].follow(place, now_s)):
+                    discs += [(*point, one.radius_m) for point in (place, *trail)]
+                else:
+                    upright[person] = place, one.radius_m
+        for who, (centre, radius_m) in upright.items():
+            discs += [(*centre, radius_m)] if legs is None else legs[who].follow(centre, radius_m, now_s)
         return find_ranges(origin, first_rad, self.changing.walls(now_s), discs, self.floor.building, reach_m)
 
     def transponder(self, mission: Mission, person: str, owner: str = "", *, asker: str = "") -> Transponder:

@@ -108,7 +108,8 @@ robots.{f'profile = "{profile}"' if profile else 'body = "differential"'}
         text, what = f"{text}agent.barometer = true\n", f"{what}, barometer"
     if floor.building is None and chance.random() < 0.3:
         with suppress(ValueError):  # a small floor has no room for it
-            furnish(floor, [base, start], chance.randrange(1000), closes=False).save(folder / "furnished.json")
+            furnished = furnish(floor, [base, start], chance.randrange(1000), closes=False, on_legs=8)
+            furnished.save(folder / "furnished.json")
             text, what = f'{text}world.map = "furnished.json"\n', f"{what}, unknown furniture"
     elif profile is None and chance.random() < 0.5:
         return text, f"{what}, no scanners"

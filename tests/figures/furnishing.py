@@ -1,4 +1,4 @@
-"""Makes a true floor of a plan: seeded boxes, and a closed corridor."""
+"""Makes a true floor of a plan: seeded boxes, chairs and tables, and a closed corridor."""
 
 from __future__ import annotations
 
@@ -15,6 +15,9 @@ from tests.figures.scenarios import Point
 
 BOXES = 25
 SIDES_M = (0.5, 1.4)
+
+LEG_M = 0.04
+"""The width of a leg of a chair or a table."""
 
 CLEAR_M = 2.2
 """Nothing is put down so near to a start."""
@@ -40,7 +43,13 @@ MOST_OFFERS = 2000
 
 
 def furnish(
-    plan: Environment, starts: Sequence[Point], seed: int, *, closes: bool = True, within_m: float = math.inf
+    plan: Environment,
+    starts: Sequence[Point],
+    seed: int,
+    *,
+    closes: bool = True,
+    within_m: float = math.inf,
+    on_legs: int = 0,
 ) -> Environment:
     """The plan with `BOXES` boxes.
 
@@ -50,6 +59,7 @@ def furnish(
         seed: decides on all positions and sizes.
         closes: whether a corridor is closed, too. There has to be a way round it.
         within_m: how far from the first start the boxes may be.
+        on_legs: so many of the boxes are chairs and tables, of which only four legs stand on the floor.
 
     Raises:
         ValueError: the plan has no room for that.
@@ -68,12 +78,19 @@ def furnish(
             if rest.area - (reached := _part_at(rest, base)).area < CUT_OFF_M2:
                 room = reached
                 things.append(thing)
+    solid = len(things) - on_legs
+    things[solid:] = [leg for box in things[solid:] for leg in _legs(box)]
     return walled(_part_at(plan.polygon - shapely.union_all(things), base))
 
 
 def walled(floor: shapely.Polygon) -> Environment:
     """A floor all of whose edges are walls."""
     return Environment(floor.exterior.coords, [hole.coords for hole in floor.interiors])
+
+
+def _legs(box: shapely.Polygon) -> list[shapely.Polygon]:
+    left, low, right, high = box.bounds
+    return [shapely.box(x, y, x + LEG_M, y + LEG_M) for x in (left, right - LEG_M) for y in (low, high - LEG_M)]
 
 
 def _part_at(shape: shapely.Geometry, position: shapely.Point) -> shapely.Polygon:

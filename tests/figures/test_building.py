@@ -93,6 +93,7 @@ def test_furnishing_closes_a_ring_of_corridors_cuts_nothing_off_and_keeps_the_st
     assert max(shapely.area(things)) < 2.0
     assert min(shapely.distance(things, shapely.multipoints(starts))) >= CLEAR_M
     assert furnish(plan, starts, 1).polygon == floor
+    assert len(furnish(plan, starts, 1, on_legs=8).polygon.interiors) == BOXES - 8 + 4 * 8
 
 
 def test_a_row_is_judged_by_its_aims():

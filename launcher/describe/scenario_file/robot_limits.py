@@ -29,9 +29,9 @@ def wheel_limits_of(robots: Robots) -> WheelLimits:
 def scanner_limits_of(robots: Robots) -> ScannerLimits | None:
     """What a robot's scanner sees; None if it has none, or the table says nothing about it."""
     field_deg = None if robots.body == "disc" else robots.scan_field_deg  # a disc has no heading
-    stated = _stated(rate_hz=robots.scan_hz, reach_m=robots.scan_reach_m, field_deg=field_deg)
+    stated = _stated(rate_hz=robots.scan_hz, reach_m=robots.scan_reach_m, field_deg=field_deg, model=robots.scan_model)
     return ScannerLimits(**stated) if robots.scanner and stated else None
 
 
-def _stated(**values: float | None) -> dict[str, Any]:
+def _stated(**values: float | str | None) -> dict[str, Any]:
     return {field: value for field, value in values.items() if value is not None}

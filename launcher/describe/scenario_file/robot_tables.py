@@ -12,6 +12,7 @@ from agents.briefing import CHARGE_S, LEAST_PACE, MATCHED_M
 from agents.hardware.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S, ROS_USUAL_LATENCY_S, TURNING_KEYS
 from agents.hardware.profiles import ProfileName as ProfileName
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
+from agents.scanner_limits import ScanModel
 from launcher.wording import counted
 from planning.building_limits import CLIMB_M_S
 from planning.world.door_radii import DOOR_MARGIN_M
@@ -40,7 +41,7 @@ ROS_2 = ("ros2", ROS_2_DRIVER)
 _NO_SCANNER = "{table}.door_margin_m is given, and only a scanner finds the jambs; add scanner = true, or remove it"
 
 _NEED_WHEELS = ("latency_s", "usual_latency_s", "deceleration_m_s2", *TURNING_KEYS, "scan_field_deg")
-_NEED_SCANNER = ("scan_hz", "scan_reach_m", "scan_field_deg")
+_NEED_SCANNER = ("scan_hz", "scan_reach_m", "scan_field_deg", "scan_model")
 
 
 class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -79,6 +80,7 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     scan_hz: ScanRate | None = None
     scan_reach_m: ScanReach | None = None
     scan_field_deg: ScanField | None = None
+    scan_model: ScanModel | None = None
     reverses: bool | None = None
     climbs: bool | None = None
     climb_m_s: Speed | None = None
@@ -150,6 +152,9 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     scan_field_deg: ScanField | None = None
     """The scanner's field of view, centred on the heading. With less than 360, a robot does not reverse. Default:
     360."""
+    scan_model: ScanModel | None = None
+    """The real scanner whose flaws a simulated one has (docs/simulation.md#models-of-scanners). Default:
+    ``"ideal"``."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
     """How many routers each simulated robot can drop (docs/radio.md#routers)."""
     driver: str | None = None
@@ -241,6 +246,7 @@ def _keys_of(name: object) -> dict[str, Any]:
         "scan_hz": profile.scanner.rate_hz,
         "scan_reach_m": profile.scanner.reach_m,
         "scan_field_deg": profile.scanner.field_deg,
+        "scan_model": profile.scanner.model,
         **{key: value for key in TURNING_KEYS if (value := getattr(profile, key)) is not None},
     }
 

@@ -88,7 +88,14 @@ def find_contacts_with(
         times_s, touch_m = trail.times_s.tolist(), trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
         for number, place in enumerate(bystanders, 1):
             others = (Disc(BYSTANDER_RADIUS_M, one) for index, one in enumerate(bystanders, 1) if index != number)
-            view = ScannerView(walls, [*team, *others], trace.space.building, trail.scanner.reach_m)
+            view = ScannerView(
+                walls,
+                [*team, *others],
+                trace.space.building,
+                trail.scanner.reach_m,
+                trail.scanner.field_deg,
+                trail.heading_at,
+            )
             track = np.array([place(time_s) for time_s in times_s])
             touches = np.hypot(*arms_between(trail.positions, track, trace.space.building, touch_m).T) < touch_m
             for row in (np.flatnonzero(touches[1:] & ~touches[:-1]) + 1).tolist():

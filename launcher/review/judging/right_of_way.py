@@ -2,6 +2,7 @@
 
 A robot with a scanner has to be at rest before a passer-by can touch its front, if they walk at most
 :data:`WALKING_M_S` and have been in its scans for its stopping time plus :data:`SWEEPS` sweeps, each of 0.2 s at least.
+Where scans come late, the control periods until they arrive are added.
 
 The passer-by's track is known exactly, and the robot's only at its records. A robot may have stopped or set off between
 two of them, so it is blamed only if it was moving at the touch however it spent that period.
@@ -15,6 +16,7 @@ from typing import Final, Literal, NamedTuple, TypeAlias
 
 import numpy as np
 
+from agents.hardware.scanner_flaws import FLAWS
 from agents.hardware.simulated_scanner import PERIOD_S
 from launcher.review.judging.contacts import STANDING_M_S, TOUCHING_M
 from launcher.review.judging.scanner_view import ScannerView
@@ -80,6 +82,8 @@ def judge_touch(
         if robot.stopping_s is None:
             return "no_scanner"
         notice_s = robot.stopping_s + SWEEPS * max(1.0 / robot.scanner.rate_hz, PERIOD_S)
+        if (flaws := FLAWS.get(robot.scanner.model)) is not None:
+            notice_s += math.ceil(flaws.late_s * control_hz) / control_hz
         times_s = (at_s - LOOK_S * np.arange(math.ceil(notice_s / LOOK_S) + 1)).tolist()
         places = [place(time_s) for time_s in times_s]
         if np.hypot(*np.diff(places, axis=0).T).max() > WALKING_M_S * LOOK_S + TOUCHING_M:

@@ -43,6 +43,9 @@ class ScannerView:
     """All bodies but the robot and the walker."""
     building: Building | None = None
     reach_m: float = REACH_M
+    field_deg: float = 360.0
+    heading: Callable[[float], float | None] | None = None
+    """Returns the direction of the field's middle at a mission time, radians. Without one, the field hides nobody."""
 
     def shows(self, origin: Point, centre: Point, radius_m: float, time_s: float) -> bool:
         """Whether a scanner at ``origin`` sees more than half the width of a disc; metres in the plane. O(walls)."""
@@ -51,6 +54,8 @@ class ScannerView:
             return False
         lines = arm + np.outer(_ACROSS * radius_m / away_m, (-arm[1], arm[0]))
         is_hidden, walls = np.zeros(len(lines), np.bool_), self.walls(time_s)
+        if self.field_deg < 360.0 and self.heading is not None and (heading_rad := self.heading(time_s)) is not None:
+            is_hidden |= np.cos(np.arctan2(*lines.T[::-1]) - heading_rad) < np.cos(np.radians(0.5 * self.field_deg))
         for from_share, to_share, start in self._pieces(origin, centre):
             is_hidden |= _cross_walls(from_share * lines, to_share * lines, walls - start)
         if self.building is not None:

@@ -79,7 +79,18 @@ class Trail:
     None for all others. The scanner of a driver shows no simulated body."""
     space: Space = ONE_FLOOR
     scanner: ScannerLimits = BUILT_IN_SCANNER
-    """The rate and the reach of its simulated scanner, if it has one."""
+    """The limits of its simulated scanner, if it has one."""
+    headings_rad: Floats | None = None
+    """(n,) float, counter-clockwise from the x axis; NaN where a record has none."""
+
+    def heading_at(self, time_s: float) -> float | None:
+        """The heading at a mission time, evenly between two records; None if they have none."""
+        if self.headings_rad is None:
+            return None
+        after = int(np.searchsorted(self.times_s, time_s))
+        rows = slice(max(after - 1, 0), after + 1)
+        heading_rad = float(np.interp(time_s, self.times_s[rows], np.unwrap(self.headings_rad[rows])))
+        return None if np.isnan(heading_rad) else heading_rad
 
     def position(self, row: int) -> Point:
         """The position of one record, metres."""
@@ -241,6 +252,7 @@ class MissionTrace:
                 climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
                 has_driver=entry.name in mission.drivers,
                 scanner=mission.build_of(entry.name).scanner_limits or BUILT_IN_SCANNER,
+                headings_rad=np.array([track.heading_rad for _, track in tracks[entry.name]], dtype=np.float64),
                 stopping_s=_stopping_s(mission, entry.name) if entry.role == "robot" else None,
                 space=space,
             )

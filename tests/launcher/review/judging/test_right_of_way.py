@@ -6,9 +6,11 @@ from collections import Counter
 import numpy as np
 import pytest
 import shapely
+from msgspec import structs
 
 from agents.hardware.simulated_scanner import REACH_M
 from agents.plug_ins import DriverChoice
+from agents.scanner_limits import ScannerLimits
 from agents.simulated.bystanders import bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.scenery import Scenery, Thing
@@ -169,3 +171,16 @@ def test_driving_into_a_passer_by_fails_the_mission():
     assert dict(tell_figures(metrics))["robots that drove into a passer-by in view"].startswith("1 time")
     blind = measure(ramming_trace(scanner=False), HALL)
     assert not blind.failures and dict(tell_figures(blind))["robots that met a walking bystander"].startswith("1 time")
+
+
+@pytest.mark.parametrize(("heading_rad", "kind"), [(2.2, "driven_into"), (2.5, "seen_late"), (None, "driven_into")])
+def test_a_passer_by_outside_the_field_of_view_is_not_seen(heading_rad, kind):
+    records = [(*head, structs.replace(track, heading_rad=heading_rad)) for *head, track in walks(5.0, robot1=drives)]
+    trace = trace_of(records, scanner_limits=ScannerLimits(field_deg=270.0))
+    assert [one.kind for one in find_contacts_with(trace, [comes()], ChangingFloor(HALL, ()).walls)] == [kind]
+
+
+@pytest.mark.parametrize(("model", "kind"), [("ideal", "driven_into"), ("rplidar", "seen_late")])
+def test_late_scans_need_a_longer_notice(model, kind):
+    limits = ScannerLimits(reach_m=0.4 + 2.0 * (NOTICE_S + 0.05), model=model)
+    assert kinds(drives, comes(), scanner_limits=limits) == [kind]

@@ -1,0 +1,82 @@
+"""The flaws of real laser scanners, for simulated ones: lost echoes, and late scans.
+
+A ray loses its echo with a probability that grows with its range and its angle of incidence. Which rays do is decided
+mostly by the patch of surface that they meet. So they fail in runs, and at the same places for each robot.
+
+The shares and the lengths of the runs are fitted to logs of two TurtleBot 4 (on GitHub, ethanckim/MTE544_student and
+Gfcello/MTE544_student_group_2) and of a Hokuyo (angusleigh/leg_tracker). The values of the LDS, the effect of the
+angle, and all times are assumptions.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+import numpy as np
+from scipy.ndimage import maximum_filter1d, minimum_filter1d
+from scipy.special import ndtr
+
+from agents.scanner_limits import ScanModel
+from planning.arrays import Bools, Floats
+
+GRAZING: Final = 0.4
+"""This share of the remaining echoes is lost where rays run along a surface."""
+
+LEG_RAYS, LEG_BEFORE_M, LEG_WITHIN_M, LEG_LOST = 31, 0.15, 3.0, 0.03
+"""A leg is narrower than so many rays, and stands so far before its background. Within the second distance, it loses
+only this share of its echoes."""
+
+_PATCHES: Final = 127
+_DARKNESS: Final = np.random.default_rng(0).standard_normal((_PATCHES, _PATCHES))
+"""Of each patch. The pattern repeats itself across the plane."""
+
+
+class ScannerFlaws(NamedTuple):
+    """Those of one model. It reports a lost echo like a ray that met nothing."""
+
+    lost: float
+    """The share of echoes that far surfaces lose, if they face the scanner."""
+    fades_m: float
+    """At this range, the loss is 63 % of that."""
+    flicker: float
+    """How much an echo's strength varies between scans, relative to how much it varies between patches."""
+    patch_m: float = 0.25
+    """The width of a patch of surface that reflects evenly."""
+    late_s: float = 0.05
+    """From the end of a sweep until a peer can read it."""
+    skew_s: float = 0.01
+    """The error of a ray's time. It skews the scans of a robot that turns."""
+
+
+FLAWS: Final[dict[ScanModel, ScannerFlaws]] = {
+    "lds": ScannerFlaws(lost=0.36, fades_m=2.0, flicker=0.35),
+    "rplidar": ScannerFlaws(lost=0.36, fades_m=1.0, flicker=0.35),
+    "hokuyo": ScannerFlaws(lost=0.4, fades_m=4.0, flicker=0.12, patch_m=0.5, skew_s=0.002),
+}
+"""The ideal scanner has none."""
+
+
+def find_lost(
+    flaws: ScannerFlaws, origins: Floats, angles_rad: Floats, ranges_m: Floats, chance: np.random.Generator
+) -> Bools:
+    """Which of n rays, each a degree from the next, return no echo: (n,) bool. O(n).
+
+    Args:
+        flaws: of the scanner.
+        origins: (n, 2): where the rays truly begin; metres, map frame.
+        angles_rad: (n,): their true directions.
+        ranges_m: (n,): their true lengths; infinite where they meet nothing.
+        chance: decides on the flicker.
+    """
+    away_m = np.clip(ranges_m, 1e-3, 1e3)
+    ends = origins.T + away_m * np.array([np.cos(angles_rad), np.sin(angles_rad)])
+    columns, rows = np.floor(ends / flaws.patch_m + 1 / math.pi).astype(np.int64) % _PATCHES  # no wall lies on a border
+    steps_m, apart_m = np.abs(np.diff(away_m, prepend=math.inf, append=math.inf)), math.radians(1.0) * away_m
+    facing = apart_m / np.hypot(apart_m, np.minimum(steps_m[:-1], steps_m[1:]))
+    kept = (1.0 + flaws.lost * np.expm1(-away_m / flaws.fades_m)) * (1.0 - GRAZING * (1.0 - facing) ** 2)
+    noise = chance.standard_normal(len(away_m))
+    darkness = (_DARKNESS[columns, rows] + flaws.flicker * noise) / math.hypot(1.0, flaws.flicker)
+    background_m = minimum_filter1d(maximum_filter1d(away_m, LEG_RAYS, mode="wrap"), LEG_RAYS, mode="wrap")
+    is_leg = away_m < np.minimum(background_m - LEG_BEFORE_M, LEG_WITHIN_M)
+    return np.asarray(np.isinf(ranges_m) | np.where(is_leg, ndtr(noise) < LEG_LOST, ndtr(darkness) > kept))
