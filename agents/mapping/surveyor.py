@@ -21,7 +21,7 @@ from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
 from agents.role import Effect, Event, Publish, Scanned, Woken
 from agents.scene.passers_by import TeamBodies
-from agents.scene.scan_view import ScanView
+from agents.scene.scan_view import RECENT_S, ScanView
 from planning.arrays import Floats
 from planning.mapping.expectation import PLAN_GATE_M
 from planning.mapping.raster import Index
@@ -125,8 +125,10 @@ class Surveyor:
         grid.centre(scan.origin)
         building = self._tables.world.free.building
         if (around := None if building is None else Unfolding(building, scan.origin)) is not None:
+            is_recent = (last := self._view.latest) is not None and now_s - (scan.age_s or 0.0) < last.time_s + RECENT_S
+            earlier = self._on_steps if is_recent else None
             is_floor, self._on_steps = find_floor_hits(
-                around, scan.starts, scan.angles_rad, scan.ranges_m, self._tables.plan_walls, self._on_steps
+                around, scan.starts, scan.angles_rad, scan.ranges_m, self._tables.plan_walls, earlier
             )
             floor_m = np.where(is_floor, scan.ranges_m, np.nan)
             scan = replace(scan, ranges_m=np.where(is_floor, np.nan, scan.ranges_m)) if is_floor.any() else scan

@@ -59,7 +59,7 @@ def find_tilt(building: Building, position: Position) -> Floats | None:
 
 
 def find_floor_hits(
-    around: Unfolding, starts: Floats, angles_rad: Floats, ranges_m: Floats, walls: Floats, earlier: Floats
+    around: Unfolding, starts: Floats, angles_rad: Floats, ranges_m: Floats, walls: Floats, earlier: Floats | None
 ) -> FloorHits:
     """Which of the n rays of a scan have ended on steps or floor. The scanner's height and tilt are unknown.
 
@@ -71,7 +71,7 @@ def find_floor_hits(
         angles_rad: (n,): their directions, in their order.
         ranges_m: (n,): not finite for a ray without a hit.
         walls: (w, 5): those of all layers, as capsules.
-        earlier: the ``bodies`` of the scan before.
+        earlier: the ``bodies`` of the scan before; None if that is too old to tell, so that every body counts.
     """
     building, is_floor, rows = around.building, np.zeros(len(ranges_m), np.bool_), np.flatnonzero(np.isfinite(ranges_m))
     starts, angles_rad, ranges_m = starts[rows], angles_rad[rows], ranges_m[rows]
@@ -87,7 +87,7 @@ def find_floor_hits(
         may_be |= above_m - (hits - around.position) @ tilt >= LOWEST_M
     is_open = find_clear(there, walls, PLAN_GATE_M)
     is_body = _find_bodies(hits, ranges_m, angles_rad, is_open)
-    may_be &= ~(is_body & find_near(hits, around.bring(earlier), MOVES_M))
+    may_be &= ~(is_body & (earlier is None or find_near(hits, around.bring(earlier), MOVES_M)))
     is_floor[rows] = may_be & (is_open | find_near(hits, hits[may_be & is_open], GAP_M))  # a step ends at the walls
     return FloorHits(is_floor, hits[is_body])
 
