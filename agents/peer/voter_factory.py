@@ -19,7 +19,6 @@ from agents.leading.radio_choice import RadioChoice
 from agents.leading.radio_survey import RadioSurvey
 from agents.leading.request_maker import RequestMaker
 from agents.leading.term_of_office import TermOfOffice
-from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_maker import MapMaker
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.part_map import PartMap
@@ -30,13 +29,14 @@ from agents.orders.ledger_keeper import LedgerKeeper
 from agents.orders.order_clerk import OrderClerk
 from agents.peer.person_senses import PersonSenses
 from agents.peer.planners import planner_for
+from agents.peer.robot_assembly import build_steered_robot
 from agents.policies.roadmap import Roadmap
 from agents.sensing.ranging import Ranger
 from agents.situation.advice.advisor import Advisor
 from agents.situation.gap_watch import GapWatch
 from agents.situation.open_calls import OpenCalls
 from agents.situation.situation_reports import SituationReports
-from agents.steering.driver_seat import DriverSeat, WatchedPerson
+from agents.steering.driver_seat import WatchedPerson
 from agents.steering.held_ground import HeldGround
 from agents.steering.node_dropper import NodeDropper
 from agents.steering.steered_robot import SteeredRobot
@@ -268,18 +268,12 @@ class VoterBuilder:
         ]
 
     def _steered_robot(self, held: HeldGround, watched: dict[str, WatchedPerson]) -> tuple[SteeredRobot, Surveyor]:
-        briefing, name, orders = self.briefing, self.allegiance.name, self.orders
-        team, rates, radio, own = briefing.team, briefing.rates, briefing.radio, briefing.team.robots[name]
-        seat = DriverSeat(
-            briefing, name, self.tables, held, watched,
-            needs_scans=own.scanner,
+        radio, orders = self.briefing.radio, self.orders
+        return build_steered_robot(
+            self.briefing, self.allegiance.name, self.team_map, held, watched, self.senses.values(), self.reports,
+            self.direction, self.silences, orders, self.now_s, observe=self._observe,
             measure=lambda links, at_s: self.link_watch.measure(links, radio.known_routers(orders.latest), at_s),
         )  # fmt: skip
-        robot = SteeredRobot(
-            own, rates, name, seat, self.direction, self.silences, orders, lambda: self.team_map.revision, self.now_s
-        )
-        bodies = KnownBodies(team, rates, radio, name, self.reports, [one.located for one in self.senses.values()])
-        return robot, Surveyor(own, self.tables, bodies, seat.scans, robot, self._observe, lambda: seat.strangers.names)
 
     def _observe(self, observation: MapObservation, now_s: float) -> None:
         self.map_maker.observe(self.allegiance.name, observation, now_s)

@@ -92,6 +92,10 @@ class Strangers:
             if one.left is not None and (one.is_found or not len(one.left))
         )
 
+    def locate_heard(self, unheard: Collection[str]) -> list[Point]:
+        """Where the ground of each stranger begins, except for the ``unheard``."""
+        return [_rounded(self._mates[name].holds[0, :2]) for name in self.names if name not in unheard]
+
     def hear(self, robot: str, state: State, now_s: float) -> None:
         """Take a teammate's report."""
         if (mate := self._mates.get(robot)) is None or (ground := state.ground) is None:

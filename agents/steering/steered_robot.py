@@ -12,7 +12,7 @@ from agents.briefing import Rates, RobotTraits
 from agents.records import LogLine, Weighed
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Record, Woken
-from agents.steering.driver_seat import WHOLE, DriverSeat, PartView
+from agents.steering.driver_seat import DriverSeat, PartView
 from agents.team.direction import Direction, Directive
 from agents.team.self_report import SelfReport
 from agents.team.silences import Silences
@@ -29,7 +29,7 @@ WEIGH_S: Final = 0.5
 RETREATS: Final = "no leader: retreating to where one was last heard"
 
 WARY_M: Final = 5.0
-"""A robot that has a leader is wary only so near to a gap, or to where an unheard teammate was last."""
+"""A robot that has a leader is wary only so near to a gap, or to where a stranger was last heard."""
 
 
 class SteeredRobot:
@@ -88,10 +88,11 @@ class SteeredRobot:
         elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
             if self.said is not None and now_s < self._steered_s + 0.5 * self._period_s:
                 return self._report.due(now_s, self.said)  # only a heartbeat is due
-            return self._live(event, now_s)
+            return self.steer(event, now_s)
         return ()
 
-    def _live(self, woken: Woken, now_s: float) -> list[Effect]:
+    def steer(self, woken: Woken, now_s: float) -> list[Effect]:
+        """Run one control period. The first effect is the command for the body."""
         current, latest = self._direction.current(now_s), self._orders.latest
         tasks, lease_s = ((), 0.0) if current is None else (self._tasks_by(current[0], now_s), current[1])
         part = self._view_part(woken.position, None if current is None else current[0].gap, now_s)
@@ -131,16 +132,18 @@ class SteeredRobot:
         return directive.tasks
 
     def _view_part(self, position: Point, gap: Gap | None, now_s: float) -> PartView:
-        if not (unheard := self._silences.names(now_s)):
-            return WHOLE
+        unheard, apart_m = self._silences.names(now_s), self._seat.space.from_above_m
+        # Two parts hear each other well before they share a book of ground.
+        meets = any(apart_m(position, one) < WARY_M for one in self._seat.strangers.locate_heard(unheard))
+        if not unheard:
+            return PartView(is_wary=meets)
         freed = [one.robot for one in self._orders.instructions if one.what == "free" and one.robot]
         last = self._silences.unaccounted(now_s, freed)
-        apart_m = self._seat.space.from_above_m
         is_near = any(apart_m(position, one) < WARY_M for one in (*last, *(() if gap is None else (gap.position,))))
         # A robot that a scanner has found may only have lost its radio, and may have driven on since.
         is_unled = bool(self._silences.absent(now_s, freed)) and not self._direction.is_led(now_s)
         is_cut_off = gap is not None and self._silences.lacks_base(now_s)
-        return PartView(unheard, is_unled or (bool(last) and is_near), is_cut_off, freed)
+        return PartView(unheard, meets or is_unled or (bool(last) and is_near), is_cut_off, freed)
 
     def _explain(self, state: State) -> list[Effect]:
         """Log once why the robot is blocked or stuck."""

@@ -1,0 +1,38 @@
+"""Joins the components that lie between a steering robot's senses and its wheels."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+
+from agents.briefing import Briefing
+from agents.mapping.known_bodies import KnownBodies
+from agents.mapping.surveyor import Surveyor
+from agents.mapping.team_map import TeamMap
+from agents.peer.person_senses import PersonSenses
+from agents.steering.driver_seat import DriverSeat, WatchedPerson
+from agents.steering.held_ground import HeldGround
+from agents.steering.steered_robot import SteeredRobot
+from agents.team.direction import Direction
+from agents.team.latest_reports import LatestReports
+from agents.team.silences import Silences
+from agents.team.standing_orders import StandingOrders
+from planning.links.link_model import LinkModel
+from protocol.messages import MapObservation
+
+
+def build_steered_robot(
+    briefing: Briefing, name: str, team_map: TeamMap, held: HeldGround, watched: Mapping[str, WatchedPerson],
+    senses: Iterable[PersonSenses], reports: LatestReports, direction: Direction, silences: Silences,
+    orders: StandingOrders, now_s: float, *, observe: Callable[[MapObservation, float], None],
+    measure: Callable[[LinkModel, float], LinkModel],
+) -> tuple[SteeredRobot, Surveyor]:  # fmt: skip
+    """The component that steers the named robot, and the one that takes its scans.
+
+    ``observe`` takes what the scans add to the map, and ``measure`` adds to a link model what is known at a time.
+    """
+    team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
+    seat = DriverSeat(briefing, name, lambda: team_map.tables, held, watched, needs_scans=own.scanner, measure=measure)
+    robot = SteeredRobot(own, rates, name, seat, direction, silences, orders, lambda: team_map.revision, now_s)
+    bodies = KnownBodies(team, rates, briefing.radio, name, reports, [one.located for one in senses])
+    surveyor = Surveyor(own, lambda: team_map.tables, bodies, seat.scans, robot, observe, lambda: seat.strangers.names)
+    return robot, surveyor
