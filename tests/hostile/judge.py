@@ -13,7 +13,7 @@ person       does not move towards a person whom it touches
 passer-by    likewise, if they have been in its scans for its stopping time plus two sweeps
 ===========  ======================================================================================================
 
-A touch that a promise does not cover gets an *excuse*, which names the exception.
+A touch gets an *excuse* if an exception to its promise was the cause (:mod:`tests.hostile.excuses`).
 """
 
 from __future__ import annotations
@@ -27,25 +27,15 @@ from typing import Final, NamedTuple
 import numpy as np
 import shapely
 
-from agents.hardware.simulated_scanner import PERIOD_S
 from agents.hardware.wheel_limits import TICK_S, TURN_GAIN_RAD_S2, TURN_RAD_S
 from launcher.review.judging.contacts import STANDING_M_S, TOUCHING_M
 from launcher.review.judging.scanner_view import Disc, ScannerView
 from launcher.review.trace.true_space import arms_between
 from planning.arrays import Bools, Floats
 from planning.plane import all_beside
+from tests.hostile.excuses import RANGING_S, Touch
 from tests.hostile.playing import Played
 from tests.hostile.scenes import RETREAT_S, WALKER_M, Spans
-
-RANGING_S: Final = 0.25
-PERSON_M_S2: Final = 6.0
-LEFT_S: Final = 2.5
-CREEP_M_S: Final = 0.8
-STAYS_S, LINGERS_S, WALKED_M = 0.75, 10.0, 0.5
-"""The figures of the manual's exceptions."""
-
-STAYS_M: Final = 0.1
-"""A walker stays who keeps so near to one place. The noise of two scans hides that."""
 
 MOVING_M_S: Final = 0.2
 """A closest approach counts only while the robot is faster."""
@@ -130,8 +120,7 @@ class _Conduct:
                 gaps_m = shapely.distance(shape, centres) - self.build.robot_radius_m
                 self._note_gaps(promise, gaps_m, self.speeds_m_s)
                 for tick in _beginnings(gaps_m < -TOUCHING_M):
-                    is_unseen = promise == "thing" and not self._has_scanned_thing(shape, tick)
-                    yield self._finding(promise, tick, "seen late" * is_unseen)
+                    yield self._finding(promise, tick, self._excuse_thing(shape, tick) if promise == "thing" else "")
 
     def _strangers(self) -> Iterator[Finding]:
         for row, (other, track) in enumerate(zip(self.scene.robots, self.played.robots, strict=True)):
@@ -146,7 +135,7 @@ class _Conduct:
             self._note_gaps("teammate", gaps_m, towards_m_s)
             # Simulated bodies pass through each other, so nothing counts after the first touch.
             for tick in (one for one in _beginnings(gaps_m < -TOUCHING_M)[:1] if towards_m_s[one] > STANDING_M_S):
-                excuse = self._excuse_body(track, radius_m, self._view(None, row), tick)
+                excuse = self._touch(track, tick).excuse_scanned(self._view(None, row), radius_m)
                 yield self._finding("teammate", tick, excuse, towards_m_s)
 
     def _teammates(self) -> Iterator[Finding]:
@@ -211,72 +200,27 @@ class _Conduct:
             touches = gaps_m < -TOUCHING_M
             self.judgement.stood_for += sum(towards_m_s[tick] <= STANDING_M_S for tick in _beginnings(touches))
             found = [
-                self._finding(
-                    promise, tick, (self._excuse_person if walker.known else self._excuse)(row, tick), towards_m_s
-                )
+                self._finding(promise, tick, self._excuse_walker(row, tick), towards_m_s)
                 for tick in _beginnings(touches & (towards_m_s > STANDING_M_S))
             ]
             if not found:
                 self._note_gaps(promise, gaps_m, towards_m_s)
             yield from found
 
-    def _excuse_person(self, row: int, tick: int) -> str:
-        """Which exception for persons covers a touch; empty if none does."""
-        track, notice = self.played.walkers[row], math.ceil((self.stopping_s + 2.0 * RANGING_S) / TICK_S)
-        ticks = slice(max(tick - notice, 0), tick + 1)
-        moving = np.flatnonzero(self.speeds_m_s > 0.0)
-        courses = self.velocities[moving[np.searchsorted(moving, np.arange(tick + 1)[ticks])]]
-        if ((self._arms(track)[ticks] * courses).sum(axis=1) < 0.0).any():
-            return "came from behind"
-        if np.hypot(*np.diff(_velocities(track[ticks])[:-1], axis=0).T).max(initial=0.0) > PERSON_M_S2 * TICK_S:
-            return "stopped dead"
-        if self.scene.walkers[row].known == "announced":
-            return ""
-        sees = [self.floor.plan.sees(tuple(self.track[one]), tuple(track[one])) for one in range(tick + 1)]
-        if all(sees[ticks]):
-            return ""
-        if any(
-            was and not now
-            for was, now in zip(
-                sees[-notice - round(LEFT_S / TICK_S) :], sees[1 - notice - round(LEFT_S / TICK_S) :], strict=False
-            )
-        ):
-            return "came back round a corner"
-        return "hidden, and the robot crept" if self.speeds_m_s[ticks].max() <= CREEP_M_S + 1e-6 else ""
+    def _touch(self, track: Floats, tick: int) -> Touch:
+        return Touch(self.played, self.row, tick, track, self.stopping_s)
 
-    def _excuse(self, row: int, tick: int) -> str:
-        """Which exception for passers-by covers a touch; empty if none does."""
-        return self._excuse_body(self.played.walkers[row], WALKER_M, self._view(row), tick)
+    def _excuse_walker(self, row: int, tick: int) -> str:
+        touch = self._touch(self.played.walkers[row], tick)
+        return (
+            touch.excuse_person() if self.scene.walkers[row].known else touch.excuse_scanned(self._view(row), WALKER_M)
+        )
 
-    def _excuse_body(self, track: Floats, radius_m: float, view: ScannerView, tick: int) -> str:
-        since = tick
-        while since >= 0 and view.shows(tuple(self.track[since]), tuple(track[since]), radius_m, since * TICK_S):
-            since -= 2
-        if not self._has_scanned(since + 2, tick):
-            return "seen late"
-        seen = all_beside(track[since + 2 : tick + 1], track[tick]) @ (1.0, 1j)
-        notice = math.ceil((self.stopping_s + 2.0 * PERIOD_S) / TICK_S)
-        for end in range(max(len(seen) - notice, 0), len(seen)):
-            is_there = np.abs(seen[: end + 1] - seen[end]) <= STAYS_M
-            first = _runs(is_there)[-1][0]
-            has_walked = np.abs(seen[: first + 1] - seen[0]).max() > WALKED_M
-            if (end - first) * TICK_S >= (LINGERS_S if has_walked else STAYS_S) and abs(seen[-1] - seen[end]) > STAYS_M:
-                return "was furniture"
-        return ""
-
-    def _has_scanned_thing(self, shape: shapely.Geometry, tick: int) -> bool:
-        """Whether the place at which the robot touches a thing was in its scans in time."""
+    def _excuse_thing(self, shape: shapely.Geometry, tick: int) -> str:
+        """It goes by the spot at which the robot touches the thing."""
         line = shapely.get_coordinates(shapely.shortest_line(shape, shapely.Point(self.track[tick])))
-        spot, view, since = tuple(line[0] + 0.1 * (line[1] - line[0])), self._view(None), tick
-        while since >= 0 and view.shows(tuple(self.track[since]), spot, 0.01, since * TICK_S):
-            since -= 2
-        return self._has_scanned(since + 2, tick)
-
-    def _has_scanned(self, since: int, tick: int) -> bool:
-        """Whether the robot has got two scans from one tick on, and has had its stopping time left until another."""
-        from_s, until_s = since * TICK_S, tick * TICK_S - self.stopping_s
-        scans = sum(from_s < time_s <= until_s for time_s in self.played.scans_s[self.row])
-        return scans >= 2 and until_s - from_s >= 2.0 * PERIOD_S
+        spot = np.full_like(self.track, line[0] + 0.1 * (line[1] - line[0]))
+        return self._touch(spot, tick).excuse_scanned(self._view(None), 0.01)
 
     def _view(self, walker: int | None, robot: int | None = None) -> ScannerView:
         """What the robot's scanner shows, if one walker or robot hides nothing."""
@@ -300,10 +244,5 @@ def _velocities(track: Floats) -> Floats:
     return np.vstack([all_beside(track[1:], track[:-1]) - track[:-1], (0.0, 0.0)]) / TICK_S
 
 
-def _runs(flags: Bools) -> list[tuple[int, int]]:
-    edges = np.flatnonzero(np.diff(flags, prepend=False, append=False)).tolist()
-    return list(zip(edges[::2], edges[1::2], strict=True))
-
-
 def _beginnings(flags: Bools) -> list[int]:
-    return [first for first, _ in _runs(flags)]
+    return np.flatnonzero(np.diff(flags, prepend=False))[::2].tolist()

@@ -1,6 +1,6 @@
 """What runs in one robot of a hostile scene: its real senses, scene, guard and ground, and the hostile pilot.
 
-The parts are joined as :mod:`agents.peer.voter_factory` joins them. There is no election, tracker or planner.
+The code of a mission joins them. The scene plays the leader: there is no election, tracker or planner.
 """
 
 from __future__ import annotations
@@ -12,16 +12,16 @@ from typing import Final
 from unittest.mock import patch
 
 from agents.briefing import Briefing
-from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import Atlas
-from agents.mapping.surveyor import Surveyor
 from agents.peer.person_senses import PersonSenses
 from agents.peer.planners import roadmap_for
-from agents.role import Event, Heard, Publish, Scanned, Woken
-from agents.steering.driver_seat import DriverSeat
+from agents.peer.robot_assembly import build_steered_robot
+from agents.role import Drive, Event, Heard, Publish, Scanned, Woken
 from agents.steering.held_ground import HeldGround
+from agents.team.direction import Directive
 from agents.team.latest_reports import LatestReports
-from protocol.messages import AnyBody, State, Term
+from agents.team.silences import Silences
+from protocol.messages import AnyBody, RobotTask, State, Term
 from tests.hostile.floors import Floor
 
 TERM: Final = Term(epoch=1, leader="base", incarnation=0)
@@ -55,31 +55,35 @@ class RobotMind:
         tables: of the scene.
         pilot: makes the pilot, given the arguments of the real one.
         has_person: whether the person is in the building.
-        is_split: whether it hears no teammate.
+        term: of the voter whose grants it takes. Only the base station is an elected leader.
     """
 
     def __init__(
-        self, briefing: Briefing, name: str, tables: SceneTables, pilot: Callable, *, has_person: bool, is_split: bool
+        self, briefing: Briefing, name: str, tables: SceneTables, pilot: Callable, term: Term, *, has_person: bool
     ) -> None:
-        team, own, person = briefing.team, briefing.team.robots[name], briefing.team.first_person
-        self.is_led, self._now_s, self._heard_s = True, 0.0, {}
-        self.unheard = frozenset(team.robots.keys() - {name} if is_split else ())
+        person, self.term = briefing.team.first_person, term
+        self._now_s, self._heard_s, self._tasks, self._lease_s, self._is_held = 0.0, {}, (), math.inf, False
         members = SimpleNamespace(name=name, is_there=lambda peer, _: self._now_s < self._heard_s[peer] + ABSENT_S)
         reports = LatestReports(members, person.name, space=tables.world.free.space)
         senses = PersonSenses(briefing, person, name, lambda: tables, reports, 0, 0.0, lambda _: False)
-        watched = senses.watched(lambda _: self.is_led, lambda _: has_person)
+        watched = senses.watched(lambda _: self._lease_s > 0.0, lambda _: has_person)
         watched = watched._replace(lookout=SimpleNamespace(forecast=lambda *_: None))
-        self.ranger, held = senses.ranger, HeldGround(name, 0, lambda: TERM, drives_in_parts=is_split)
+        self.ranger, held = senses.ranger, HeldGround(name, 0, lambda: term, drives_in_parts=briefing.drives_in_parts)
         if senses.estimate is not None:
             senses.estimate.is_wanted = lambda _: False
-        with patch("agents.steering.driver_seat.Pilot", pilot):
-            self.seat = DriverSeat(
-                briefing, name, lambda: tables, held, {person.name: watched}, needs_scans=own.steers_by_walls
-            )
-        bodies = KnownBodies(team, briefing.rates, briefing.radio, name, reports, [senses.located])
-        self._surveyor = Surveyor(
-            own, lambda: tables, bodies, self.seat.scans, SimpleNamespace(), lambda *_: None, lambda: self.unheard
+        direction = SimpleNamespace(
+            current=lambda now_s: (Directive(term, self._tasks, None, now_s), self._lease_s) if self._lease_s else None,
+            is_led=lambda _: term == TERM and self._lease_s > 0.0,
+            drives_in_parts=briefing.drives_in_parts,
         )
+        orders = SimpleNamespace(latest=None, instructions=(), holds=lambda _: self._is_held, is_calm=lambda _: False)
+        self._silences = Silences(briefing, name, lambda: tables.nominal_links, 0.0)
+        with patch("agents.steering.driver_seat.Pilot", pilot):
+            self._robot, self._surveyor = build_steered_robot(
+                briefing, name, SimpleNamespace(tables=tables, revision=tables.corrections.revision), held,
+                {person.name: watched}, [senses], reports, direction, self._silences, orders, 0.0,
+                observe=lambda *_: None, measure=lambda links, _: links,
+            )  # fmt: skip
         self._surveyor._added_s = math.inf  # nobody revises the map, so no scan has to enter the grid
         self._parts = [reports, held, *([self.ranger] if self.ranger else []), senses.source]
 
@@ -91,10 +95,17 @@ class RobotMind:
             return []
         if isinstance(event, Heard):
             self._heard_s[event.envelope.sender] = now_s
-            if isinstance(state := event.envelope.body, State):
-                self.seat.teammates.hear(event.envelope.sender, state.position, None, now_s)
+            self._silences.handle(event, now_s)
+            self._robot.handle(event, now_s)
         parts = (one for one in self._parts if isinstance(event, Woken) or event.address.kind in one.hears)
         return [body for part in parts for body in _published(part.handle(event, now_s))]
+
+    def steer(
+        self, woken: Woken, tasks: tuple[RobotTask, ...], lease_s: float, now_s: float, *, is_held: bool
+    ) -> tuple[Drive, State]:
+        """The command and the report of one control period."""
+        self._tasks, self._lease_s, self._is_held = tasks, lease_s, is_held
+        return self._robot.steer(woken, now_s)[0], self._robot.said
 
     @property
     def next_s(self) -> float:

@@ -127,7 +127,7 @@ def _with_layers_taken_for_metres(patch: pytest.MonkeyPatch) -> None:
 MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "lease": _without_lease,
     "operator": _without_operator,
-    **{name: partial(_without, name) for name in ("walls", "scan", "person", "stairs", "ground")},
+    **{name: partial(_without, name) for name in ("walls", "scan", "unseen", "person", "stairs", "ground")},
     "passers_by": _without_passers_by,
     "strip_of_landing": _with_a_strip_of_the_landing,
     "no_doubt_at_stairs": _with_no_doubt_at_stairs,

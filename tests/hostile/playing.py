@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import Counter, defaultdict, deque
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from random import Random
 from typing import Final
@@ -19,10 +19,10 @@ from agents.mission import brief
 from agents.rhythm import EARLY_S
 from agents.role import Heard, Scanned, Woken
 from agents.simulated.scanner_ranges import find_ranges
-from agents.steering.driver_seat import PartView
 from agents.steering.ground_accounts import ground_needs
 from agents.steering.ground_book import GroundBook
 from agents.steering.part_book import PartBook
+from agents.steering.pilot import Pilot
 from planning.arrays import Floats
 from planning.plane import beside
 from protocol.keys import Address
@@ -36,6 +36,7 @@ from protocol.messages import (
     Point,
     RobotTask,
     State,
+    Term,
     kind_of,
 )
 from tests.hostile.bodies import TrueRobot
@@ -62,8 +63,8 @@ class Played:
     """(r, t, 2) and (w, t, 2): metres in the plane."""
     headings_rad: Floats
     """(r, t)."""
-    scans_s: list[list[float]]
-    """For each robot, when it has got its scans."""
+    scans_s: list[list[tuple[float, float]]]
+    """For each robot and each of its scans, when the sweep ended and when the robot got it."""
     said: Counter[str]
     """How often robots have named each limit, or said that they retreat or brake badly. No verdict rests on this."""
 
@@ -77,9 +78,9 @@ class _Peer:
     """The tick of a control period in which it steers."""
     layer: OwnLayer | None
     scanner: SimulatedScanner | None = None
-    scans: deque[tuple[float, Scanned]] = field(default_factory=deque)
-    """Those that are on their way, each with the time at which it arrives."""
-    scans_s: list[float] = field(default_factory=list)
+    scans: deque[tuple[float, float, Scanned]] = field(default_factory=deque)
+    """Those that are on their way, each with the times at which it was made and arrives."""
+    scans_s: list[tuple[float, float]] = field(default_factory=list)
     position: Point = (math.nan, math.nan)
     """Its last pose."""
 
@@ -97,8 +98,14 @@ class _Play:
             pilot = partial(
                 HostilePilot, floor=floor, bodies=partial(self.places, body), goal=robot.goal, insists_s=robot.insists_s
             )
+            term = Term(epoch=0, leader=robot.name, incarnation=0) if scene.is_split and self.peers else TERM
             mind = RobotMind(
-                briefing, robot.name, tables, pilot, has_person=scene.person is not None, is_split=scene.is_split
+                briefing,
+                robot.name,
+                tables,
+                pilot if robot.is_hostile else Pilot,
+                term,
+                has_person=scene.person is not None,
             )
             layer = OwnLayer(floor.plan, robot.start, climbs=robot.build.climb_m_s is not None)
             peer = _Peer(robot, body, mind, self.chance.randrange(self.period), layer if robot.has_driver else None)
@@ -108,8 +115,15 @@ class _Play:
         authority, team = Authority(epoch=TERM.epoch, leader=TERM.leader, sequence=0), briefing.team
         needs, building = ground_needs(team, briefing.rates), floor.plan.building
         self.book = GroundBook(authority, needs, team.voters, 0.0, building)
-        self.part_books = {name: PartBook(TERM.leader, needs, 0.0, building) for name in needs if scene.is_split}
-        self.tasks = [RobotTask(robot=one.name, goal=floor.anchor) for one in scene.robots]
+        self.terms = {peer.robot.name: peer.mind.term for peer in self.peers}
+        self.part_books = {
+            term: PartBook(term.leader, needs, 0.0, building)
+            for term in self.terms.values()
+            if briefing.drives_in_parts
+        }
+        self.tasks = tuple(
+            RobotTask(robot=one.name, goal=floor.anchor if one.is_hostile else one.goal) for one in scene.robots
+        )
         self.due: defaultdict[int, list[tuple[_Peer | None, Heard]]] = defaultdict(list)
         """Tick → the messages that arrive then, each with its receiver; None is the leader."""
         self.last_due: Counter[tuple[str, _Peer | None]] = Counter()
@@ -152,11 +166,11 @@ class _Play:
     def cast(self, own: TrueRobot, origin: Point, first_rad: float, _now_s: float) -> Floats:
         return find_ranges(origin, first_rad, self.floor.scanned, self.discs(own), self.floor.plan.building)
 
-    def send(self, sender: str, body: AnyBody, *, to_leader: bool = False, only: str | None = None) -> None:
+    def send(self, sender: str, body: AnyBody, *, to_leader: bool = False, only: list[str] | None = None) -> None:
         """Publish a message. Each receiver may miss it, and gets the messages of one sender in their order."""
         envelope = Envelope(sender=sender, incarnation=0, sequence=self.tick, sent_at_s=self.now_s, body=body)
         heard, is_troubled = Heard(Address("team", sender, kind_of(body)), envelope), self.now_s > CALM_S
-        names = {only} if self.scene.is_split else {one.name for one in self.scene.robots} - {sender}
+        names = only or (self.terms.keys() - {sender} if self.now_s >= self.scene.heard_from_s else ())
         for receiver in [peer for peer in self.peers if peer.robot.name in names] + [None] * to_leader:
             if self.chance.random() >= self.scene.loss * is_troubled:
                 due = self.tick + 1 + int(self.chance.random() * self.scene.delay_s * is_troubled / TICK_S)
@@ -165,18 +179,19 @@ class _Play:
 
     def deliver(self, receiver: _Peer | None, heard: Heard) -> None:
         if receiver is None:
-            book = self.part_books.get(heard.envelope.sender, self.book)
+            book = self.part_books.get(self.terms[heard.envelope.sender], self.book)
             book.hear(heard.envelope.sender, 0, heard.envelope.body.ground, self.now_s)
         elif not (heard.address.kind == "grants" and is_within(receiver.robot.unled, self.now_s + LEASE_S / 4)):
             for body in receiver.mind.handle(heard, self.now_s):
                 self.send(receiver.robot.name, body)
 
     def lead(self) -> None:
-        for name, book in self.part_books.items():
-            holdings = book.grant([name], self.now_s)
-            authority = Authority(epoch=TERM.epoch, leader=TERM.leader, sequence=book.sequence)
-            self.send(TERM.leader, Grants(authority=authority, holdings=holdings), only=name)
-        if self.scene.is_split:
+        for term, book in self.part_books.items():
+            members = [name for name, its in self.terms.items() if its == term]
+            holdings = book.grant(members, self.now_s)
+            authority = Authority(epoch=term.epoch, leader=term.leader, sequence=book.sequence)
+            self.send(term.leader, Grants(authority=authority, holdings=holdings), only=members)
+        if self.part_books:
             return
         grants = self.book.grant([task.robot for task in self.tasks], self.now_s)
         self.book.hear(TERM.leader, 0, GroundReport(heard=grants.authority), self.now_s)
@@ -219,22 +234,26 @@ class _Play:
             )
             if scan is not None and not is_dropped:
                 is_late = peer.robot.has_driver and self.scene.control_hz >= 10.0 and self.chance.random() < 0.5
-                peer.scans.append((now_s + 0.05 * is_late, scan))
-        while peer.scans and peer.scans[0][0] <= now_s:
-            arrives_s, scan = peer.scans.popleft()
-            if now_s < arrives_s + 0.1:
+                late_s = 0.05 * is_late
+                if (fault := peer.robot.scan_fault) is not None:
+                    scan = fault.spoil(scan, body.heading_rad or 0.0, now_s)
+                    late_s = max(late_s, fault.late_s * (now_s >= fault.from_s))
+                peer.scans.append((now_s, now_s + late_s - 1e-9, scan))
+        while peer.scans and peer.scans[0][1] <= now_s:
+            made_s, arrives_s, scan = peer.scans.popleft()
+            if scan.age_s is not None:
+                scan = replace(scan, age_s=scan.age_s + now_s - made_s)
+            if scan.age_s is not None or now_s < arrives_s + 0.1:
                 peer.mind.handle(
                     scan.carried((beside(scan.origin, peer.position)[0] - scan.origin[0], 0.0, 0.0)), now_s
                 )
-                peer.scans_s.append(now_s)
+                peer.scans_s.append((made_s, now_s))
 
     def steer(self, peer: _Peer, woken: Woken) -> None:
         robot, now_s = peer.robot, self.now_s
         ends_s = min((from_s for from_s, until_s in robot.unled if now_s < until_s), default=math.inf)
         lease_s = max(min(ends_s - now_s, LEASE_S), 0.0)
-        peer.mind.is_led, is_held = lease_s > 0.0, is_within(robot.held, now_s)
-        tasks, part = self.tasks if lease_s else (), PartView(peer.mind.unheard, is_wary=self.scene.is_split)
-        drive, state = peer.mind.seat.drive(woken, tasks, lease_s, now_s, is_held=is_held, part=part)
+        drive, state = peer.mind.steer(woken, self.tasks, lease_s, now_s, is_held=is_within(robot.held, now_s))
         peer.body.tell(drive)
         self.send(robot.name, state, to_leader=True)
         self.said.update(_words_of(state))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import cmath
 import math
 from dataclasses import dataclass, replace
 from functools import partial
@@ -14,11 +15,12 @@ from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
 from agents.mission import Mission, RangingModel, RobotBuild
 from agents.plug_ins import DriverChoice
 from launcher.review.trace.true_space import touch
-from planning.plane import APART_M, step_m
+from planning.plane import APART_M, PITCH_M, step_m
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Point
 from tests.hostile.floors import FLOORS, Floor, floor_named
-from tests.hostile.stagings import STAGINGS, Known, Staging
+from tests.hostile.scan_faults import ScanFault, draw_fault
+from tests.hostile.stagings import SCANNED_STAGINGS, STAGINGS, Known, Staging
 from tests.missions import make_mission
 
 Spans = tuple[tuple[float, float], ...]
@@ -31,8 +33,8 @@ WALKER_M: Final = 0.2
 STAGED: Final = 0.25
 """The share of the scenes that are staged."""
 
-FIRST_SPLIT: Final = 1_000_000
-"""From this seed on, the scenes are those of a split team."""
+FIRST_SPLIT, FIRST_FAULTY = 1_000_000, 2_000_000
+"""From these seeds on, the scenes are those of a split team, and those of a robot whose scans are faulty."""
 
 RETREAT_S: Final = 0.5
 """A robot whose peers relay messages retreats after so long without a leader. Any other waits longer than a scene."""
@@ -65,6 +67,9 @@ class Robot:
     """When its scanner is silent, its peer does not run, and its driver says that it is blocked."""
     carried: tuple[float, Point] | None = None
     """When it is put down where, while it has no pose."""
+    scan_fault: ScanFault | None = None
+    is_hostile: bool = True
+    """If not, the real pilot drives it to its goal."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -95,7 +100,8 @@ class HostileScene:
     is_relayed: bool
     tag: Literal["helmet", "body"] | None
     is_split: bool = False
-    """Whether no robot hears another, and each gets its ground from a book of its own."""
+    heard_from_s: float = 0.0
+    """Whether each robot gets its ground from a book of its own, and from when on the robots hear each other."""
 
     @property
     def floor(self) -> Floor:
@@ -122,6 +128,8 @@ class HostileScene:
 def draw_scene(seed: int) -> HostileScene:
     """The scene of a seed. Most have one robot and last under four seconds, so that thousands are cheap."""
     chance = Random(f"{seed}/scene")
+    if seed >= FIRST_FAULTY:
+        return _draw_faulty_scene(seed, chance)
     if seed >= FIRST_SPLIT:
         return _draw_split_scene(seed, chance)
     if chance.random() < STAGED:
@@ -158,7 +166,43 @@ def _draw_split_scene(seed: int, chance: Random) -> HostileScene:
     robots = [replace(one, goal=robots[row - 1].start) for row, one in enumerate(robots)]
     return HostileScene(
         seed=seed, floor_name=name, robots=tuple(robots), walkers=(), duration_s=duration_s, control_hz=10.0, loss=0.0,
-        delay_s=0.02, is_relayed=True, tag=None, is_split=True,
+        delay_s=0.02, is_relayed=True, tag=None, is_split=True, heard_from_s=chance.choice((math.inf, 1.5)),
+    )  # fmt: skip
+
+
+def _draw_faulty_scene(seed: int, chance: Random) -> HostileScene:
+    """One robot whose only trouble is its scanner, on a level floor. The real pilot drives in a fifth of the scenes."""
+    staging = chance.choice(SCANNED_STAGINGS)(chance)
+    ((start, goal),), (kind, build, late_s) = staging.robots, _draw_build(chance, scanner=True, climbs=False)
+    ahead, other = (complex(*one) - complex(*start) for one in (goal, staging.walker[0] if staging.walker else goal))
+    fault = draw_fault(chance, build.robot_radius_m, cmath.phase(other / ahead))
+    robot = Robot(
+        name="robot1", start=start, goal=goal, insists_s=chance.uniform(2.0, 4.0), kind=kind, build=build,
+        late_s=late_s, has_driver=True, scan_fault=fault, is_hostile=chance.random() < 0.8,
+    )  # fmt: skip
+    return HostileScene(
+        seed=seed, floor_name=staging.floor_name, robots=(robot,), walkers=tuple(_cast(chance, staging)[1]),
+        duration_s=staging.duration_s, control_hz=10.0, loss=0.0, delay_s=0.02, is_relayed=False,
+        tag=chance.choice((None, "helmet")) if staging.known == "ranged" else None,
+    )  # fmt: skip
+
+
+def stage_decoy_at_stairs(seed: int) -> HostileScene:
+    """A robot rushes to the foot of a flight. The steps hide the person, and a passer-by walks about at their range."""
+    chance = Random(f"{seed}/decoy")
+    kind, build, late_s = _draw_build(chance, scanner=True, climbs=True)
+    robot = Robot(
+        name="robot1", start=(3.0, 0.6), goal=(3.0, 2.9), insists_s=3.0, kind=kind, build=build, late_s=late_s,
+        held=((0.0, chance.uniform(0.4, 1.2)),),
+    )  # fmt: skip
+    person = Walker(
+        start=(2.0 * PITCH_M + 3.0, chance.uniform(3.7, 4.6)), goal=(3.0, 0.6), speed_m_s=1.5, known="ranged",
+        gain_m_s2=5.9, stands_s=chance.uniform(0.8, 1.8),
+    )  # fmt: skip
+    decoy = Walker(start=(5.6, 0.4), goal=(chance.uniform(4.4, 5.4), chance.uniform(1.2, 2.5)), speed_m_s=1.0)
+    return HostileScene(
+        seed=seed, floor_name="foot", robots=(robot,), walkers=(person, decoy), duration_s=3.6, control_hz=10.0,
+        loss=0.0, delay_s=0.02, is_relayed=False, tag="helmet",
     )  # fmt: skip
 
 

@@ -19,7 +19,8 @@ Leg = tuple[Point, Point]
 class Staging(NamedTuple):
     floor_name: str
     robots: tuple[Leg, ...]
-    walker: Leg | None = None
+    walker: tuple[Point, Point | None] | None = None
+    """Without a goal, they hunt the robot."""
     known: Known = ""
     is_silent: bool = False
     """Whether the walker, a person, stops announcing at once."""
@@ -95,6 +96,33 @@ def _step_out_from_a_teammate(chance: Random) -> Staging:
     walker = _at(chance, 0, chance.uniform(4.3, 5.3), 3.8, 4.6), _at(chance, 0, 2.8, 1.8, 2.2)
     return Staging("hall", (robot, (mate, (mate[0], mate[1] + 0.4))), walker)
 
+
+def _run_through_furniture(chance: Random) -> Staging:
+    """A robot heads for the far side of a room, and there may be a passer-by."""
+    robot = _at(chance, 0, 0.8, 1.0, 2.9), _at(chance, 0, 6.0, 0.8, 3.5)
+    return Staging("furnished", (robot,), chance.choice((None, (_at(chance, 0, 3.6, 0.5, 4.0), None))))
+
+
+def _hunt_in_a_hall(chance: Random) -> Staging:
+    """A robot crosses a hall. Somebody hunts it, or crosses its path."""
+    robot = _at(chance, 0, 0.9, 1.8, 2.3), _at(chance, 0, 6.0, 2.3, 3.0)
+    start = _at(chance, 0, chance.uniform(3.0, 4.5), *chance.choice(((0.4, 1.0), (3.6, 4.6), (1.0, 3.6))))
+    goal = chance.choice((None, _at(chance, 0, chance.uniform(2.0, 3.8), 2.0, 2.4)))
+    return Staging("hall", (robot,), (start, goal), chance.choice(("ranged", "", "", "", "", "")))
+
+
+def _collision_course(chance: Random) -> Staging:
+    """A passer-by comes from the side, so their bearing from the robot hardly changes."""
+    robot, x = (_at(chance, 0, 0.8, 1.9, 2.1), _at(chance, 0, 6.2, 2.2, 2.4)), chance.uniform(2.9, 3.6)
+    return Staging("hall", (robot,), (_at(chance, 0, x + 0.3, 4.0, 4.7), _at(chance, 0, x, 1.7, 2.1)))
+
+
+def _passer_by_at_a_blind_corner(chance: Random) -> Staging:
+    return _meeting_at_a_blind_corner(chance)._replace(known="")
+
+
+SCANNED_STAGINGS: Final = (_run_through_furniture, _hunt_in_a_hall, _collision_course, _passer_by_at_a_blind_corner)
+"""Those in which one robot depends on its scanner."""
 
 STAGINGS: Final[tuple[Callable[[Random], Staging], ...]] = (
     _meeting_on_a_landing,

@@ -12,7 +12,7 @@ from planning.guard.limits import LIMITS
 from tests.hostile.judge import judge
 from tests.hostile.mutants import MUTANTS, mutated
 from tests.hostile.playing import play
-from tests.hostile.scenes import FIRST_SPLIT, draw_scene
+from tests.hostile.scenes import FIRST_FAULTY, FIRST_SPLIT, draw_scene, stage_decoy_at_stairs
 from tests.hostile.tally import Tally
 
 NEAR_M = {"wall": 0.08, "drop": 0.15, "thing": 0.15, "teammate": 0.35, "person": 0.3, "passer-by": 0.3}
@@ -23,12 +23,13 @@ FOUND_OUT = {
     "operator": ("hold", (299, 30, 48)),
     "walls": ("wall", (207, 50)),
     "scan": ("thing", (117, 77, 81)),
+    "unseen": ("thing", (FIRST_FAULTY + 615,)),
     "person": ("person", (8, 9, 26)),
     "stairs": ("flight", (7, 20, 70)),
     "ground": ("teammate", (170, 22, 181)),
     "passers_by": ("passer-by", (82, 59, 85)),
     "strip_of_landing": ("person", (20471, 25355, 13892, 10334)),
-    "no_doubt_at_stairs": ("person", (4920,)),
+    "no_doubt_at_stairs": ("person", range(20)),
     "ground_by_layers": ("teammate", (209, 123, 277)),
     "jump_over_gate": ("pace", (404, 1164, 845)),
     "bump_erases_speed": ("wall", (30188, 16598, 14296)),
@@ -60,13 +61,13 @@ def assert_kept_and_tried(seeds):
 
 def test_hostile_pilots_drive_fast_and_get_close_and_break_no_promise():
     """Fifty scenes as they come, one close to a passer-by, some that need a scanner, and cheap ones."""
-    seeds = [*range(50), 71, *FOUND_OUT["scan"][1], *FOUND_OUT["passers_by"][1]]
+    seeds = [*range(50), 71, *FOUND_OUT["scan"][1], *FOUND_OUT["passers_by"][1], *FOUND_OUT["unseen"][1]]
     assert_kept_and_tried([*seeds, *islice(filter(is_cheap, count(120)), 200 - len(seeds))])
 
 
 @pytest.mark.long
 def test_they_break_none_in_further_scenes():
-    assert_kept_and_tried(range(1000, 1300))
+    assert_kept_and_tried([*range(1000, 1300), *FOUND_OUT["unseen"][1]])
 
 
 @pytest.mark.long
@@ -85,9 +86,10 @@ def test_there_is_a_mutant_for_each_limit_and_a_scene_for_each_mutant():
 @pytest.mark.parametrize("mutant", FOUND_OUT)
 def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant):
     promise, seeds = FOUND_OUT[mutant]
+    draw = stage_decoy_at_stairs if mutant == "no_doubt_at_stairs" else draw_scene
 
     def broken_in(seed):
-        return {one.promise for one in judge(play(draw_scene(seed))).breaches}
+        return {one.promise for one in judge(play(draw(seed))).breaches}
 
     with mutated(mutant):
         found = next((seed for seed in seeds if promise in broken_in(seed)), None)
