@@ -169,7 +169,12 @@ GATES = {
         "protocol/buses/zenoh_settings.py",
         "agents/ros2/zenoh_node.py",
     ],
-    "rerun": ["agents/peer/recording/", "launcher/review/judging/recordings.py"],
+    "rerun": [
+        "agents/peer/recording/",
+        "launcher/review/judging/recordings.py",
+        "launcher/simulate/studies/scans/recording.py",
+    ],
+    "rosbags": ["launcher/simulate/studies/scans/bag_file.py"],
     "rerun_bindings": ["agents/peer/recording/"],
     "cyclonedds": ["agents/ros2/"],
     "serial": ["agents/uwb/serial_kit.py"],

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import math
 import os
+import shlex
+from collections.abc import Callable
 from pathlib import Path
 from typing import Annotated, Literal
 
 import typer
 
-from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import plainly, tell
+from launcher.commands.options import AsJson, ProfileOption, choose_teller
+from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
+from launcher.terminal import FARTHEST_M, plainly, print_json, progress_bar, tell
 
 app = typer.Typer(no_args_is_help=True, help="Run an experiment, and write its figures with their data as CSV files.")
 
@@ -60,6 +64,48 @@ def ranges(
         else:
             text = study_target(folder, known, speed_m_s, bound_m, tell)
         _conclude(text, folder)
+
+
+@app.command()
+def scans(
+    bag: Annotated[Path, typer.Argument(help="The folder of a ROS 2 bag, or a .bag, .db3 or .mcap file.")],
+    named_map: Annotated[
+        str | None, typer.Option("--map", help="The map of the floor that the robot drove on.")
+    ] = None,
+    start: Annotated[
+        str | None, typer.Option(metavar="X,Y,DEGREES", help="The robot's first pose in that map, if no localiser ran.")
+    ] = None,
+    profile: ProfileOption = None,
+    topic: Annotated[str | None, typer.Option(help="The topic of the scans, if the bag has several.")] = None,
+    settings: Annotated[
+        list[str] | None,
+        typer.Option("--set", metavar="KEY=VALUE", help="A scenario key of the robots, such as options.no_echo=zero."),
+    ] = None,
+    output: Output = None,
+    as_json: AsJson = False,
+) -> None:
+    """Play a bag of your laser scanner through the guard: how often would it slow the robot, and why?"""
+    with plainly():
+        first = None if start is None else _read_start(start, has_map=named_map is not None)
+        map_file = None if named_map is None else find_map(named_map, Path(), "--map: ")
+        from launcher.simulate.studies.scans.bag import read_bag
+        from launcher.simulate.studies.scans.replay import Replay
+        from launcher.simulate.studies.scans.robot import make_robot
+        from launcher.simulate.studies.scans.study import load_plan, study_scans
+
+        robot = make_robot(profile, settings or ())
+        log, name = read_bag(bag, topic, robot.options, in_map=map_file is not None, start=first), bag.resolve().stem
+        parts = "planning.maps", "planning.steering", "planning.scans"
+        folder = _made(output, f"scans-{name}", *parts, say=choose_teller(as_json))
+        replay = Replay(log, robot, None if map_file is None else load_plan(map_file, log))
+        with progress_bar(f"Playing {name}") as advance:
+            study = study_scans(folder, name, replay, advance)
+        if as_json:
+            words = {"assumptions": study.assumptions, "remedies": study.remedies, "recording": str(study.recording)}
+            print_json(study.findings, words)
+        else:
+            for line in (*study.lines, f"See the recording with: rerun {shlex.quote(str(study.recording))}"):
+                tell(line)
 
 
 @app.command()
@@ -147,8 +193,21 @@ def topology(
         _conclude(study_topology(folder, seeds, duration_s, tell=tell), folder)
 
 
-def _made(output: Path | None, name: str, package: Literal["planning", "estimation"]) -> Path:
-    """Make the output folder before any work is done, then compile the package's kernels.
+def _read_start(text: str, *, has_map: bool) -> tuple[float, float, float]:
+    """The pose of ``--start`` in metres and radians. Raises ScenarioFault if it is none."""
+    if not has_map:
+        raise ScenarioFault("--start is a pose in a map; give --map, too")
+    try:
+        x, y, heading_deg = map(float, text.split(","))
+    except ValueError:
+        x = y = heading_deg = math.nan
+    if not (math.hypot(x, y) <= FARTHEST_M and abs(heading_deg) <= 360.0):
+        raise ScenarioFault(f"--start: '{text}' is not a pose; write it in metres and degrees, for example 3.5,-2,90")
+    return x, y, math.radians(heading_deg)
+
+
+def _made(output: Path | None, name: str, *parts: str, say: Callable[[str], None] = tell) -> Path:
+    """Make the output folder before any work is done, then compile these parts of the kernels.
 
     Raises:
         ScenarioFault: nothing can be written there.
@@ -164,7 +223,7 @@ def _made(output: Path | None, name: str, package: Literal["planning", "estimati
         raise ScenarioFault(f"--output {folder}: you may not write to that folder; name another")
     from launcher.kernels import warm_up
 
-    warm_up(tell, [package])
+    warm_up(say, parts)
     return folder
 
 

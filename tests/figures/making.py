@@ -14,7 +14,7 @@ from pathlib import Path
 from tests.figures.page import describe_commit, describe_machine, write_block
 from tests.figures.table import MissingInput, Size, Table
 
-TABLES = ("yardstick", "tags", "ranges", "signals")
+TABLES = ("yardstick", "tags", "ranges", "signals", "scans")
 """The tables of the manual. They are printed with their aims, and written without them."""
 
 RATIOS = ("simulation-cost", "live-cost", "growth", "start")

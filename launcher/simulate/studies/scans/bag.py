@@ -1,0 +1,124 @@
+"""Makes a log of the messages of a bag: finds the robot's poses, and the scanner's place on the robot."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+import numpy as np
+
+from agents.hardware.frames import SAME_FRAME, Place, composed, inverted
+from agents.ros2.body_place import place_of, stamp_of
+from agents.ros2.locating.tf_place import BASE_FRAMES, SHARED, TfPlace
+from agents.ros2.locating.transforms import TransformTree
+from agents.ros2.options import Ros2Options
+from launcher.simulate.studies.scans.bag_file import BagMessage, UnfitBag, read_messages
+from launcher.simulate.studies.scans.log import LaserLog, LoggedPose, LoggedScan
+
+SHORTEST_S: Final = 3.0
+"""Fewer seconds of scans tell nothing."""
+
+BACK_S, AHEAD_S = 1.0, 600.0
+"""A clock has been set if it steps back or ahead by more between two scans."""
+
+FARTHER_M, FARTHER_SHARE = 0.2, 0.08
+"""A scanner moves if such a share of its steady echoes is so much farther than usual. Walkers shorten rays."""
+
+
+def read_bag(path: Path, topic: str | None, options: Ros2Options, *, in_map: bool, start: Place | None) -> LaserLog:
+    """The drive that a bag has recorded.
+
+    Args:
+        path: of the bag.
+        topic: as for :func:`read_messages`.
+        options: of the robot's driver.
+        in_map: whether the poses have to be in the frame of a map. Otherwise the odometry's frame will do.
+        start: the robot's first pose in that map; None: the bag's transforms tell it.
+
+    Raises:
+        UnfitBag: the bag cannot be read, or lacks something that has no substitute.
+    """
+    messages = list(read_messages(path, topic, options))
+    try:
+        log = _make_log(messages, options, options.frame.lstrip("/") if in_map and start is None else None)
+    except ValueError as problem:
+        raise UnfitBag(f"{path}: {problem}") from problem
+    if start is None:
+        return log
+    frame = composed(start, inverted(log.poses[0].odometry))
+    return replace(log, poses=[one._replace(frame=frame) for one in log.poses])
+
+
+def _make_log(messages: Sequence[BagMessage], options: Ros2Options, map_frame: str | None) -> LaserLog:
+    scans = [LoggedScan(one.arrived_s, one.message) for one in messages if one.kind == "scan"]
+    topic, assumptions = next(one.topic for one in messages if one.kind == "scan"), []
+    _check_times(scans, topic)
+    scanner, tf = scans[0].message.header.frame_id.lstrip("/"), TfPlace(replace(options, tf=SHARED), lambda: False)
+    tree = tf.trees[SHARED]
+    for one in messages:
+        if one.kind in ("tf", "tf_static"):
+            tree.hear(one.message, one.arrived_s if one.kind == "tf" else None)
+    if odometry := next((one.message for one in messages if one.kind == "odometry"), None):
+        tf.base_frame = odometry.child_frame_id.lstrip("/")
+    bases = [frame for frame in tree.chain(scanner) if frame.rpartition("/")[2] in BASE_FRAMES]
+    tf.base_frame = tf.base_frame or options.base_frame.lstrip("/") or (bases[-1] if bases else "")
+    if (mount := tf.scanner(scanner) if options.scanner_at is None else (options.scanner_at, False)) is None:
+        assumptions.append(
+            f"No transform leads to '{scanner}', so the scanner is taken to look ahead from the robot's centre. "
+            "If it does not, record /tf_static or set options.scanner_at."
+        )
+    tree.forget_motion()
+    if not (poses := list(_find_poses(messages, tree, "" if odometry else tf.base_frame, map_frame))):
+        if map_frame is not None:
+            remedy = "record /tf while the localiser runs, or give the robot's first pose with --start"
+            raise ValueError(f"no transform leads from '{map_frame}' to the robot; {remedy}")
+        poses = _stand(scans, topic)
+        assumptions.append("The bag has no odometry, so the robot is taken to stand, and its scans to be on time.")
+    if min(poses[-1].arrived_s, scans[-1].arrived_s) - max(poses[0].arrived_s, scans[0].arrived_s) < SHORTEST_S:
+        raise ValueError(f"less than {SHORTEST_S:g} s of the scans on {topic} have poses; record both for a minute")
+    return LaserLog(topic, scans, poses, *(mount or (SAME_FRAME, False)), assumptions)
+
+
+def _check_times(scans: Sequence[LoggedScan], topic: str) -> None:
+    if scans[-1].arrived_s - scans[0].arrived_s < SHORTEST_S:
+        raise ValueError(f"the scans on {topic} last less than {SHORTEST_S:g} s; record a drive of a minute")
+    steps_s = np.diff([(one.arrived_s, stamp_of(one.message)) for one in scans], axis=0)
+    if (jumps := ((steps_s < -BACK_S) | (steps_s > AHEAD_S)).any(axis=1)).any():
+        at_s = scans[int(jumps.argmax())].arrived_s
+        raise ValueError(f"the time of the scans on {topic} jumps at {at_s:.1f} s; record after the clocks are set")
+
+
+def _find_poses(
+    messages: Sequence[BagMessage], tree: TransformTree, base: str, map_frame: str | None
+) -> Iterator[LoggedPose]:
+    """The poses of the odometry, or those that tf gives the frame ``base``. The tree has the static transforms."""
+    stamp_s = None
+    for kind, _, arrived_s, message in messages:
+        if kind == "tf":
+            tree.hear(message, arrived_s)
+        links = (tree.links[frame] for frame in tree.chain(base)[:-1])
+        link = next((one for one in links if one.heard_s is not None), None)
+        if kind == "odometry":
+            parent, stamp_s, place = message.header.frame_id.lstrip("/"), stamp_of(message), place_of(message)
+        elif link is not None and link.stamp_s != stamp_s and (driven := tree.lookup(link.parent, base)):
+            parent, stamp_s, place = link.parent, link.stamp_s, driven.on_floor()
+        else:
+            continue
+        if (frame := tree.lookup(map_frame or parent, parent)) is not None:
+            yield LoggedPose(arrived_s, stamp_s, place, frame.on_floor())
+
+
+def _stand(scans: Sequence[LoggedScan], topic: str) -> list[LoggedPose]:
+    """The poses of a robot that stands. Raises ValueError if the scans show that it moves."""
+    rays = (one.message.ranges for one in scans if len(one.message.ranges))
+    ranges_m = np.array([one[np.linspace(0, len(one) - 1, 180).astype(int)] for one in rays]).reshape(-1, 180)
+    echoes = np.isfinite(ranges_m) & (ranges_m > 0.0)
+    if (steady := np.where(echoes, ranges_m, np.nan)[:, echoes.sum(axis=0) > 0.5 * len(echoes)]).size:
+        is_farther = steady > np.nanmedian(steady, axis=0) + FARTHER_M
+        if is_farther.mean() > FARTHER_SHARE:
+            raise ValueError(f"the scanner of {topic} moves, and the bag has no odometry; record /odom or /tf, too")
+    ahead_s = float(np.median([stamp_of(one.message) - one.arrived_s for one in scans]))
+    times_s = np.arange(scans[0].arrived_s, scans[-1].arrived_s + 0.1, 0.05).tolist()
+    return [LoggedPose(time_s, time_s + ahead_s, SAME_FRAME) for time_s in times_s]

@@ -1,0 +1,108 @@
+"""Counts what the guard has said in a replay, and what the scanner has done."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+
+import msgspec
+import numpy as np
+
+from agents.hardware.ray_watch import DEGREES, in_degrees
+from launcher.simulate.studies.scans.log import LaserLog
+from launcher.simulate.studies.scans.replay import Answer, Period, Replay
+from planning.arrays import Bools
+
+
+class Slowing(msgspec.Struct, frozen=True):
+    """How often the guard has refused a speed."""
+
+    of_s: float
+    """The time for which it was asked."""
+    share: float | None
+    """None if it was never asked."""
+    causes: dict[str, float]
+    """The parts of that share, the greatest first. Each period counts for the cause that slows the robot most."""
+
+
+class Findings(msgspec.Struct, frozen=True, kw_only=True):
+    """The figures of one replay. Shares run from 0 to 1, and sectors are as in the option ``body_sectors_deg``."""
+
+    topic: str
+    scans: int
+    duration_s: float
+    rate_hz: float
+    without_echo: dict[str, float]
+    """The share of all rays for each spelling."""
+    age_s: float | None
+    """The median age of a scan's first ray when the robot takes it; None if all scans were refused."""
+    top_m_s: float
+    as_driven: Slowing
+    """For the recorded velocity, while the robot drove forward."""
+    at_top_speed: Slowing
+    """For the top speed straight ahead, all the time."""
+    body_sectors_deg: list[list[int]]
+    dead_sectors_deg: list[list[int]]
+    troubles: dict[str, str]
+    """For the causes ``pose`` and ``no_scan``, the robot's most frequent complaint."""
+
+
+def find(replay: Replay, watch: Callable[[Period, Answer | None, Answer], None]) -> Findings:
+    """Play a log. ``watch`` gets each period, and the answers for the driven speed, if any, and the top speed."""
+    log, body, rays = replay.log, replay.robot.body, replay.view.rays
+    driven, fastest, ages_s = [], [], []
+    own, dead = np.zeros((2, DEGREES))
+    troubles = {"pose": Counter[str](), "no_scan": Counter[str]()}
+    for period in replay.periods():
+        fastest.append(period.ask(body.top_m_s))
+        if period.drives:
+            driven.append(period.ask(period.speed_m_s, period.turning_rad_s))
+        watch(period, driven[-1] if period.drives else None, fastest[-1])
+        if period.trouble:
+            troubles["pose" if period.scene is None else "no_scan"][period.trouble] += 1
+        if (scan := period.scan) is not None and scan.bearings_rad is not None and scan.age_s is not None:
+            # The robot learns its body only in motion. Echoes from within its radius show it in a standing one, too.
+            is_own = rays.is_own.copy()
+            is_own[in_degrees(scan.bearings_rad[scan.ranges_m < body.radius_m])] = True
+            own, dead = own + is_own, dead + rays.is_dead
+            ages_s.append(scan.age_s)
+    rate_hz, mount_deg = replay.robot.briefing.rates.control_hz, round(np.degrees(log.mount[2]))
+    is_own, is_dead = (np.roll(counts > 0.5 * len(ages_s), mount_deg) for counts in (own, dead))
+    for first, last in replay.robot.options.body_sectors_deg:
+        is_dead &= (np.arange(DEGREES) - first) % DEGREES > (last - first) % DEGREES
+    return Findings(
+        topic=log.topic,
+        scans=len(log.scans),
+        duration_s=log.duration_s,
+        rate_hz=(len(log.scans) - 1) / log.duration_s,
+        without_echo=_count_spellings(log),
+        age_s=float(np.median(ages_s)) if ages_s else None,
+        top_m_s=body.top_m_s,
+        as_driven=_sum_up(driven, rate_hz),
+        at_top_speed=_sum_up(fastest, rate_hz),
+        body_sectors_deg=_list_sectors(is_own),
+        dead_sectors_deg=_list_sectors(is_dead & ~is_own),
+        troubles={cause: said.most_common(1)[0][0] for cause, said in troubles.items() if said},
+    )
+
+
+def _sum_up(answers: Sequence[Answer], rate_hz: float) -> Slowing:
+    counts = Counter(one.cause for one in answers if one.cause)
+    causes = {cause: count / len(answers) for cause, count in counts.most_common()}
+    return Slowing(len(answers) / rate_hz, counts.total() / len(answers) if answers else None, causes)
+
+
+def _count_spellings(log: LaserLog) -> dict[str, float]:
+    counts, rays = np.zeros(3), 0
+    for _, message in log.scans:
+        ranges_m, rays = message.ranges, rays + len(message.ranges)
+        counts += np.sum([ranges_m > message.range_max, ranges_m == 0.0, np.isnan(ranges_m)], axis=1)
+    return dict(zip(("inf", "zero", "nan"), (counts / max(rays, 1)).tolist(), strict=True))
+
+
+def _list_sectors(degrees: Bools) -> list[list[int]]:
+    """The runs among 360 degrees, a degree wider on each side, since rays may be two degrees apart."""
+    wider = degrees | np.roll(degrees, 1) | np.roll(degrees, -1)
+    firsts = np.flatnonzero(wider & ~np.roll(wider, 1)).tolist()
+    runs = ((first, first + int(np.roll(wider, -first).argmin()) - 1) for first in firsts)
+    return [[(angle + 180) % DEGREES - 180 for angle in run] for run in runs]

@@ -1,0 +1,174 @@
+"""Plays a log through a robot's own code: the reader, the checks, the surveyor, the local grid and the guard.
+
+As in a mission, the robot takes the newest scan in each control period. The loop is open: the robot drives as it was
+recorded, whatever the guard says. No leader revises the map, and everybody who walks is a passer-by.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any, Final, NamedTuple
+
+import numpy as np
+
+from agents.hardware.checked_scans import checked_scan
+from agents.hardware.frames import Place, composed
+from agents.hardware.pose_judge import PoseJudge
+from agents.hardware.scanned import Scanned
+from agents.mapping.known_bodies import KnownBodies
+from agents.mapping.map_tables import Atlas
+from agents.mapping.surveyor import Surveyor
+from agents.peer.planners import roadmap_for
+from agents.ros2.body_place import BodyPlace
+from agents.ros2.laser import LaserReader
+from agents.ros2.locating.locator import SILENT_S
+from agents.scene.scan_view import ScanView
+from launcher.simulate.studies.scans.log import LaserLog
+from launcher.simulate.studies.scans.robot import StudiedRobot
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.guard.body import BodyState
+from planning.guard.scene import Commands, Motion, Scene
+from planning.guard.verdict import judge
+from planning.segments import NO_CAPSULES
+from planning.world.world import World
+from protocol.messages import Point, State
+
+SETTLES_S: Final = 2.0
+"""The first seconds fill the grid, and are not judged. In a mission, the robot stands for longer before it sets off."""
+
+DRIVES_M_S: Final = 0.08
+"""A robot drives if it moves forward faster than this."""
+
+HALL_M: Final = 50.0
+"""Without a map, the plan is an empty hall with its walls so far from the drive."""
+
+
+class Answer(NamedTuple):
+    """What the guard says to a robot that would keep its velocity."""
+
+    cause: str
+    """Empty if it may. Otherwise the name of a limit, or ``pose``, ``no_scan`` or ``passer_by``."""
+    speed_m_s: float
+    """The speed that the robot is told next."""
+
+
+class Period(NamedTuple):
+    """One control period."""
+
+    time_s: float
+    place: Place
+    """Of the robot, in the map."""
+    speed_m_s: float
+    turning_rad_s: float
+    """As recorded, but no faster than the studied robot."""
+    scene: Scene | None
+    """None if the robot has no pose that it trusts."""
+    message: Any = None
+    scan: Scanned | None = None
+    """The new scan as it came, and as it was accepted."""
+    trouble: str = ""
+    """Why the pose or that scan was refused."""
+
+    @property
+    def drives(self) -> bool:
+        """Whether the recorded robot drives forward."""
+        return self.speed_m_s > DRIVES_M_S
+
+    def ask(self, speed_m_s: float, turning_rad_s: float = 0.0) -> Answer:
+        """Ask the guard whether a robot with this velocity may keep it."""
+        if (scene := self.scene) is None:
+            return Answer("pose", 0.0)
+        late_s = scene.body.usual_s
+        place = composed(self.place, (speed_m_s * late_s, 0.0, turning_rad_s * late_s))
+        scene = replace(scene, motion=Motion(BodyState(*place, speed_m_s, turning_rad_s), speed_m_s))
+        verdict = judge(scene, Commands(np.array([speed_m_s]), np.array([turning_rad_s])))
+        cause, hazard = verdict.limit_of(0)
+        if cause and any(permit.speeds is None for _, permit in verdict.permits):
+            cause = "no_scan"
+        return Answer(cause if hazard is None else "passer_by", float(verdict.speeds_m_s[0]))
+
+
+class Replay:
+    """One pass through a log. ``plan`` is the map that the poses are in, and has to hold some of them; or None."""
+
+    def __init__(self, log: LaserLog, robot: StudiedRobot, plan: Environment | None) -> None:
+        track, options = np.array([one.place[:2] for one in log.poses]), robot.options
+        (x0, y0), (x1, y1) = track.min(axis=0) - HALL_M, track.max(axis=0) + HALL_M
+        floor = plan or Environment([(x0, y0), (x1, y0), (x1, y1), (x0, y1)])
+        x, y = track[floor.contains(track).argmax()].tolist()
+        tables = Atlas(roadmap_for(robot.briefing, World(floor, (x, y)))).plan
+        self.log, self.robot, self.plan = log, robot, plan
+        self.reader = LaserReader(log.topic, options.no_echo, options.body_sectors_deg)
+        self.view = ScanView(robot.traits, floor.space, needs_scans=True)
+        self._place = BodyPlace(options.frame, "the odometry's topic", "")
+        self._judge, self._walls = PoseJudge(plan, robot.traits.pose_error_m), tables.plan_walls
+        self._surveyor = Surveyor(robot.traits, lambda: tables, _Nobody(), self.view, _Report(), lambda *_: None)
+
+    def periods(self) -> Iterator[Period]:
+        """Each period after :data:`SETTLES_S`. :attr:`view` belongs to the one that was yielded last."""
+        poses, scans = deque(self.log.poses), deque(self.log.scans)
+        began_s, period_s = max(poses[0].arrived_s, scans[0].arrived_s), 1.0 / self.robot.briefing.rates.control_hz
+        for now_s in np.arange(began_s, max(scans[-1].arrived_s, poses[-1].arrived_s), period_s).tolist():
+            while poses and poses[0].arrived_s <= now_s:
+                pose = poses.popleft()
+                self._place.take(pose.place, 0.0, pose.stamp_s, pose.arrived_s, pose.odometry, is_spread=True)
+            message = None
+            while scans and scans[0].arrived_s <= now_s:
+                message = scans.popleft().message
+            period = self._live(message, now_s)
+            if now_s >= began_s + SETTLES_S:
+                yield period
+
+    def _live(self, message: Any, now_s: float) -> Period:
+        body, silent_s, pose = self.robot.body, self._place.silent_s(now_s), self._place.pose(now_s, math.inf)
+        speed_m_s, turning_rad_s = self.log.velocity_at(self._place.newest_stamp_s + silent_s)
+        scan, trouble = (None, "") if message is None else self._read(message, (pose.x_m, pose.y_m), silent_s)
+        pose, scan = self._judge.judge(pose, scan, now_s)
+        doubt = self._judge.doubt if silent_s <= SILENT_S else "its odometry falls silent; check its base and network"
+        if scan is not None and not doubt:
+            list(self._surveyor.handle(scan, now_s))
+        x, y, heading_rad = pose.x_m + self.view.shift[0], pose.y_m + self.view.shift[1], pose.heading_rad or 0.0
+        reading = self.view.read(self._walls, body)
+        scene = Scene(
+            body=body, motion=Motion(BodyState(x, y, heading_rad, 0.0, 0.0)), lease_s=1.0, is_held=False,
+            walls=reading.walls, door_slack_m=reading.door_slack_m, scan=self.view.scene(reading, (), now_s),
+            ground=np.array([(x, y, x, y, HALL_M)]),
+        )  # fmt: skip
+        velocity = min(speed_m_s, body.top_m_s), turning_rad_s
+        return Period(now_s, (x, y, heading_rad), *velocity, None if doubt else scene, message, scan, doubt or trouble)
+
+    def _read(self, message: Any, position: Point, silent_s: float) -> tuple[Scanned | None, str]:
+        log, place = self.log, self._place
+        try:
+            read = self.reader.read(
+                message, place, place.frame, log.mount, is_upside_down=log.is_upside_down, silent_s=silent_s
+            )
+        except ValueError as problem:
+            return None, str(problem)
+        scan = checked_scan(read, position)
+        return (scan, "") if isinstance(scan, Scanned) else (None, str(scan))
+
+
+class _Nobody(KnownBodies):
+    """A log has no teammates, no base station and no ranged person."""
+
+    def __init__(self) -> None:
+        self.names, self.radii_m, self._persons = [], np.zeros(0), ()
+
+    def teammates(self, _: float) -> Floats:
+        return NO_CAPSULES
+
+    def on_team(self, hits: Floats, _: Floats) -> Bools:
+        return np.zeros(len(hits), np.bool_)
+
+
+@dataclass
+class _Report:
+    """What the surveyor would tell the team."""
+
+    state: State | None = None
+    person_at: Point | None = None

@@ -1,0 +1,80 @@
+"""The robot whose guard is asked. It is built from the keys of ``[robots]``, as in a mission."""
+
+from __future__ import annotations
+
+import json
+import re
+import tomllib
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from agents.briefing import Briefing, RobotTraits
+from agents.hardware.profiles import AMCL_ERROR_M, ROS_LATENCY_S, ROS_USUAL_LATENCY_S, ProfileName
+from agents.mission import brief
+from agents.ros2.options import Ros2Options
+from agents.scene.body import SteeredBody
+from launcher.describe.scenario_file.drivers import checked_drivers
+from launcher.describe.scenario_file.preparation import make_mission
+from launcher.describe.scenario_file.scenario import ScenarioFault, parse_scenario
+
+NAME: Final = "robot1"
+
+SMALL_AND_FAST: Final = {
+    "radius_m": 0.17,
+    "speed_m_s": 1.5,
+    "deceleration_m_s2": 3.0,
+    "turning_rad_s": 2.0,
+    "pose_error_m": AMCL_ERROR_M,
+    "latency_s": ROS_LATENCY_S,
+    "usual_latency_s": ROS_USUAL_LATENCY_S,
+    "options.scan": "scan",
+}
+"""The robot without a profile. It brakes and turns like a Jackal."""
+
+# No driver is started. With a router among them, its options do not ask for cyclonedds.
+_FIXED: Final = {"count": 1, "scanner": True, "driver": "ros2", "options.zenoh_router": "tcp/127.0.0.1:7447"}
+_OTHERS: Final = 'map = "office"\nbase.position = [0, 0]\nagent = { start = [0, 0], speed_m_s = 1.5, radius_m = 0.2 }'
+
+
+class StudiedRobot(NamedTuple):
+    """The only robot of a team, with the options of its ROS 2 driver."""
+
+    briefing: Briefing
+    traits: RobotTraits
+    body: SteeredBody
+    options: Ros2Options
+
+
+def make_robot(profile: ProfileName | None, settings: Sequence[str] = ()) -> StudiedRobot:
+    """The robot of a profile, with some keys of ``[robots]`` set as ``KEY=VALUE``.
+
+    Raises:
+        ScenarioFault: a scenario would not take a setting.
+    """
+    stock = {**_FIXED, **(SMALL_AND_FAST if profile is None else {"profile": profile})}
+    keys = {key: json.dumps(value) for key, value in stock.items()} | dict(map(_read_setting, settings))
+    place, lines = Path("--set"), (f"{key} = {value}" for key, value in keys.items())
+    try:
+        scenario = parse_scenario("\n".join([_OTHERS, "[robots]", *lines]), place)
+    except tomllib.TOMLDecodeError:
+        raise ScenarioFault("--set: a table is given as a value; set single keys, as in options.no_echo=zero") from None
+    drivers = checked_drivers(place, scenario)
+    briefing = brief(make_mission(scenario, ((0.0, 0.0),), None, drivers, None))
+    traits, options = briefing.team.robots[NAME], Ros2Options(NAME, **drivers[NAME].options)
+    body = SteeredBody.of(traits, briefing.team.door_radii, briefing.rates, options.limits)
+    return StudiedRobot(briefing, traits, body, options)
+
+
+def _read_setting(setting: str) -> tuple[str, str]:
+    """The key, and the value in TOML. A text needs no quotes, because a shell removes them."""
+    if not (found := re.fullmatch(r"((?:options\.)?\w+) *= *([ -~]*)", setting, re.ASCII)):
+        raise ScenarioFault(f"--set {setting}: write a key of [robots] and its value, as in options.no_echo=zero")
+    key, value = found.groups()
+    if key in (*_FIXED, "profile", NAME):
+        raise ScenarioFault(f"--set {setting}: the study plays one ROS 2 robot, as --profile names it; leave this out")
+    try:
+        tomllib.loads(f"value = {value}")
+    except tomllib.TOMLDecodeError:
+        return key, json.dumps(value)
+    return key, '"inf"' if (key, value) == ("options.no_echo", "inf") else value  # TOML has a number of that name

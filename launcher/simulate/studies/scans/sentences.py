@@ -1,0 +1,106 @@
+"""Puts the findings of a replay into words, and names remedies."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from launcher.simulate.studies.scans.findings import Findings, Slowing
+from launcher.simulate.studies.scans.replay import Replay
+from planning.guard.limits import SILENT_S
+
+NOTABLE: Final = 0.05
+"""A smaller share of the time, or of the rays, needs no remedy."""
+
+CAUSES: Final = {
+    "pose": "no trusted pose",
+    "no_scan": "no fresh scan",
+    "walls": "a wall of the map",
+    "scan": "an obstacle",
+    "passer_by": "a passer-by",
+    "unseen": "floor without echoes",
+}
+
+SPELLINGS: Final = {"inf": "infinity", "zero": "0", "nan": "NaN"}
+
+
+def describe(found: Findings) -> Iterator[str]:
+    """The lines that tell the figures."""
+    age = "All were refused." if found.age_s is None else f"The robot gets them {found.age_s:.2f} s old."
+    yield f"{found.topic} has {found.scans} scans in {found.duration_s:.0f} s, at {found.rate_hz:.1f} Hz. {age}"
+    if blanks := [f"{_percent(one)} read {SPELLINGS[key]}" for key, one in found.without_echo.items() if one >= 1e-3]:
+        yield f"Of their rays, {' and '.join(blanks)}."
+    if found.dead_sectors_deg:
+        sectors_deg = " and ".join(f"from {first}° to {last}°" for first, last in found.dead_sectors_deg)
+        yield f"The rays {sectors_deg} bring no echo where others do. 0° is ahead."
+    if (driven := found.as_driven).share is None:
+        yield "The robot never drove forward."
+    else:
+        slowed = _percent(driven.share)
+        yield f"The guard would have slowed the robot for {slowed} of its {driven.of_s:.0f} s of driving."
+        yield from _list_causes(driven)
+    denied = _percent(found.at_top_speed.share or 0.0)
+    yield f"The guard would have denied {found.top_m_s:.2g} m/s straight ahead for {denied} of the whole time."
+    yield from _list_causes(found.at_top_speed)
+
+
+def list_assumptions(replay: Replay) -> Iterator[str]:
+    """What the figures take for granted."""
+    yield from replay.log.assumptions
+    if replay.plan is None:
+        yield "Without --map, the pose is not checked, and a ray that fails at a wall can pass for free floor."
+
+
+def list_remedies(found: Findings, replay: Replay) -> Iterator[str]:
+    """What the user can do, first about the scanner and then about each notable cause. Keys are of ``[robots]``."""
+    yield from _fit_scanner(found, replay)
+    driven, fastest = found.as_driven.causes, found.at_top_speed.causes
+    notable = {cause for causes in (driven, fastest) for cause, share in causes.items() if share >= NOTABLE}
+    if "pose" in notable:
+        yield f"The robot does not trust its pose: {found.troubles['pose']}."
+    if "no_scan" in notable and "no_scan" in found.troubles:
+        yield f"The robot refuses scans: {found.troubles['no_scan']}."
+    elif "no_scan" in notable:
+        yield (
+            f"Scans come late or pause, and the robot stands when its last one is {SILENT_S} s old. "
+            "Check the scanner's clock, the network and the load of the robot's computer."
+        )
+    if "passer_by" in notable:
+        yield (
+            "See in the recording whether the passers-by are people. If they are furniture, check the odometry and "
+            "the scanner's place on the robot (options.scanner_at), and give a --map that has the furniture."
+        )
+    if "unseen" in notable:
+        yield (
+            "The robot crawls where its rays bring no echo. Clean and uncover the scanner. Put matt tape on the "
+            "glass or the dark surfaces behind the unseen floor in the recording."
+        )
+    # At its top speed, any robot has to brake for what is ahead.
+    if driven.get("scan", 0.0) + driven.get("walls", 0.0) >= NOTABLE and not found.body_sectors_deg:
+        yield "The robot drove nearer to things than the guard allows. Clear its path, or check --profile and radius_m."
+
+
+def _fit_scanner(found: Findings, replay: Replay) -> Iterator[str]:
+    options, limits, blanks = replay.robot.options, replay.robot.traits.scanner_limits, found.without_echo
+    if options.no_echo != "zero" and blanks["zero"] + blanks["nan"] >= NOTABLE and blanks["inf"] < 1e-3:
+        yield 'The scanner reports a missing echo as 0 or NaN. Set options.no_echo = "zero".'
+    if found.body_sectors_deg:
+        sectors = [*map(list, options.body_sectors_deg), *found.body_sectors_deg]
+        yield f"The scanner sees the robot's own body. Set options.body_sectors_deg = {sectors}."
+    if limits is not None and found.rate_hz < 0.8 * limits.rate_hz:
+        yield f"The guard counts on {limits.rate_hz:g} scans a second. Set scan_hz = {found.rate_hz:.1f}."
+    if limits is not None and (reach_m := replay.log.scans[0].message.range_max) < 0.99 * limits.reach_m:
+        yield f"The guard counts on a reach of {limits.reach_m:g} m. Set scan_reach_m = {reach_m:.1f}."
+
+
+def name_cause(cause: str) -> str:
+    """The words for a cause. A limit that has none goes by its name."""
+    return CAUSES.get(cause, cause)
+
+
+def _list_causes(slowing: Slowing) -> Iterator[str]:
+    return (f"{_percent(share):>10}  {name_cause(cause)}" for cause, share in slowing.causes.items())
+
+
+def _percent(share: float) -> str:
+    return f"{100.0 * share:.1f} %"

@@ -1,0 +1,93 @@
+"""Writes small bags of a robot that drives along a bare room. The rays are cast here, without the product."""
+
+import math
+
+import numpy as np
+from rosbags import rosbag1, rosbag2
+from rosbags.typesys import Stores, get_types_from_msg, get_typestore
+
+ROOM = [(0.0, 0.0), (9.0, 0.0), (9.0, 5.0), (0.0, 5.0)]
+START, SPEED_M_S = (2.0, 2.0), 0.5
+"""The odometry begins at 0, and the robot drives along x."""
+
+AHEAD_M, TURNED_DEG = 0.1, 90
+"""The scanner's place on the robot."""
+
+BEARINGS_DEG = (np.arange(360) + TURNED_DEG + 180) % 360 - 180
+"""Of the rays, from the robot's forward direction."""
+
+RECORDER_S, ROBOT_S = 1_700_000_000, 5_000
+"""The two clocks when the bag begins."""
+
+
+def cast(x, y, walker):
+    rays = np.exp(1j * (np.radians(BEARINGS_DEG) + 1e-9))
+    ranges_m = np.minimum((9.0 * (rays.real > 0) - x) / rays.real, (5.0 * (rays.imag > 0) - y) / rays.imag)
+    if walker is not None:
+        arms = (complex(*walker) - complex(x, y)) / rays
+        hits = (abs(arms.imag) < 0.2) & (arms.real > 0)
+        ranges_m[hits] = arms.real[hits] - np.sqrt(0.2**2 - arms.imag[hits] ** 2)
+    return ranges_m
+
+
+def write_bag(folder, storage="db3", topics=("/scan", "/odom", "/tf", "/tf_static"), **drive):
+    """Write the messages of `_drive` on each topic that ends with their name, and return the bag's path."""
+    is_ros1 = storage == "bag"
+    store, path = get_typestore(Stores.ROS1_NOETIC if is_ros1 else Stores.ROS2_HUMBLE), folder / "drive"
+    if is_ros1:
+        store.register(get_types_from_msg("geometry_msgs/TransformStamped[] transforms", "tf2_msgs/msg/TFMessage"))
+        writer, encode = rosbag1.Writer(path := path.with_suffix(".bag")), store.serialize_ros1
+    else:
+        plugin = rosbag2.StoragePlugin.MCAP if storage == "mcap" else rosbag2.StoragePlugin.SQLITE3
+        writer, encode = rosbag2.Writer(path, version=9, storage_plugin=plugin), store.serialize_cdr
+    connections = {}
+    with writer:
+        for time_s, name, kind, fields in _drive(**drive):
+            for topic in (one for one in topics if one.endswith(name)):
+                if topic not in connections:
+                    connections[topic] = writer.add_connection(topic, kind, typestore=store)
+                data = encode(_message(store, kind, fields), kind)
+                writer.write(connections[topic], RECORDER_S * 10**9 + round(1e9 * time_s), data)
+    return path
+
+
+def _drive(seconds=5.0, speed_m_s=SPEED_M_S, late_s=0.0, walker=lambda _: None, spoil=lambda ranges_m: ranges_m):
+    mount = _link(0.0, "base_link", "laser", AHEAD_M, 0.0, math.radians(TURNED_DEG))
+    yield 0.0, "tf_static", "tf2_msgs/msg/TFMessage", {"transforms": [mount]}
+    for time_s in np.arange(0.0, seconds, 0.125).tolist():
+        pose = {"position": {"x": speed_m_s * time_s}, "orientation": {"w": 1.0}}
+        odometry = {"header": _header(time_s, "odom"), "child_frame_id": "base_link", "pose": {"pose": pose}}
+        yield time_s, "odom", "nav_msgs/msg/Odometry", odometry
+        links = [_link(time_s, "map", "odom", *START), _link(time_s, "odom", "base_link", speed_m_s * time_s, 0.0)]
+        yield time_s, "tf", "tf2_msgs/msg/TFMessage", {"transforms": links}
+        ranges_m = spoil(cast(START[0] + AHEAD_M + speed_m_s * (time_s - late_s), START[1], walker(time_s)))
+        scan = {"header": _header(time_s - late_s, "laser"), "ranges": ranges_m.astype(np.float32)}
+        scan |= {"angle_increment": math.radians(1.0), "range_min": 0.02, "range_max": 12.0}
+        yield time_s, "scan", "sensor_msgs/msg/LaserScan", scan
+
+
+def _header(time_s, frame):
+    sec, nanosec = divmod(round(1e9 * (ROBOT_S + time_s)), 10**9)
+    return {"stamp": {"sec": sec, "nanosec": nanosec}, "frame_id": frame}
+
+
+def _link(time_s, parent, child, x, y, turn_rad=0.0):
+    rotation = {"z": math.sin(turn_rad / 2), "w": math.cos(turn_rad / 2)}
+    transform = {"translation": {"x": x, "y": y}, "rotation": rotation}
+    return {"header": _header(time_s, parent), "child_frame_id": child, "transform": transform}
+
+
+def _message(store, kind, given):
+    """A message with the given fields, and zeros in all others."""
+    values = {}
+    for name, (node, detail) in store.fielddefs[kind][1]:
+        if node.name == "NAME":
+            values[name] = _message(store, detail, given.get(name, {}))
+        elif node.name == "BASE":
+            values[name] = given.get(name, 0)
+        elif name == "transforms":
+            values[name] = [_message(store, detail[0][1], one) for one in given[name]]
+        else:
+            (_, (number_type, _)), length = detail
+            values[name] = given.get(name, np.zeros(length, number_type))
+    return store.types[kind](**values)
