@@ -31,8 +31,8 @@ def describe(found: Findings) -> Iterator[str]:
     if blanks := [f"{_percent(one)} read {SPELLINGS[key]}" for key, one in found.without_echo.items() if one >= 1e-3]:
         yield f"Of their rays, {' and '.join(blanks)}."
     if found.dead_sectors_deg:
-        sectors_deg = " and ".join(f"from {first}° to {last}°" for first, last in found.dead_sectors_deg)
-        yield f"The rays {sectors_deg} bring no echo where others do. 0° is ahead."
+        sectors_deg = ", ".join(f"{first}° to {last}°" for first, last in found.dead_sectors_deg)
+        yield f"These rays bring no echo where others do, with 0° ahead: {sectors_deg}."
     if (driven := found.as_driven).share is None:
         yield "The robot never drove forward."
     else:
