@@ -349,7 +349,7 @@ def map_scans() -> None:
     match_scan((1.0, 1.0), POINTS, walls, 0.2)
     expectation = Expectation(walls, walls, walls, walls, walls)
     grid = ScanGrid(expectation)
-    grid.add((1.0, 1.0), np.zeros(2), np.ones(2), np.ones(2, dtype=np.bool_))
+    grid.add((1.0, 1.0), np.zeros(2), np.ones(2), np.ones(2, dtype=np.bool_), hides_failures=True)
     grid.use_map(expectation)
     grid.contradictions()
     points = np.ones((2, 2))

@@ -1,4 +1,4 @@
-"""Tells which hits of a scan are teammates, the person or the base station. They do not belong in the map.
+"""Tells which hits of a scan are teammates, people or the base station. They do not belong in the map.
 
 The person is also worth finding for its own sake. A range has no direction, and a scan does not tell people apart. But
 the one body that stands at the range just measured is the person, and that places them across a corridor.
@@ -14,12 +14,15 @@ import numpy as np
 from agents.briefing import Person, Rates, Team
 from agents.driver import patience_s
 from agents.radio import Radio
+from agents.scene.passers_by import STRIDE_M, WALKED_M, Mover
+from agents.scene.scan_view import FOLLOWED_M
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.lying_watch import BODY_M
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.latest_reports import LatestReports
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats, Ints
+from planning.mapping.moved_hits import find_near
 from planning.mapping.scan_grid import REACH_M
 from planning.segments import find_clear
 from planning.unfolding import Unfolding
@@ -43,6 +46,12 @@ WIDEST_M: Final = 0.75
 
 STEP_M: Final = 0.2
 """A gap of more than this between neighbouring hits begins a new run."""
+
+LEGS_M: Final = 0.45
+"""A run of hits that is no wider may be a leg, or two side by side."""
+
+PAUSE_S: Final = 2.0
+"""A walker who has stood for longer enters the map, so that robots plan their paths around them."""
 
 SILENT_S: Final = 2.0
 """A worn tag may miss its answers for so long in full sight. Its wearer must not enter the map meanwhile."""
@@ -147,6 +156,25 @@ class KnownBodies:
         return x, y
 
 
+def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequence[Mover]) -> Bools:
+    """Which hits may be on somebody who walks: (m,) bool. A foot rests long enough in each step to pass for a thing.
+
+    Args:
+        origin: of the rays; metres, map frame.
+        hits: (m, 2) in the order of their rays.
+        on_open_floor: (m,): which of them the map does not explain.
+        movers: as they are after this scan. Nobody is followed far away, so whatever is slim there counts as legs.
+    """
+    if not on_open_floor.any():
+        return on_open_floor
+    runs, widths_m = _runs(hits)
+    walks = (widths_m <= LEGS_M)[runs] & (np.hypot(*(hits - origin).T) > FOLLOWED_M - WALKED_M)
+    for mover in movers:
+        if not mover.stands or (mover.has_walked and mover.seen_s < mover.moved_s + PAUSE_S):
+            walks |= find_near(hits, mover.hits, STEP_M)
+    return np.asarray(walks & on_open_floor)
+
+
 def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfolding | None) -> Bools:
     person, known = located.person, located.source.where(now_s)
     is_gone = located.source.is_out_of_sight(now_s - SILENT_S * located.wears_tag)
@@ -160,14 +188,13 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
     beyond_m = np.hypot(*(hits - centre).T) - (radius_m + walked_m + person.radius_m + 0.1)
     if located.may_lie(now_s):  # mapped as an obstacle, the body would push the set off the person
         return np.asarray(beyond_m <= BODY_M)
-    near: Bools = beyond_m <= 0.0
+    runs, widths_m = _runs(hits)
+    strides_m = max(0.5 * STRIDE_M - person.radius_m, 0.0) * (widths_m <= LEGS_M)[runs]  # legs swing out of the disc
+    near: Bools = beyond_m <= strides_m
     if (own := _fresh_range(located, now_s)) is not None:
         off_m = np.abs(np.hypot(*(hits - own.anchor).T) - own.range_m)
-        near &= off_m <= _slack_m(person, own, now_s) + person.radius_m
-    if radius_m <= SURE_M or not near.any():
-        return near
-    runs, widths_m = _runs(hits)
-    return np.asarray(near & (widths_m <= WIDEST_M)[runs])
+        near &= off_m <= _slack_m(person, own, now_s) + person.radius_m + strides_m
+    return near if radius_m <= SURE_M else np.asarray(near & (widths_m <= WIDEST_M)[runs])
 
 
 def _fresh_range(located: LocatedPerson, now_s: float) -> TimedRange | None:

@@ -7,7 +7,7 @@ second. A new leader first waits for the latest revision that any voter has.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Final
@@ -40,6 +40,10 @@ REVISING: Final = "revising the map"
 PERIOD_S: Final = 1.0
 """Least time between two revisions."""
 
+QUIET_S: Final = 5.0
+"""A slight change waits for so long after a revision, or for a greater change. Each revision costs all peers new
+tables, and robots avoid what they scan without the map."""
+
 LOOK_S: Final = 0.1
 """Time between two looks at what is due."""
 
@@ -71,6 +75,9 @@ class _Term:
     """Robot → what has blocked it; under the empty name, a doubt."""
     revises_s: float = -math.inf
     """When the next revision may be made."""
+    postponed: Collection[Index] = ()
+    quiet_until_s: float = -math.inf
+    """The tiles with slight changes, and until when those wait."""
     complaints: set[str] = field(default_factory=set)
 
 
@@ -202,10 +209,12 @@ class MapMaker:
         """What the robots have found since the last revision; None if there is nothing."""
         areas = self._map.revised.areas
         aged = age_blockages(areas, self._link_watch.places(now_s), now_s) if areas else MapNews()
-        if not (term.seen or term.added or aged.removed):
+        is_quiet = now_s < term.quiet_until_s
+        if not (term.seen or term.added or aged.removed or (term.postponed and not is_quiet)):
             return None
         seen = [(index, cells) for _, index, cells in term.seen]
-        return MapNews(seen, aged.removed, [*aged.added, *term.added.values()])
+        added = [*aged.added, *term.added.values()]
+        return MapNews(seen, aged.removed, added, postponed=term.postponed, may_postpone=is_quiet)
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
         job, self._job = self._job, None
@@ -219,8 +228,11 @@ class MapMaker:
             yield from self._map.commit(revised.tables, now_s)
             # A slow host has to plan, too, and jobs run one after the other.
             term.revises_s = max(term.revises_s, now_s + 2.0 * done.duration_s)
+            term.quiet_until_s = now_s + QUIET_S
         elif not revised.refusal:
             term.revises_s = now_s
+        if not is_order:
+            term.postponed = revised.postponed
         if revised.tiles or not revised.refusal:
             term.tiles = self._map.revision, revised.tiles
         if revised.refusal:

@@ -14,6 +14,7 @@ from agents.driver import CLEARANCE_M
 from agents.leading.planner.team_planner import TeamPlanner
 from agents.mapping.areas import corrected_floor, shape_of, shapes_of
 from agents.mapping.patches import PLAN
+from agents.mapping.questions import first_doubts
 from agents.policies.roadmap import Roadmap
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.silent_radio import HiddenGround
@@ -28,7 +29,7 @@ from planning.links.link_model import LinkModel
 from planning.mapping.expectation import Expectation
 from planning.mapping.raster import CELL_M, edges_of
 from planning.mapping.scan_grid import CLEAR
-from planning.mapping.things import fits_between_rays
+from planning.mapping.things import fits_between_rays, is_thin
 from planning.paths.geodesic_table import GeodesicTable
 from planning.world.corrected_floor import CorrectedFloor, floor_like
 from planning.world.corrected_world import corrected_world
@@ -62,6 +63,11 @@ class Atlas:
     def tables(self, corrections: MapCorrections) -> MapTables:
         """The tables of a revision. Nothing is computed yet."""
         return self.plan if corrections == PLAN else self._revised(corrections)
+
+    @cached_property
+    def legs(self) -> list[shapely.Polygon]:
+        """The thin obstacles of the plan. A map that was made by a scanner draws legs thicker than they are."""
+        return [*filter(is_thin, map(shapely.Polygon, self.roadmap.world.possible.holes))]
 
     def _find_possible(self, doubted: tuple[MapArea, ...]) -> Environment:
         plan = self.roadmap.world
@@ -111,9 +117,9 @@ class MapTables:
 
     @cached_property
     def alarming(self) -> tuple[MapArea, ...]:
-        """The doubted areas in which no operator has opened anything, and the areas that are seen through."""
+        """The first doubt of each place in which no operator has opened anything, and all that is seen through."""
         opened = shapely.union_all(shapes_of(self.corrections.areas, {"opened"}))
-        doubted = (area for area in self.doubted if not shape_of(area).intersects(opened))
+        doubted = (area for area in first_doubts(self.doubted) if not shape_of(area).intersects(opened))
         return (*doubted, *(area for area in self.corrections.areas if area.kind == "seen_through"))
 
     @cached_property
@@ -208,12 +214,12 @@ class MapTables:
         """What scanners should see. They know nothing of operators' orders, nor of what a bumper has felt."""
         floor, areas = self.floor, self.corrections.areas
         things = shapely.union_all(shapes_of(areas, {"obstacle", "thin"}))
-        thin = shapely.union_all([one for one in shapes_of(areas, {"thin"}) if fits_between_rays(one)])
+        thin = [one for one in shapes_of(areas, {"thin"}) if fits_between_rays(one)]
         return Expectation(
             floor=edges_of(shapely.difference(floor.ground, things) if areas else floor.ground),
             unwalled=np.array(self._plan.possible.walls),
             seen=np.concatenate([floor.seen_walls, edges_of(things)]),
-            thin=edges_of(thin),
+            thin=edges_of(shapely.union_all([*thin, *self._atlas.legs])),
             frontier=floor.frontier,
         )
 

@@ -9,16 +9,21 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
+import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
 from agents.mapping.areas import area_of, corrected_floor, shape_of, shapes_of
+from agents.mapping.wall_check import DOUBTED_M
 from planning.environment import Environment
 from protocol.messages import MapArea
 
 ROOM_M: Final = 0.15
 """Floor in a wall is worth a question if some of it is this far from all walls that remain. Else the wall is only
 displaced a little."""
+
+LEAST_M: Final = 0.5
+"""A place that is smaller in every direction is no door, but a chair of the plan or the tip of a wall."""
 
 RIM_M: Final = 0.05
 """Questions, and what their answers open, reach so far onto the floor around, so that rounding leaves no seam."""
@@ -30,19 +35,30 @@ MOST_CORNERS: Final = 64
 def with_questions(plan: Environment, areas: Sequence[MapArea], since_s: float) -> list[MapArea]:
     """The areas of a revision, with one question for each connected place that is seen through and not closed.
 
-    A question whose place has grown or shrunk keeps its time. A new one gets the mission time ``since_s``.
+    A question has the time at which its place was first doubted or asked about, or else the mission time ``since_s``.
+    Doubts never leave the map, so that time outlasts a change of shape, a door that shuts for a while, and the leader.
     """
     asked = [area for area in areas if area.kind == "seen_through"]
+    earlier = [area for area in areas if area.kind in ("seen_through", "doubted")]
     undecided, ground = _undecided(plan, areas)
     questions = []
     if not undecided.is_empty:
         roomy = shapely.buffer(ground, -ROOM_M, quad_segs=2)
         for part in shapely.get_parts(undecided):
-            if part.intersects(roomy):
-                times_s = (area.since_s for area in asked if shape_of(area).intersects(part))
+            if part.intersects(roomy) and 2.0 * shapely.minimum_bounding_radius(part) >= LEAST_M:
+                times_s = (area.since_s for area in earlier if shape_of(area).intersects(part))
                 questions.append(area_of("seen_through", _around(part), min(times_s, default=since_s)))
     kept = [area for area in areas if area.kind != "seen_through" or area in questions]
     return [*kept, *(area for area in questions if area not in asked)]
+
+
+def first_doubts(doubted: Sequence[MapArea]) -> list[MapArea]:
+    """The doubted areas without those that only carry an earlier one farther along its wall."""
+    shapes = [*map(shape_of, doubted)]
+    cores = [shape.buffer(LEAST_M - DOUBTED_M) for shape in shapes]
+    pairs = shapely.STRtree(shapes).query(np.array(cores, dtype=np.object_), "intersects").T.tolist()
+    later = {row for row, other in pairs if doubted[other].since_s < doubted[row].since_s}
+    return [area for row, area in enumerate(doubted) if row not in later]
 
 
 def opened_by_answer(plan: Environment, areas: Sequence[MapArea], shape: shapely.Polygon) -> list[MapArea]:

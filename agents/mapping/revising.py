@@ -42,6 +42,9 @@ AHEAD_S: Final = 0.2
 NIBBLE_M: Final = 0.04
 """Found floor that reaches no deeper into a wall of the plan, from either side, casts no doubt on it."""
 
+SLIGHT_M: Final = 0.25
+"""A change is slight if only thin things come or go, and the outlines of obstacles move by no more than this."""
+
 
 @dataclass(frozen=True, eq=False)
 class MapNews:
@@ -57,6 +60,10 @@ class MapNews:
     """Whether the plan's walls stay within ``opened``."""
     only_seen: bool = False
     """Whether all stays within ``opened``, except the plan's walls that scanners see through."""
+    postponed: Collection[Index] = ()
+    """The tiles whose changes the last job has postponed."""
+    may_postpone: bool = False
+    """Whether a slight change is left for a later revision."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -69,6 +76,8 @@ class Revised:
     """The tables of the new revision, ready for planning; None if nothing has changed."""
     refusal: str = ""
     """Why the news cannot enter the map."""
+    postponed: Collection[Index] = ()
+    """The tiles whose slight changes are not in the map yet."""
 
 
 def revise(
@@ -93,12 +102,14 @@ def revise(
         else:
             opened = _open(areas, news.opened, known)
         areas = [area for area in opened if not news.keeps_walls or area.kind != "opened" or area in areas]
-    if changed := {index for index, _ in news.seen}:
+    if changed := {*news.postponed, *(index for index, _ in news.seen)}:
         areas = _with_things(plan, _with_floor(plan, areas, known, changed), known, changed)
     areas += _doubts(atlas, [area for area in areas if area not in before.areas], areas, now_s + AHEAD_S)
     areas = with_questions(plan, areas, now_s + AHEAD_S)
     if tuple(areas) == before.areas:
         return Revised(known)
+    if news.may_postpone and _is_slight(before.areas, areas):
+        return Revised(known, postponed=changed)
     if not is_within_limits(areas):
         return Revised(known, refusal=f"the map would have more than {MOST_AREAS} areas or {MOST_CORNERS} corners")
     tables = atlas.tables(MapCorrections(revision=revision, areas=tuple(areas)))
@@ -124,6 +135,14 @@ def find_things(
     known = _add_cells(areas, tiles, seen)
     revised = _with_things(plan, [*areas], known, {index for index, _ in seen})
     return FoundThings([area for area in revised if area.kind in ("obstacle", "thin")], known)
+
+
+def _is_slight(before: Sequence[MapArea], after: Sequence[MapArea]) -> bool:
+    def is_matched(area: MapArea) -> bool:
+        shape, others = shape_of(area), shapes_of(after if area in before else before, {"obstacle"})
+        return bool(shapely.union_all([*filter(shape.intersects, others)]).buffer(SLIGHT_M).covers(shape))
+
+    return all(area.kind == "thin" or (area.kind == "obstacle" and is_matched(area)) for area in {*before} ^ {*after})
 
 
 def _add_cells(

@@ -16,7 +16,7 @@ import numpy as np
 
 from agents.briefing import MATCHED_M, RobotTraits
 from agents.hardware.frames import composed
-from agents.mapping.known_bodies import KnownBodies
+from agents.mapping.known_bodies import KnownBodies, on_walkers
 from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
 from agents.role import Effect, Event, Publish, Scanned, Woken
@@ -145,8 +145,8 @@ class Surveyor:
         if now_s < self._added_s + SCAN_S or (building is not None and find_tilt(building, scan.origin) is not None):
             return  # the ranges of a tilted scanner are too long for the map
         self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
-        marks[marks] = ~known
-        grid.add(scan.starts, scan.angles_rad, ranges_m, marks)
+        marks[marks] = ~(known | on_walkers(scan.origin, scan.hits, kinds.on_open_floor, self._view.movers))
+        grid.add(scan.starts, scan.angles_rad, ranges_m, marks, hides_failures=scan.hides_failures)
         if now_s >= self._told_s + TELL_S:
             self._told_s = now_s
             if tiles := tuple(pack_tile(index, grid.tile(index)) for index in self._due(grid, now_s)):

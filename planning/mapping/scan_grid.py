@@ -1,8 +1,10 @@
 """What one robot has scanned around itself, and where that contradicts the map.
 
 Each cell has odds, which hits raise and passing rays lower. Three hits in a row make a cell occupied, so a passer-by
-marks none. Two rays make an unknown cell free, and eight an occupied one. The grid moves with the robot, and forgets
-what it leaves behind: the map remembers that.
+marks none. Two rays make an unknown cell free, and eight a cell that was hit, so furniture that echoes only now and
+then stays. The grid moves with the robot, and forgets what it leaves behind: the map remembers that.
+
+A *blank* ray has no echo. If it may have failed, it contradicts nothing, and only explores.
 """
 
 from __future__ import annotations
@@ -28,6 +30,13 @@ HIT, MISS, BEFORE_HIT, LEAST, MOST = 3, -2, -2, -6, 12
 """Odds: what a scan adds, the least that a hit is added to, and their bounds."""
 
 FREE_UP_TO, OCCUPIED_FROM = -4, 7
+
+HELD, THIN_HELD = 7, 30
+"""So many scans pass a cell after a hit without making it free, and so many at a thin thing."""
+
+VIEWS, BLANK_REACH_M = 10, 4.0
+"""An unexplored cell is free when rays that may have failed have passed it in so many scans, from within this distance.
+Far surfaces fail too steadily for any number of scans."""
 
 CLEAR: Final = 3
 """A free cell contradicts a wall or a thing only if all within so many cells are free. Else that is only displaced."""
@@ -66,6 +75,8 @@ class ScanGrid:
         """The tile at index (0, 0); None before the first scan."""
         self._odds = np.zeros((TILES * TILE, TILES * TILE), dtype=np.int8)
         self._flags = np.zeros_like(self._odds)
+        self._holds, self._views = np.zeros_like(self._odds), np.zeros_like(self._odds)
+        """For each cell, how many more passing scans its last hit outlasts, and how many blank scans have passed it."""
         self._stamps, self._stamp = np.zeros(self._odds.shape, dtype=np.int32), 0
         """The number of the scan that has changed each cell last, and that of the last scan."""
         self._longest_m = 0.0
@@ -77,7 +88,9 @@ class ScanGrid:
             before, self._flags = self._flags, expectation.flags(self._corner, self._odds.shape)
             _forget_overruled(self._odds, before, self._flags, self._stamps, self._stamp)
 
-    def add(self, origins: ArrayLike, angles_rad: Floats, ranges_m: Floats, marks: Bools) -> None:
+    def add(
+        self, origins: ArrayLike, angles_rad: Floats, ranges_m: Floats, marks: Bools, *, hides_failures: bool = False
+    ) -> None:
         """Take in a scan of n rays.
 
         Args:
@@ -86,14 +99,20 @@ class ScanGrid:
             ranges_m: (n,) infinite where a ray hit nothing. Such a ray counts up to the longest range ever measured,
                 and passes no wall of the plan, which may be of glass. NaN where a ray failed, which changes no cell.
             marks: (n,) False where a ray ends on somebody who will move on.
+            hides_failures: whether an infinite range may be a failure, too.
         """
         starts = np.broadcast_to(origins, (len(ranges_m), 2))
         self.centre(tuple(starts[len(starts) // 2].tolist()))
         self._longest_m = max(self._longest_m, float(ranges_m.max(initial=0.0, where=np.isfinite(ranges_m))))
         self._stamp += 1
         starts, reach = np.ascontiguousarray(starts / CELL_M - self._corner), min(self._longest_m, REACH_M) / CELL_M
-        _add_hits(self._odds, self._stamps, self._stamp, starts, angles_rad, ranges_m / CELL_M, marks, reach)
-        _add_misses(self._odds, self._stamps, self._stamp, self._flags, starts, angles_rad, ranges_m / CELL_M, reach)
+        is_unsure = np.isinf(ranges_m) & hides_failures
+        ranges = np.where(is_unsure, np.nan, ranges_m / CELL_M)
+        cells = self._odds, self._holds, self._stamps, self._stamp, self._flags
+        _add_hits(*cells, starts, angles_rad, ranges, marks, reach)
+        _add_misses(*cells, starts, angles_rad, ranges, reach)
+        if hides_failures and len(self._expectation.frontier):
+            _explore(*cells, self._views, starts, angles_rad, is_unsure, min(reach, BLANK_REACH_M / CELL_M))
 
     def centre(self, origin: tuple[float, float]) -> None:
         """Move the grid, if need be, so that it holds all within reach of a position (metres)."""
@@ -101,7 +120,8 @@ class ScanGrid:
         if self._first is not None and max(abs(wanted[0] - self._first[0]), abs(wanted[1] - self._first[1])) <= 1:
             return
         shifts = (TILES, TILES) if self._first is None else (wanted[0] - self._first[0], wanted[1] - self._first[1])
-        self._odds, self._first = _shifted(self._odds, shifts), (wanted[0], wanted[1])
+        self._odds, self._holds, self._views = (_shifted(one, shifts) for one in (self._odds, self._holds, self._views))
+        self._first = wanted[0], wanted[1]
         self._flags = self._expectation.flags(self._corner, self._odds.shape)
         self._stamps[:] = 0
 
@@ -149,8 +169,10 @@ def _shifted(cells: Int8s, tiles: Index) -> Int8s:
 @kernel
 def _add_hits(
     odds: Int8s,
+    holds: Int8s,
     stamps: Int32s,
     stamp: int,
+    flags: Int8s,
     starts: Floats,
     angles: Floats,
     ranges: Floats,
@@ -174,6 +196,7 @@ def _add_hits(
             i, j = int(u + (u0 - u) * step / steps), int(v + (v0 - v) * step / steps)
             if 0 <= i < size and 0 <= j < size and stamps[i, j] != stamp:
                 stamps[i, j], odds[i, j] = stamp, min(max(odds[i, j], BEFORE_HIT) + HIT, MOST)
+                holds[i, j] = THIN_HELD if flags[i, j] & THIN else HELD
         has_before, u0, v0 = True, u, v
 
 
@@ -181,6 +204,7 @@ def _add_hits(
 @kernel
 def _add_misses(
     odds: Int8s,
+    holds: Int8s,
     stamps: Int32s,
     stamp: int,
     flags: Int8s,
@@ -211,8 +235,48 @@ def _add_misses(
                 if not (0 <= i < size and 0 <= j < size) or (is_blank and flags[i, j] & PLAN_WALL):
                     break
                 if stamps[i, j] != stamp and (along < THIN_REACH or not flags[i, j] & THIN):
-                    stamps[i, j], odds[i, j] = stamp, max(odds[i, j] + MISS, LEAST)
+                    stamps[i, j], odds[i, j] = stamp, max(odds[i, j] + MISS, BEFORE_HIT if holds[i, j] else LEAST)
+                    holds[i, j] = max(holds[i, j] - 1, 0)
                 along += stride
+
+
+@borrowing
+@kernel
+def _explore(
+    odds: Int8s,
+    holds: Int8s,
+    stamps: Int32s,
+    stamp: int,
+    flags: Int8s,
+    views: Int8s,
+    starts: Floats,
+    angles: Floats,
+    is_blank: Bools,
+    reach: float,
+) -> None:
+    """Count a view of the unexplored cells between blank rays, up to anything that is mapped or has echoed."""
+    size, rays = len(odds), len(angles)
+    for ray in range(rays):
+        after = (ray + 1) % rays
+        wedge = (angles[after] - angles[ray] + math.pi) % (2.0 * math.pi) - math.pi
+        if not (is_blank[ray] and is_blank[after]) or abs(wedge) > WIDEST_RAD:
+            continue
+        lines = math.ceil(1.42 * reach * abs(wedge))
+        for line in range(lines):
+            angle = angles[ray] + wedge * line / lines
+            dx, dy = math.cos(angle), math.sin(angle)
+            for along in range(int(reach)):
+                i, j = int(starts[ray, 0] + along * dx), int(starts[ray, 1] + along * dy)
+                if not (0 < i < size - 1 and 0 < j < size - 1) or flags[i, j] & (PLAN_WALL | EXPLAINED):
+                    break
+                if flags[i, j] & (FLOOR | FRONTIER) == FLOOR and odds[i, j] < OCCUPIED_FROM:
+                    continue
+                if holds[i, j] or holds[i - 1, j] or holds[i + 1, j] or holds[i, j - 1] or holds[i, j + 1]:
+                    break
+                if stamps[i, j] != stamp:
+                    stamps[i, j], views[i, j] = stamp, (views[i, j] + 1) % VIEWS
+                    if views[i, j] == 0:
+                        odds[i, j] = LEAST
 
 
 @borrowing

@@ -60,6 +60,16 @@ def test_a_leg_stops_wheels_and_no_sight():
 
 
 @pytest.mark.long
+def test_legs_that_appear_one_by_one_share_a_revision_and_a_door_does_not_wait():
+    places = (3.9, 1.0), (3.0, 0.3), (2.2, 1.6), (3.4, 1.7)
+    legs = [box(x, y, x + 0.05, y + 0.05, stops_sight=False, from_s=1.2 * n) for n, (x, y) in enumerate(places)]
+    team = in_ring(*legs, box(*DOOR, from_s=8.0), person=(1.0, 4.0), robots=((3.0, 1.0),), robot_speed_m_s=0.01)
+    assert team.until(8.0).tables().corrections.revision[1] == 2
+    assert shapely.dwithin(team.shape("thin"), shapely.points(places), 0.05).all()
+    assert not team.until(10.0).shape("obstacle").is_empty
+
+
+@pytest.mark.long
 def test_teammates_the_person_and_passers_by_leave_no_ghosts():
     team = in_ring(person=(4.5, 1.0), behaviour=walks((11.0, 4.0), (3.0, 1.0)), announces=False, **WHEELS).until(14.0)
     assert team.figures.total_distance_m > 5.0 and not team.trace.corrections

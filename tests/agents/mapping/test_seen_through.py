@@ -5,7 +5,7 @@ import pytest
 import shapely
 
 from agents.mapping.areas import area_of, corrected_floor, shape_of
-from agents.mapping.questions import opened_by_answer, with_questions
+from agents.mapping.questions import first_doubts, opened_by_answer, with_questions
 from planning.environment import Environment
 from planning.world.corrected_world import corrected_world
 from tests import corrected_maps
@@ -80,6 +80,23 @@ def test_a_question_keeps_its_time_and_fits_into_an_order():
     star = shapely.Polygon(np.column_stack([np.cos(angles), np.sin(angles)]) * (3 + np.sin(50 * angles))[:, None] - 2)
     (ragged,) = questions(PLAN, area_of("floor", star))
     assert len(ragged.outline) <= 64 and shape_of(ragged).covers(star - PLAN.polygon)
+
+
+def test_a_place_that_is_seen_through_again_keeps_the_time_of_its_doubt():
+    doubt = area_of("doubted", shape_of(GAP).buffer(1.5), 2.0)
+    assert [one.since_s for one in questions(PLAN, doubt, GAP, since_s=90.0)] == [2.0]
+
+
+def test_a_doubt_that_grows_along_its_wall_is_no_new_alarm_and_the_next_door_is_one():
+    first, grown, next_door = (
+        area_of("doubted", shapely.box(x, 0.0, x + 1.0, 0.2).buffer(1.5), since_s)
+        for x, since_s in ((0.0, 1.0), (2.5, 30.0), (-3.5, 60.0))
+    )
+    assert first_doubts([first, grown, next_door]) == [first, next_door] and first_doubts([]) == []
+
+
+def test_a_chair_of_the_plan_that_has_gone_is_no_question():
+    assert not questions(hall_with(3, 3, 3.3, 3.3), area("floor", 2.7, 2.7, 3.6, 3.6))
 
 
 HALL = Environment([(0, 0), (12, 0), (12, 7), (0, 7)], [[(0.01, 4.9), (9.5, 4.9), (9.5, 5.1), (0.01, 5.1)]])

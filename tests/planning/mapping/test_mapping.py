@@ -8,7 +8,7 @@ from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.mapping.expectation import Expectation
 from planning.mapping.found_floor import block_of, find_floor
-from planning.mapping.raster import CELL_M, OCCUPIED, assemble, centres_of, edges_of, inside, near
+from planning.mapping.raster import CELL_M, FREE, OCCUPIED, assemble, centres_of, edges_of, inside, near
 from planning.mapping.scan_grid import ScanGrid
 from planning.mapping.scan_matching import match_scan
 from planning.mapping.things import is_thin, revise_things
@@ -90,6 +90,52 @@ def test_somebody_who_walks_by_marks_no_cell():
     for step in range(30):
         scan(grid, ROOM, (0.0, 0.0), chance, [(-2.0 + 0.2 * step, 1.5, 0.2)])
         assert not grid.contradictions()
+
+
+def add_exact(grid, truth, failed=slice(0), **more):
+    """Add a scan from the origin in which some rays read infinite; the free cells that contradict the map."""
+    ranges_m = cast_rays((0.0, 0.0), 0.0, 360, 8.0, walls_of(truth), ())
+    ranges_m[failed] = np.inf
+    grid.add((0.0, 0.0), ANGLES, ranges_m, np.ones(360, bool), **more)
+    return sum(free for _, free in grid.contradictions().values())
+
+
+CART = shapely.box(1.5, 0.5, 2.7, 1.3)
+
+
+def grid_with_cart():
+    return ScanGrid(Expectation(edges_of(ROOM - CART), edges_of(ROOM), edges_of(CART), NOTHING, edges_of(ROOM)))
+
+
+@pytest.mark.parametrize("hides_failures", [False, True])
+def test_rays_that_may_have_failed_remove_no_thing_and_echoes_from_behind_it_do(hides_failures):
+    grid = grid_with_cart()
+    freed = [add_exact(grid, ROOM - CART, slice(60), hides_failures=hides_failures) for _ in range(40)]
+    assert any(freed) != hides_failures
+    assert any(add_exact(grid, ROOM, hides_failures=hides_failures) for _ in range(2))
+
+
+def test_a_thing_that_echoes_in_every_sixth_scan_stays():
+    rail = shapely.box(1.5, 0.5, 1.55, 1.0)
+    grid = ScanGrid(Expectation(edges_of(ROOM - rail), edges_of(ROOM), edges_of(rail), NOTHING, NOTHING))
+    assert not any(add_exact(grid, ROOM if step % 6 else ROOM - rail) for step in range(31))
+    assert any(add_exact(grid, ROOM) for _ in range(8)), "it goes when it has gone"
+
+
+def test_rays_that_may_have_failed_explore_a_hall_slowly_and_pass_no_wall_that_has_echoed_once():
+    hall, start = shapely.box(-2, -30, 30, 30), edges_of(shapely.box(-0.5, -0.5, 0.5, 0.5))
+    grid = ScanGrid(Expectation(start, edges_of(shapely.box(-99, -99, 99, 99)), NOTHING, NOTHING, start))
+
+    def free_after(scans, failed):
+        for _ in range(scans):
+            add_exact(grid, hall, failed, hides_failures=True)
+        tiles = {(column, row): grid.tile((column, row)) for column in range(-5, 5) for row in range(-5, 5)}
+        return centres_of(assemble(tiles, (-160, -160), (320, 320)) == FREE, (-160, -160))[:, 0]
+
+    free_after(1, slice(0))
+    assert free_after(5, slice(150, 210)).max() < 0.1
+    xs = free_after(30, slice(150, 210))
+    assert xs.min() > -2.0 and (xs > 0.0).sum() * CELL_M**2 == pytest.approx(0.5 * np.pi * 4.0**2, rel=0.05)
 
 
 def test_the_grid_remembers_what_stays_on_it_when_it_moves():

@@ -7,13 +7,13 @@ import { keep } from "./lists.js";
 /** @import {Rooms} from "./rooms.js" */
 /** @import {MapArea, Point} from "./types.js" */
 
-/** A place that was left closed is asked about again when it has grown by more than this. */
-const GROWN_M = 1;
+/** A place that was left closed includes all within this distance, and all that it grows into. */
+const AROUND_M = 1;
 
 /** @typedef {[Point, Point]} Box its least and its greatest corner */
 
 export class Questions {
-  /** @type {Box[]} the places that the operator of this page has left closed */
+  /** @type {MapArea[]} the places that the operator of this page has left closed */
   #declined = [];
 
   /**
@@ -34,7 +34,7 @@ export class Questions {
 
   /** @param {MapArea[]} areas of the map in force @param {Rooms} rooms */
   show(areas, rooms) {
-    const open = areas.filter((area) => area.kind === "seen_through" && !this.#isDeclined(boxOf(area)));
+    const open = areas.filter((area) => area.kind === "seen_through" && !this.#isDeclined(area));
     this.section.hidden = !open.length;
     open.sort((one, other) => (one.since_s ?? 0) - (other.since_s ?? 0) || boxOf(one)[0][0] - boxOf(other)[0][0]);
     const list = /** @type {HTMLElement} */ (this.section.querySelector("ul"));
@@ -61,7 +61,7 @@ export class Questions {
     yes.onclick = () => this.choose(openingSeen(area.outline, there));
     no.textContent = "Leave closed";
     no.onclick = () => {
-      this.#declined.push(box);
+      this.#declined.push(area);
       this.point(null);
     };
     entry.onpointerenter = yes.onfocus = no.onfocus = () => this.point(box);
@@ -69,11 +69,15 @@ export class Questions {
     entry.append(words, yes, no);
   }
 
-  /** @param {Box} box */
-  #isDeclined([low, high]) {
-    return this.#declined.some(([least, most]) =>
-      [0, 1].every((axis) => low[axis] >= least[axis] - GROWN_M && high[axis] <= most[axis] + GROWN_M),
-    );
+  /** @param {MapArea} area */
+  #isDeclined(area) {
+    const [low, high] = boxOf(area);
+    return this.#declined.some((declined) => {
+      const [least, most] = boxOf(declined);
+      const overlaps = [0, 1].every((axis) => low[axis] <= most[axis] && high[axis] >= least[axis]);
+      if (overlaps && area.since_s === declined.since_s) return true; // a place keeps its time as it grows
+      return [0, 1].every((axis) => low[axis] >= least[axis] - AROUND_M && high[axis] <= most[axis] + AROUND_M);
+    });
   }
 }
 

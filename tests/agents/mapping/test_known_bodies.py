@@ -1,0 +1,42 @@
+"""The legs of people stay out of the map."""
+
+from types import SimpleNamespace
+
+import numpy as np
+import pytest
+
+from agents.driver import DiscDriver
+from agents.hardware.scanned import Scanned
+from agents.mapping.known_bodies import LocatedPerson, _on_person
+from planning.environment import Environment
+from planning.environment.ray_cast import cast_rays
+from tests.agents.mapping.mapped_team import MappedTeam
+
+HALL = Environment([(0, 0), (9, 0), (9, 8), (0, 8)])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("x", [4.0, 7.5], ids=["followed", "too far to be followed"])
+def test_the_resting_foot_of_a_slow_walker_is_no_thing(x, monkeypatch):
+    team = MappedTeam(HALL, (0.5, 3.0), (0.5, 5.0), [(2.0, 4.0)], truth=HALL, robot_speed_m_s=0.01)
+    honest, seen = DiscDriver.scan, []
+
+    def with_walker(body):
+        """Each foot rests for 0.8 s, while the other swings a metre."""
+        if (scan := honest(body)) is None:
+            return None
+        strides, phases = np.divmod(team.team.time.now_s / 1.6 + np.array([0.0, 0.5]), 1.0)
+        feet = np.column_stack([(x, x + 0.2), strides + np.minimum(2.0 * phases, 1.0) + (1.0, 0.5), (0.07, 0.07)])
+        seen.append(feet)
+        return Scanned(scan.origin, np.radians(np.arange(360)), cast_rays(scan.origin, 0.0, 360, 8.0, HALL.walls, feet))
+
+    monkeypatch.setattr(DiscDriver, "scan", with_walker)
+    assert not team.until(7.0).trace.corrections and len(seen) > 30
+
+
+def test_a_leg_in_full_stride_is_on_the_person_and_a_cupboard_as_near_is_not():
+    place = SimpleNamespace(circle=((0.0, 0.0), 0.0))
+    source = SimpleNamespace(where=lambda now_s: (place, now_s), is_out_of_sight=lambda _: False)
+    located = LocatedPerson(SimpleNamespace(radius_m=0.17, speed_m_s=1.3), source, lambda: None)
+    hits = np.vstack([np.linspace((0.38, 0.0), (0.48, 0.0), 3), np.linspace((-0.5, 0.4), (0.5, 0.4), 20)])
+    assert _on_person(located, hits, 1.0, None).tolist() == [True] * 3 + [False] * 20
