@@ -42,6 +42,9 @@ a gap of five cells, since the gates of two things hide it."""
 SNAPS_M: Final = PLAN_GATE_M + SEEN_GATE_M + 2.5 * CELL_M
 """A thing that comes so near to a wall reaches to it. The gates around both hide the ends of a shut door."""
 
+LEG_M: Final = 3.5 * CELL_M
+"""Cells that span no more are a leg. It reaches to no wall, or it would stop sight."""
+
 GROWN_M: Final = 0.03
 """A thing reaches so far beyond the centres of its cells."""
 
@@ -128,13 +131,13 @@ def _groups(cells: Floats) -> Iterator[Floats]:
 def _cover(cells: Floats, walls: BaseGeometry, tiles: Tiles) -> list[shapely.Polygon]:
     """A rectangle around some cells, or their hull, or the same for each half of them."""
     corners = np.asarray(shapely.points(shapely.get_coordinates(shapely.MultiPoint(cells).convex_hull)))
-    lines = shapely.shortest_line(corners[shapely.dwithin(corners, walls, SNAPS_M)], walls)
+    length_m = np.ptp(cells, axis=0).max()
+    lines = shapely.shortest_line(corners[shapely.dwithin(corners, walls, SNAPS_M) & (length_m > LEG_M)], walls)
     points = np.concatenate([cells, shapely.get_coordinates(lines)])
     hull = shapely.MultiPoint(points).convex_hull
     grown = shapely.buffer(
         shapely.simplify(hull, CELL_M), 2.0 * GROWN_M, cap_style="square", join_style="mitre", mitre_limit=1.5
     )
-    length_m = np.ptp(cells, axis=0).max()
     if shapely.minimum_clearance(shapely.oriented_envelope(grown)) <= DEEPEST_M:
         for thing in (_rectangle(points, hull), grown):
             if length_m <= 2.0 * LINKED_M or not _is_passed(thing, tiles):
