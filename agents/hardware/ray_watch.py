@@ -19,12 +19,15 @@ DEGREES: Final = 360
 SAME_M, FLICKERS_S = 0.06, 2.0
 """An echo from the body keeps its range within this distance, and comes at least once in this time."""
 
-TURNS_RAD, DRIVES_M = 0.8, 0.5
-"""An echo within the robot's diameter is its own if it has stayed through such a turn. For one within its radius, such
-a drive will do: no wall beside the robot is so near."""
+SPINS_RAD, TURNS_RAD, DRIVES_M = 1.9, 0.8, 0.5
+"""An echo within the robot's diameter is its own if it has stayed through the first turn, which no flat wall's does.
+For one within its radius, the second turn or such a drive will do: no wall is so near."""
 
 DUE_S, DEAD_RAD = 1.0, 1.5
 """A ray is dead if it has swept this angle in vain, over directions from which others had echoes within that time."""
+
+SUSPECT_S: Final = 1.0
+"""A ray that has shown nothing for so long may miss a leg, too. A shorter silence is mostly due to a dark surface."""
 
 
 class RayWatch:
@@ -41,6 +44,8 @@ class RayWatch:
         self._near_m, self._missed_rad = np.zeros((2, DEGREES))
         self._near_s, self._echoed_s = np.full((2, DEGREES), -math.inf)
         """When each degree last had its near echo, and when each direction of the map last had any."""
+        self._shown_s = np.full(DEGREES, -math.inf)
+        """When each degree last showed any floor."""
         self._begun = np.zeros((DEGREES, 3))
         """The scanner's pose when each near echo began."""
 
@@ -63,6 +68,12 @@ class RayWatch:
         self._heading_rad, fails = heading_rad, is_own | self.is_dead[degrees]
         return replace(scan, ranges_m=np.where(fails, np.nan, scan.ranges_m)) if fails.any() else scan
 
+    def find_silent(self, scan: Scanned, shows: Bools, time_s: float) -> Bools:
+        """Which rays (r,) of a scan have shown no floor for :data:`SUSPECT_S`, given which (r,) show some now."""
+        degrees = in_degrees(scan.angles_rad if scan.bearings_rad is None else scan.bearings_rad)
+        self._shown_s[degrees[shows]] = time_s
+        return np.asarray(self._shown_s[degrees] < time_s - SUSPECT_S)
+
     def _find_own(self, scan: Scanned, degrees: Ints, heading_rad: float, now_s: float) -> Bools:
         self.is_own &= now_s <= self._near_s + FLICKERS_S
         if not (is_near := scan.ranges_m < 2.0 * self._radius_m).any():
@@ -76,8 +87,10 @@ class RayWatch:
         passes = degrees[np.isfinite(scan.ranges_m) & ~is_near]
         self._near_s[np.setdiff1d(passes[~self.is_own[passes]], rows)] = -math.inf
         dx, dy, turned_rad = (self._begun[rows] - (*scan.origin, heading_rad)).T
-        has_driven = (np.hypot(dx, dy) >= DRIVES_M) & (ranges_m < self._radius_m)
-        self.is_own[rows[has_driven | (np.cos(turned_rad) <= math.cos(TURNS_RAD))]] = True
+        has_moved = (np.hypot(dx, dy) >= DRIVES_M) | (np.cos(turned_rad) <= math.cos(TURNS_RAD))
+        self.is_own[rows[(has_moved & (ranges_m < self._radius_m)) | (np.cos(turned_rad) <= math.cos(SPINS_RAD))]] = (
+            True
+        )
         beside = (rows + np.array([[-1], [0], [1]])) % DEGREES  # the rays at an edge hit it now and then
         is_near[is_near] = (self.is_own[beside] & (np.abs(ranges_m - self._near_m[beside]) <= SAME_M)).any(axis=0)
         return is_near

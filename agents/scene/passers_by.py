@@ -66,6 +66,7 @@ class Mover:
     first: Point
     stepped: Point
     """Where it was found, and where it was last seen to move."""
+    found_s: float = -math.inf
     moved_s: float = -math.inf
     centres: deque[tuple[float, Point]] = field(default_factory=deque)
     """Where it was at the times of the latest scans."""
@@ -134,7 +135,7 @@ def follow(
     map explains.
     """
     is_fresh = cells.was_empty | ~(cells.is_fixed | mapped)
-    if ahead_of := [one.expected(time_s) for one in movers if one.has_walked and not one.stands]:
+    if ahead_of := [one.expected(time_s) for one in movers if not one.stands]:
         # A walker may cross a place where somebody has stood.
         is_fresh |= (cells.hit_s < time_s - STAYS_S) & ~mapped & find_near(hits, np.array(ahead_of), WALKED_M)
     runs = _find_fresh_runs(hits, is_fresh, cells.was_empty)
@@ -153,9 +154,7 @@ def follow(
             is_left &= ~is_same
             mover.note(hits[is_same], centre_of(hits[is_same], origin), time_s, is_fresh=False, has_left=False)
         is_at_team = not find_clear(np.array([mover.expected(time_s)]), team.discs, DEPTH_M)[0]
-        is_somebody = (
-            mover.has_walked or (is_at_team and mover.is_new) or (not mover.stands and (is_at_team or is_same.any()))
-        )
+        is_somebody = mover.has_walked or (is_at_team and mover.is_new) or not mover.stands
         if is_somebody and time_s <= mover.seen_s + (COASTS_S if is_at_team else MISSED_S):
             kept.append(mover)
     return kept
@@ -189,7 +188,7 @@ def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Poin
         if apart_m < GATE_M:
             take(mover, row)
     for row, centre in [*left.items()]:
-        for mover in [*bodies, Mover(hits[runs[row]], centre, centre)]:
+        for mover in [*bodies, Mover(hits[runs[row]], centre, centre, time_s)]:
             take(mover, row)
     return {mover: rows for mover, rows in bodies.items() if len(rows) >= FEWEST_HITS or mover.has_walked}
 

@@ -9,17 +9,17 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.briefing import MATCHED_M, RobotTraits
-from agents.hardware.ray_watch import RayWatch, in_degrees
+from agents.hardware.ray_watch import SUSPECT_S, RayWatch, in_degrees
 from agents.hardware.scanned import Scanned
 from agents.scanner_limits import BUILT_IN_SCANNER
 from agents.scene.body import WALKS_M_S, SteeredBody
 from agents.scene.doorway import DoorWatch
-from agents.scene.passers_by import Mover, TeamBodies, find_teammates, follow
+from agents.scene.passers_by import WALKED_M, Mover, TeamBodies, find_teammates, follow
 from planning.arrays import Bools, Floats
 from planning.guard.body import Body
 from planning.guard.limits import SILENT_S
 from planning.guard.scene import NOWHERE, Hazard, ScanScene
-from planning.local_grid.blank_rays import explain_blanks, sample_gaps
+from planning.local_grid.blank_rays import explain_blanks, find_cover, sample_gaps
 from planning.local_grid.grid import LocalGrid
 from planning.mapping.moved_hits import find_near
 from planning.segments import NO_CAPSULES, find_clear, gaps_to_capsules
@@ -71,6 +71,8 @@ class Sweep(NamedTuple):
     live_rad: Floats
     """The directions of the rays that show any floor, and of all that are not dead."""
     has_dead: bool
+    cover: Floats
+    """(c, 2): from the origin to where failed rays may hide a walker."""
 
 
 class ScanReading(NamedTuple):
@@ -139,7 +141,7 @@ class ScanView:
             hits[rows], origin, team, [one.expected(time_s) for one in self.movers if one.has_walked]
         )
         loose = hits[rows := rows[stays[rows]]]
-        self.movers = follow(self.movers, origin, loose, self.grid.read(loose, time_s), mapped[rows], team, time_s)
+        self._follow_movers(scan, loose, mapped[rows], team, np.isnan(free_m), time_s)
         for walker in (one for one in self.movers if one.has_walked and not one.stands):
             stays &= ~find_near(hits, walker.hits, SCATTER_M)
         self.grid.add_hits(origin, hits[stays], time_s)
@@ -150,7 +152,10 @@ class ScanView:
             else self.rays.is_dead[in_degrees(scan.bearings_rad)]
         )
         rays = scan.angles_rad[free_m > 0.0], scan.angles_rad[~is_dead], bool(is_dead.any())
-        self.latest = Sweep(time_s, origin, hits, mapped, known, loose, things, *rays)
+        cover = find_cover(
+            origin, scan.angles_rad, self.rays.find_silent(scan, free_m > 0.0, time_s), near, self._followed_m
+        )
+        self.latest = Sweep(time_s, origin, hits, mapped, known, loose, things, *rays, cover - origin)
 
     def follow_into(self, position: Point) -> None:
         """Keep all that the scans have shown on the level of a position. The robot may have crossed a gate."""
@@ -185,7 +190,14 @@ class ScanView:
         if self.latest is None:
             return ScanScene(math.inf) if self._needs_scans else None
         hazards = [self._hazard_of(one, now_s) for one in self.passers_by(persons, now_s)]
-        return ScanScene(now_s - self.latest.time_s, reading.hits, hazards, reading.unseen, reading.blind)
+        sweep, covered = self.latest, None
+        if len(each := np.ones(len(sweep.cover))):
+            places, age_s = sweep.origin + sweep.cover, self.age_s(sweep.time_s, now_s)
+            covered = Hazard(None, places, self.touch_m() * each, -WALKS_M_S * each, age_s, WALKS_M_S)
+        due_s = sweep.time_s + DRIVER_S + max(SWEEP_S, 1.0 / (self._robot.scanner_limits or BUILT_IN_SCANNER).rate_hz)
+        return ScanScene(
+            now_s - sweep.time_s, reading.hits, hazards, reading.unseen, reading.blind, covered, now_s > due_s
+        )
 
     def passers_by(self, persons: Collection[Mover], now_s: float) -> list[Mover]:
         """The movers that have the right of way, but for these persons."""
@@ -198,6 +210,20 @@ class ScanView:
     def touch_m(self) -> float:
         """The robot touches a body when its centre is so near to a hit on it."""
         return self._robot.radius_m + SCATTER_M + 0.5 * min(self._robot.pose_error_m, MATCHED_M)
+
+    def _follow_movers(
+        self, scan: Scanned, loose: Floats, mapped: Bools, team: TeamBodies, fails: Bools, time_s: float
+    ) -> None:
+        """A new walker's trace leaves the grid. One whom failed rays (r,) hide is kept until those are suspect."""
+        had_walked = {one: one.has_walked for one in self.movers}
+        self.movers = follow(self.movers, scan.origin, loose, self.grid.read(loose, time_s), mapped, team, time_s)
+        for one in (one for one in had_walked if one.has_walked or not one.stands):
+            if one.has_walked and not had_walked[one]:
+                self.grid.forget_hits(0.5 * np.add(one.first, one.centre), WALKED_M, one.found_s)
+            elif one not in self.movers and time_s <= one.seen_s + SUSPECT_S + SWEEP_S:
+                dx, dy = np.subtract(one.expected(time_s), scan.origin)
+                if fails[np.cos(scan.angles_rad - math.atan2(dy, dx)).argmax()]:
+                    self.movers.append(one)
 
     def _hazard_of(self, mover: Mover, now_s: float) -> Hazard:
         """Somebody who moves may come at any speed at once. Somebody who stands has to gain it."""
@@ -220,7 +246,9 @@ class ScanView:
         if not self._robot.has_driver or (limits is not None and reach_m):
             reach_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
         if scan.hides_failures and reach_m:
-            return explain_blanks(scan.origin, scan.angles_rad, ranges_m, walls, reach_m)
+            # The failure itself may be why no echo has come from as far as the scenario says.
+            due_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
+            ranges_m = explain_blanks(scan.origin, scan.angles_rad, ranges_m, walls, due_m)
         return np.minimum(ranges_m, reach_m)
 
     def _remember(self, things: Floats, hits: Floats, time_s: float) -> Floats:

@@ -73,10 +73,15 @@ def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def unseen(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot crawls over floor that its rays have failed to show, and does not drive where they are dead."""
+    """A robot crawls on late scans, and at floor that its rays fail to show. It does not drive where they are dead."""
     if (seen := scene.scan) is None:
         return
-    for places, crawl_m_s in ((seen.unseen, min(UNSEEN_M_S, 0.5 * scene.body.top_m_s)), (seen.blind, 0.0)):
+    slow_m_s = min(UNSEEN_M_S, 0.5 * scene.body.top_m_s)
+    if seen.is_overdue:
+        yield Permit(np.abs(tracks.told_m_s) <= slow_m_s)
+    if seen.covered is not None:
+        yield Permit(yield_to(seen.covered._replace(creep_m_s=slow_m_s), tracks))
+    for places, crawl_m_s in ((seen.unseen, slow_m_s), (seen.blind, 0.0)):
         if len(places):
             discs = np.column_stack([places, places, np.zeros(len(places))])
             is_clear = keep_clear(tracks.places, tracks.speeds_m_s, discs, scene.body.radius_m, 0.0, 0.0)

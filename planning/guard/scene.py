@@ -67,6 +67,10 @@ class ScanScene(NamedTuple):
     """(u, 2): floor that no ray has lately shown free, although nothing hides it."""
     blind: Floats = NOWHERE
     """(b, 2): floor that the scanner cannot show, because its rays there are dead."""
+    covered: Hazard | None = None
+    """A passer-by whom failed rays may hide."""
+    is_overdue: bool = False
+    """Whether the next scan should have come by now."""
 
 
 class FlightEntry(NamedTuple):

@@ -7,7 +7,7 @@ from typing import Final
 
 import numpy as np
 
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.environment.ray_cast import cast_rays
 from planning.kernel import kernel
 
@@ -19,6 +19,9 @@ MOST_DUE: Final = 0.25
 
 LEG_M: Final = 0.12
 """A narrower gap between two rays hides nobody. Points stand for a wider one at this spacing."""
+
+BODY_M: Final = 0.3
+"""A gap that is so wide may hide both legs of a walker."""
 
 _STEP_RAD: Final = math.radians(1.0)
 
@@ -50,6 +53,22 @@ def _explain(angles_rad: Floats, ranges_m: Floats, plan_m: Floats, reach_m: floa
                 free_m[(step - 1 - back) % rays] = math.nan
             blank = due = 0
     return free_m
+
+
+def find_cover(origin: tuple[float, float], angles_rad: Floats, fails: Bools, walls: Floats, reach_m: float) -> Floats:
+    """Positions (c, 2) within a reach and before all walls (w, 5), where a run of failed rays (r,) hides a walker."""
+    if not fails.any():
+        return np.empty((0, 2))
+    order = np.roll(np.arange(len(fails)), -int(fails.argmin()))  # a run may go on over the end of the scan
+    runs = np.cumsum(~fails[order])[fails[order]]
+    widths_rad = np.bincount(runs)[runs] * np.median(np.abs(angles_rad - np.roll(angles_rad, 1)))
+    failed_rad, away_m = angles_rad[order[fails[order]]], np.arange(BODY_M, reach_m, LEG_M)[:, None]
+    plan_m = cast_rays(origin, 0.0, 360, reach_m, walls[:, :4].reshape(-1, 2, 2), ())
+    fits = (away_m * widths_rad >= BODY_M) & (
+        away_m + BODY_M < plan_m[np.rint(failed_rad / _STEP_RAD).astype(int) % 360]
+    )
+    arms = 2.0 * LEG_M * np.unique(np.round((away_m * np.exp(1j * failed_rad))[fits] / (2.0 * LEG_M)))
+    return np.asarray(origin + np.column_stack([arms.real, arms.imag]))
 
 
 def sample_gaps(

@@ -13,7 +13,18 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from planning.arrays import Bools, Floats
-from planning.local_grid.cells import BLANK, STAYS_S, find_edge, find_proven, mark_hits, mark_rays, read_cells
+from planning.local_grid.cells import (
+    BLANK,
+    FREE,
+    HIT,
+    SINCE,
+    STAYS_S,
+    find_edge,
+    find_proven,
+    mark_hits,
+    mark_rays,
+    read_cells,
+)
 
 CELL_M: Final = 0.1
 """A ray shows a whole cell free, so a gap between rays that is narrower than a leg does not count."""
@@ -67,6 +78,12 @@ class LocalGrid:
         """Take the hits (h, 2) of that scan, but for those on bodies that are known to move."""
         margins_m = np.hypot(self.margin_m, SKEW_RAD * np.hypot(*(hits - origin).T))
         mark_hits(self._cells, self._in_cells(hits), margins_m / CELL_M, time_s)
+
+    def forget_hits(self, middle: Floats, within_m: float, since_s: float) -> None:
+        """Forget what has come since a time into a square around a position (2,), and has left again."""
+        (i, j), (k, m) = np.maximum(self._in_cells(middle + np.array([[-within_m], [within_m]])), 0.0).astype(int)
+        cells = self._cells[i : k + 1, j : m + 1]
+        cells[(cells[..., SINCE] >= since_s) & (cells[..., FREE] > cells[..., HIT]), SINCE] = math.inf
 
     def read(self, points: Floats, time_s: float) -> Cells:
         """What is known at some points (p, 2) by a time."""

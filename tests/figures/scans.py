@@ -75,7 +75,7 @@ def measure_slowing(name, folder):
         for key, part in (
             ("false", ScanScene(0.0, passers_by=false)),
             ("any", ScanScene(0.0, passers_by=seen.passers_by)),
-            ("unseen", ScanScene(0.0, unseen=seen.unseen, blind=seen.blind)),
+            ("unseen", ScanScene(0.0, unseen=seen.unseen, blind=seen.blind, covered=seen.covered)),
         ):
             alone = period._replace(scene=replace(period.scene, walls=NO_CAPSULES, scan=part))
             counted[key].append(bool(alone.ask(period.speed_m_s, period.turning_rad_s).cause))

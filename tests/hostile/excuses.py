@@ -38,6 +38,9 @@ CREEP_M_S, CRAWL_M_S = 0.8, 0.3
 STAYS_S, LINGERS_S, WALKED_M = 0.75, 10.0, 0.5
 """The figures of the manual's exceptions."""
 
+ON_TIME_S, OVERDUE_S = 0.1, 0.35
+"""A scan is late if it takes longer than the first time to arrive. After the second, only a crawl is excused."""
+
 STAYS_M: Final = 0.1
 """A walker stays who keeps so near to one place. The noise of two scans hides that."""
 
@@ -84,9 +87,14 @@ class Touch:
             places = tuple(self.own_track[tick]), tuple(self.track[tick])
             return tick < 0 or not view.shows(*places, radius_m, tick * TICK_S)
 
-        ends = [_ticks(end_s) for end_s, got_s in self.played.scans_s[self.row] if _ticks(got_s) <= self.last_chance]
+        scans_s = [one for one in self.played.scans_s[self.row] if _ticks(one[1]) <= self.last_chance]
+        crawls = self._keeps_to(min(CRAWL_M_S, 0.5 * self.robot.build.robot_speed_m_s))
+        if scans_s and scans_s[-1][1] > scans_s[-1][0] + OVERDUE_S and not crawls:
+            return ""
+        ends = [_ticks(end_s) for end_s, _ in scans_s]
         swept = range(ends[-2] - _ticks(PERIOD_S), ends[-1] + 1) if len(ends) > 1 else range(-1, 0)
         promised = self.tick - _ticks(self.stopping_s + 2.0 * PERIOD_S)
+        promised = max(promised, self.last_chance - _ticks(2.0 * PERIOD_S + ON_TIME_S))
         was_hidden = any(map(is_hidden, swept))
         if was_hidden and any(map(is_hidden, range(promised, self.tick))):
             return "seen late"
@@ -97,7 +105,7 @@ class Touch:
         is_unseen = any(self._has_failed(one, radius_m) for one in swept) or (
             is_late and (was_hidden or self._was_furniture(shown, swept.start))
         )
-        return "no ray could see" * (is_unseen and self._keeps_to(min(CRAWL_M_S, self.robot.build.robot_speed_m_s / 2)))
+        return "no ray could see" * (is_unseen and crawls)
 
     def _find_last_chance(self) -> int:
         build = self.robot.build

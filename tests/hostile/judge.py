@@ -229,7 +229,7 @@ class _Conduct:
         others = [one for row, one in robots if row not in (self.row, robot)]
         others += [(WALKER_M, track) for row, track in enumerate(played.walkers) if row != walker]
         discs = [Disc(radius_m, partial(_place_at, track)) for radius_m, track in others]
-        return ScannerView(lambda _: self.floor.scanned, discs, self.building)
+        return ScannerView(lambda _: self.floor.scanned, discs, self.building, self.robot.scanner.reach_m)
 
     def _arms(self, track: Floats) -> Floats:
         return arms_between(self.track, track, self.building, 1.5)

@@ -51,6 +51,15 @@ def _without_passers_by(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(limits, "LIMITS", tuple(scan if one is limits.scan else one for one in limits.LIMITS))
 
 
+def _unseen_without(patch: pytest.MonkeyPatch, **blank: object) -> None:
+    """The limit ``unseen`` misses one of its inputs."""
+
+    def unseen(scene, tracks):
+        return limits.unseen(replace(scene, scan=scene.scan and scene.scan._replace(**blank)), tracks)
+
+    patch.setattr(limits, "LIMITS", tuple(unseen if one is limits.unseen else one for one in limits.LIMITS))
+
+
 def _with_a_strip_of_the_landing(patch: pytest.MonkeyPatch) -> None:
     """Beyond a gate, a robot minds only a person in the strip that both layers share."""
 
@@ -129,6 +138,8 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "operator": _without_operator,
     **{name: partial(_without, name) for name in ("walls", "scan", "unseen", "person", "stairs", "ground")},
     "passers_by": _without_passers_by,
+    "nobody_in_failed_rays": partial(_unseen_without, covered=None),
+    "fast_on_late_scans": partial(_unseen_without, is_overdue=False),
     "strip_of_landing": _with_a_strip_of_the_landing,
     "no_doubt_at_stairs": _with_no_doubt_at_stairs,
     "ground_by_layers": _with_ground_by_layers,

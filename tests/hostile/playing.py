@@ -18,6 +18,7 @@ from agents.hardware.wheel_limits import TICK_S
 from agents.mission import brief
 from agents.rhythm import EARLY_S
 from agents.role import Heard, Scanned, Woken
+from agents.simulated.legs import Legs
 from agents.simulated.scanner_ranges import find_ranges
 from agents.steering.ground_accounts import ground_needs
 from agents.steering.ground_book import GroundBook
@@ -109,7 +110,9 @@ class _Play:
             )
             layer = OwnLayer(floor.plan, robot.start, climbs=robot.build.climb_m_s is not None)
             peer = _Peer(robot, body, mind, self.chance.randrange(self.period), layer if robot.has_driver else None)
-            peer.scanner = SimulatedScanner(floor.plan, seed, partial(self.cast, body)) if robot.build.scanner else None
+            if robot.build.scanner:
+                legs = None if robot.scanner.model == "ideal" else [Legs() for _ in self.walks]
+                peer.scanner = SimulatedScanner(floor.plan, seed, partial(self.cast, body, legs), robot.scanner)
             peer.position = robot.start
             self.peers.append(peer)
         authority, team = Authority(epoch=TERM.epoch, leader=TERM.leader, sequence=0), briefing.team
@@ -156,15 +159,18 @@ class _Play:
         scans_s = [peer.scans_s for peer in self.peers]
         return Played(scene, tracks[:count], tracks[count:], np.array(headings_rad).T, scans_s, self.said)
 
-    def discs(self, own: TrueRobot) -> list[tuple[float, float, float]]:
+    def discs(self, own: TrueRobot, legs: list[Legs] | None = None) -> list[tuple[float, float, float]]:
         robots = [(*peer.body.place, peer.body.radius_m) for peer in self.peers if peer.body is not own]
+        if legs is not None:
+            pairs = (one.follow(walk.place, WALKER_M, self.now_s) for one, walk in zip(legs, self.walks, strict=True))
+            return robots + [leg for pair in pairs for leg in pair]
         return robots + [(*walk.place, WALKER_M) for walk in self.walks]
 
     def places(self, own: TrueRobot) -> list[Point]:
         return [(x, y) for x, y, _ in self.discs(own)]
 
-    def cast(self, own: TrueRobot, origin: Point, first_rad: float, _now_s: float) -> Floats:
-        return find_ranges(origin, first_rad, self.floor.scanned, self.discs(own), self.floor.plan.building)
+    def cast(self, own: TrueRobot, legs: list[Legs] | None, origin: Point, first_rad: float, _now_s: float) -> Floats:
+        return find_ranges(origin, first_rad, self.floor.scanned, self.discs(own, legs), self.floor.plan.building)
 
     def send(self, sender: str, body: AnyBody, *, to_leader: bool = False, only: list[str] | None = None) -> None:
         """Publish a message. Each receiver may miss it, and gets the messages of one sender in their order."""
@@ -234,7 +240,7 @@ class _Play:
             )
             if scan is not None and not is_dropped:
                 is_late = peer.robot.has_driver and self.scene.control_hz >= 10.0 and self.chance.random() < 0.5
-                late_s = 0.05 * is_late
+                late_s = 0.05 * (is_late and scan.age_s is None)
                 if (fault := peer.robot.scan_fault) is not None:
                     scan = fault.spoil(scan, body.heading_rad or 0.0, now_s)
                     late_s = max(late_s, fault.late_s * (now_s >= fault.from_s))
@@ -247,7 +253,8 @@ class _Play:
                 peer.mind.handle(
                     scan.carried((beside(scan.origin, peer.position)[0] - scan.origin[0], 0.0, 0.0)), now_s
                 )
-                peer.scans_s.append((made_s, now_s))
+                ended_s = made_s if scan.age_s is None else now_s - scan.age_s + 1.0 / peer.robot.scanner.rate_hz
+                peer.scans_s.append((ended_s, now_s))
 
     def steer(self, peer: _Peer, woken: Woken) -> None:
         robot, now_s = peer.robot, self.now_s

@@ -14,6 +14,7 @@ from msgspec import structs
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
 from agents.mission import Mission, RangingModel, RobotBuild
 from agents.plug_ins import DriverChoice
+from agents.scanner_limits import ScannerLimits
 from launcher.review.trace.true_space import touch
 from planning.plane import APART_M, PITCH_M, step_m
 from planning.radio.radio_model import RadioModel
@@ -35,6 +36,14 @@ STAGED: Final = 0.25
 
 FIRST_SPLIT, FIRST_FAULTY = 1_000_000, 2_000_000
 """From these seeds on, the scenes are those of a split team, and those of a robot whose scans are faulty."""
+
+SCANNERS: Final = (
+    *[None] * 3,
+    ScannerLimits(5.0, 3.5, model="lds"),
+    ScannerLimits(7.4, 12.0, model="rplidar"),
+    ScannerLimits(40.0, 30.0, model="hokuyo"),
+)
+"""Those of the faulty scenes. Half of them also lose echoes as real ones do, and see a walker's two legs."""
 
 RETREAT_S: Final = 0.5
 """A robot whose peers relay messages retreats after so long without a leader. Any other waits longer than a scene."""
@@ -70,6 +79,10 @@ class Robot:
     scan_fault: ScanFault | None = None
     is_hostile: bool = True
     """If not, the real pilot drives it to its goal."""
+
+    @property
+    def scanner(self) -> ScannerLimits:
+        return self.build.scanner_limits or ScannerLimits()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -176,6 +189,10 @@ def _draw_faulty_scene(seed: int, chance: Random) -> HostileScene:
     ((start, goal),), (kind, build, late_s) = staging.robots, _draw_build(chance, scanner=True, climbs=False)
     ahead, other = (complex(*one) - complex(*start) for one in (goal, staging.walker[0] if staging.walker else goal))
     fault = draw_fault(chance, build.robot_radius_m, cmath.phase(other / ahead))
+    if (limits := Random(f"{seed}/model").choice(SCANNERS)) is not None:
+        build = structs.replace(build, scanner_limits=limits)
+        if limits.reach_m < ScannerLimits().reach_m and fault.reads_m == math.inf:
+            fault = ScanFault(from_s=0.0)  # nothing reveals a hidden failure where no wall is within reach
     robot = Robot(
         name="robot1", start=start, goal=goal, insists_s=chance.uniform(2.0, 4.0), kind=kind, build=build,
         late_s=late_s, has_driver=True, scan_fault=fault, is_hostile=chance.random() < 0.8,

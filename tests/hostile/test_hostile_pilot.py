@@ -23,11 +23,13 @@ FOUND_OUT = {
     "operator": ("hold", (299, 30, 48)),
     "walls": ("wall", (207, 50)),
     "scan": ("thing", (117, 77, 81)),
-    "unseen": ("thing", (FIRST_FAULTY + 615,)),
+    "unseen": ("thing", (2000615,)),
     "person": ("person", (8, 9, 26)),
     "stairs": ("flight", (7, 20, 70)),
     "ground": ("teammate", (170, 22, 181)),
     "passers_by": ("passer-by", (82, 59, 85)),
+    "nobody_in_failed_rays": ("passer-by", (2001327, 2001000, 2001317)),
+    "fast_on_late_scans": ("passer-by", (2000229, 2000128, 2001797)),
     "strip_of_landing": ("person", (20471, 25355, 13892, 10334)),
     "no_doubt_at_stairs": ("person", range(20)),
     "ground_by_layers": ("teammate", (209, 123, 277)),
@@ -79,6 +81,24 @@ def test_hostile_pilots_that_do_not_hear_each_other_give_way_as_to_passers_by():
     assert tally.fast_share > 0.5 and tally.closest_m["teammate"] < NEAR_M["teammate"], str(tally)
 
 
+@pytest.mark.long
+def test_failed_rays_and_late_scans_break_no_promise_and_robots_still_drive():
+    tally = Tally()
+    for seed in range(FIRST_FAULTY, FIRST_FAULTY + 100):
+        tally.add(seed)
+    assert not tally.breaches and tally.excused.total() <= 0.05 * tally.scenes, str(tally)
+    assert np.mean(tally.driven_m) > 0.8 and tally.said["unseen"], str(tally)
+
+
+@pytest.mark.long
+def test_few_touches_are_excused_of_robots_that_ignore_the_person():
+    tally = Tally()
+    with mutated("person"):
+        for seed in islice((one for one in count() if is_cheap(one) and draw_scene(one).person), 80):
+            tally.add(seed)
+    assert len(tally.breaches) >= 20 and tally.excused.total() <= 0.1 * len(tally.breaches), str(tally)
+
+
 def test_there_is_a_mutant_for_each_limit_and_a_scene_for_each_mutant():
     assert {one.__name__ for one in LIMITS} < MUTANTS.keys() == FOUND_OUT.keys()
 
@@ -102,9 +122,11 @@ def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant)
     [
         pytest.param(5924, id="the person has come down the steps since the last scan"),
         pytest.param(31971, id="the person and a passer-by look like one body"),
+        pytest.param(80153, id="a passer-by on steps returns to their start during a gap in the scans"),
+        pytest.param(2000667, id="a passer-by turns round beside a cart"),
     ],
 )
-def test_a_scan_does_not_mislead_a_robot_about_the_person(seed):
+def test_a_scan_does_not_mislead_a_robot_about_a_walker(seed):
     assert not judge(play(draw_scene(seed))).breaches
 
 

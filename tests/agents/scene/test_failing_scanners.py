@@ -69,8 +69,40 @@ def test_rays_on_the_own_body_are_learned_only_in_motion_and_a_near_thing_never(
     assert fastest_m_s(watch([scan_of(ROOM, one, discs=[(0.27, 0.0, 0.05)]) for one in turn_rad])) == 0.0
 
 
+def test_a_wall_at_which_the_robot_turns_is_not_its_own_body():
+    floor = Environment([(-4, -4), (0.25, -4), (0.25, 4), (-4, 4)])
+    assert not watch([scan_of(floor, one) for one in np.linspace(-3.0, 0.0, 30)], floor).rays.is_own.any()
+
+
+@pytest.mark.parametrize(
+    ("middle_deg", "width_deg", "scans", "expected_m_s"),
+    [
+        pytest.param(70, 40, 7, UNSEEN_M_S, id="beside the path"),
+        pytest.param(70, 40, 3, 1.5, id="briefly, as on a dark surface"),
+        pytest.param(70, 4, 7, 1.5, id="too narrow"),
+        pytest.param(180, 40, 7, 1.5, id="behind"),
+    ],
+)
+def test_a_robot_crawls_where_a_walker_may_step_out_of_failed_rays(middle_deg, width_deg, scans, expected_m_s):
+    heading_rad = math.radians(middle_deg)
+    failed = scan_of(ROOM, heading_rad, width_deg)
+    assert fastest_m_s(watch([scan_of(ROOM, heading_rad), *[failed] * scans])) == expected_m_s
+
+
+def test_a_walker_is_kept_until_the_rays_that_hide_them_are_suspect():
+    walk = [scan_of(front_deg=90 * (step > 4), discs=[(3.8 - 0.2 * step, 0.0, 0.2)]) for step in range(10)]
+    (mover,) = watch(walk).movers
+    assert mover.has_walked
+
+
+def test_an_echo_is_due_from_a_wall_beyond_the_longest_echo_so_far():
+    floor = Environment([(-1, -2), (5, -2), (5, 2), (-1, 2)])
+    scan = scan_of(floor, 0.0, 90, math.inf, hides_failures=True)
+    assert fastest_m_s(watch([scan], floor, has_driver=True)) == UNSEEN_M_S
+
+
 def test_an_old_scan_counts_as_old():
-    assert [fastest_m_s(watch([scan_of(age_s=one)])) for one in (None, 0.3, 1.0)] == [1.5, 1.5, 0.0]
+    assert [fastest_m_s(watch([scan_of(age_s=one)])) for one in (None, 0.3, 0.7, 1.0)] == [1.5, 1.5, UNSEEN_M_S, 0.0]
     view = watch([scan_of(discs=[(3.0, 0.0, 0.2)], age_s=0.55)])
     (hazard,) = view.scene(view.read(NO_CAPSULES, BODY), (), 0.1).passers_by
     assert hazard.age_s == pytest.approx(0.65)

@@ -9,10 +9,12 @@ import shapely
 from agents.hardware.scanned import Scanned
 from agents.scene.strangers import CREEP_M_S, PITCH_M, Strangers
 from agents.scene.vicinity import Vicinity
+from agents.steering.driver_seat import DriverSeat
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.guard.scene import Hazard, ScanScene, Scene
 from protocol.messages import Authority, GroundReport, State
+from tests.agents.orders.split_team import SplitTeam
 from tests.agents.scene.views import feed, make_view
 from tests.agents.steering.ground_model import BODY
 from tests.agents.team.parted_team import BRIEFING
@@ -95,6 +97,20 @@ def test_it_stays_one_for_half_a_second_after_either_has_joined_the_book_of_the_
     robot.hear("base", LANE)
     found = robot.wait(1.0)
     assert all(found[:4]) and not any(found[6:])
+
+
+def test_robots_of_two_parts_stay_wary_until_they_share_a_book(monkeypatch):
+    team, seen, drive = SplitTeam(scanner=True).run(3.0), set(), DriverSeat.drive
+    team.split("robot3", "robot4").run(3.0).heal()
+
+    def overheard(seat, *arguments, part, **more):
+        if not part.unheard:
+            seen.add((bool(seat.strangers.names), part.is_wary))
+        return drive(seat, *arguments, part=part, **more)
+
+    monkeypatch.setattr(DriverSeat, "drive", overheard)
+    team.run(1.5)
+    assert seen == {(True, True), (False, False)}
 
 
 def test_the_last_ground_is_an_obstacle_until_the_teammate_is_heard_again():

@@ -72,8 +72,8 @@ def list_remedies(found: Findings, replay: Replay) -> Iterator[str]:
         )
     if "unseen" in notable:
         yield (
-            "The robot crawls where its rays bring no echo. Clean and uncover the scanner. Put matt tape on the "
-            "glass or the dark surfaces behind the unseen floor in the recording."
+            "The robot crawls where its rays bring no echo, or while its scans are late. Clean and uncover the "
+            "scanner. Put matt tape on the glass or the dark surfaces behind the unseen floor in the recording."
         )
     # At its top speed, any robot has to brake for what is ahead.
     if driven.get("scan", 0.0) + driven.get("walls", 0.0) >= NOTABLE and not found.body_sectors_deg:
