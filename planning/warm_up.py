@@ -204,7 +204,7 @@ def stop_in_time() -> None:
     """Judge some stopping tracks by each limit, and grant a claim."""
     from planning import segments
     from planning.guard import body, scene, verdict
-    from planning.paths.blind_corners import find_blind_corners
+    from planning.paths.blind_corners import find_blind_corners, measure_walks
     from planning.paths.corner_paths import list_corners
     from planning.steering import grounds
 
@@ -221,6 +221,7 @@ def stop_in_time() -> None:
     verdict.judge(around, scene.Commands(ones, ones, POINTS[None].copy()))
     body.next_speed(0.0, 1.0, 3.0, 3.0, 0.1)
     find_blind_corners(1.0, 1.0, 3.0, list_corners(_rooms()), _rooms().triangles)
+    measure_walks(np.ones((2, 2)), np.ones((2, 2)), 3.0, list_corners(_rooms()), _rooms().triangles)
     segments.distance_to_capsules(0.0, 0.0, capsules)
     segments.gaps_to_capsules(0.0, 0.0, 1.0, 0.0, capsules)
     grounds.grant_claim(POINTS, 0.2, capsules, capsules)

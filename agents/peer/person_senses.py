@@ -149,7 +149,7 @@ class PersonSenses:
         known = self.source.where(now_s)
         return known is None or known[0].is_near(distance_m, position)
 
-    def watched(self, is_heard: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
+    def watched(self, is_led: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
         """Build the components with which this voter, a robot, minds the person."""
         briefing, person, source = self._briefing, self.person, self.source
         robot, ranging, radio = briefing.team.robots[self._name], briefing.ranging, briefing.radio
@@ -159,7 +159,7 @@ class PersonSenses:
         else:
             silent = SilentRadio(
                 ranging, radio, self._name, lambda: self._tables().hidden[person.name], source,
-                self._reports.heard_at, is_heard, self._tables().world.free.building,
+                self._reports.heard_at, is_led, self._tables().world.free.building,
                 None if self.height is None else self.height.trusted_bounds_m,
             )  # fmt: skip
             tracker = self.tracker

@@ -144,14 +144,14 @@ def _lying(upright: Hazard, position: Point) -> Hazard:
     return Hazard(upright.who, places, touch_m, np.zeros(len(places)), 0.0, 0.0, upright.creep_m_s)
 
 
-def is_expected_at(corners: Floats, places: Floats, velocities: Floats) -> Bools:
+def is_expected_at(corners: Floats, places: Floats, velocities: Floats, within_m: float = EXPECTED_M) -> Bools:
     """At which corners (c, 2) to expect a lost person, given equally likely positions and velocities (n, 2).
 
     So a robot is wary at the door of a room that the person has entered, and hurries after one who walks on.
     """
     arms = places - corners[:, None]
     lengths_m = np.hypot(arms[..., 0], arms[..., 1])
-    lingers = (lengths_m < EXPECTED_M) & ((arms * velocities).sum(axis=2) <= LEAVES_M_S * lengths_m)
+    lingers = (lengths_m < within_m) & ((arms * velocities).sum(axis=2) <= LEAVES_M_S * lengths_m)
     return np.asarray(lingers.sum(axis=1) >= EXPECTED_SHARE * len(places))
 
 

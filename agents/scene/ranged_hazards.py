@@ -16,7 +16,9 @@ cannot trust its radio's silence      to walk at it from anywhere in the set, al
 A worn tag answers through walls, and may be silent in sight. So the robot minds both parts of its set at once. In
 sight, the person is no nearer than its own ranges allow, less the most that the tag reads too long there. Out of sight,
 the person comes round the corners, past which the robot may creep. It creeps into the part in sight only if it hears
-nothing, and the person is lost. A scanner that has shown the person before rules out the floor that it sees free.
+nothing, and the person is lost.
+
+A scanner that has shown the person before rules out the floor that the local grid shows free.
 
 In a building, no wall protects the robot from the part of the set that lies beyond a gate, unless its scanner has shown
 the person. Near stairs, that scanner never rules out the places at the steps and behind them.
@@ -41,7 +43,6 @@ from agents.scene.hazards import (
     PITCH_M,
     HazardFinder,
     PersonHazards,
-    gaps_m,
     is_expected_at,
 )
 from agents.scene.passers_by import Mover
@@ -215,7 +216,7 @@ class RangedHazards(HazardFinder):
         """The hazards of a person whose ranges have a bound on both sides."""
         near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
         is_inside = bool(shapely.contains_xy(region.shape, *near.position))
-        left = None if case.is_level else self._narrow(case, scans)
+        left = self._narrow(case, scans) if self._has_fresh_range(now_s) else None
         if left is not None and len(left):  # a range proves that they are in sight somewhere
             ranged = self._ranged(case, left, is_inside=False)
         else:
@@ -223,8 +224,7 @@ class RangedHazards(HazardFinder):
         if ranged is not None:
             return (ranged,)
         if case.is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(region, now_s)):
-            corners = near.blind_corners(case.reach_m)
-            return self._hidden(case, corners, np.asarray(shapely.distance(region.shape, shapely.points(corners))))
+            return self._hidden(case, outline)
         if not case.is_silent and is_inside:
             return (self._walking(near.position + AROUND, 0.0),)
         seen = near.sees(outline) & (not case.is_silent)
@@ -234,8 +234,8 @@ class RangedHazards(HazardFinder):
     def _of_tag(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
         """The hazards of a person with a worn tag: of the part of the set that is in sight, and of the rest."""
         near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
-        seen, corners = near.sees(outline), near.blind_corners(case.reach_m)
-        hidden = () if seen.all() else self._hidden(case, corners, gaps_m(corners, outline[~seen]))
+        seen = near.sees(outline)
+        hidden = () if seen.all() else self._hidden(case, outline[~seen])
         left = self._narrow(case, scans)
         beyond = case.beyond if left is None else case.beyond[:0]
         is_inside = left is None and bool(shapely.contains_xy(region.shape, *near.position))
@@ -257,6 +257,10 @@ class RangedHazards(HazardFinder):
         outline = self._outline(case.region)
         return self._scanned.find_hiding_places(scans, case.region, outline, case.near, case.reach_m, case.now_s)
 
+    def _has_fresh_range(self, now_s: float) -> bool:
+        own = self._estimate.own_ranges
+        return bool(own) and now_s <= own[-1].time_s + MISSED * self._period_s
+
     def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard | None:
         """The hazard of points (n, 2) in sight at the time of this robot's last range; None unless that is fresh.
 
@@ -264,7 +268,7 @@ class RangedHazards(HazardFinder):
         """
         estimate, position, now_s = self._estimate, case.near.position, case.now_s
         own = estimate.own_ranges
-        if not own or now_s > own[-1].time_s + MISSED * self._period_s:
+        if not self._has_fresh_range(now_s):
             return None
         last, receding = own[-1], estimate.receding(position, now_s)
         space = case.near.space
@@ -293,17 +297,22 @@ class RangedHazards(HazardFinder):
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._walking(places, now_s - last.time_s, self._pose_error_m, away_m_s=away_m_s)
 
-    def _hidden(self, case: _Case, corners: Floats, behind_m: Floats) -> tuple[Hazard, ...]:
-        """The hazards of a person who has just left or is lost: so far (c,) behind corners (c, 2), or past a gate."""
+    def _hidden(self, case: _Case, outline: Floats) -> tuple[Hazard, ...]:
+        """The hazards of a person who has just left or is lost, and has to walk to a corner from an outline (n, 2)."""
+        corners = case.near.blind_corners(case.reach_m)
+        behind_m = case.near.walks_m(corners, outline, 2.0 * case.reach_m)
+        behind_m[shapely.intersects_xy(case.region.shape, *corners.T) & (not self._has_tag)] = 0.0
         corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
         if case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
             rows, is_expected = np.ones(len(corners), np.bool_), np.zeros(len(corners), np.bool_)
         else:
-            is_expected = self._is_expected_at(corners, case.near, case.now_s)
+            is_expected = self._is_expected_at(corners, case.near, case.now_s, EXPECTED_M)
             # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
             rows = is_expected | (not case.has_scans)
+            if case.has_scans:  # it crawls only for somebody who can be at the corner before it stands
+                is_expected &= self._is_expected_at(corners, case.near, case.now_s, case.reach_m)
         nearest_m = behind_m[rows] - self._speed_m_s * case.age_s
         elsewhere = self._standing(corners[~rows], behind_m[~rows], self._creep_m_s)
         return elsewhere, *self._creeping(corners[rows], nearest_m, case.body, case.now_s, is_expected[rows])
@@ -320,7 +329,7 @@ class RangedHazards(HazardFinder):
         stops_s = self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s)
         return walking, self._standing(corners, behind_m - self._speed_m_s * stops_s * is_expected, CREEP_M / stops_s)
 
-    def _is_expected_at(self, corners: Floats, near: Vicinity, now_s: float) -> Bools:
+    def _is_expected_at(self, corners: Floats, near: Vicinity, now_s: float, within_m: float) -> Bools:
         """At which corners (c, 2) the track expects the person; at all of them if it cannot tell."""
         track = self._track()
         if track is None or len(track.places) == 1 or now_s > track.time_s + TRACK_S:
@@ -328,7 +337,7 @@ class RangedHazards(HazardFinder):
         places = track.places[::PARTICLE_STEP]
         if (around := near.unfolding) is not None and not near.is_level(EXPECTED_M):
             places = around.soon_met(places, EXPECTED_M, min(STAIRS_M_S / self._speed_m_s, 1.0))
-        return is_expected_at(corners, places, track.velocities[::PARTICLE_STEP])
+        return is_expected_at(corners, places, track.velocities[::PARTICLE_STEP], within_m)
 
     def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
         """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""

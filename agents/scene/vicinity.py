@@ -9,7 +9,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
-from planning.paths.blind_corners import find_blind_corners
+from planning.paths.blind_corners import find_blind_corners, measure_walks
 from planning.unfolding import Unfolding
 from protocol.messages import Point
 
@@ -54,6 +54,10 @@ class Vicinity:
     def blind_corners(self, reach_m: float) -> Floats:
         """The corners (c, 2) within a distance that hide something from the position."""
         return find_blind_corners(*self.position, reach_m, self.floor.corners, self.floor.possible.triangles)
+
+    def walks_m(self, corners: Floats, places: Floats, reach_m: float) -> Floats:
+        """No walk from any of some places (n, 2) to each corner (c, 2) is shorter: (c,), and at most a reach."""
+        return measure_walks(corners, places, reach_m, self.floor.corners, self.floor.possible.triangles)
 
     def beyond_gates(self, points: Floats, reach_m: float, *, is_straight: bool = False) -> Floats:
         """As :meth:`planning.unfolding.Unfolding.beyond`; none on a single floor."""

@@ -246,13 +246,16 @@ def _price_nearness(
 
 
 def near_blind_corner(rollouts: Rollouts) -> Floats | None:
-    """Passing close to a corner that a lost person may come round. The guard only makes the robot creep there."""
+    """Passing close to a corner that may hide a person.
+
+    So an escort takes it on a line from which it sees round it in time, and on which the guard need not slow it.
+    """
     snapshot, costs = rollouts.snapshot, []
     for one in snapshot.scene.persons:
-        if one.top_m_s and one.creep_m_s:
+        if one.creep_m_s:
             # The outline of a set that has grown past the robot is no corner, and would bar its way like a wall.
             rows = np.isin(one.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
-            corners, room_m = one.places[rows], np.full(rows.sum(), BLIND_M)
+            corners, room_m = one.places[rows], np.full(rows.sum(), BLIND_M if one.top_m_s else PASSED_M)
             if (forecast := snapshot.forecasts.get(one.who or "")) is not None:
                 first, second = forecast.paths[:, 0], forecast.paths[:, 1]
                 room_m[~is_expected_at(corners, first, (second - first) / MOMENT_S)] = PASSED_M

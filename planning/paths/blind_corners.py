@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+
 import numpy as np
 
 from planning.arrays import Floats
@@ -28,3 +30,26 @@ def find_blind_corners(x: float, y: float, reach_m: float, corners: Floats, tria
         ):
             found[count, 0], found[count, 1], count = u, v, count + 1
     return found[:count]
+
+
+@kernel
+def measure_walks(ends: Floats, places: Floats, reach_m: float, corners: Floats, triangles: Triangulation) -> Floats:
+    """A lower bound (e,) on the walk from any of some places (n, 2) to each of some ends (e, 2); at most the reach.
+
+    A walk is straight, or makes its last bend at a blind corner of its end. ``corners`` is as above.
+    """
+    walks_m = np.full(len(ends), reach_m)
+    for end in range(len(ends)):
+        x, y = ends[end, 0], ends[end, 1]
+        bends = find_blind_corners(x, y, reach_m, corners, triangles)
+        for place in range(len(places)):
+            u, v = places[place, 0], places[place, 1]
+            if math.hypot(u - x, v - y) >= walks_m[end]:
+                continue
+            if points_see(x, y, u, v, triangles):
+                walks_m[end] = math.hypot(u - x, v - y)
+            for bend in range(len(bends)):
+                first_m = math.hypot(bends[bend, 0] - x, bends[bend, 1] - y)
+                if first_m > 0.0:
+                    walks_m[end] = min(walks_m[end], first_m + math.hypot(u - bends[bend, 0], v - bends[bend, 1]))
+    return walks_m

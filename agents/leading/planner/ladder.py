@@ -35,6 +35,9 @@ STALLED_S, STALLED_BY_SIGHT_S = 5.0, 15.0
 """The mender's plan is given up when no robot has got nearer to its post for so long. By sight its model
 is more reliable, and it may rightly wait for a robot that was on its way when it fell silent."""
 
+FEW_ROBOTS: Final = 4
+"""So small a team has no spare to wait for."""
+
 MENDS_S, MENDS_M = 20.0, 30.0
 """It is given up in any case after this time, plus the time in which the slowest robot drives so far."""
 
@@ -123,7 +126,8 @@ def pull_back(
 class _Ladder:
     def __init__(self, roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> None:
         self._roadmap, self._request, self._robots, self._team = roadmap, request, robots, roadmap.team
-        self._now_s, self._stalled_s = request.time_s, STALLED_S if request.links.radio else STALLED_BY_SIGHT_S
+        is_patient = request.links.radio is None and len(self._team.robots) > FEW_ROBOTS
+        self._now_s, self._stalled_s = request.time_s, STALLED_BY_SIGHT_S if is_patient else STALLED_S
 
     def begin(self) -> Rung:
         """Robots that have driven out of a link return at once if a model has misled them, or if they are slow."""

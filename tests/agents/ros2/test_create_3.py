@@ -26,6 +26,7 @@ speed_m_s = 0.3
 starts = [[2.5, 3.0]]
 profile = "turtlebot4"
 scanner = true
+scan_reach_m = 3.5  # that of the stand-in
 latency_s = 0.3
 reverses = {reverses}
 driver = "tests.agents.ros2.create_3:VirtualTurtleBot4"

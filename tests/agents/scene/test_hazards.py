@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 import shapely
 
+from agents.hardware.scanned import Scanned
 from agents.mission import brief
 from agents.scene.ranged_hazards import RangedHazards
 from agents.scene.vicinity import Vicinity
@@ -22,6 +23,8 @@ from estimation.measurements.range_log import TimedRange
 from launcher.describe.scenario_file.preparation import prepare
 from planning.environment import Environment
 from planning.paths.corner_paths import list_corners
+from planning.paths.geodesic import GeodesicMap
+from tests.agents.scene.views import feed, make_view
 from tests.campaigns.manoeuvres import write_manoeuvre
 from tests.missions import hazard_finder, steered_body
 from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
@@ -105,23 +108,24 @@ def test_a_robot_that_rushes_past_a_corner_minds_a_hidden_person_on_the_straight
 
 
 @pytest.mark.parametrize(
-    ("north_m_s", "lost_s", "has_scans", "least_m_s", "most_m_s"),
+    ("north_m", "north_m_s", "lost_s", "has_scans", "least_m_s", "most_m_s"),
     [
-        (0.0, 5.0, True, 0.1, 0.4),
-        (0.0, 5.0, False, 0.1, 0.4),
-        (1.3, 5.0, False, 0.6, 0.8),
-        (1.3, 5.0, True, 1.0, 1.5),
-        (0.0, 25.0, True, 0.6, 0.8),
-        (1.3, 25.0, True, 0.6, 0.8),
+        (2.5, 0.0, 5.0, True, 0.1, 0.4),
+        (4.0, 0.0, 5.0, True, 0.6, 0.8),
+        (4.0, 0.0, 5.0, False, 0.1, 0.4),
+        (4.0, 1.3, 5.0, False, 0.6, 0.8),
+        (4.0, 1.3, 5.0, True, 1.0, 1.5),
+        (4.0, 0.0, 25.0, True, 0.6, 0.8),
+        (4.0, 1.3, 25.0, True, 0.6, 0.8),
     ],
 )
 def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_walks_on(
-    north_m_s, lost_s, has_scans, least_m_s, most_m_s
+    north_m, north_m_s, lost_s, has_scans, least_m_s, most_m_s
 ):
     room, told = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), brief(MISSION)
     estimate = Mock(SharedEstimate, own_ranges=(), newest_s=0.0, own_range=lambda: None)
     estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(4, 1, 6, 12), is_near=lambda *_: True), lost_s)
-    track = ParticleTrack(lost_s, np.tile((5.0, 4.0), (400, 1)), np.tile((0.0, north_m_s), (400, 1)))
+    track = ParticleTrack(lost_s, np.tile((5.0, north_m), (400, 1)), np.tile((0.0, north_m_s), (400, 1)))
     robot, person = told.team.robots["robot1"], told.team.first_person
     finder = RangedHazards(robot, person, told.ranging, estimate, None, track=lambda: track)
     scans = SimpleNamespace(latest=SimpleNamespace(time_s=lost_s), movers=[])
@@ -130,3 +134,34 @@ def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_wa
     speeds_m_s = np.arange(0.1, 1.55, 0.1).tolist()
     kept = (one for one in speeds_m_s if not permitted(scene_of(one, near.position, persons=hazards), one)[2])
     assert least_m_s - 1e-9 <= max(kept) <= most_m_s + 1e-9
+
+
+def test_the_walk_to_a_corner_goes_round_walls_and_is_never_overstated():
+    floor, chance = Environment.load("office"), np.random.default_rng(0)
+    near, paths = Vicinity(SimpleNamespace(possible=floor, corners=list_corners(floor)), (0.0, 0.0)), GeodesicMap(floor)
+    places, corners, longer = (
+        chance.uniform(floor.bounds[:2], floor.bounds[2:], (60, 2)),
+        near.floor.corners[:, 1].copy(),
+        0,
+    )
+    for place in places[floor.contains(places)]:
+        walks_m = near.walks_m(corners, place[None], 6.0)
+        assert (walks_m <= paths.lengths(place, corners) + 1e-6).all()
+        longer += np.count_nonzero(walks_m > np.hypot(*(corners - place).T) + 0.5)
+    assert longer
+
+
+def test_a_robot_drives_away_from_a_person_in_the_sector_that_its_scanner_leaves_out():
+    """One robot's ranges leave a ring around it. The scan shows that the part in front is empty."""
+    room, told, view = Environment([(-4, -4), (4, -4), (4, 4), (-4, 4)]), brief(MISSION), make_view()
+    ring = shapely.Point(0.0, 0.0).buffer(0.8) - shapely.Point(0.0, 0.0).buffer(0.5)
+    own = SimpleNamespace(time_s=0.0, anchor=(0.0, 0.0), range_m=0.65)
+    estimate = Mock(SharedEstimate, own_ranges=(own,), receding=lambda *_: None)
+    estimate.where = lambda _: (SimpleNamespace(shape=ring, is_near=lambda *_: True), 0.0)
+    finder = RangedHazards(told.team.robots["robot1"], told.team.first_person, told.ranging, estimate, None)
+    feed(view, Scanned((0.0, 0.0), np.radians(np.arange(-135.0, 135.0)), np.full(270, 3.9)), 0.0)
+    near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), (0.0, 0.0))
+    for has_shown_person in (False, True):
+        finder._scanned._is_visible = has_shown_person
+        scene = scene_of(persons=finder.find(near, BODY, 0.0, view).hazards)
+        assert (permitted(scene)[0] > 0.0, permitted(scene, -0.5)[0]) == (has_shown_person, 0.0)
