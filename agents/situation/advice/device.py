@@ -25,14 +25,14 @@ from agents.situation.advice.advice_words import (
     UNLED,
 )
 from planning.radio.coverage import LIVE_SHARE
-from protocol.messages import Advice, Heartbeat, Point
+from protocol.messages import Advice, Heartbeat, Point, State
 
 SILENT_S: Final = 0.7
 """A device that has heard nobody for so long is out of contact. Peers speak at least twice a second."""
 
-FOUND_S: Final = 1.3
-"""The device tells the person to wait for this time before it sends them back. A robot that follows closely finds them
-in that time, and they would meet it at the corner."""
+FOUND_S, ESCORTED_S = 1.3, 3.5
+"""The device tells the person to wait for this time before it sends them back, and for the second if they have just had
+an escort. That robot comes round the corner meanwhile, and does not expect to meet them there."""
 
 TELLS_S: Final = 0.5
 """Time between two repetitions for programs."""
@@ -61,6 +61,7 @@ class Device:
         """What the person should do now."""
         self._silent_s = max(SILENT_S, 1.4 / max(rates.control_hz, rates.heartbeat_hz))
         self._found_s = 0.0 if by_radio or team.is_outpaced else FOUND_S
+        self._escorted_s = -math.inf
         self._by_radio, self._is_failing = by_radio, False
         """Whether links are by radio, and whether the best one that this device measures loses most of its frames."""
         self._beats = not person.simulated
@@ -92,6 +93,8 @@ class Device:
             self._heard_s, body = now_s, event.envelope.body
             if event.envelope.sender == self._base:
                 self._base_s = now_s
+            if isinstance(body, State) and body.driving is not None and body.driving.escorts == self._name:
+                self._escorted_s = now_s
             if (
                 isinstance(body, Advice)
                 and body.agent == self._name
@@ -101,10 +104,11 @@ class Device:
         elif isinstance(event, Woken) and self._by_radio and event.delivery is not None:
             self._is_failing = max(event.delivery.values(), default=1.0) < LIVE_SHARE
         before, silent_s = self.advice, self._heard_s + self._silent_s
-        if now_s >= silent_s + self._found_s or self._is_failing:
+        found_s = ESCORTED_S if self._found_s and self._heard_s < self._escorted_s + FOUND_S else self._found_s
+        if now_s >= silent_s + found_s or self._is_failing:
             self.advice, ends_s = _ALONE, math.inf
         elif now_s >= silent_s:
-            self.advice, ends_s = _SILENT, silent_s + self._found_s
+            self.advice, ends_s = _SILENT, silent_s + found_s
         elif self._given is None or now_s >= self._void_s:
             self.advice, ends_s = _NO_BASE if now_s > self._base_s + 2.0 * self._silent_s else _UNLED, silent_s
         else:

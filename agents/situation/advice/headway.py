@@ -17,7 +17,7 @@ BREAK_S, SAME_M, KEPT_S = 1.5, 4.0, 45.0
 """Two breaks are the same if both last so long, and begin within this distance and time."""
 
 GAINS_M: Final = 2.0
-"""They are not if a robot has meanwhile come so much nearer to that place."""
+"""They are not if a robot has meanwhile come so much nearer to that place, or two fifths of its way."""
 
 LEFT_M: Final = 6.0
 """A person who is in contact so far from that place has left it."""
@@ -51,7 +51,7 @@ class Headway:
         if self._break is not None:
             at_s, place, robot_m = self._break
             has_left = in_contact and space.distance_m(person, place) > LEFT_M
-            if has_left or now_s > at_s + KEPT_S or nearest_m(place) < robot_m - GAINS_M:
+            if has_left or now_s > at_s + KEPT_S or nearest_m(place) < max(robot_m - GAINS_M, 0.6 * robot_m):
                 self._break, self.repeats_break = None, False
         if in_contact:
             self._linked = now_s, person

@@ -1,0 +1,33 @@
+"""A person who loses contact is not sent back into the escort that is coming round the corner."""
+
+import pytest
+
+from agents.role import Heard, Woken
+from agents.situation.advice.device import Device
+from protocol.keys import Address
+from protocol.messages import DrivingReport, Envelope, State
+from tests.agents.team.parted_team import BRIEFING
+
+
+@pytest.mark.parametrize(
+    ("escorts", "expected"), [(None, ["wait", "back", "back"]), ("agent", ["wait", "wait", "back"])]
+)
+def test_the_device_waits_for_an_escort(escorts, expected):
+    device, shown = Device(BRIEFING.team, BRIEFING.team.first_person, BRIEFING.rates, 0.0), []
+    state = State(
+        position=(1.0, 1.0),
+        velocity=(1.0, 0.0),
+        mode="moving",
+        driving=DrivingReport(activity="driving", escorts=escorts),
+    )
+    device.handle(
+        Heard(
+            Address("team", "robot1", "state"),
+            Envelope(sender="robot1", incarnation=0, sequence=0, sent_at_s=0.0, body=state),
+        ),
+        0.0,
+    )
+    for now_s in (1.0, 3.0, 5.0):
+        device.handle(Woken((0.0, 0.0)), now_s)
+        shown.append(device.advice.what)
+    assert shown == expected
