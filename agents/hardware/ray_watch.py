@@ -68,6 +68,12 @@ class RayWatch:
         self._heading_rad, fails = heading_rad, is_own | self.is_dead[degrees]
         return replace(scan, ranges_m=np.where(fails, np.nan, scan.ranges_m)) if fails.any() else scan
 
+    def find_dead(self, scan: Scanned) -> Bools:
+        """Which rays (r,) of a scan are dead."""
+        if scan.bearings_rad is None:
+            return np.zeros(len(scan.ranges_m), np.bool_)
+        return self.is_dead[in_degrees(scan.bearings_rad)]
+
     def find_silent(self, scan: Scanned, shows: Bools, time_s: float) -> Bools:
         """Which rays (r,) of a scan have shown no floor for :data:`SUSPECT_S`, given which (r,) show some now."""
         degrees = in_degrees(scan.angles_rad if scan.bearings_rad is None else scan.bearings_rad)

@@ -15,7 +15,7 @@ from agents.briefing import Person, Rates, Team
 from agents.driver import patience_s
 from agents.radio import Radio
 from agents.scene.passers_by import STRIDE_M, WALKED_M, Mover
-from agents.scene.scan_view import FOLLOWED_M
+from agents.scene.scan_memory import FOLLOWED_M
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.lying_watch import BODY_M
 from agents.sensing.shared_estimate import SharedEstimate

@@ -21,7 +21,8 @@ from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
 from agents.role import Effect, Event, Publish, Scanned, Woken
 from agents.scene.passers_by import TeamBodies
-from agents.scene.scan_view import RECENT_S, ScanView
+from agents.scene.scan_memory import RECENT_S
+from agents.scene.scan_view import ScanView
 from planning.arrays import Floats
 from planning.mapping.expectation import PLAN_GATE_M
 from planning.mapping.raster import Index

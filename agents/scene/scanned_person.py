@@ -16,7 +16,8 @@ import shapely
 from agents.briefing import Person
 from agents.scene.body import WALKS_M_S
 from agents.scene.passers_by import DEPTH_M, Mover
-from agents.scene.scan_view import ScanView, Sweep
+from agents.scene.scan_memory import Sweep
+from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate

@@ -6,7 +6,7 @@ body then counts as a passer-by in the scans. The rest of the rule is here:
 - The last ground of an unheard teammate is an obstacle, until the scanner has seen it free or has found the robot, or
   an operator has freed it.
 - A scanner may see only a mast. So a thin thing may be the middle of the widest teammate.
-- A *wary* robot creeps where a corner hides its path, and does not drive where its scanner does not look.
+- A *wary* robot creeps at stairs and where a corner hides its path, and does not drive where its scanner does not look.
 
 Positions are metres in the map frame.
 """
@@ -22,7 +22,8 @@ import numpy as np
 
 from agents.briefing import RobotTraits
 from agents.scene.passers_by import GAP_M, split, width_m
-from agents.scene.scan_view import FOLLOWED_M, ScanView, Sweep, find_blind
+from agents.scene.scan_memory import FOLLOWED_M, Sweep
+from agents.scene.scan_view import ScanView, find_blind
 from agents.scene.vicinity import Vicinity
 from planning.arrays import Floats
 from planning.guard.scene import NOWHERE, Hazard, Scene
@@ -155,6 +156,8 @@ class Strangers:
             hazards = [_widened(one, self._widest_m) for one in hazards]
             hazards += _behind_corner(near, path, touch_m)
             blind = find_blind(sweep, body)
+            if not near.is_level(LOOKS_M):  # steps hide a robot as a corner does
+                scene = replace(scene, pace_m_s=min(scene.pace_m_s, CREEP_M_S))
         hits = np.vstack([scene.scan.hits, ground + np.array([0.0, 0.0, 0.0, 0.0, body.radius_m + body.pose_error_m])])
         return replace(scene, scan=scene.scan._replace(hits=hits, passers_by=hazards, blind=blind))
 

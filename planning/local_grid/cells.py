@@ -37,13 +37,15 @@ def mark_rays(cells: Floats, starts: Floats, angles_rad: Floats, free: Floats, p
             if not (0.0 <= x < size and 0.0 <= y < size):
                 break
             i, j = int(x), int(y)
-            if cells[i, j, FREE] < time_s and along < proven[ray] and time_s > cells[i, j, HIT] + GONE_S:
+            along += 0.5
+            if cells[i, j, FREE] == time_s:
+                continue
+            if along < proven[ray] and time_s > cells[i, j, HIT] + GONE_S:
                 cells[i, j, PASSES] = 1.0 + (cells[i, j, PASSES] if cells[i, j, SINCE] == math.inf else 0.0)
                 cells[i, j, SINCE] = math.inf
             elif time_s > cells[i, j, HIT] + FADES_S:
                 cells[i, j, SINCE] = math.inf
             cells[i, j, FREE] = time_s
-            along += 0.5
 
 
 @kernel
@@ -58,8 +60,10 @@ def find_proven(angles_rad: Floats, echoes: Floats, margin: float) -> Floats:
         depth = echoes[ray] - margin
         for side in (-1, 1):
             for step in range(1, rays // 8):
-                other = (ray + side * step) % rays
-                apart_rad = abs((angles_rad[other] - angles_rad[ray] + math.pi) % (2.0 * math.pi) - math.pi)
+                other = ray + side * step  # an index below 0 counts from the end
+                other -= rays if other >= rays else 0
+                apart_rad = abs(angles_rad[other] - angles_rad[ray])
+                apart_rad = min(apart_rad, abs(2.0 * math.pi - apart_rad))
                 if depth <= 0.0 or apart_rad * depth > margin:
                     break
                 if echoes[other] > 0.0 or echoes[(other + side) % rays] == 0.0:

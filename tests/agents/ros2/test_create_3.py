@@ -30,7 +30,7 @@ scan_reach_m = 3.5  # that of the stand-in
 latency_s = 0.3
 reverses = {reverses}
 driver = "tests.agents.ros2.create_3:VirtualTurtleBot4"
-options = {{ floor = {floor}, cliff = {cliff}, reverses = {reverses} }}
+options = {{ floor = {floor}, cliff = {cliff}, reverses = {reverses}, no_echo = "zero" }}
 """
 
 

@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 import shapely
 
+import maps
 from agents.hardware.scanned import Scanned
 from agents.mission import brief
 from agents.scene.ranged_hazards import RangedHazards
@@ -137,7 +138,7 @@ def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_wa
 
 
 def test_the_walk_to_a_corner_goes_round_walls_and_is_never_overstated():
-    floor, chance = Environment.load("office"), np.random.default_rng(0)
+    floor, chance = Environment.load(maps.path("office")), np.random.default_rng(0)
     near, paths = Vicinity(SimpleNamespace(possible=floor, corners=list_corners(floor)), (0.0, 0.0)), GeodesicMap(floor)
     places, corners, longer = (
         chance.uniform(floor.bounds[:2], floor.bounds[2:], (60, 2)),

@@ -38,8 +38,9 @@ def test_a_robot_gives_a_wide_berth_to_a_corner_that_a_lost_person_may_come_roun
     assert close > wider > clear == 0.0
 
 
-def test_an_escort_may_cut_the_corner_round_which_the_person_has_just_left():
-    assert passing([0.4], hazard_at(0.0, 0.0, 0.0, top_m_s=0.0, creep_m_s=0.8)) is None
+def test_an_escort_leaves_just_the_room_that_its_guard_needs_at_a_corner_round_which_the_person_has_left():
+    near, wide = passing([0.4, 0.7], hazard_at(0.0, 0.0, 0.0, top_m_s=0.0, creep_m_s=0.8))
+    assert near > 0.0 == wide
 
 
 def test_the_outline_of_a_set_is_no_corner_and_bars_no_way():

@@ -1,0 +1,201 @@
+"""Puts a robot's scans into its local grid, and keeps the movers and the last sweep."""
+
+from __future__ import annotations
+
+import math
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.briefing import MATCHED_M, RobotTraits
+from agents.hardware.ray_watch import SUSPECT_S, RayWatch
+from agents.hardware.scanned import Scanned
+from agents.scanner_limits import BUILT_IN_SCANNER
+from agents.scene.passers_by import WALKED_M, Mover, TeamBodies, find_teammates, follow
+from planning.arrays import Bools, Floats
+from planning.local_grid.blank_rays import explain_blanks, find_cover
+from planning.local_grid.grid import LocalGrid
+from planning.mapping.moved_hits import find_near
+from planning.segments import find_clear, gaps_to_capsules
+from planning.space import Space
+from protocol.messages import Point
+
+SCATTER_M, ON_WALL_M = 0.06, 0.1
+"""The error of a range, as three standard deviations. A hit within the second distance of a wall is that wall."""
+
+MOST_HITS: Final = 500
+"""Movers are looked for among no more hits."""
+
+FOLLOWED_M, NOTICES_S = 5.0, 0.8
+"""Movers are followed from this distance, or from so long before the robot has to brake for them."""
+
+SWEEP_S, DRIVER_S = 0.25, 0.1
+"""A sweep lasts until the next scan, and at most the first time unless its stated rate is lower. A driver's scan that
+has no time may be older by the second."""
+
+NEAR_M, RECENT_S, HIDDEN_S = 4.0, 0.35, 2.0
+"""An obstacle so near stays one for the first time without a new hit, and for the second while no ray passes it. Floor
+counts as seen for the first."""
+
+JUMPED_HITS: Final = 8
+"""A step of the pose is a jump of the localiser if so many more hits then lie on fixed obstacles."""
+
+
+class Sweep(NamedTuple):
+    """One scan with h hits."""
+
+    time_s: float
+    """When its last ray was measured."""
+    origin: Point
+    hits: Floats
+    mapped: Bools
+    known: Bools
+    """(h, 2), and the arguments (h,) of :meth:`ScanMemory.see`."""
+    loose: Floats
+    """(l, 2): the hits nearby that lie on no wall and no teammate."""
+    things: Floats
+    """(t, 3): position and time of the recent hits that are neither on the map nor on a known or moving body."""
+    telling_rad: Floats
+    live_rad: Floats
+    """The directions of the rays that show any floor, and of all that are not dead."""
+    has_dead: bool
+    cover: Floats
+    """(c, 2): from the origin to where failed rays may hide a walker."""
+
+
+class ScanMemory:
+    """What one robot's scanner has shown. Positions are metres in the map frame.
+
+    Args:
+        robot: its traits.
+        space: of the positions.
+    """
+
+    def __init__(self, robot: RobotTraits, space: Space) -> None:
+        self.shift: Point = (0.0, 0.0)
+        """What matching the last scan with the walls adds to the robot's pose."""
+        self.rays, self.grid = RayWatch(robot.radius_m), LocalGrid(1.5 * SCATTER_M + min(robot.pose_error_m, MATCHED_M))
+        self.movers: list[Mover] = []
+        self.latest: Sweep | None = None
+        self._robot, self.space = robot, space
+        self._arrived_s, self._older_s, self._followed_m, self._longest_m = -math.inf, SWEEP_S, FOLLOWED_M, 0.0
+        self._velocity: Floats = np.zeros(2)
+
+    def see(
+        self, scan: Scanned, now_s: float, *, mapped: Bools, known: Bools, walls: Floats, team: TeamBodies,
+        floor_m: Floats | None = None,
+    ) -> None:  # fmt: skip
+        """Take a scan that :attr:`rays` has checked, and that has been matched with the walls.
+
+        Args:
+            scan: with r rays and h hits.
+            now_s: the present time.
+            mapped: (h,): which hits the map explains.
+            known: (h,): which are on teammates or persons.
+            walls: (w, 5): those of the plan, without any things.
+            team: the other robots.
+            floor_m: (r,): the ranges of the rays that were left out because they end on steps; NaN for all others.
+        """
+        time_s, origin, hits = self._date(scan, now_s), scan.origin, scan.hits
+        if self.latest is not None and time_s <= self.latest.time_s:
+            return
+        self.follow_into(origin)
+        self._follow_jump(scan, time_s)
+
+        # The rays show floor free.
+        free_m = np.fmin(self._measure_free_m(scan, walls), np.nan if floor_m is None else floor_m)
+        shown_m, tells = np.minimum(np.fmax(free_m, 0.0), self._followed_m + WALKED_M), free_m > 0.0
+        self.grid.add_rays(scan.starts, scan.angles_rad, shown_m, np.isfinite(scan.ranges_m), time_s)
+
+        # Hits on no wall and no teammate may be movers.
+        away_m, stays = np.hypot(*(hits - origin).T), np.ones(len(hits), np.bool_)
+        near = walls[gaps_to_capsules(*origin, *origin, walls) < self._followed_m + ON_WALL_M]
+        rows = np.flatnonzero((away_m < self._followed_m) & find_clear(hits, near, ON_WALL_M))
+        rows = rows[:: 1 + len(rows) // MOST_HITS]
+        walkers = [one.expected(time_s) for one in self.movers if one.has_walked]
+        stays[rows] = ~find_teammates(hits[rows], origin, team, walkers)
+        rows = rows[stays[rows]]
+        self._follow_movers(scan, hits[rows], mapped[rows], team, np.isnan(free_m), time_s)
+
+        # All but teammates and walkers enter the grid.
+        for walker in (one for one in self.movers if one.has_walked and not one.stands):
+            stays &= ~find_near(hits, walker.hits, SCATTER_M)
+        self.grid.add_hits(origin, hits[stays], time_s)
+
+        is_dead, is_silent = self.rays.find_dead(scan), self.rays.find_silent(scan, tells, time_s)
+        self.latest = Sweep(
+            time_s, origin, hits, mapped, known, loose=hits[rows],
+            things=self._remember(hits[stays & ~mapped & ~known & (away_m < NEAR_M)], hits, time_s),
+            telling_rad=scan.angles_rad[tells], live_rad=scan.angles_rad[~is_dead], has_dead=bool(is_dead.any()),
+            cover=find_cover(origin, scan.angles_rad, is_silent, near, self._followed_m) - origin,
+        )  # fmt: skip
+
+    def follow_into(self, position: Point) -> None:
+        """Keep all that the scans have shown on the level of a position. The robot may have crossed a gate."""
+        if self.latest is not None and not self.space.share_level(origin := self.latest.origin, position):
+            self._move(self.latest, np.subtract(self.space.project(origin, position), origin))
+
+    def _follow_movers(
+        self, scan: Scanned, loose: Floats, mapped: Bools, team: TeamBodies, fails: Bools, time_s: float
+    ) -> None:
+        """A new walker's trace leaves the grid. One whom failed rays (r,) hide is kept until those are suspect."""
+        had_walked = {one: one.has_walked for one in self.movers}
+        self.movers = follow(self.movers, scan.origin, loose, self.grid.read(loose, time_s), mapped, team, time_s)
+        for one in (one for one in had_walked if one.has_walked or not one.stands):
+            if one.has_walked and not had_walked[one]:
+                self.grid.forget_hits(0.5 * np.add(one.first, one.centre), WALKED_M, one.found_s)
+            elif one not in self.movers and time_s <= one.seen_s + SUSPECT_S + SWEEP_S:
+                dx, dy = np.subtract(one.expected(time_s), scan.origin)
+                if fails[np.cos(scan.angles_rad - math.atan2(dy, dx)).argmax()]:
+                    self.movers.append(one)
+
+    def _date(self, scan: Scanned, now_s: float) -> float:
+        """When the last ray of a scan was measured. Notes how much older its first ray may be."""
+        sweep_s, self._arrived_s = min(now_s - self._arrived_s, SWEEP_S), now_s
+        if (limits := self._robot.scanner_limits) is not None:
+            sweep_s = max(sweep_s, 1.0 / limits.rate_hz)
+        self._older_s = sweep_s + DRIVER_S * self._robot.has_driver if scan.age_s is None else min(sweep_s, scan.age_s)
+        return now_s if scan.age_s is None else now_s - scan.age_s + self._older_s
+
+    def _measure_free_m(self, scan: Scanned, walls: Floats) -> Floats:
+        """How far (r,) each ray shows free floor. A driver's scanner proves nothing before its first echo."""
+        ranges_m, limits = scan.ranges_m, self._robot.scanner_limits
+        reach_m = self._longest_m = float(ranges_m.max(initial=self._longest_m, where=np.isfinite(ranges_m)))
+        if not self._robot.has_driver or (limits is not None and reach_m):
+            reach_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
+        if scan.hides_failures and reach_m:
+            # The failure itself may be why no echo has come from as far as the scenario says.
+            due_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
+            ranges_m = explain_blanks(scan.origin, scan.angles_rad, ranges_m, walls, due_m)
+        return np.minimum(ranges_m, reach_m)
+
+    def _remember(self, things: Floats, hits: Floats, time_s: float) -> Floats:
+        """:attr:`Sweep.things`, given those (t, 2) among the hits of a new scan. Thin things miss some scans."""
+        for mover in (one for one in self.movers if not one.stands):
+            things = things[~find_near(things, mover.hits, SCATTER_M)]
+        if len(earlier := np.empty((0, 3)) if self.latest is None else self.latest.things):
+            places, hit_s = earlier[:, :2].copy(), earlier[:, 2]
+            kept_s = np.where(self.grid.read(places, time_s).free_s > hit_s, RECENT_S, HIDDEN_S)
+            earlier = earlier[(time_s < hit_s + kept_s) & ~find_near(places, hits, SCATTER_M)]
+        return np.vstack([np.column_stack([things, np.full(len(things), time_s)]), earlier])
+
+    def _follow_jump(self, scan: Scanned, time_s: float) -> None:
+        """Move the grid with a jump of the localiser. All furniture would otherwise seem to have moved."""
+        if (before := self.latest) is None:
+            return
+        step, passed_s = np.subtract(scan.origin, before.origin), time_s - before.time_s
+        if math.hypot(*(jump := step - passed_s * self._velocity)) > self.grid.margin_m:
+            stayed, jumped = (self.grid.read(one, time_s).is_fixed.sum() for one in (scan.hits, scan.hits - jump))
+            if jumped >= stayed + JUMPED_HITS:
+                self._move(before, jump)
+                return
+        self._velocity = step / passed_s
+
+    def _move(self, sweep: Sweep, by: Floats) -> None:
+        x, y = (sweep.origin + by).tolist()
+        self.latest = sweep._replace(
+            origin=(x, y), hits=sweep.hits + by, loose=sweep.loose + by, things=sweep.things + np.append(by, 0.0)
+        )
+        self.grid.shift(by)
+        for mover in self.movers:
+            mover.shift(by)
