@@ -1,6 +1,6 @@
 """Finds the rays of a scanner that say nothing of the building: those on the robot's own body, and dead ones.
 
-Both move with the robot, so both are learned only while it moves. Either ends as soon as the ray behaves otherwise.
+Both move with the robot, so both are learned only while it turns. Either ends as soon as the ray behaves otherwise.
 """
 
 from __future__ import annotations
@@ -19,9 +19,9 @@ DEGREES: Final = 360
 SAME_M, FLICKERS_S = 0.06, 2.0
 """An echo from the body keeps its range within this distance, and comes at least once in this time."""
 
-SPINS_RAD, TURNS_RAD, DRIVES_M = 1.9, 0.8, 0.5
+SPINS_RAD, TURNS_RAD = 1.9, 0.8
 """An echo within the robot's diameter is its own if it has stayed through the first turn, which no flat wall's does.
-For one within its radius, the second turn or such a drive will do: no wall is so near."""
+For one within its radius, the second turn will do. A drive will not: the robot may be pushing something."""
 
 DUE_S, DEAD_RAD = 1.0, 1.5
 """A ray is dead if it has swept this angle in vain, over directions from which others had echoes within that time."""
@@ -46,8 +46,8 @@ class RayWatch:
         """When each degree last had its near echo, and when each direction of the map last had any."""
         self._shown_s = np.full(DEGREES, -math.inf)
         """When each degree last showed any floor."""
-        self._begun = np.zeros((DEGREES, 3))
-        """The scanner's pose when each near echo began."""
+        self._begun_rad = np.zeros(DEGREES)
+        """The scanner's heading when each near echo began."""
 
     @property
     def is_dead(self) -> Bools:
@@ -87,16 +87,13 @@ class RayWatch:
         rows, ranges_m = degrees[is_near], scan.ranges_m[is_near]
         is_same = (np.abs(ranges_m - self._near_m[rows]) <= SAME_M) & (now_s <= self._near_s[rows] + FLICKERS_S)
         begins = ~is_same & ~self.is_own[rows]
-        self._near_m[rows[begins]], self._begun[rows[begins]] = ranges_m[begins], (*scan.origin, heading_rad)
+        self._near_m[rows[begins]], self._begun_rad[rows[begins]] = ranges_m[begins], heading_rad
         self._near_s[rows[is_same | begins]] = now_s
         # A ray that has got past has no part of the body in its way.
         passes = degrees[np.isfinite(scan.ranges_m) & ~is_near]
         self._near_s[np.setdiff1d(passes[~self.is_own[passes]], rows)] = -math.inf
-        dx, dy, turned_rad = (self._begun[rows] - (*scan.origin, heading_rad)).T
-        has_moved = (np.hypot(dx, dy) >= DRIVES_M) | (np.cos(turned_rad) <= math.cos(TURNS_RAD))
-        self.is_own[rows[(has_moved & (ranges_m < self._radius_m)) | (np.cos(turned_rad) <= math.cos(SPINS_RAD))]] = (
-            True
-        )
+        needed_rad = np.where(ranges_m < self._radius_m, TURNS_RAD, SPINS_RAD)
+        self.is_own[rows[np.cos(self._begun_rad[rows] - heading_rad) <= np.cos(needed_rad)]] = True
         beside = (rows + np.array([[-1], [0], [1]])) % DEGREES  # the rays at an edge hit it now and then
         is_near[is_near] = (self.is_own[beside] & (np.abs(ranges_m - self._near_m[beside]) <= SAME_M)).any(axis=0)
         return is_near

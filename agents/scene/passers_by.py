@@ -17,6 +17,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.scene.body import WALKS_M_S
 from planning.arrays import Bools, Floats, Ints
 from planning.local_grid.cells import STAYS_S
 from planning.local_grid.grid import Cells
@@ -185,7 +186,7 @@ def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Poin
 
     pairs = ((one, row, math.dist(one.expected(time_s), at)) for one in movers for row, at in left.items())
     for mover, row, apart_m in sorted(pairs, key=lambda pair: (not pair[0].has_walked, pair[2])):
-        if apart_m < GATE_M:
+        if apart_m < max(GATE_M, WALKS_M_S * (time_s - mover.seen_s) * (len(mover.centres) == 1)):
             take(mover, row)
     for row, centre in [*left.items()]:
         for mover in [*bodies, Mover(hits[runs[row]], centre, centre, time_s)]:

@@ -146,7 +146,7 @@ class Strangers:
         if scene.scan is None or not (is_wary or len(self.ground)):
             return scene
         body, hazards, sweep = scene.body, [*scene.scan.passers_by], self._scans.latest
-        ground, blind = self.ground, scene.scan.blind
+        ground, blind, pace_m_s = self.ground, scene.scan.blind, scene.pace_m_s
         if near.unfolding is not None:
             ground = np.concatenate([NO_CAPSULES, *(near.unfolding.met(one[None], LOOKS_M) for one in ground)])
         if is_wary and sweep is not None:
@@ -157,9 +157,9 @@ class Strangers:
             hazards += _behind_corner(near, path, touch_m)
             blind = find_blind(sweep, body)
             if not near.is_level(LOOKS_M):  # steps hide a robot as a corner does
-                scene = replace(scene, pace_m_s=min(scene.pace_m_s, CREEP_M_S))
+                pace_m_s = min(pace_m_s, CREEP_M_S)
         hits = np.vstack([scene.scan.hits, ground + np.array([0.0, 0.0, 0.0, 0.0, body.radius_m + body.pose_error_m])])
-        return replace(scene, scan=scene.scan._replace(hits=hits, passers_by=hazards, blind=blind))
+        return replace(scene, pace_m_s=pace_m_s, scan=scene.scan._replace(hits=hits, passers_by=hazards, blind=blind))
 
     def _search(self, mate: _Teammate, left: Floats, sweep: Sweep) -> None:
         origin, radius_m, met = sweep.origin, mate.traits.radius_m, left

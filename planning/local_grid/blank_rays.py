@@ -17,6 +17,9 @@ DUE, GRAZING_RAD = 0.8, math.radians(20.0)
 MOST_DUE: Final = 0.25
 """The plan explains a run of blank rays if echoes are due for no greater share of them."""
 
+WIDE_RAD: Final = math.radians(35.0)
+"""Flat angles explain no wider run."""
+
 LEG_M: Final = 0.12
 """A narrower gap between two rays hides nobody. Points stand for a wider one at this spacing."""
 
@@ -31,15 +34,18 @@ def explain_blanks(
 ) -> Floats:
     """How far (r,) each ray shows free floor, for a scanner whose infinite ranges may be failures; NaN: not at all.
 
-    ``walls`` (w, 5) are those of the plan.
+    ``walls`` (w, 5) are those of the plan. A scan without any echo shows nothing, since the scanner may be covered.
     """
+    if not np.isfinite(ranges_m).any():
+        return np.full(len(ranges_m), np.nan)
     plan_m = np.minimum(cast_rays(origin, 0.0, 360, reach_m, walls[:, :4].reshape(-1, 2, 2), ()), reach_m)
     return _explain(angles_rad, ranges_m, plan_m, reach_m)
 
 
 @kernel
 def _explain(angles_rad: Floats, ranges_m: Floats, plan_m: Floats, reach_m: float) -> Floats:
-    free_m, rays, begin, blank, due = ranges_m.copy(), len(ranges_m), 0, 0, 0
+    free_m, rays, begin, blank, near, due = ranges_m.copy(), len(ranges_m), 0, 0, 0, 0
+    step_rad = abs(angles_rad[min(1, rays - 1)] - angles_rad[0])
     while begin < rays and ranges_m[begin] == math.inf:  # a run may go on over the end of the scan
         begin += 1
     for step in range(begin, begin + rays + 1):
@@ -47,11 +53,13 @@ def _explain(angles_rad: Floats, ranges_m: Floats, plan_m: Floats, reach_m: floa
             degree = round(angles_rad[step % rays] / _STEP_RAD) % 360
             free_m[step % rays] = wall_m = plan_m[degree]
             is_steep = abs(plan_m[(degree + 1) % 360] - wall_m) * math.tan(GRAZING_RAD) < wall_m * _STEP_RAD
-            blank, due = blank + 1, due + int(wall_m < DUE * reach_m and is_steep)
+            is_near = wall_m < DUE * reach_m
+            blank, near, due = blank + 1, near + int(is_near), due + int(is_near and is_steep)
         else:
+            due = near if blank * step_rad > WIDE_RAD else due
             for back in range(blank if due > MOST_DUE * blank else 0):
                 free_m[(step - 1 - back) % rays] = math.nan
-            blank = due = 0
+            blank = near = due = 0
     return free_m
 
 

@@ -59,7 +59,7 @@ def find_proven(angles_rad: Floats, echoes: Floats, margin: float) -> Floats:
     for ray in range(rays):
         depth = echoes[ray] - margin
         for side in (-1, 1):
-            for step in range(1, rays // 8):
+            for step in range(1, rays // 8, 1 + rays // 750):
                 other = ray + side * step  # an index below 0 counts from the end
                 other -= rays if other >= rays else 0
                 apart_rad = abs(angles_rad[other] - angles_rad[ray])

@@ -13,7 +13,7 @@ from planning.segments import NO_CAPSULES
 from tests.agents.scene.views import feed, make_view
 from tests.planning.guard.scenes import BODY, permitted, scene_of
 
-ROOM, HALL = (Environment([(-4, -y), (x, -y), (x, y), (-4, y)]) for x, y in ((4, 4), (40, 40)))
+ROOM, HALL, CORRIDOR = (Environment([(-4, -y), (x, -y), (x, y), (-4, y)]) for x, y in ((4, 4), (40, 40), (40, 1)))
 BEARINGS_RAD = np.radians(np.arange(-180.0, 180.0))
 
 
@@ -44,6 +44,9 @@ def fastest_m_s(view):
         pytest.param(ROOM, 60, math.inf, True, UNSEEN_M_S, id="no echo where one is due"),
         pytest.param(HALL, 60, math.inf, True, 1.5, id="the plan explains it"),
         pytest.param(ROOM, 60, math.inf, False, 1.5, id="the driver vouches for it"),
+        pytest.param(HALL, 360, math.inf, True, UNSEEN_M_S, id="covered"),
+        pytest.param(CORRIDOR, 50, math.inf, True, UNSEEN_M_S, id="too wide for grazing"),
+        pytest.param(CORRIDOR, 24, math.inf, True, 1.5, id="grazing"),
         pytest.param(ROOM, 4, math.nan, False, 1.5, id="narrower than a leg"),
     ],
 )
@@ -62,10 +65,10 @@ def test_a_sector_that_stays_blank_through_a_turn_is_dead_until_it_echoes():
     assert fastest_m_s(watch([*turn, scan_of()])) == 1.5
 
 
-def test_rays_on_the_own_body_are_learned_only_in_motion_and_a_near_thing_never():
+def test_rays_on_the_own_body_are_learned_only_in_a_turn_and_a_near_thing_never():
     turn_rad = np.linspace(-2.0, 0.0, 20)
     assert fastest_m_s(watch([scan_of(ROOM, one, 4, 0.15) for one in turn_rad])) == 1.5
-    assert fastest_m_s(watch([scan_of(ROOM, 0.0, 4, 0.15)] * 20)) == 0.0
+    assert fastest_m_s(watch([scan_of(ROOM, 0.0, 4, 0.15).carried((0.1 * x, 0.0, 0.0)) for x in range(-9, 1)])) == 0.0
     assert fastest_m_s(watch([scan_of(ROOM, one, discs=[(0.27, 0.0, 0.05)]) for one in turn_rad])) == 0.0
 
 
@@ -106,6 +109,13 @@ def test_an_old_scan_counts_as_old():
     view = watch([scan_of(discs=[(3.0, 0.0, 0.2)], age_s=0.55)])
     (hazard,) = view.scene(view.read(NO_CAPSULES, BODY), (), 0.1).passers_by
     assert hazard.age_s == pytest.approx(0.65)
+
+
+def test_a_brisk_walker_is_followed_at_two_scans_a_second():
+    view = make_view()
+    for step in range(5):
+        feed(view, scan_of(discs=[(2.0, 0.72 * step - 1.5, 0.2)]), 0.5 * step)
+    assert any(one.has_walked and one.velocity == pytest.approx((0.0, 1.44), abs=0.2) for one in view.movers)
 
 
 def test_furniture_stays_furniture_when_the_localiser_jumps():
