@@ -77,6 +77,9 @@ CLAIM_PITCH_M: Final = 0.3
 SETS_OFF_M, SETS_OFF_S = 0.3, 0.4
 """A driver that takes paths gets the greatest speed that a rollout has on so many metres, or within so many seconds."""
 
+SLOW_M_S: Final = 0.5
+"""The rollouts of a slower robot do not reach round a teammate."""
+
 RESTS_S: Final = 0.3
 """A robot that wishes to stand, and is near no person, reconsiders after so long."""
 
@@ -272,11 +275,15 @@ def _pursues(snapshot: Snapshot) -> bool:
 def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
     """Discs (o, 5) around the teammates that stand, which the robot's centre has to stay out of.
 
-    A slow robot also goes round a person who waits for it. Its rollouts are too short to find that way by themselves.
-    So does a robot that insists. Its haste would drive it up to the person, where its guard lets it go no farther.
+    A slow robot also goes round a teammate that is held up, and a person who waits for it. Its rollouts are too short
+    to find that way by themselves.
+    A robot that insists goes round that person, too. Its haste would drive it up to them, where its guard stops it.
     """
+    is_slow = body.top_m_s < SLOW_M_S
     discs = [
-        (*one.intention[0], *one.intention[0], one.ground_m + body.ground_m) for one in snapshot.teammates if one.stands
+        (*one.intention[0], *one.intention[0], one.ground_m + body.ground_m)
+        for one in snapshot.teammates
+        if one.stands or (is_slow and np.array_equal(one.intention[0], one.intention[2]))
     ]
     for one in snapshot.forecasts.values():
         (x, y, u, v), walks_m_s = one.likely[0, :4].tolist(), one.likely.item(0, 6)

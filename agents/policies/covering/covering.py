@@ -84,6 +84,10 @@ TRIES: Final = 3
 RETURNS_S, RETURNS_M = 4.0, 4.0
 """A robot that has fallen silent gets this time, and that for this drive, to come back before the others move on."""
 
+MISSED_S: Final = (3.0, 30.0)
+"""While the first person has been out of contact for a time between these, slow robots return to where they last had
+a good link to them. The track may be wrong, but the person is told to go back."""
+
 STALLS_S: Final = 3.0
 """Posts count as unreachable when the leash has held all robots for so long."""
 
@@ -103,6 +107,8 @@ class CoverMemory:
     """A post that a robot could not reach without a break → when."""
     moved_s: float = 0.0
     """When the leash last let the team get on."""
+    good_team: Mapping[str, Point] = field(default_factory=dict)
+    """Where the robots were when the first person last had a good route by radio."""
 
 
 class _Needs(NamedTuple):
@@ -182,12 +188,22 @@ class Covering:
         barred |= {post: now_s for name, post in before.posts.items() if name in request.unheard}
         posts = self._choose(situation, tables, CoverMemory(demands, before.posts, failed, barred))
         goals = hold_on_leash(self._roadmap, tables, request, posts, *_list_kept(request, demands))
-        if (then := self._await_silent(request)) is not None:
+        first, then = request.targets[0].name, self._await_silent(request)
+        good_team = robots if request.margins.routes_db.get(first, -math.inf) >= GOOD_DB else before.good_team
+        if (
+            good_team
+            and MISSED_S[0] < now_s - demands[first].linked_s < MISSED_S[1]
+            and all(map(self._is_slow, robots))
+        ):
+            then = good_team if then is None else then
+        if then is not None:
             goals = posts = {name: then.get(name, at) for name, at in robots.items()}
         gets_on = goals == posts or any(math.dist(goals[name], at) > THERE_M for name, at in robots.items())
         if is_stalled := not gets_on and now_s > before.moved_s + STALLS_S:
             barred |= {post: now_s for name, post in posts.items() if goals[name] != post}
-        memory = CoverMemory(demands, posts, failed, barred, now_s if gets_on or is_stalled else before.moved_s)
+        memory = CoverMemory(
+            demands, posts, failed, barred, now_s if gets_on or is_stalled else before.moved_s, good_team
+        )
         plan = read_tree(self._team, request, tables, demands, goals=goals, posts=posts)
         return PlannedPosts.of(plan, memory=memory, attended=[*demands], keeps_links=request.links.radio is not None)
 

@@ -66,6 +66,17 @@ def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
     assert CORNER.sees(soon["robot1"], GOAL) and late == post
 
 
+def test_a_slow_robot_returns_to_where_it_last_heard_the_person_well(team):
+    planner, walk = team.team_planner(), [(6.0, 1.5), (21.3, 2.7), GOAL]
+    heard = Margins("base", {frozenset((one, "robot1")): 30.0 for one in ("base", "agent")})
+    first = planner.plan(replace(make_request(team, stand(BASE, robot1=(9.0, 1.5)), walk), margins=heard))
+    later = (
+        make_request(team, stand(BASE, robot1=(10.0, 1.5)), walk, memory=first.memory, time_s=one)
+        for one in (1.0, 5.0, 40.0)
+    )
+    assert [planner.plan(one).tasks[0].goal == (9.0, 1.5) for one in later] == [False, True, False]
+
+
 def test_one_slow_robot_takes_the_corner_for_the_second_person_of_a_crew(tmp_path):
     CORNER.save(tmp_path / "corner.json")
     (file := tmp_path / "crew.toml").write_text("""map = "corner.json"
