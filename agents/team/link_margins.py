@@ -16,6 +16,7 @@ from typing import Final
 from agents.briefing import Team
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Woken
+from agents.team.bad_places import BadPlaces
 from agents.team.silences import Silences
 from agents.team.team_links import TeamLinks
 from planning.radio.path_loss import fading_margin_db
@@ -59,6 +60,8 @@ class Margins:
     """The robots whose routes have been good for some seconds."""
     good_teams: Mapping[str, Mapping[str, Point]] = field(default_factory=dict)
     """Robot → where all robots were when it last had a good route."""
+    bad_places: Mapping[str, Point] = field(default_factory=dict)
+    """Robot → where it has lately driven out of a link by radio (:mod:`agents.team.bad_places`)."""
 
     def of(self, peer: str) -> dict[str, float]:
         """The other end of each measured link of a peer → its margin, dB."""
@@ -114,6 +117,7 @@ class MarginWatch:
         self._position_of, self._looking = position_of, Rhythm(LOOK_S, 0.0)
         self._read: dict[tuple[str, str], tuple[MeasuredLink, float]] = {}
         """One end and the other → the last report of that link, and the smoothed margin."""
+        self._bad = BadPlaces()
         self._down_s: dict[tuple[str, str], float] = {}
         self._trails = {name: deque[Point](maxlen=round(STEADY_S / LOOK_S)) for name in team.robots}
         """The latest positions of each robot, since its route has become good."""
@@ -137,7 +141,12 @@ class MarginWatch:
                 places[name] = trail[0]
                 steady.add(name)
         teams = {**self.margins.good_teams, **dict.fromkeys(steady, places)}
-        self.margins = Margins(base, measured.links_db, places, frozenset(steady), teams)
+        bad: dict[str, Point] = {}
+        if self._sensitivity_dbm is not None:
+            heard = {name: at for name in self._trails if (at := self._position_of(name)) is not None}
+            cut_off = {name for name in self._trails if measured.routes_db.get(name, -math.inf) < FAILING_DB}
+            bad = self._bad.note(heard, cut_off - unheard if base in unheard else cut_off, teams, now_s)
+        self.margins = Margins(base, measured.links_db, places, frozenset(steady), teams, bad)
 
     def _measure(self, unheard: set[str], now_s: float) -> dict[frozenset[str], float]:
         if self._sensitivity_dbm is None:

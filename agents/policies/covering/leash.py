@@ -34,6 +34,9 @@ greater by this share."""
 SLACK_DB: Final = 1.0
 """A route that is weak already may get so much weaker."""
 
+BAD_M: Final = 1.0
+"""A robot comes no nearer than this to a place at which it has broken a link."""
+
 LOST_COVER: Final = 0.25
 """A step may lower the chance that the person is covered by so much."""
 
@@ -63,14 +66,15 @@ def hold_on_leash(
         lost_db = np.maximum(expected_db[0] - expected_db, 0.0)
         credit_db = np.maximum(surprises_db[row], 0.0) * (lost_db <= WALL_DB) * np.exp(-along_m / SHADOW_M)[:, None]
         ahead_db = expected_db - DOUBT * lost_db + np.minimum(surprises_db[row], 0.0) + credit_db
-        uncovers = np.zeros(len(ahead), np.bool_)
+        bad_m = np.hypot(*(ahead - request.margins.bad_places.get(name, (math.inf, math.inf))).T)
+        is_barred = bad_m < min(BAD_M, bad_m[0])
         for person, cover in zip(persons, covers, strict=True):
             kept = np.maximum(np.delete(cover, row, axis=0).max(axis=0), tables.cover(ahead, person)).mean(axis=1)
-            uncovers |= kept < cover.max(axis=0).mean() - LOST_COVER
+            is_barred |= kept < cover.max(axis=0).mean() - LOST_COVER
         trial_db = margins_db.copy()
         for step in range(1, STEPS + 1):
             trial_db[row] = trial_db[:, row] = ahead_db[step]
-            if uncovers[step] or _weakest_db(trial_db, len(names)) < least_db:
+            if is_barred[step] or _weakest_db(trial_db, len(names)) < least_db:
                 goals[name] = float(ahead[step - 1, 0]), float(ahead[step - 1, 1])
                 break
             # The robots that follow must not count on a link that this one is about to give up.

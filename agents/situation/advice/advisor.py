@@ -16,7 +16,7 @@ import numpy as np
 from msgspec import structs
 
 from agents.briefing import Person, Team
-from agents.gap_words import advise_at_gap
+from agents.gap_words import CLOSING, advise_at_gap
 from agents.radio import Radio
 from agents.rhythm import Rhythm
 from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
@@ -200,6 +200,8 @@ class Advisor:
     def _look(self, now_s: float) -> Iterable[Effect]:
         base, person = self._team.base, self._tracker.latest(now_s)
         last = None if self._direction is None else self._direction.last
+        robots = {name: state.position for name in self._team.robots if (state := self._state_of(name))}
+        self._headway.note_robots(robots, space := self._links.sight.space, now_s)
         if last is not None and last.gap is not None and self._person.name in last.gap.agents:
             if Instruction(what="hold") in self._orders.instructions:  # nobody closes the gap
                 self._given.give("wait", now_s)
@@ -217,8 +219,7 @@ class Advisor:
         if self._is_calm and now_s < self._calm_until_s:
             return ()
         self._asked = request = self._request(person, pace, members, now_s)
-        robots, space = {name: one.position for name, one in self._seen[-1][1].items()}, request.links.sight.space
-        self._headway.note(robots, request.position, space, now_s, in_contact=self._holds() is not False)
+        self._headway.note_person(request.position, space, now_s, in_contact=self._holds() is not False)
         if margin_db is not None and (margin_db > -math.inf or self._last_link.was_heard):
             self._last_link.note(margin_db, request, self._breaks, now_s)
             return (Compute(self._job, choose_pace_by_radio, (self._breaks, request, self._given.counsel, margin_db)),)
@@ -384,6 +385,8 @@ class Advisor:
         way = () if position is None else self._breaks.way_back(position, gap.position)
         self._given.give(counsel, now_s)
         text, for_s = advise_at_gap(gap), gap.closes_in_s if gap.closers and not gap.is_assumed else None
+        if for_s is not None and not self._headway.drives:
+            text, for_s = f"{CLOSING} has been sent to close the gap.", None
         advice = Advice(epoch=0, what=counsel, for_s=for_s, way=way[:64], valid_for_s=4.4 * LOOK_S, text=text)
         return self._say(advice, now_s)
 

@@ -37,13 +37,17 @@ class Headway:
         self._break: tuple[float, Point, float] | None = None
         """Time and place of the last break, and the distance of the nearest robot."""
 
-    def note(self, robots: Mapping[str, Point], person: Point, space: Space, now_s: float, *, in_contact: bool) -> None:
-        """Take where everybody is."""
+    def note_robots(self, robots: Mapping[str, Point], space: Space, now_s: float) -> None:
+        """Take where the robots are."""
         self._robots.append((now_s, robots))
         while self._robots[0][0] < now_s - DRIVES_S:
             self._robots.popleft()
         before = self._robots[0][1]
         self.drives = any(space.distance_m(at, before.get(name, at)) >= DRIVES_M for name, at in robots.items())
+
+    def note_person(self, person: Point, space: Space, now_s: float, *, in_contact: bool) -> None:
+        """Take where the person is, after the robots."""
+        robots = self._robots[-1][1]
 
         def nearest_m(place: Point) -> float:
             return min((space.distance_m(at, place) for at in robots.values()), default=math.inf)

@@ -9,6 +9,7 @@ from agents.peer.composition import Casting
 from agents.policies.covering.demand import find_demand
 from agents.policies.covering.leash import hold_on_leash
 from agents.policies.covering.tables import CoverTables
+from agents.team.bad_places import BadPlaces
 from agents.team.link_margins import Margins
 from agents.tracking.target import Target
 from launcher.describe.scenario_file.preparation import prepare
@@ -49,6 +50,19 @@ def test_a_robot_does_not_drive_on_from_a_link_that_is_weak_against_the_model(te
     tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
     goal = hold_on_leash(team.roadmap, tables, request, post, np.array([(6.0, 1.5)]))["robot1"]
     assert goal == (post["robot1"] if goes else pytest.approx((4.0, 1.5), abs=0.4))
+
+
+def test_a_robot_does_not_drive_to_where_its_link_broke_until_a_teammate_has_moved_up(team):
+    watch, good = BadPlaces(), {"robot1": {"robot1": (9.0, 1.5), "robot2": (2.0, 1.5)}}
+    watch.note({"robot1": (10.5, 1.5), "robot2": (2.0, 1.5)}, {"robot1"}, good, 0.0)
+    request, post = make_request(team, stand(BASE, robot1=(9.0, 1.5)), [(6.0, 1.5)]), {"robot1": (22.0, 1.5)}
+    tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
+    for mate_m, goal_m in ((2.5, 9.5), (4.0, 22.0)):
+        margins = Margins(
+            "base", bad_places=watch.note({"robot1": (9.0, 1.5), "robot2": (mate_m, 1.5)}, set(), good, 9.0)
+        )
+        goals = hold_on_leash(team.roadmap, tables, replace(request, margins=margins), post)
+        assert goals["robot1"][0] == pytest.approx(goal_m, abs=0.15)
 
 
 def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):

@@ -12,7 +12,8 @@ def play(robot_m, person_m, breaks_s):
     headway = Headway()
     for now_s in (0.25 * step for step in range(80)):
         in_contact = not any(at_s <= now_s < at_s + 3.0 for at_s in breaks_s)
-        headway.note({"robot1": (robot_m(now_s), 0.0)}, (person_m(now_s), 0.0), ONE_FLOOR, now_s, in_contact=in_contact)
+        headway.note_robots({"robot1": (robot_m(now_s), 0.0)}, ONE_FLOOR, now_s)
+        headway.note_person((person_m(now_s), 0.0), ONE_FLOOR, now_s, in_contact=in_contact)
     return headway.drives, headway.repeats_break
 
 
