@@ -19,4 +19,5 @@ def test_right_behind_a_narrow_door_they_are_held_up_for_no_longer_on_average():
     """Chance decides whether two robots stop abreast in the corridor, so one mission says little."""
     held_s, failures = zip(*(hold_up(Visit("scanners", 0.9, 0.0, 1.0, seed)) for seed in range(4)), strict=True)
     assert not any(failures)
+    assert sum(one > LONGEST_S for one in held_s) <= 1
     assert sum(held_s) / len(held_s) <= LONGEST_S
