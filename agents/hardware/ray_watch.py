@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Final
 
 import numpy as np
+from scipy.ndimage import grey_opening
 
 from agents.hardware.scanned import Scanned
 from planning.arrays import Bools, Floats, Ints
@@ -28,6 +29,9 @@ DUE_S, DEAD_RAD = 1.0, 1.5
 
 SUSPECT_S: Final = 1.0
 """A ray that has shown nothing for so long may miss a leg, too. A shorter silence is mostly due to a dark surface."""
+
+OUTAGE_DEG: Final = 27
+"""Rays that show nothing over so wide a sector are suspect at once."""
 
 
 class RayWatch:
@@ -75,10 +79,11 @@ class RayWatch:
         return self.is_dead[in_degrees(scan.bearings_rad)]
 
     def find_silent(self, scan: Scanned, shows: Bools, time_s: float) -> Bools:
-        """Which rays (r,) of a scan have shown no floor for :data:`SUSPECT_S`, given which (r,) show some now."""
+        """Which rays (r,) of a scan have shown no floor for too long or too widely, given which (r,) show some now."""
         degrees = in_degrees(scan.angles_rad if scan.bearings_rad is None else scan.bearings_rad)
         self._shown_s[degrees[shows]] = time_s
-        return np.asarray(self._shown_s[degrees] < time_s - SUSPECT_S)
+        is_out = grey_opening(self._shown_s < time_s, OUTAGE_DEG, mode="wrap")
+        return np.asarray((is_out | (self._shown_s < time_s - SUSPECT_S))[degrees])
 
     def _find_own(self, scan: Scanned, degrees: Ints, heading_rad: float, now_s: float) -> Bools:
         self.is_own &= now_s <= self._near_s + FLICKERS_S

@@ -124,6 +124,8 @@ def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant)
         pytest.param(31971, id="the person and a passer-by look like one body"),
         pytest.param(80153, id="a passer-by on steps returns to their start during a gap in the scans"),
         pytest.param(2000667, id="a passer-by turns round beside a cart"),
+        pytest.param(2200313, id="a wide sector fails over a passer-by who has only just been found"),
+        pytest.param(2100213, id="a passer-by comes through a sector that has only just failed"),
     ],
 )
 def test_a_scan_does_not_mislead_a_robot_about_a_walker(seed):
