@@ -81,7 +81,9 @@ def test_a_wall_at_which_the_robot_turns_is_not_its_own_body():
     ("middle_deg", "width_deg", "scans", "expected_m_s"),
     [
         pytest.param(70, 40, 7, UNSEEN_M_S, id="beside the path"),
-        pytest.param(70, 40, 3, 1.5, id="briefly, as on a dark surface"),
+        pytest.param(70, 40, 1, UNSEEN_M_S, id="a wide sector at once"),
+        pytest.param(70, 24, 7, UNSEEN_M_S, id="a narrower one after a second"),
+        pytest.param(70, 24, 3, 1.5, id="briefly, as on a dark surface"),
         pytest.param(70, 4, 7, 1.5, id="too narrow"),
         pytest.param(180, 40, 7, 1.5, id="behind"),
     ],
