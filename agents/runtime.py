@@ -180,6 +180,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         lambda body: None if bodies is None else bodies.get(body),
         has_radio=lambda peer: table is None or table.has_radio(peer),
     )
+    casting.simulator = clock.simulator
     voter_file = VoterFile(folder, name)
     promise = voter_file.read(team=mission.team, incarnation=incarnation) if name in mission.voters.voters else None
     equipment = casting.equipment(name, folder)
@@ -215,7 +216,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     if mission.is_relayed:
         relaying = LiveRelay(
             mission, incarnation, bus, role, deliver=inbox.put, now=now, record=records.record, identity=identity,
-            passes=(lambda _: True) if links is None else links.passes,
+            passes=(lambda _: True) if links is None else links.passes, wait_s=clock.wait_s,
         )  # fmt: skip
 
     data = carry_data(
@@ -264,7 +265,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             sensors=equipment.sensors,
         )
         shell.start()
-        loop = PeerLoop(shell, relaying, inbox, records, now, wake, mission.real_time_factor)
+        loop = PeerLoop(shell, relaying, inbox, records, now, wake, wait_s=clock.wait_s)
         while not ending.wished.is_set():
             loop.turn(poll, bus.poll_every_s, ending.wished.is_set)
         time.sleep(LINGER_S)

@@ -11,14 +11,15 @@ from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING, TypeAlias, cast
 
 from agents.briefing import Briefing, Person
-from agents.driver import DiscDriver
+from agents.driver import DiscDriver, Driver
 from agents.hardware.base_radio import BaseRadio
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.loading import build
+from agents.hardware.simulator_clock import SimulatorClock, SimulatorDriver
 from agents.hardware.tag_radio import TagRadio
 from agents.mind import Mind, Part
 from agents.mission import Mission, brief
@@ -27,6 +28,7 @@ from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.peer_sensors import PeerSensors, needs_pressure, senses
 from agents.peer.planners import roadmap_for
 from agents.peer.voter_factory import VoterFactory, VoterParts
+from agents.plug_ins import DriverChoice
 from agents.role import Role
 from agents.sensing.height import Barometer, HeightWatch
 from agents.sensing.sighted_set import AgentSight
@@ -83,6 +85,8 @@ class Casting:
         self.roadmap = roadmap_for(brief(mission), world, planner)
         self.voters = VoterFactory(self.roadmap)
         self.truth = GroundTruth(world if true_floor is None else World(true_floor, world.anchor), scenery)
+        self.simulator: SimulatorClock | None = None
+        """The clock of a live run that follows a simulator. Its drivers go by that clock, too."""
 
     @property
     def mission(self) -> Mission:
@@ -170,7 +174,8 @@ class Casting:
                 now_s=now_s,
             )
             layers = () if (building := self.environment.building) is None else building.layer_names
-            ahead_s = FRESH_S if mission.real_time_factor == 1.0 else 0.0  # the wall clock leaves a slow team behind
+            is_real_time = mission.real_time_factor == 1.0 and self.simulator is None
+            ahead_s = FRESH_S if is_real_time else 0.0  # the wall clock leaves a slow team behind
             notary = Notary(mission.team, mission.recording_id, mission.epoch_unix_s, witness, layers, ahead_s)
             voter = self.voters.compose(briefing, allegiance, incarnation, now_s, notary)
             parts = self._with_radios(briefing, name, voter, has_kit=has_kits)
@@ -202,12 +207,18 @@ class Casting:
         mission, plan = self._mission, self.environment
         if (choice := mission.drivers.get(name)) is None:
             return self.truth.body(mission, name, incarnation)
-        driver, building = partial(build, choice, name, mission.keys), None if plan.building is None else plan
+        driver, building = partial(self._build_driver, choice, name), None if plan.building is None else plan
         if side := next((part for part in parts if isinstance(part, TagSide)), None):
             return TagRadio(briefing, name, driver, lambda: side.radios, building)
         if name not in briefing.team.robots:
             return BaseRadio(briefing, name, driver, building)
         return CheckedDriver(briefing, name, driver, plan if building or has_plan(plan) else None)
+
+    def _build_driver(self, choice: DriverChoice, name: str) -> Driver:
+        driver = build(choice, name, self._mission.keys)
+        if self.simulator is not None:  # the launcher has seen that all drivers have the method
+            cast(SimulatorDriver, driver).follow_simulator(self.simulator)
+        return driver
 
     def _has_real_barometer(self, name: str) -> bool:
         """Whether a real person, or the base station for such a person, has a driver or sensor for the pressure."""

@@ -57,6 +57,7 @@ class LiveRelay:
         record: puts a record of the peer into the recording, in any thread.
         identity: of a team with keys.
         passes: says whether a datagram of this neighbour gets through the radio and the faults that are simulated.
+        wait_s: turns a span of mission time into the real seconds to wait for it.
 
     Raises:
         BusUnavailable: the peer's UDP port is not available.
@@ -74,10 +75,11 @@ class LiveRelay:
         record: Callable[[float, AnyRecord], None],
         identity: Identity | None,
         passes: Callable[[str], bool] = lambda _: True,
+        wait_s: Callable[[float], float] = lambda span_s: span_s,
     ) -> None:
         name, self._endpoints = programs.name, {entry.name: entry.endpoint for entry in mission.processes}
         self._programs, self._now, self._record, self._passes = programs, now, record, passes
-        self._lock, self._is_open, self._factor = threading.Lock(), True, mission.real_time_factor
+        self._lock, self._is_open, self._wait_s = threading.Lock(), True, wait_s
         self._deliver, self._news = deliver, deque[BusEvent]()
         sys.setswitchinterval(SWITCH_S)
         self._arrivals: SimpleQueue[bytes] = SimpleQueue()
@@ -171,7 +173,7 @@ class LiveRelay:
             arrived = []
             with suppress(Empty):
                 sleeps_s = min(max(self._sleeps_s - self._now(), 0.0), LOOK_S)
-                arrived.append(self._arrivals.get(timeout=sleeps_s / self._factor))
+                arrived.append(self._arrivals.get(timeout=self._wait_s(sleeps_s)))
                 while len(arrived) < MOST_WAITING and not self._arrivals.empty():
                     arrived.append(self._arrivals.get())
             try:

@@ -8,17 +8,19 @@ A machine that takes part in another one's run follows that one's clock instead 
 times that peers send are comparable as they are, and nobody converts any.
 
 The clock goes on while the machine is suspended, as leases require (docs/election.md). That of a simulated team may
-run more slowly than real time.
+run more slowly than real time, or follow a simulator (:mod:`agents.hardware.simulator_clock`).
 """
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import os
 import time
 from pathlib import Path
 from typing import Final
 
+from agents.hardware.simulator_clock import SIMULATOR_CLOCK, SimulatorClock
 from agents.peer.led_clock import LED_CLOCK, LedClock
 
 CLOCKS: Final = "clocks"
@@ -37,12 +39,14 @@ class MissionClock:
     Args:
         run: folder of the run.
         epoch_unix_s: wall clock at mission time zero (:attr:`agents.mission.Mission.epoch_unix_s`).
-        factor: seconds of mission time in a second. A machine that follows another one's clock has the factor 1.
+        factor: seconds of mission time in a second. It is 1 if the clock follows another machine or a simulator.
     """
 
     def __init__(self, run: Path, epoch_unix_s: float, factor: float = 1.0) -> None:
         self._epoch_unix_s, self._factor = epoch_unix_s, factor
         self._led = LedClock(run / LED_CLOCK) if (run / LED_CLOCK).exists() else None
+        self.simulator = SimulatorClock(run / SIMULATOR_CLOCK) if (run / SIMULATOR_CLOCK).exists() else None
+        """The source of mission time if the run follows a simulator; else None."""
         began_s = since_start_s() - (time.time() - epoch_unix_s)
         if self._led is None:
             with contextlib.suppress(OSError):  # whoever cannot write or read the note has a clock of its own
@@ -52,8 +56,22 @@ class MissionClock:
 
     def now_s(self) -> float:
         """Mission time, seconds."""
+        return self._factor * self.real_s() if self.simulator is None else self.simulator.now_s()
+
+    def real_s(self) -> float:
+        """Real seconds since the run began."""
         own_s = since_start_s()
-        return self._factor * (own_s - self._began_s) if self._led is None else self._led.mission_s(own_s)
+        return own_s - self._began_s if self._led is None else self._led.mission_s(own_s)
+
+    def wait_s(self, span_s: float) -> float:
+        """Real seconds to wait for ``span_s`` of mission time. Look at the clock afterwards: less may have passed."""
+        return span_s / self._factor if self.simulator is None else self.simulator.wait_s(span_s)
+
+    async def sleep(self, span_s: float) -> None:
+        """Return when so much mission time has passed."""
+        until_s = self.now_s() + span_s
+        while (left_s := until_s - self.now_s()) > 0.0:
+            await asyncio.sleep(self.wait_s(left_s))
 
     @property
     def began_s(self) -> float:
@@ -66,7 +84,7 @@ class MissionClock:
 
     def wall_s(self) -> float:
         """What the wall clock would show had nobody set it since the run began, seconds since 1970."""
-        return self._epoch_unix_s + self.now_s() / self._factor
+        return self._epoch_unix_s + self.real_s()
 
     def find_step_s(self) -> float:
         """How far the wall clock was set forward since the last call, seconds; negative for back, 0 if it was not."""

@@ -68,6 +68,7 @@ class PeerLoop:
         now: mission time, seconds.
         wake: wakes the shell.
         factor: seconds of mission time in a second.
+        wait_s: turns a span of mission time into the real seconds to wait for it; None: ``factor`` does.
     """
 
     def __init__(
@@ -79,8 +80,9 @@ class PeerLoop:
         now: Callable[[], float],
         wake: Callable[[], None],
         factor: float = 1.0,
+        wait_s: Callable[[float], float] | None = None,
     ) -> None:
-        self._factor = factor
+        self._wait_s = wait_s or (lambda span_s: span_s / factor)
         self._shell, self._relaying, self._inbox, self._records = shell, relaying, inbox, records
         self._now, self._wake, self._gauge = now, wake, LatenessGauge(records.record)
 
@@ -88,7 +90,7 @@ class PeerLoop:
         """Sleep until something is due, but ``longest_s`` at most; then ``poll`` the bus, and do what is due."""
         shell, relaying, now = self._shell, self._relaying, self._now
         asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
-        events = self._inbox.wait(min((self._due_s() - now()) / self._factor, longest_s))
+        events = self._inbox.wait(min(self._wait_s(self._due_s() - now()), longest_s))
         poll()
         for event in events + self._inbox.wait(0.0):
             if ends():

@@ -93,7 +93,7 @@ class Ros2Options:
     base_frame: str = ""
     """The frame of the robot's body. Default: the odometry's child frame."""
     use_sim_time: bool = False
-    """Whether stamps and timeouts follow the ``/clock`` of a simulator (docs/ros2.md#simulators)."""
+    """Whether stamps, timeouts and mission time follow the ``/clock`` of a simulator (docs/ros2.md#simulators)."""
     turn_to_localise: bool = True
     """Whether the robot may turn on the spot while its pose is too uncertain (docs/drivers.md#an-uncertain-pose)."""
     ranges: str | Mapping[str, object] | Sequence[str | Mapping[str, object]] = ()

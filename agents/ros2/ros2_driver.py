@@ -11,6 +11,7 @@ from typing import Any, Final
 from agents.driver import Battery, Driver, Pose, Ranged, Scan
 from agents.hardware.frames import Place
 from agents.hardware.path_control import Wheels
+from agents.hardware.simulator_clock import SimulatorClock
 from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.battery_state import battery_of
 from agents.ros2.bumpers import Bumpers
@@ -50,6 +51,7 @@ class Ros2Driver(Driver):
     def __init__(self, name: str, *values: Any, **named: Any) -> None:
         options = Ros2Options(name, *values, **named)
         self._lock = threading.Lock()
+        self._simulator: SimulatorClock | None = None
         self._way: tuple[Point, ...] = ()
         self._wheels: Wheels | None = None
         """The velocity that it obeys in place of a way."""
@@ -62,7 +64,7 @@ class Ros2Driver(Driver):
         """Why the last command could not be published."""
         self._may_turn, self._battery_scale = options.turn_to_localise, (options.battery_full, options.battery_empty)
         self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
-        self._discovered_s = time.monotonic() + DISCOVERY_S
+        self._discovered_s = self._now_s() + DISCOVERY_S
         self._locator = Locator(node, options)
         self._radio = RangeRadio(node, range_topics(options.ranges, options.resolve))
         self._laser = LaserReader(scans := options.resolve(options.scan), options.no_echo, options.body_sectors_deg)
@@ -86,25 +88,31 @@ class Ros2Driver(Driver):
         self._ended = threading.Event()
         threading.Thread(target=self._live, name=f"ROS 2 of {name}", daemon=True).start()
 
+    def follow_simulator(self, clock: SimulatorClock) -> None:
+        """Go by the time of a team that follows the simulator. Then neither its pace nor a pause is a fault."""
+        with self._lock:
+            self._simulator, self._discovered_s = clock, clock.now_s() + DISCOVERY_S
+            self._locator.clock.trust_pace()
+
     def pose(self) -> Pose:
         """Where the body is by what was last heard.
 
         Raises:
-            LookupError: there is no fresh pose, or the simulator is paused.
+            LookupError: there is no fresh pose, or the simulator is paused while the team goes on.
             ValueError: poses are in another frame than the map, or none.
         """
         with self._lock:
             if self._unsent:
                 raise ValueError(self._unsent)
-            pose, self._frame = self._locator.pose(time.monotonic()), self._locator.place.frame
+            pose, self._frame = self._locator.pose(self._now_s()), self._locator.place.frame
             return pose
 
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
         """Follow the way, in the thread of this driver."""
         with self._lock:
-            here = self._locator.pose(time.monotonic())
+            here = self._locator.pose(self._now_s())
             self._way, self._speed_m_s, self._turned_from = ((here.x_m, here.y_m), *way), speed_m_s, None
-            self._wheels, self._until_s = None, time.monotonic() + valid_for_s
+            self._wheels, self._until_s = None, self._now_s() + valid_for_s
 
     def wheel_limits(self) -> WheelLimits | None:
         """The limits from the options; None with ``command = "path"``, or if a subclass has its own :meth:`drive`."""
@@ -115,9 +123,9 @@ class Ros2Driver(Driver):
         """Publish a velocity at once, and again in the thread of this driver until it runs out."""
         with self._lock:
             self._way, self._wheels, self._turned_from = (), Wheels(speed_m_s, turning_rad_s), None
-            self._until_s = time.monotonic() + valid_for_s
+            self._until_s = self._now_s() + valid_for_s
             if not self._ended.is_set():
-                self._tick(time.monotonic())
+                self._tick(self._now_s())
 
     def turn_to_localise(self, valid_for_s: float) -> str:
         """Turn on the spot for so long, in the thread of this driver. Returns why not, or nothing."""
@@ -132,7 +140,7 @@ class Ros2Driver(Driver):
             self._way, self._wheels, self._turned_from = (), None, self._turned_from or odometry
             if self._has_strayed():
                 return f"it moved more than {STRAYS_M} m while it turned"
-            self._until_s = time.monotonic() + valid_for_s
+            self._until_s = self._now_s() + valid_for_s
             return ""
 
     def stop(self) -> None:
@@ -155,7 +163,7 @@ class Ros2Driver(Driver):
                 return None
             mount, is_upside_down = self._locator.scanner(said.header.frame_id)
             place = self._locator.place
-            silent_s = place.silent_s(self._locator.clock.now_s(time.monotonic()))
+            silent_s = place.silent_s(self._locator.clock.now_s(self._now_s()))
             return self._laser.read(said, place, frame, mount, is_upside_down=is_upside_down, silent_s=silent_s)
 
     def ranges(self) -> Sequence[Ranged]:
@@ -165,7 +173,7 @@ class Ros2Driver(Driver):
             ValueError: some cannot be used.
         """
         with self._lock:
-            stamp_s = 1e-9 * self._locator.header.stamp_ns(time.monotonic())
+            stamp_s = 1e-9 * self._locator.header.stamp_ns(self._now_s())
             return () if self._ended.is_set() else self._radio.take(self._locator.place.sensor_pose, stamp_s)
 
     @staticmethod
@@ -178,7 +186,7 @@ class Ros2Driver(Driver):
         """That another node drives the robot, or what is wrong with the clock or a topic of the pose; else empty."""
         with self._lock:
             is_taken = isinstance(self._commands, VelocityCommands) and self._commands.outlet.is_taken
-            return TAKEN if is_taken else self._locator.caveat(time.monotonic())
+            return TAKEN if is_taken else self._locator.caveat(self._now_s())
 
     def battery(self) -> Battery | None:
         """The latest state of the battery, if it is new.
@@ -208,13 +216,13 @@ class Ros2Driver(Driver):
     def blocked(self) -> str:
         """What the base has felt, or why no node receives the commands; else empty."""
         with self._lock:
-            is_known = not self._ended.is_set() and time.monotonic() >= self._discovered_s
-            return self._bumpers.hazard(time.monotonic()) or (self._commands.unheard() if is_known else "")
+            is_known = not self._ended.is_set() and self._now_s() >= self._discovered_s
+            return self._bumpers.hazard(self._now_s()) or (self._commands.unheard() if is_known else "")
 
     def bumped(self) -> bool:
         """Whether the bumper, a cliff sensor or a stalled wheel has just stopped the robot."""
         with self._lock:
-            return self._bumpers.has_bumped(time.monotonic())
+            return self._bumpers.has_bumped(self._now_s())
 
     def close(self) -> None:
         """Stop the robot, and publish nothing more."""
@@ -224,14 +232,22 @@ class Ros2Driver(Driver):
                 self._commands.stand()
                 self._node.close()
 
+    def _now_s(self) -> float:
+        """The time of a team that follows a simulator; else this machine's."""
+        return time.monotonic() if self._simulator is None else self._simulator.now_s()
+
+    @property
+    def _pace(self) -> float:
+        return 1.0 if self._simulator is None else self._simulator.pace
+
     def _live(self) -> None:
         """Hear poses and say commands, until the driver is closed."""
-        while not self._ended.wait(TICK_S):
+        while not self._ended.wait(TICK_S / max(self._pace, 1.0)):
             with self._lock:
                 if self._ended.is_set():
                     return
                 try:
-                    self._tick(time.monotonic())
+                    self._tick(self._now_s())
                     self._unsent = ""
                 except Exception as problem:  # this thread lives on, and the peer is told when it asks for the pose
                     self._unsent, self._way, self._until_s = str(problem) or type(problem).__name__, (), 0.0
@@ -240,7 +256,7 @@ class Ros2Driver(Driver):
         """Listen, and say how to move: not at all without a fresh pose."""
         if (pose := self._listen(now_s)) is None:
             self._until_s = 0.0
-        else:
+        elif self._pace > 0.0:  # without /clock no command would run out, though the robot may still move
             if now_s < self._until_s and self._way:
                 self._commands.tick(pose, self._way, self._speed_m_s)
                 return
@@ -262,7 +278,7 @@ class Ros2Driver(Driver):
             pose = None
         if isinstance(self._commands, VelocityCommands):
             place = None if pose is None else self._locator.odometry or (pose.x_m, pose.y_m, pose.heading_rad or 0.0)
-            self._commands.outlet.listen(place, now_s)
+            self._commands.outlet.listen(place, time.monotonic())  # joysticks and watchdogs keep real time
             self._commands.may_advance = not self._bumpers.hazard(now_s)
         return pose
 

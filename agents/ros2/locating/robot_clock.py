@@ -1,6 +1,7 @@
 """The time by which a robot's messages age: real time, or that of a simulator's ``/clock``.
 
-The team's leases, orders and speeds always go by real time. So a simulator has to run at about that pace.
+A team that cannot follow the simulator goes by real time, and the simulator has to run at about that pace. For a team
+that follows it, mission time takes the place of real time here.
 """
 
 from __future__ import annotations
@@ -33,7 +34,12 @@ class RobotClock:
         self._simulated, self._now_s, self._said_s = simulated, 0.0, math.nan
         self._moves: deque[tuple[float, float]] = deque()
         """Real time and own time of the latest steps since the last pause."""
-        self._reset_s = -math.inf
+        self._reset_s, self._is_followed = -math.inf, False
+
+    def trust_pace(self) -> None:
+        """Take ``real_s`` as the time of a team that follows the simulator, so that any pace is right."""
+        self._moves.clear()
+        self._reset_s, self._is_followed = -math.inf, True
 
     def hear(self, time_s: float, real_s: float) -> bool:
         """Take in the time of a ``rosgraph_msgs/Clock``; returns whether the simulator has been reset."""
@@ -65,7 +71,7 @@ class RobotClock:
         """What is wrong with a simulator that runs, with a remedy; empty if nothing is."""
         if real_s < self._reset_s + PACE_OVER_S:
             return "the simulator was reset, but the mission was not; give the localiser the robot's pose"
-        if not self._moves or self._moves[-1][0] - self._moves[0][0] < PACE_OVER_S:
+        if self._is_followed or not self._moves or self._moves[-1][0] - self._moves[0][0] < PACE_OVER_S:
             return ""
         (began_s, first_s), (ended_s, last_s) = self._moves[0], self._moves[-1]
         pace = (last_s - first_s) / (ended_s - began_s)

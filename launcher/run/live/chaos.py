@@ -9,7 +9,7 @@ Other kinds of :mod:`launcher.describe.scenario_file.fault_timetable` need virtu
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Coroutine, Sequence
 from typing import TypeAlias
 
 from msgspec import structs
@@ -79,6 +79,7 @@ class Chaos:
         roles: finds the relay and the escort.
         now: mission time, seconds.
         note: records what has been done.
+        sleep: waits for a span of mission time.
     """
 
     def __init__(
@@ -91,11 +92,12 @@ class Chaos:
         roles: TrueRoles,
         now: Callable[[], float],
         note: Callable[[Mishap], None],
+        sleep: Callable[[float], Coroutine[None, None, None]] = asyncio.sleep,
     ) -> None:
         self._names = [entry.name for entry in mission.roster]
         self._peers = [entry.name for entry in mission.processes]
         self._nodes = mission.bodies[len(mission.roster) :]
-        self._processes, self._factor = processes, mission.real_time_factor
+        self._processes, self._sleep = processes, sleep
         self._links = links
         self._bodies = bodies
         self._leader = leader
@@ -160,10 +162,10 @@ class Chaos:
         """
         match fault:
             case Kill(who=who, for_s=for_s):
-                if not self._processes.kill(who, for_s and for_s / self._factor, lose_disk=fault.disk == "lost"):
+                if not self._processes.kill(who, for_s, lose_disk=fault.disk == "lost"):
                     return f"{who} has no process to kill at the moment"
             case Pause(who=who, for_s=for_s):
-                if for_s is None or not self._processes.pause(who, for_s / self._factor):
+                if for_s is None or not self._processes.pause(who, for_s):
                     return f"{who} is not running, or is already paused"
                 self._paused.add(who)
             case DeadRadio() | Partition() | Cut() | Loss():
@@ -174,7 +176,9 @@ class Chaos:
                 self._write_pace(fault.who)
         self._tell(fault, describe(fault, role), role=role)
         if not isinstance(fault, Kill) and fault.for_s is not None:
-            asyncio.get_running_loop().call_later(fault.for_s / self._factor, self._end, fault)
+            ending = asyncio.create_task(self._end_after(fault, fault.for_s))
+            self._tasks.add(ending)
+            ending.add_done_callback(self._tasks.discard)
         return ""
 
     def heal(self, name: str | None = None) -> int:
@@ -191,13 +195,17 @@ class Chaos:
         return found
 
     async def _play(self, fault: LiveFault) -> None:
-        await asyncio.sleep(max(fault.at_s - self._now(), 0.0) / self._factor)
+        await self._sleep(max(fault.at_s - self._now(), 0.0))
         role = ""
         if isinstance(fault, PeerFault):
             role, (name,) = true_role(fault.who, self._peers), await self._found((fault.who,), fault.person)
             fault = structs.replace(fault, who=name)
         if problem := self.begin(fault, role):
             self._tell(fault, f"nothing done: {problem}")
+
+    async def _end_after(self, fault: LiveFault, for_s: float) -> None:
+        await self._sleep(for_s)
+        self._end(fault)
 
     def _end(self, fault: LiveFault) -> None:
         """End a fault, unless it has been ended before."""

@@ -2,15 +2,18 @@
 
 Each robot of a real team brings a computer. A simulated team shares one, and a peer that lacks processor time loses
 leases and messages as no real robot would. So a team that is simulated whole runs more slowly on a small host.
+If its robots live in a simulator of ROS 2, that simulator sets the pace instead.
 """
 
 from __future__ import annotations
 
 import math
 import os
-from typing import Final
+from typing import Any, Final
 
+from agents.hardware.loading import load
 from agents.mission import Mission
+from agents.plug_ins import DriverChoice
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.kit.processor import quota
 
@@ -42,8 +45,12 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None, *,
         has_storeys: whether the mission's map is a building.
 
     Raises:
-        ScenarioFault: the user's factor is below 1, and something in the mission keeps real time.
+        ScenarioFault: the user's factor is below 1, and something in the mission keeps real time or a simulator's.
     """
+    if simulator_domain(mission) is not None:
+        if asked is not None and asked < 1.0:
+            raise ScenarioFault("this team follows /clock: set the pace in the simulator, not by --real-time-factor")
+        return 1.0
     real = _what_keeps_real_time(mission)
     if asked is not None:
         if real and asked < 1.0:
@@ -55,12 +62,37 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None, *,
     return min(max(math.floor(STEPS * share + 1e-9) / STEPS, LEAST), 1.0)
 
 
+def simulator_domain(mission: Mission) -> dict[str, Any] | None:
+    """The drivers' options that lead to the simulator whose ``/clock`` the team follows; None if it follows none."""
+    if not mission.drivers or _what_keeps_real_time(mission):
+        return None
+    return _domain(next(iter(mission.drivers.values())))
+
+
+def unfollowed_simulator(mission: Mission) -> str:
+    """A warning if a driver has ``use_sim_time`` and the team cannot follow ``/clock``; else empty."""
+    if any(map(_is_in_simulator, mission.drivers.values())) and (real := _what_keeps_real_time(mission)):
+        return f"this mission has {real}, so the team does not follow /clock; run the simulator in real time"
+    return ""
+
+
+def _is_in_simulator(choice: DriverChoice) -> bool:
+    return choice.options.get("use_sim_time") is True and hasattr(load(choice, ()), "follow_simulator")
+
+
+def _domain(choice: DriverChoice) -> dict[str, Any]:
+    defaults = {"domain": None, "interface": "", "zenoh_router": ""}
+    return {key: choice.options.get(key, default) for key, default in defaults.items()}
+
+
 def _what_keeps_real_time(mission: Mission) -> str:
+    domains = [_domain(choice) for choice in mission.drivers.values() if _is_in_simulator(choice)]
     persons = mission.person_traits.values()
     has = {
         "several hosts": mission.meeting,
         "keys": mission.keys,
-        "drivers": mission.drivers,
+        "drivers without use_sim_time" if domains else "drivers": len(domains) < len(mission.drivers),
+        "drivers in several ROS domains": any(domain != domains[0] for domain in domains),
         "sensors": mission.sensors,
         "a real person": any(person.device or not person.simulated for person in persons),
     }

@@ -35,6 +35,7 @@ from launcher.run.live.admission import check_network_table, on_network
 from launcher.run.live.all_peers import AllPeers
 from launcher.run.live.chaos import Chaos, LiveFault, check_live
 from launcher.run.live.chaos_control import KEYS, hearing_keys, listening, obey, order_of_key
+from launcher.run.live.clock_process import ClockProcess
 from launcher.run.live.disk_room import RoomWatch, check_room
 from launcher.run.live.fault_order import FaultOrder, FaultReply
 from launcher.run.live.fork_server import ForkServer
@@ -44,7 +45,7 @@ from launcher.run.live.journal import OBSERVER, Journal
 from launcher.run.live.observer import HEARD_KINDS, Status, TeamView
 from launcher.run.live.processes import age_s
 from launcher.run.live.radio_process import RADIO_LOG, RadioProcess
-from launcher.run.live.real_time_factor import choose_factor, usable_cores
+from launcher.run.live.real_time_factor import choose_factor, simulator_domain, unfollowed_simulator, usable_cores
 from launcher.run.live.replacement import Replacements
 from launcher.run.live.status import shown
 from launcher.run.live.supervisor import PeerProcesses, Supervisor
@@ -120,6 +121,10 @@ def run(
     if factor < 1.0 and real_time_factor is None:
         text = f"{counted(len(here), 'peer')} share {cores:g} core{'s' * (cores != 1)}, so mission time passes"
         tell(f"{text} at {100.0 * factor:.0f} % of real time. For real time, add --real-time-factor 1.", console)
+    if (domain := simulator_domain(mission)) is not None:
+        tell("Mission time follows the simulator's /clock.", console)
+    elif unfollowed := unfollowed_simulator(mission):
+        tell(f"Warning: {unfollowed}", console, "yellow")
     faults = _faults(file, preparation, timetable)
     for fault in faults:
         if mission.duration_s is not None and fault.at_s >= mission.duration_s:
@@ -130,6 +135,7 @@ def run(
     folder = RunFolder.create(name, mission.team)
     meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
     mission = structs.replace(mission, epoch_unix_s=time.time())
+    simulator = None if domain is None else ClockProcess(domain, folder.path)  # before others can find the run
     casting = preparation.casting
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
     persons = [in_prose(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"]
@@ -147,7 +153,7 @@ def run(
     journal = Journal(mission, folder.path, console, clock.now_s)
     supervisor = Supervisor(
         mission, folder.path, preparation.casting, journal.tell, journal.crashed, bodies.get, journal.revived,
-        dict.fromkeys(here, 0), forks,
+        dict.fromkeys(here, 0), forks, sleep=clock.sleep,
     )  # fmt: skip
     if meeting is not None:
         meeting.take_parcels(folder.path)
@@ -161,11 +167,16 @@ def run(
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)
     replacements = Replacements(mission, preparation.open_ground, peers, bodies.get)
     roles = TrueRoles(mission, casting)
-    running = RunningTeam(mission, clock, view, supervisor, links, bodies, journal, replacements, roles, peers, meeting)
+    running = RunningTeam(
+        mission, clock, view, supervisor, links, bodies, journal, replacements, roles, peers, meeting, simulator
+    )
     try:
         with beside(folder):
             asyncio.run(_accompany(running, faults, outcome, stop, console, preparation.environment.rooms))
     finally:
+        if simulator is not None:
+            simulator.stop()
+            tell(f"{clock.now_s():.1f} s of the simulator's time passed in {clock.real_s():.1f} s.", console)
         if radio is not None and not radio.stop():
             tell(
                 f"Warning: the simulated radio stopped, so no link changed: see {folder.path / RADIO_LOG}.",
@@ -193,6 +204,8 @@ class RunningTeam:
     """Those of all hosts."""
     meeting: Meeting | None
     """With the other hosts, if there are any."""
+    simulator: ClockProcess | None
+    """Writes mission time, if the team follows a simulator."""
 
 
 def _faults(file: Path, preparation: Preparation, timetable: Path | None) -> tuple[LiveFault, ...]:
@@ -260,7 +273,17 @@ async def _accompany(
     def leader() -> str | None:
         return view.leader(mission_time())
 
-    chaos = Chaos(mission, team.peers, team.links, team.bodies, leader, team.roles, mission_time, team.journal.note)
+    chaos = Chaos(
+        mission,
+        team.peers,
+        team.links,
+        team.bodies,
+        leader,
+        team.roles,
+        mission_time,
+        team.journal.note,
+        team.clock.sleep,
+    )
     room = RoomWatch(outcome.folder.path, lambda text: tell(f"Warning: {text}", console, "yellow"))
     guests = None
     if team.meeting is not None:
@@ -289,7 +312,7 @@ async def _accompany(
                 _note_step(team)
                 if guests is not None:
                     guests.look()
-                outcome.failure = _irreplaceable_loss(team.peers, mission)
+                outcome.failure = _watch_simulator(team, console) or _irreplaceable_loss(team.peers, mission)
                 if outcome.failure or (mission.duration_s is not None and now_s >= mission.duration_s):
                     break
                 with contextlib.suppress(TimeoutError):
@@ -347,6 +370,15 @@ def _note_step(team: RunningTeam) -> None:
         way = "forward" if step_s > 0.0 else "back"
         text = f"the wall clock was set {abs(step_s):.1f} s {way}; mission time is not affected"
         team.journal.note(Mishap(kind="clock", who=(), text=text))
+
+
+def _watch_simulator(team: RunningTeam, console: Console) -> str:
+    """Print what the simulator's clock has done. Return why the team can follow it no longer, or nothing."""
+    if team.simulator is None:
+        return ""
+    for text in team.simulator.news():
+        tell_event(team.clock.now_s(), "Clock", text, console)
+    return team.simulator.failure
 
 
 def _irreplaceable_loss(peers: PeerProcesses, mission: Mission) -> str:

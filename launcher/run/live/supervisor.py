@@ -15,7 +15,7 @@ import os
 import random
 import signal
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from time import monotonic
@@ -109,6 +109,7 @@ class Supervisor:
         first: peers to start → their first incarnations; None: all of the mission.
         forks: forks peers if this process has threads already.
         run: names the run to `sightline fault`; None: the folder does.
+        sleep: waits for a span of mission time, in which pauses and the times until restarts are given.
     """
 
     def __init__(
@@ -123,6 +124,7 @@ class Supervisor:
         first: Mapping[str, int] | None = None,
         forks: ForkServer | None = None,
         run: str | None = None,
+        sleep: Callable[[float], Coroutine[None, None, None]] = asyncio.sleep,
     ) -> None:
         if first is None:
             first = dict.fromkeys((entry.name for entry in mission.processes), 0)
@@ -136,9 +138,10 @@ class Supervisor:
         self._crashed = crashed
         self._find = find
         self._revived = revived
+        self._sleep = sleep
         self._stopping = asyncio.Event()
         self._watchers: list[asyncio.Task[None]] = []
-        self._paused: dict[str, asyncio.TimerHandle] = {}
+        self._paused: dict[str, asyncio.Task[None]] = {}
         self._forks = forks
         """Forks peers while it works."""
         self._may_fork = forks is None
@@ -193,7 +196,7 @@ class Supervisor:
         if pid is None or name in self._paused:
             return False
         os.kill(pid, signal.SIGSTOP)
-        self._paused[name] = asyncio.get_running_loop().call_later(for_s, self.resume, name)
+        self._paused[name] = asyncio.create_task(self._after(for_s, lambda: self.resume(name)))
         return True
 
     def has_process(self, name: str) -> bool:
@@ -262,6 +265,10 @@ class Supervisor:
                 with contextlib.suppress(ProcessLookupError):
                     os.kill(peer.pid, number)
 
+    async def _after(self, span_s: float, act: Callable[[], None]) -> None:
+        await self._sleep(span_s)
+        act()
+
     async def _watch(self, peer: Peer) -> None:
         """Restart a peer each time it ends, until the team stops."""
         while peer.pid is not None:
@@ -278,8 +285,10 @@ class Supervisor:
             if peer.killed is not None and peer.killed.lose_disk:
                 VoterFile(self._folder, peer.name).path.unlink(missing_ok=True)
             pause_s = self._judge_crash(peer, status) if peer.killed is None else peer.killed.back_after_s
-            with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(peer.due.wait(), pause_s)
+            timer = None if pause_s is None else asyncio.create_task(self._after(pause_s, peer.due.set))
+            await peer.due.wait()
+            if timer is not None:
+                timer.cancel()
             if self._stopping.is_set():
                 return
             revived = peer.killed is not None or peer.given_up

@@ -6,6 +6,7 @@ from collections import deque
 import pytest
 from rosbags.typesys import Stores, get_types_from_msg, get_typestore
 
+from agents.hardware.simulator_clock import SimulatorClock
 from agents.ros2 import cdr
 from agents.ros2.bumpers import HAZARDS
 from agents.ros2.messages import message
@@ -151,3 +152,16 @@ def test_hazards_travel_as_another_library_has_them():
     assert [(one.header.frame_id, one.type) for one in theirs.detections] == [("bump_left", 1), ("", 2)]
     assert cdr.decode(HAZARDS, bytes(store.serialize_cdr(theirs, f"{name}Vector"))) == report
     assert type_hash(HAZARDS) == store.hash_rihs01(f"{name}Vector")
+
+
+def test_a_command_lasts_by_the_simulators_time_but_a_robot_stops_when_that_stands_still(bench, tmp_path):
+    clock = SimulatorClock(tmp_path / "clock", create=True)
+    bench.driver.follow_simulator(clock)
+    commands, speeds_m_s = bench.domain.subscription("/cmd_vel", TWIST_STAMPED), []
+    clock.set(bench.now_s, 0.5)
+    bench.driver.set_velocity(0.1, 0.0, 0.2)
+    for passed_s, pace in ((0.1, 0.5), (0.1, 0.0), (0.15, 0.5), (0.25, 0.5)):
+        clock.set(bench.now_s + passed_s, pace)
+        bench.driver._tick(bench.driver._now_s())
+        speeds_m_s.append(commands.take().twist.linear.x)
+    assert speeds_m_s == pytest.approx([0.1, 0.0, 0.1, 0.0])

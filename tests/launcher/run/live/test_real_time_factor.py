@@ -3,10 +3,10 @@
 import pytest
 from msgspec import structs
 
-from agents.plug_ins import DriverChoice
+from agents.plug_ins import DriverChoice, SensorChoice
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.run.live.real_time_factor import choose_factor
+from launcher.run.live.real_time_factor import choose_factor, simulator_domain, unfollowed_simulator
 
 
 @pytest.fixture(scope="module")
@@ -42,3 +42,38 @@ def test_nothing_real_is_slowed(demo, real):
     assert choose_factor(mission, 1) == choose_factor(mission, 1, 1.0) == 1.0
     with pytest.raises(ScenarioFault, match="so it runs in real time"):
         choose_factor(mission, 1, 0.5)
+
+
+def ros2(**options):
+    return DriverChoice(driver="ros2", options=options)
+
+
+SIMULATED = {"robot1": ros2(use_sim_time=True, domain=7)}
+
+
+def test_a_team_whose_drivers_are_all_in_one_simulator_follows_it(demo):
+    mission = structs.replace(demo, drivers=SIMULATED)
+    assert simulator_domain(mission)["domain"] == 7
+    assert simulator_domain(demo) is None
+    assert unfollowed_simulator(mission) == unfollowed_simulator(demo) == ""
+    assert choose_factor(mission, 1) == choose_factor(mission, 1, 1.0) == 1.0
+    with pytest.raises(ScenarioFault, match="set the pace in the simulator"):
+        choose_factor(mission, 1, 0.5)
+
+
+@pytest.mark.parametrize(
+    ("real", "named"),
+    [
+        ({"keys": "keys"}, "keys"),
+        ({"meeting": "tcp/10.0.0.1:17446"}, "several hosts"),
+        ({"agent_simulated": False}, "a real person"),
+        ({"sensors": {"base": {"wifi": SensorChoice(driver="wifi")}}}, "sensors"),
+        ({"drivers": SIMULATED | {"robot2": ros2(domain=7)}}, "drivers without use_sim_time"),
+        ({"drivers": SIMULATED | {"robot2": DriverChoice(driver="zenoh")}}, "drivers without use_sim_time"),
+        ({"drivers": SIMULATED | {"robot2": ros2(use_sim_time=True, domain=8)}}, "drivers in several ROS domains"),
+    ],
+)
+def test_nothing_real_follows_a_simulator(demo, real, named):
+    mission = structs.replace(demo, **{"drivers": SIMULATED} | real)
+    assert simulator_domain(mission) is None
+    assert f"has {named}, so the team does not follow /clock" in unfollowed_simulator(mission)

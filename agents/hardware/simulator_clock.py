@@ -1,0 +1,66 @@
+"""Mission time of a team that follows a simulator, in a file that all processes of the run map.
+
+One process writes it (:mod:`launcher.run.live.clock_process`). Readers never extrapolate, so their time stands still
+when the simulator does.
+"""
+
+from __future__ import annotations
+
+import mmap
+from pathlib import Path
+from typing import Final, Protocol
+
+SIMULATOR_CLOCK: Final = "simulator_clock"
+"""Name of the file in the folder of a run. A run without that file follows no simulator."""
+
+WRITTEN_S: Final = 0.004
+"""Real time between two writes."""
+
+LOOK_S: Final = 0.02
+"""A reader that waits looks at the clock after so much real time at the latest, because the pace may change."""
+
+
+class SimulatorClock:
+    """The shared time and its pace. Each is an aligned double, which is read and written in one piece.
+
+    Args:
+        file: of the clock.
+        create: whether to begin a new clock, which stands at zero. Only that one can be set.
+
+    Raises:
+        OSError: the file cannot be written, or read.
+    """
+
+    def __init__(self, file: Path, *, create: bool = False) -> None:
+        if create:
+            file.write_bytes(bytes(16))
+        with file.open("r+b" if create else "rb") as opened:
+            cells = mmap.mmap(opened.fileno(), 0, access=mmap.ACCESS_WRITE if create else mmap.ACCESS_READ)
+        self._cells = memoryview(cells).cast("d")
+
+    def now_s(self) -> float:
+        """Mission time, seconds."""
+        return self._cells[0]
+
+    @property
+    def pace(self) -> float:
+        """Seconds of mission time in a second at present; 0 while the simulator is paused or absent."""
+        return self._cells[1]
+
+    def wait_s(self, span_s: float) -> float:
+        """Real seconds until the next look, for a reader that waits for ``span_s`` of mission time."""
+        if span_s <= 0.0:
+            return 0.0
+        pace = self.pace
+        return max(span_s / pace, 0.5 * WRITTEN_S) if span_s < pace * LOOK_S else LOOK_S
+
+    def set(self, now_s: float, pace: float) -> None:
+        """Show this time and this pace to all readers."""
+        self._cells[0], self._cells[1] = now_s, pace
+
+
+class SimulatorDriver(Protocol):
+    """A driver whose robot may live in a simulator."""
+
+    def follow_simulator(self, clock: SimulatorClock) -> None:
+        """Measure the age of messages and the validity of commands by this clock. Called before any other method."""

@@ -1,0 +1,65 @@
+"""Makes mission time of the times on a simulator's ``/clock``. It reads no clock and no socket.
+
+Mission time starts at zero, and adds up the simulator's steps forward. It glides through each step, so that a coarse
+``/clock`` does not make all timers of the team expire together. It never runs back, and never overtakes the simulator.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from agents.ros2.locating.robot_clock import PAUSED_S, TOPIC
+
+LONGEST_STEP_S: Final = 0.5
+"""A longer step is a jump, and does not count: the peers could not renew their leases during it."""
+
+GLIDES_S: Final = (0.02, 0.2)
+"""Mission time takes as much real time for a step as the simulator did, within these bounds."""
+
+ARRIVES_S: Final = 4.0
+"""Real time that discovery may take, before the user is told that the team waits."""
+
+JUMPS_TOLD_S: Final = 5.0
+"""Least real time between two reports of a jump. Two simulators on one topic cause a jump with each message."""
+
+
+class ClockFollower:
+    """Follows one simulator. Arguments ``real_s`` are of this machine's monotonic clock, and never fall."""
+
+    def __init__(self, real_s: float) -> None:
+        self.now_s = self.pace = 0.0
+        """Mission time, and its seconds in a real second."""
+        self._goal_s, self._said_s = 0.0, math.nan
+        """The mission time and the simulator's time of the latest message."""
+        self._looked_s = self._stepped_s = real_s
+        self._jumped_s, self._waits = -math.inf, False
+
+    def look(self, said_s: float | None, real_s: float) -> str:
+        """Advance, given the newest time on ``/clock`` or None. Returns news for the user, or nothing."""
+        self.now_s = min(self.now_s + self.pace * (real_s - self._looked_s), self._goal_s)
+        self._looked_s, step_s = real_s, 0.0
+        if said_s is not None:
+            step_s, self._said_s = 0.0 if math.isnan(self._said_s) else said_s - self._said_s, said_s
+        return self._step(step_s, real_s) if step_s else self._stand(real_s)
+
+    def _step(self, step_s: float, real_s: float) -> str:
+        counted_s = step_s if 0.0 < step_s <= LONGEST_STEP_S else 0.0
+        self._goal_s += counted_s
+        self.pace = (self._goal_s - self.now_s) / min(max(real_s - self._stepped_s, GLIDES_S[0]), GLIDES_S[1])
+        self._stepped_s = real_s
+        if counted_s != step_s and real_s >= self._jumped_s + JUMPS_TOLD_S:
+            self._jumped_s = real_s
+            if step_s < 0.0:
+                return f"{TOPIC} jumped {-step_s:.1f} s back, but the mission goes on; after a reset, start a new run"
+            return f"{TOPIC} jumped {step_s:.1f} s ahead, which mission time leaves out; publish it more often"
+        waited, self._waits = self._waits, False
+        return "the simulator runs, and the team follows it" if waited else ""
+
+    def _stand(self, real_s: float) -> str:
+        if self._waits or real_s <= self._stepped_s + (PAUSED_S if self._goal_s else ARRIVES_S):
+            return ""
+        self._waits, self.pace = True, 0.0
+        if math.isnan(self._said_s):
+            return f"nothing arrives on {TOPIC}, so the team waits; start or resume the simulator and its bridge"
+        return f"the time on {TOPIC} stands still, so the team waits; resume the simulator, or stop with Ctrl-C"
