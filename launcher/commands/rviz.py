@@ -28,6 +28,7 @@ def rviz(
 ) -> None:
     """Show the map, the chain and the person of a running mission in RViz, the viewer of ROS 2."""
     with plainly():
+        from agents.peer.mission_clock import MissionClock
         from launcher.describe.scenario_file.run_folder import RunFolder
         from launcher.run.live.rviz import show_in_rviz
         from planning.environment import Environment
@@ -35,5 +36,6 @@ def rviz(
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         environment = Environment.load(folder.path / mission.map_path)
+        clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         with contextlib.suppress(KeyboardInterrupt):
-            show_in_rviz(mission, environment, domain, interface, frame, threading.Event(), zenoh_router)
+            show_in_rviz(mission, environment, domain, interface, frame, threading.Event(), zenoh_router, clock.now_s)

@@ -10,6 +10,9 @@ from agents.peer.mission_clock import MissionClock
 from agents.ros2.messages import message
 from agents.ros2.transport import open_node
 from agents.simulated.body_places import BODIES, BodyPlaces
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.watch.console.frames import SimulatorFrame
+from launcher.watch.console.live_team import Operator, join_run
 from protocol.buses.zenoh_settings import free_endpoints
 from tests.agents.ros2.stand_ins import EXAMPLE
 from tests.figures.live_runs import SIGHTLINE, started
@@ -72,11 +75,13 @@ def test_a_team_takes_no_harm_from_a_simulator_that_is_late_slow_paused_or_dead(
         simulator.run(5.0, pace=0.5)
         wait_for(lambda: clock.simulator.pace == 0.0, "the pause")
         paused_s, person = clock.now_s(), bodies.get("agent")
+        with closing(join_run(RunFolder(run.folder), Operator(), leads=False)) as console:
+            assert SimulatorFrame(stands=True) in console.look()
         time.sleep(10.0)
         assert clock.now_s() == paused_s == pytest.approx(5.0, abs=0.5)
         assert bodies.get("agent") == pytest.approx(person, abs=0.1)
 
-        for pace in (0.5, 0.2, 0.7, 0.4):
+        for pace in (0.5, 0.2, 0.6, 0.4):
             simulator.run(1.0, pace)
         wait_for(lambda: clock.simulator.pace == 0.0, "the simulator's death")
         assert bodies.get("agent")[0] > person[0] + 0.5

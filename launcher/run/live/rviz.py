@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, Final
 
@@ -71,6 +71,7 @@ def show_in_rviz(
     frame: str,
     ended: threading.Event,
     zenoh_router: str = "",
+    now_s: Callable[[], float] = time.monotonic,
 ) -> None:
     """Say on ROS topics how the mission stands, until it is enough. Each storey of a building has its own topics.
 
@@ -82,6 +83,7 @@ def show_in_rviz(
         frame: name of the map's frame.
         ended: set when it is enough.
         zenoh_router: endpoint of the router if RViz uses rmw_zenoh; empty: it uses DDS.
+        now_s: the clock by which the team's messages age, seconds.
 
     Raises:
         ScenarioFault: there is no such interface or router, or DDS is not installed.
@@ -112,15 +114,15 @@ def show_in_rviz(
         while not ended.wait(DRAWS_S):
             heard = [*_of_the_team(inbox, mission)]
             for envelope in heard:
-                status.hear(envelope, time.monotonic())
-            for topic, said in status.messages(time.monotonic(), time.time_ns()):
+                status.hear(envelope, now_s())
+            for topic, said in status.messages(now_s(), time.time_ns()):
                 outlets[topic].write(said)
             for grid, markers, pictures in shown:
                 for envelope in heard:
-                    markers.hear(envelope, time.monotonic())
+                    markers.hear(envelope, now_s())
                     grid.hear(envelope)
                 grid.publish()
-                pictures.write(markers.draw(time.monotonic()))
+                pictures.write(markers.draw(now_s()))
     finally:
         bus.close()
         for grid, _, _ in shown:

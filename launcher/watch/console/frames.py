@@ -155,6 +155,12 @@ class AnswerFrame(_Frame, frozen=True, kw_only=True, tag="answer"):
     """Who has confirmed an order and who has not, in sentences."""
 
 
+class SimulatorFrame(_Frame, frozen=True, kw_only=True, tag="simulator"):
+    """Whether the simulator that a live team follows stands still. The team sends nothing meanwhile."""
+
+    stands: bool
+
+
 class EndedFrame(_Frame, frozen=True, kw_only=True, tag="ended"):
     """There is nothing more to be seen."""
 
@@ -231,6 +237,7 @@ ConsoleFrame: TypeAlias = (
     | TruthFrame
     | PlayingFrame
     | AnswerFrame
+    | SimulatorFrame
     | EndedFrame
     | TextsFrame
     | CallsFrame

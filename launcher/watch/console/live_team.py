@@ -39,6 +39,7 @@ from launcher.watch.console.frames import (
     PastFrame,
     PeersFrame,
     Play,
+    SimulatorFrame,
     WantedFault,
     describe_mission,
 )
@@ -85,6 +86,7 @@ class LiveTeam:
         cause: causes or ends a fault, and says what was done or raises ScenarioFault; it may take seconds. None: this
             is not the launcher's machine.
         map_file: the team's map. It need not be on this machine.
+        clock: of the run, which may follow a simulator; None if the run's folder is not on this machine.
     """
 
     def __init__(
@@ -94,6 +96,7 @@ class LiveTeam:
         identity: Identity | None,
         cause: Callable[[FaultOrder], str] | None,
         map_file: Path,
+        clock: MissionClock | None = None,
     ) -> None:
         saved = read_saved_map(map_file)
         self.has_keys = identity is not None
@@ -114,6 +117,7 @@ class LiveTeam:
         self._inbox: Inbox[None] = Inbox()
         self._bus = watch_team(mission, name, self._inbox.put, KINDS, identity)
         self._factor = mission.real_time_factor
+        self._simulator, self._told_stands = None if clock is None else clock.simulator, False
         self._requests = Requests(
             mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s(), mission.recording_id
         )
@@ -135,6 +139,7 @@ class LiveTeam:
             *self._contacts.frames,
             self._calls.frame,
             self._reach.frame,
+            *([SimulatorFrame(stands=True)] if self._told_stands else []),
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
             MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values()), is_recap=True),
@@ -142,7 +147,7 @@ class LiveTeam:
 
     def _steady_s(self) -> float:
         """A clock that nobody sets, and that passes as mission time does."""
-        return self._factor * time.monotonic()
+        return self._factor * time.monotonic() if self._simulator is None else self._simulator.now_s()
 
     def look(self) -> list[ConsoleFrame]:
         """What is new since the last look."""
@@ -166,6 +171,9 @@ class LiveTeam:
         if (up := self._up.at(now_s, self._feed.up)) != self._told_up:
             self._gone_s, self._told_up = None if up else now_s, up
             frames.append(PeersFrame(up=tuple(sorted(up))))
+        if self._simulator is not None and (stands := self._simulator.pace == 0.0) != self._told_stands:
+            self._told_stands = stands
+            frames.append(SimulatorFrame(stands=stands))
         self._calls.hear(said)
         frames += self._calls.look(() if self.talk is None else self.talk.lines, self._requests.building)
         if self._is_watched:
@@ -227,9 +235,8 @@ def join_run(folder: RunFolder, operator: Operator, *, leads: bool) -> LiveTeam:
     mission = folder.read_mission()
     clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     cause = partial(give_order, folder, mission) if leads else None
-    return LiveTeam(
-        mission, clock.now_s, operator.identity(mission, clock.unix_s), cause, folder.path / mission.map_path
-    )
+    identity = operator.identity(mission, clock.unix_s)
+    return LiveTeam(mission, clock.now_s, identity, cause, folder.path / mission.map_path, clock)
 
 
 def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:

@@ -108,6 +108,7 @@ export class OperatorConsole {
   sends = null;
   connected = false;
   ended = "";
+  simulatorStands = false;
   heard_ms = 0;
 
   begin() {
@@ -157,6 +158,7 @@ export class OperatorConsole {
       this.playing = frame;
       setPlaying(frame);
     }
+    if (frame.kind === "simulator") [this.simulatorStands, this.heard_ms] = [frame.stands, performance.now()];
     if (frame.kind === "ended") this.ended = frame.text;
     if (!this.team) return;
     if (frame.kind === "contact") this.team.contacts.changes.push(frame);
@@ -199,7 +201,7 @@ export class OperatorConsole {
     if (!this.latest || source !== "live") this.talk.reset();
     [this.mission, this.source, this.may, this.playing] = [mission, source, orders, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
-    [this.revisions, this.reach] = [new Revisions(), null];
+    [this.revisions, this.reach, this.simulatorStands] = [new Revisions(), null, false];
     this.chart.underlays.clear();
     this.chart.radii_m = new Map(Object.entries(mission.radii_m));
     this.startCrew(mission.crew);
@@ -345,6 +347,7 @@ export class OperatorConsole {
     const silent_ms = performance.now() - this.heard_ms;
     if (source === "live" && ended) return judgeUnheard(latest, "The mission is over", ended);
     if (!this.connected) return judgeUnheard(latest, "No connection", "The console cannot be reached; trying again.");
+    if (this.simulatorStands) return judgeUnheard(latest, "The simulator stands still", "The team waits for it.");
     if (source === "live" && latest && silent_ms > SILENT_MS) {
       return judgeUnheard(latest, "No data from the team", `No message for ${lasting(silent_ms / 1000)}.`);
     }

@@ -418,6 +418,7 @@ export type Frame =
   | { kind: "past"; frames: MessagesFrame[] }
   | { kind: "peers"; up: string[] }
   | { kind: "truth"; time_s: number; agent: Point; crew: { [name: string]: Point } }
+  | { kind: "simulator"; stands: boolean }
   | { kind: "ended"; text: string };
 
 export interface Fault {
