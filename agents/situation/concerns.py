@@ -43,7 +43,7 @@ DOUBT_S: Final = 20.0
 """For so long a doubted wall is worth an alarm."""
 
 BLOCKED_S: Final = 7.0
-"""A robot that says for so long that it is blocked is worth an alarm. It has then stood for about 10 s."""
+"""A robot that says for so long that a teammate blocks it is worth an alarm. It has then stood for about 10 s."""
 
 ACTING_S: Final = 5.0
 """An acting leader is worth an alarm after so long: a short gap and the election after it are over by then."""
@@ -278,7 +278,7 @@ def split_concerns(speaker: str, cut_off: Sequence[str], *, drives_in_parts: boo
 
 
 def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) -> list[Concern]:
-    """Which robots that steer themselves brake badly, or do not get past a teammate, a wall or a thing."""
+    """Which robots that steer themselves brake badly, are stalled, or do not get past a teammate."""
     concerns = []
     for robot, state in states.items():
         if state.brakes_m_s2 is not None:
@@ -286,14 +286,29 @@ def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) ->
             concerns.append(Concern("robot_slides", describe_braking(robot, state.brakes_m_s2), remedy, robot))
         if (driving := state.driving) is None or driving.activity != "blocked":
             continue
-        if hold_up_of(driving) in ("teammate", "walls", "scan"):
-            where = describe_place(state.position, rooms)
-            text = f"{describe_hold_up(robot, driving)}, and does not get on; position: {where}"
-            remedy = "check what blocks it, and whether its scanner works"
-            if driving.waits_for is not None:
-                remedy = f"order {robot} or {driving.waits_for} to go elsewhere"
-            concerns.append(Concern("robot_stuck", text, remedy, robot, patience_s=BLOCKED_S))
+        cause = hold_up_of(driving)
+        if cause == "teammate" and not _queues_for_person(robot, states):
+            remedy = f"order {robot} or {driving.waits_for} to go elsewhere"
+        elif driving.stalled:
+            remedy = "check what blocks it, and whether its scanner and its radio work; or order it to go elsewhere"
+        else:
+            continue
+        why = f"{robot} finds no way to drive" if cause == "choice" else describe_hold_up(robot, driving)
+        text = f"{why}, and does not get on; position: {describe_place(state.position, rooms)}"
+        concern = Concern("robot_stuck", text, remedy, robot)
+        concerns.append(concern if driving.stalled else replace(concern, patience_s=BLOCKED_S))
     return concerns
+
+
+def _queues_for_person(robot: str, states: Mapping[str, State]) -> bool:
+    """Whether the first robot of the queue in which this one waits gives way to somebody. A ring has no first."""
+    for _ in states:
+        if robot not in states or (driving := states[robot].driving) is None:
+            break
+        if (cause := hold_up_of(driving)) != "teammate" or driving.waits_for is None:
+            return cause in ("person", "passer_by", "stairs")
+        robot = driving.waits_for
+    return False
 
 
 def floor_concerns(left_out: Mapping[str, Point], rooms: Sequence[Room] = ()) -> list[Concern]:

@@ -112,6 +112,7 @@ class DriverSeat:
         self._body_with = partial(SteeredBody.of, own, team.door_radii, rates)
         seed, flanks = [briefing.seed, team.voters.voters.index(name)], briefing.ranging.tag is not None and own.ranges
         self._pilot_of = partial(Pilot, seed=seed, flanks=flanks)
+        self._watch_of = partial(ActivityWatch, pose_error_m=min(own.pose_error_m, own.margin_m))
         self._fit(None)
         bodies = {
             one: SteeredBody.of(its, team.door_radii, rates, its.wheel_limits) for one, its in team.robots.items()
@@ -133,7 +134,6 @@ class DriverSeat:
         self._snapshots = SnapshotMaker(
             team.base_position, minded, lookouts, self.scans, drives_in_parts=briefing.drives_in_parts
         )
-        self._watch = ActivityWatch(min(own.pose_error_m, own.margin_m), own.speed_m_s)
         self._trail = RetreatTrail(rates, briefing.radio, self.space, keeps_ground=not briefing.drives_in_parts)
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
         """The floor of the map in force, and the same as measured."""
@@ -183,15 +183,15 @@ class DriverSeat:
             command = command._replace(drive=self._commander.let_turn(turning, TURNS_S, now_s))
         if command.track is not None:
             held.commit(command.track, body, now_s)
-        goal = None if task is None or task.escorts else task.goal
-        self._watch.note(position, woken.heading_rad, goal, command, manoeuvre.left_m, now_s)
         claim = None if retreats or manoeuvre.claim is None else np.vstack([position, manoeuvre.claim[1:]])
         if is_led:
             trail = self._trail.follow(position, held.latest_s, teammates, now_s)
             held.let_go(trail, body, now_s, claims=claim is not None)
         holder = held.holder_near(claim, body) if claim is not None and command.limit == "ground" else None
+        goal = None if task is None or task.escorts else task.goal
+        self._watch.note(position, woken.heading_rad, goal, command, manoeuvre, holder, now_s)
         report = structs.replace(
-            report_driving(command, manoeuvre, self._watch.activity, near, task, teammates, holder),
+            report_driving(command, manoeuvre, self._watch, near, task, teammates, holder),
             lost=woken.lost,
             sightings=self.strangers.sightings,
             ground=held.report(None if woken.lost else position, body, claim, now_s),
@@ -206,6 +206,7 @@ class DriverSeat:
         """Begin with a body whose driver has these limits, or takes no velocities."""
         body, self._wheels = self._body_with(wheels), wheels
         self._motions, self._pilot = MotionWatch(body, self.space), self._pilot_of(body)
+        self._watch = self._watch_of(body)
         self._commander = Commander(self._motions.log, HandedPath(body, self.space) if body.takes == "paths" else None)
 
     def _steer(

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from agents.scene.vicinity import Vicinity
-from agents.steering.activity import Activity
+from agents.steering.activity import ActivityWatch
 from agents.steering.commander import Command
 from agents.steering.pilot import Manoeuvre
 from agents.steering.snapshot import Teammate
@@ -19,11 +19,11 @@ MOST_WAYPOINTS: Final = 40
 
 
 def report_driving(
-    command: Command, manoeuvre: Manoeuvre, activity: Activity, near: Vicinity, task: RobotTask | None,
+    command: Command, manoeuvre: Manoeuvre, watch: ActivityWatch, near: Vicinity, task: RobotTask | None,
     teammates: Sequence[Teammate], holder: str | None,
 ) -> State:  # fmt: skip
     """The state of a robot at the position of a vicinity. ``holder`` has the ground nearest to the robot's claim."""
-    position, limit, cause = near.position, command.limit, command.because_of
+    activity, position, limit, cause = watch.activity, near.position, command.limit, command.because_of
     waits_for = holder if limit == "ground" else None
     if cause is not None:
         waits_for = cause.who if isinstance(cause, Hazard) else cause.barred_by
@@ -48,6 +48,7 @@ def report_driving(
             escorts=None if task is None else task.escorts,
             intention=() if manoeuvre.intention is None else _points(manoeuvre.intention),
             clears=manoeuvre.clears,
+            stalled=watch.is_stalled,
         ),
     )
 

@@ -17,6 +17,7 @@ from agents.briefing import LEAST_PACE
 from agents.scene.body import SteeredBody
 from agents.steering.commander import TURNS_RAD_S, Command, Options
 from agents.steering.course import Course, CourseKeeper
+from agents.steering.deference import defers
 from agents.steering.flank import find_flank
 from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import in_mouth_m
@@ -107,6 +108,8 @@ class Manoeuvre(NamedTuple):
     clears: FlightCleared | None = None
     costs: Mapping[str, float] = {}
     """Of its wish, by the name of the term."""
+    defers: bool = False
+    """Whether it holds back to keep a link, or to leave room to somebody."""
 
 
 class _Proposal(NamedTuple):
@@ -118,6 +121,7 @@ class _Proposal(NamedTuple):
     course: Course
     left_m: float
     costs: Mapping[str, float]
+    defers: bool
 
 
 class Pilot:
@@ -161,7 +165,8 @@ class Pilot:
         rows = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
         left_m = max(length(course.path) - float(enough_m[0]) - THERE_M * bool(task.escorts), 0.0)
         wished = dict.fromkeys(TERM_NAMES, 0.0) | {name: cost.item(rows[0]) for name, cost in costs.items()}
-        self._proposal, tracks = _Proposal(aims[rows], tracks[rows[0]], course, left_m, wished), tracks[rows]
+        self._proposal = _Proposal(aims[rows], tracks[rows[0]], course, left_m, wished, defers(costs, rows[0]))
+        tracks = tracks[rows]
         speeds_m_s, turnings_rad_s, headings_rad = np.ascontiguousarray(commands[rows].T)
         if body.takes == "paths":
             speeds_m_s = np.array([*map(_set_off, tracks, speeds_m_s.tolist(), turnings_rad_s.tolist())])
@@ -170,7 +175,7 @@ class Pilot:
     def conclude(self, snapshot: Snapshot, command: Command) -> Manoeuvre:
         """The intention and the claim, given what has become of the last options."""
         assert self._proposal is not None
-        (aims, wish, course, left_m, costs), drive = self._proposal, command.drive
+        (aims, wish, course, left_m, costs, holds_back), drive = self._proposal, command.drive
         self._kept, self._chosen_s = aims[[0, command.row]], snapshot.time_s
         path, figures = measure_rollout(wish, *snapshot.position, STEPS // 3, _FAR_STEPS)
         length_m, far_m, first_m_s, fastest_m_s, farthest_m = figures.tolist()
@@ -187,6 +192,7 @@ class Pilot:
             waits_for=waits_for if stays else None,
             clears=None if clearing is None else clearing.said,
             costs=costs,
+            defers=holds_back,
         )
         is_alone = not (snapshot.scene.persons or snapshot.passers_by)
         rests = stays and is_alone and drive.wheels is None and command.track is None

@@ -75,6 +75,8 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     """Where the robot wants to be after 0.3 s, 0.6 s and so on; empty if it wants to stay. It binds nobody."""
     clears: FlightCleared | None = None
     """Null unless the robot leaves a narrow flight to a person, or has left it. Robots in its way then leave too."""
+    stalled: bool = False
+    """True if the robot has not got on for 7 s or more, although it keeps no link by that and waits for nobody."""
 
 
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):

@@ -219,14 +219,39 @@ def test_a_robot_whose_wheels_do_not_move_it_raises_an_alarm() -> None:
     assert there[-1] and there == sorted(there), "it began once, and lasts"
 
 
-def test_a_robot_that_is_blocked_by_a_teammate_is_a_concern_and_one_that_minds_the_person_is_none() -> None:
-    reports = {
-        "robot3": DrivingReport(activity="blocked", limit="ground", waits_for="robot5", in_door=True),
-        "robot4": DrivingReport(activity="waiting", limit="ground", waits_for="robot5"),
-        "robot5": DrivingReport(activity="blocked", limit="person", waits_for="agent"),
-    }
+@pytest.mark.long
+def test_a_robot_whose_pilot_finds_no_way_on_raises_an_alarm(monkeypatch) -> None:
+    monkeypatch.setattr("agents.steering.terms.METRE", 1e6)
+    listener = listen(make_mission(BASE, (6.0, 1.5), [(0.7, 11.0)], seed=1, motion="steering"), 14.0)
+    (alarm,) = (one for one in listener.all_said(AlarmReport)[-1][2].alarms if one.cause == "robot_stuck")
+    assert alarm.text.startswith("robot1 finds no way to drive")
+
+
+def concerns_of(**reports):
     state = State(position=(1.0, 2.0), velocity=(0.0, 0.0), mode="yielding")
-    (concern,) = blocked_concerns({name: structs.replace(state, driving=one) for name, one in reports.items()})
+    return blocked_concerns({name: structs.replace(state, driving=one) for name, one in reports.items()})
+
+
+def behind(robot, activity="blocked"):
+    return DrivingReport(activity=activity, limit="ground", waits_for=robot, in_door=True)
+
+
+@pytest.mark.parametrize("limit", ["", "walls", "unseen", "ground"])
+def test_a_blocked_robot_is_a_concern_once_it_is_stalled(limit) -> None:
+    blocked = DrivingReport(activity="blocked", limit=limit)
+    (concern,) = concerns_of(robot1=blocked, robot2=structs.replace(blocked, stalled=True))
+    assert (concern.cause, concern.who) == ("robot_stuck", "robot2")
+
+
+def test_a_ring_is_a_concern_and_a_queue_that_waits_for_the_person_is_none() -> None:
+    first = DrivingReport(activity="blocked", limit="person", waits_for="agent")
+    assert not concerns_of(robot1=first, robot2=behind("robot1"), robot3=behind("robot2"))
+    assert len(concerns_of(robot1=behind("robot2"), robot2=behind("robot1"))) == 2
+
+
+def test_a_robot_that_is_blocked_by_a_teammate_is_a_concern() -> None:
+    rests = DrivingReport(activity="resting")
+    (concern,) = concerns_of(robot3=behind("robot5"), robot4=behind("robot5", "waiting"), robot5=rests)
     assert concern.text == "robot3 waits for robot5 in the door, and does not get on; position: (1.0, 2.0) m"
     assert (concern.cause, concern.remedy) == ("robot_stuck", "order robot3 or robot5 to go elsewhere")
 

@@ -139,6 +139,7 @@ export interface Driving {
   escorts?: string;
   intention?: Point[];
   clears?: { direction: "down" | "up"; person: string };
+  stalled?: boolean;
 }
 
 /** All within a radius of a segment: x and y of each end, and the radius. */

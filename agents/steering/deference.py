@@ -1,0 +1,24 @@
+"""Tells a robot that holds back for the sake of others from one that finds no way on."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from agents.steering import terms
+from planning.arrays import Floats
+
+_ROOM_TERMS: Final = (
+    terms.near_teammate, terms.detour, terms.near_person, terms.in_doorway, terms.past_person, terms.near_passer_by,
+    terms.near_blind_corner,
+)  # fmt: skip
+
+FOR_OTHERS: Final = frozenset((*terms.LINK_TERMS, *(term.__name__ for term in _ROOM_TERMS)))
+"""The names of the cost terms that keep links, or leave room to persons and teammates."""
+
+
+def defers(costs: Mapping[str, Floats], wish: int) -> bool:
+    """Whether a robot would get on better without those terms, given each term's costs (c,) and the wish's row."""
+    alone = terms.add_up(cost for name, cost in costs.items() if name not in FOR_OTHERS).argmin()
+    spares = any(cost[wish] < cost[alone] for name, cost in costs.items() if name in FOR_OTHERS)
+    return spares and bool(costs["progress"][alone] < costs["progress"][wish])

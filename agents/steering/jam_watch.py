@@ -1,0 +1,149 @@
+"""Finds jammed wheels: it compares a body with a model that has the stated dynamics and gets the same commands.
+
+The comparison is of how far each has ever got. Their present poses would not do: while a body swings to and fro, a
+small error of its latency makes these differ by any share.
+"""
+
+from __future__ import annotations
+
+import cmath
+import math
+from collections import deque
+from dataclasses import dataclass, field
+from typing import Final
+
+from agents.hardware.wheel_limits import WheelLimits
+from agents.role import Drive
+from planning.guard.body import Body, next_speed
+from protocol.messages import Point
+
+STUCK_SHARE, STUCK_S = 0.3, 2.0
+"""A body is jammed if it has made less than this share of the model's motion, over at least so long a time."""
+
+JUDGED_M, JUDGED_RAD = 0.1, 0.5
+"""That share has to be at least so much beyond the error of its pose, or so large a turn."""
+
+LAG_S: Final = 0.8
+"""A body has to be behind the model for so long, because it may obey later than usual."""
+
+TURNS_RAD_S: Final = 0.5
+"""A driver that takes paths may first turn towards its path, at this rate at least, and by half a circle at most."""
+
+_STAND: Final = Drive((0.0, 0.0), math.inf)
+
+
+class _Model:
+    """A body that obeys with the usual latency, within the stated speeds and accelerations."""
+
+    def __init__(self, body: Body) -> None:
+        self._body, self._wheels = (
+            body,
+            WheelLimits(wheel_m_s=body.dynamics.wheel_m_s, axle_m=body.dynamics.axle_m or None),
+        )
+        self._commands = deque([(0.0, _STAND)])
+        """The command in force and the later ones, each with the time at which it takes effect."""
+        self._speed_m_s = self._turning_rad_s = 0.0
+
+    def tell(self, drive: Drive, now_s: float) -> None:
+        self._commands.append((now_s + self._body.usual_s, drive))
+
+    def advance(self, from_s: float, until_s: float, heading_rad: float | None) -> tuple[complex, float]:
+        """Its step (metres, map frame) and its turn meanwhile. It takes the true heading, so that it cannot drift."""
+        commands, step, turn_rad = self._commands, 0j, 0.0
+        while from_s < until_s:
+            while len(commands) > 1 and commands[1][0] <= from_s:
+                commands.popleft()
+            (begins_s, drive), to_s = commands[0], min(commands[1][0], until_s) if len(commands) > 1 else until_s
+            if from_s < (ends_s := begins_s + drive.for_s):
+                to_s = min(to_s, ends_s)
+            else:
+                drive = _STAND
+            self._obey(drive, to_s - from_s)
+            if self._body.takes == "velocities" and heading_rad is not None:
+                step += cmath.rect(self._speed_m_s * (to_s - from_s), heading_rad)
+            elif velocity := complex(*drive.velocity):
+                step += abs(self._speed_m_s) * (to_s - from_s) * velocity / abs(velocity)
+            turn_rad, from_s = turn_rad + self._turning_rad_s * (to_s - from_s), to_s
+        return step, turn_rad
+
+    def _obey(self, drive: Drive, for_s: float) -> None:
+        can = self._body.dynamics
+        speed_m_s, turning_rad_s = drive.wheels or (math.hypot(*drive.velocity), 0.0)
+        speed_m_s = max(-can.reverse_m_s, min(speed_m_s, can.top_m_s))
+        speed_m_s, turning_rad_s = self._wheels.within_wheels(speed_m_s, _within(turning_rad_s, can.turning_rad_s))
+        if can.gain_m_s2 < math.inf:
+            speed_m_s = next_speed(self._speed_m_s, speed_m_s, can.gain_m_s2, can.brake_m_s2, for_s)
+        self._speed_m_s = speed_m_s
+        self._turning_rad_s += _within(turning_rad_s - self._turning_rad_s, can.turn_gain_rad_s2 * for_s)
+
+
+@dataclass(slots=True)
+class _Sweep:
+    """The headings that a body has had, as the angles from its present one to the outermost on either side."""
+
+    left_rad: float = 0.0
+    right_rad: float = 0.0
+
+    def turn(self, by_rad: float) -> float:
+        """Take a turn, and return the whole angle that has been swept."""
+        self.left_rad, self.right_rad = max(self.left_rad - by_rad, 0.0), max(self.right_rad + by_rad, 0.0)
+        return self.left_rad + self.right_rad
+
+
+@dataclass(slots=True)
+class _Trial:
+    """What model and body have done since the body last showed that it drives."""
+
+    place: Point
+    step: complex = 0j
+    farthest_m: float = 0.0
+    """The sum of the model's steps, and the greatest length that this has had."""
+    model_sweep: _Sweep = field(default_factory=_Sweep)
+    body_sweep: _Sweep = field(default_factory=_Sweep)
+    told_s: float = 0.0
+    """For how long the body was told to move."""
+    behind_s: float = 0.0
+    """For how long it has done too little of that."""
+
+
+class JamWatch:
+    """Follows one body, whose pose is off by ``pose_error_m`` at most."""
+
+    def __init__(self, body: Body, pose_error_m: float) -> None:
+        self._model, self._pose_error_m = _Model(body), pose_error_m
+        self._trial: _Trial | None = None
+        self._last: tuple[Drive, float | None, float] | None = None
+        """The command, the heading and the time of the last period."""
+
+    def forget(self) -> None:
+        """Judge the body afresh from the next period on."""
+        self._trial = None
+
+    def note(self, position: Point, heading_rad: float | None, drive: Drive, now_s: float) -> bool:
+        """Take the pose and the new command of one control period, and return whether the body is jammed."""
+        told, before_rad, before_s = self._last or (_STAND, None, now_s)
+        step, turn_rad = self._model.advance(before_s, now_s, heading_rad)
+        self._model.tell(drive, now_s)
+        self._last, passed_s = (drive, heading_rad, now_s), min(now_s - before_s, told.for_s)
+        trial = self._trial = self._trial or _Trial(position)
+        trial.step += step
+        trial.farthest_m = max(trial.farthest_m, abs(trial.step))
+        due_m, moved_m = STUCK_SHARE * trial.farthest_m, math.dist(position, trial.place)
+        if moved_m >= max(due_m, JUDGED_M + self._pose_error_m):
+            self._trial = _Trial(position)
+            return False
+        due_rad = swept_rad = 0.0
+        if heading_rad is not None and before_rad is not None:
+            due_rad = STUCK_SHARE * trial.model_sweep.turn(turn_rad)
+            swept_rad = trial.body_sweep.turn(math.remainder(heading_rad - before_rad, math.tau))
+        if told.wheels and swept_rad >= max(due_rad, JUDGED_RAD):  # or this turn would hide a later jam
+            trial.model_sweep, trial.body_sweep = _Sweep(), _Sweep()
+        is_behind = due_m > max(moved_m, JUDGED_M) + self._pose_error_m or due_rad > max(swept_rad, JUDGED_RAD)
+        trial.behind_s = trial.behind_s + passed_s if is_behind else 0.0
+        trial.told_s += passed_s * any(told.wheels or told.velocity)
+        turns_s = 0.0 if told.wheels else min(swept_rad, math.pi) / TURNS_RAD_S
+        return trial.told_s >= STUCK_S + turns_s and trial.behind_s >= LAG_S
+
+
+def _within(value: float, bound: float) -> float:
+    return max(-bound, min(value, bound))
