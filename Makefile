@@ -21,7 +21,7 @@ PAGE_TOOLS := .venv/page
 # Whoever forbids Python to keep bytecode has each of dozens of processes compile all packages anew: 3 s of work.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test test-long test-ros lint lint-page bench yardstick figures takeover air chaos chaos-short fuzz docs lock clean
+.PHONY: demo test test-long test-ros lint lint-page bench yardstick figures takeover air gazebo chaos chaos-short fuzz docs lock clean
 
 demo: $(READY)
 	$(BIN)/sightline demo
@@ -76,6 +76,11 @@ takeover: $(DEVELOPED)
 # It needs root. What else it lacks, it says.
 air: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.air
+
+# Missions in Gazebo without a screen, judged by its poses and contacts: about two minutes each. What it lacks, it says.
+gazebo: $(DEVELOPED)
+	@tests/campaigns/gazebo/run.sh .venv $(SCENARIO) $(if $(RUNS),--runs $(RUNS)) $(if $(PACE),--pace $(PACE)) \
+		$(if $(PAUSE_AT),--pause-at $(PAUSE_AT)) $(if $(DURATION),--duration $(DURATION))
 
 # Ten thousand missions in virtual time in which much goes wrong, 300 in which ranges alone tell where the agent is, and
 # 200 each with the full planner on the packaged maps, with stuck robots, with radio that ends at walls, and with things

@@ -17,6 +17,7 @@ from launcher.commands import (
     device,
     doctor,
     evaluate,
+    gazebo,
     hosts,
     keys,
     live,
@@ -51,6 +52,7 @@ _RUN, _WATCH, _COMPARE = "Run and steer a live mission", "Watch and review a run
 
 app.command(rich_help_panel=_TRY)(live.demo)
 app.command(rich_help_panel=_TRY)(simulate.simulate)
+app.command(rich_help_panel=_TRY)(gazebo.gazebo)
 
 app.command(rich_help_panel=_PLAN)(new.new)
 app.command(rich_help_panel=_PLAN, name="map")(describe_map.show)

@@ -129,6 +129,8 @@ MAY_USE = {
     "launcher/run/live": "agents agents/* planning/environment protocol protocol/* planning/paths",
     "launcher/run/uwb": "agents agents/uwb protocol",
     "launcher/simulate/evaluation": "agents agents/simulated agents/policies planning/* protocol/messages",
+    "launcher/simulate/gazebo": "agents agents/hardware agents/simulated planning planning/environment"
+    " protocol/messages",
     "launcher/simulate/rules": "agents agents/* protocol protocol/*",
     "launcher/simulate/sizing": "agents agents/peer planning/* protocol/messages",
     "launcher/simulate/studies": "agents agents/* planning/* estimation/* protocol protocol/messages",

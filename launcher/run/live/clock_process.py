@@ -21,6 +21,7 @@ from agents.ros2.transport import open_node
 from agents.runtime import call_oneself, tie_to
 from launcher.run.live.clock_follower import ClockFollower
 from launcher.run.live.processes import leave_launcher
+from launcher.run.live.puppeteer import Puppeteer
 
 NAME: Final = "sightline-clock"
 """Name of the process in ``ps``; the kernel keeps 15 characters."""
@@ -38,9 +39,10 @@ class ClockProcess:
     Args:
         domain: the arguments of :func:`~agents.ros2.transport.open_node` that lead to the simulator.
         folder: of the run.
+        puppeteer: moves the persons' bodies in the simulator, in step with its time.
     """
 
-    def __init__(self, domain: Mapping[str, Any], folder: Path) -> None:
+    def __init__(self, domain: Mapping[str, Any], folder: Path, puppeteer: Puppeteer) -> None:
         self.failure = ""
         """Why mission time will never pass again, as :meth:`news` has found; empty while the process lives."""
         clock, self._log = SimulatorClock(folder / SIMULATOR_CLOCK, create=True), folder / CLOCK_LOG
@@ -52,7 +54,7 @@ class ClockProcess:
                 tie_to(launcher)
                 leave_launcher(self._log)
                 call_oneself(NAME)
-                _follow(domain, clock, lambda text: os.write(writing, f"{text}\n".encode()))
+                _follow(domain, clock, puppeteer, lambda text: os.write(writing, f"{text}\n".encode()))
             except Exception:
                 traceback.print_exc()
             finally:
@@ -75,7 +77,9 @@ class ClockProcess:
         os.close(self._news)
 
 
-def _follow(domain: Mapping[str, Any], clock: SimulatorClock, tell: Callable[[str], object]) -> None:
+def _follow(
+    domain: Mapping[str, Any], clock: SimulatorClock, puppeteer: Puppeteer, tell: Callable[[str], object]
+) -> None:
     """Write mission time, for ever."""
     node = _join(domain, tell)
     times, follower = node.subscription(TOPIC, "rosgraph_msgs/Clock"), ClockFollower(time.monotonic())
@@ -83,6 +87,7 @@ def _follow(domain: Mapping[str, Any], clock: SimulatorClock, tell: Callable[[st
         said = times.take()
         news = follower.look(None if said is None else said.clock.sec + 1e-9 * said.clock.nanosec, time.monotonic())
         clock.set(follower.now_s, follower.pace)
+        puppeteer.publish(node, follower.now_s)
         if news:
             tell(news)
         time.sleep(WRITTEN_S)

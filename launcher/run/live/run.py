@@ -44,6 +44,7 @@ from launcher.run.live.guest_watch import GuestWatch
 from launcher.run.live.journal import OBSERVER, Journal
 from launcher.run.live.observer import HEARD_KINDS, Status, TeamView
 from launcher.run.live.processes import age_s
+from launcher.run.live.puppeteer import Puppeteer
 from launcher.run.live.radio_process import RADIO_LOG, RadioProcess
 from launcher.run.live.real_time_factor import choose_factor, simulator_domain, unfollowed_simulator, usable_cores
 from launcher.run.live.replacement import Replacements
@@ -135,8 +136,9 @@ def run(
     folder = RunFolder.create(name, mission.team)
     meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
     mission = structs.replace(mission, epoch_unix_s=time.time())
-    simulator = None if domain is None else ClockProcess(domain, folder.path)  # before others can find the run
-    casting = preparation.casting
+    casting, simulator = preparation.casting, None
+    if domain is not None:  # before others can find the run
+        simulator = ClockProcess(domain, folder.path, Puppeteer(mission, casting.truth, folder.path))
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
     persons = [in_prose(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"]
     team = ", ".join(("base station", *persons, counted(len(mission.robots), "robot")))

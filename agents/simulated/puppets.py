@@ -1,0 +1,58 @@
+"""Persons, bystanders, and things that come and go, as bodies that a live run moves in a simulator of ROS 2.
+
+Each such *puppet* hangs on sliding joints. A joint's position is its offset from the puppet's start, so a lost message
+does no lasting harm, and the simulator needs no plug-in of ours.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable
+from typing import Final
+
+from agents.mission import Mission, brief
+from agents.simulated.ground_truth import GroundTruth
+from agents.simulated.legs import Legs
+from agents.simulated.scenery import BYSTANDER_RADIUS_M
+from agents.simulated.visit import is_there
+from agents.simulator import SimulatedDisc
+from protocol.messages import Point
+
+ABSENT_M: Final = 3.0
+"""A puppet that is not there hangs this high, above all robots and walls."""
+
+
+def joint_topic(puppet: str, joint: str) -> str:
+    """The topic of a joint's position, ``std_msgs/Float64``."""
+    return f"/sightline/bodies/{puppet}/{joint}"
+
+
+class Puppets:
+    """The puppets of a mission on one floor."""
+
+    def __init__(self, mission: Mission, truth: GroundTruth) -> None:
+        self._persons, self._truth, self._seed = brief(mission).team.persons, truth, mission.seed
+        self._legs: dict[str, Legs] = defaultdict(Legs)
+        self.people = {name: SimulatedDisc(one.start, one.radius_m) for name, one in self._persons.items()}
+        """Persons and bystanders at their starts. Joints: ``x``, ``y``, ``z``, ``leg_x`` and ``leg_y``."""
+        for name, start in truth.bystanders_at(mission.seed, 0.0).items():
+            self.people[name] = SimulatedDisc(start, BYSTANDER_RADIUS_M)
+        numbered = enumerate(truth.scenery.things, 1)
+        self.things = {f"thing{number}": one for number, one in numbered if one.from_s or one.until_s is not None}
+        """The things that come or go. Their only joint is ``z``."""
+
+    def joints(self, now_s: float, place_of: Callable[[str], Point | None] = lambda _: None) -> dict[str, float]:
+        """Topic → the position of its joint at a mission time, metres along the map's axes.
+
+        ``place_of`` says where a person truly is; None means at the start. The right leg mirrors the left one.
+        """
+        bystanders, joints = self._truth.bystanders_at(self._seed, now_s), {}
+        for name, disc in self.people.items():
+            x, y = bystanders.get(name) or place_of(name) or disc.start
+            (leg_x, leg_y, _), _ = self._legs[name].follow((x, y), disc.radius_m, now_s)
+            own = {"x": x - disc.start[0], "y": y - disc.start[1], "leg_x": leg_x - x, "leg_y": leg_y - y}
+            own["z"] = 0.0 if name in bystanders or is_there(self._persons[name], (x, y), now_s) else ABSENT_M
+            joints |= {joint_topic(name, joint): value for joint, value in own.items()}
+        for name, thing in self.things.items():
+            joints[joint_topic(name, "z")] = 0.0 if thing.span_s[0] <= now_s < thing.span_s[1] else ABSENT_M
+        return joints

@@ -1,0 +1,83 @@
+"""Rewrites a scenario, as TOML gives it, so that its robots are those in Gazebo."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+from collections.abc import Iterator
+from copy import deepcopy
+from pathlib import Path
+from typing import Any, Final, TypeAlias
+
+import maps
+from launcher.describe.scenario_file.robot_tables import drivers_of
+from launcher.describe.scenario_file.scenario import Scenario
+
+Table: TypeAlias = dict[str, Any]
+
+OPTIONS: Final = {"use_sim_time": True, "odometry": "odom", "tf": "", "no_echo": "free", "battery": "", "hazards": ""}
+"""Of each driver. The odometry is the true pose in the map's frame, and no ray of Gazebo fails."""
+
+_HARDWARE: Final = ("driver", "options", "sensors", "device")
+_BUILT_IN_BODY: Final = ("body", "slip", "pose_noise_m", "pose_jump_m")
+
+
+def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
+    """The tables of a valid scenario with drivers for Gazebo, and the keys that had to go."""
+    raw = deepcopy(given) | {"name": scenario.name}
+    robots, drivers = raw["robots"], drivers_of(scenario.robots, scenario.own)
+    removed = _remove(raw, "", "network") + _remove(raw.get("world", {}), "world.", "simulator", "options")
+    for place, table in {"base": raw["base"], **_persons(raw)}.items():
+        removed += _remove(table, f"{place}.", *_HARDWARE)
+    removed += _remove(robots, "robots.", *_HARDWARE, *_BUILT_IN_BODY)
+    robots |= {"scanner": robots.get("scanner", True), "driver": "ros2", "options": dict(OPTIONS)}
+    for name in scenario.by_robot:
+        own = robots.setdefault(name, {})
+        removed += _remove(own, f"robots.{name}.", *_HARDWARE, *_BUILT_IN_BODY)
+        own["options"] = {"namespace": name, "scan": "scan" if own.get("scanner", robots["scanner"]) else ""}
+        if name in drivers and (heading_deg := drivers[name][1].get("start_heading_deg")):
+            own["options"]["start_heading_deg"] = heading_deg
+    return raw, removed
+
+
+def moved(given: Table, origin: Path, folder: Path) -> Table:
+    """The tables of a scenario in ``origin``, with paths that lead to the same files from ``folder``."""
+    raw = deepcopy(given)
+    paths = [(raw, "map"), (raw.get("world", {}), "map"), (raw.get("radio", {}), "learned")]
+    for table, key in (*paths, *((person, "track") for person in _persons(raw).values())):
+        if table.get(key) and not (key == "map" and table[key] in maps.names()):
+            table[key] = str(Path(os.path.relpath(origin.resolve(), folder.resolve()), table[key]))
+    return raw
+
+
+def _persons(raw: Table) -> dict[str, Table]:
+    return {f"agents.{name}": table for name, table in raw.get("agents", {}).items()} or {"agent": raw["agent"]}
+
+
+def _remove(table: Table, place: str, *keys: str) -> list[str]:
+    return [place + key for key in keys if table.pop(key, None) is not None]
+
+
+def toml_text(raw: Table) -> str:
+    """TOML with a heading for each table at the top. Deeper tables are inline."""
+    lines = [*_pairs({key: value for key, value in raw.items() if not isinstance(value, dict)})]
+    for name, table in raw.items():
+        if isinstance(table, dict):
+            lines += ["", f"[{name}]", *_pairs(table)]
+    return "\n".join(lines) + "\n"
+
+
+def _pairs(table: Table) -> Iterator[str]:
+    for key, value in table.items():
+        yield f"{key if re.fullmatch('[A-Za-z0-9_-]+', key) else _value(key)} = {_value(value)}"
+
+
+def _value(value: object) -> str:
+    if isinstance(value, dict):
+        return f"{{ {', '.join(_pairs(value))} }}"
+    if isinstance(value, list):
+        return f"[{', '.join(map(_value, value))}]"
+    if isinstance(value, str | bool):
+        return json.dumps(value, ensure_ascii=False).replace("\x7f", r"\u007f")
+    return str(value)

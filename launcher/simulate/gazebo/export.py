@@ -1,0 +1,74 @@
+"""Checks that a scenario can run in Gazebo, and writes its folder."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
+
+from agents.simulated.puppets import Puppets
+from launcher.describe.scenario_file.ground import read_with_map
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, parse_scenario
+from launcher.describe.scenario_file.toml_file import read_toml
+from launcher.simulate.gazebo.driven_scenario import moved, toml_text, with_drivers
+from launcher.simulate.gazebo.ros_files import BRIDGE, LAUNCH_TEXT, LAYOUT, WORLD, bridge_text, layout_text
+from launcher.simulate.gazebo.world import world_text
+from planning.environment import Environment
+
+SCENARIO, LAUNCH = "scenario.toml", "gazebo.launch.py"
+
+
+def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[str]:
+    """Write the files for a scenario into a folder, and return their names. ``announce`` is told what differs there.
+
+    Raises:
+        ScenarioFault: the scenario cannot run in Gazebo, or a file exists with other content. Nothing is written then.
+        OSError: the folder cannot be written.
+    """
+    scenario, ground = read_with_map(file)
+    for refusal in _refusals(scenario, ground.environment):
+        raise ScenarioFault(f"{file}: {refusal}")
+    raw, removed = with_drivers(read_toml(file, ScenarioFault), scenario)
+    try:
+        ready = prepare(file, announce, (parse_scenario(toml_text(raw), file), ground))
+    except ScenarioFault as problem:
+        raise ScenarioFault(f"with the robots of Gazebo, {problem}") from problem
+    mission, truth = ready.mission, ready.casting.truth
+    texts = {
+        WORLD: world_text(mission, truth),
+        BRIDGE: bridge_text(mission, Puppets(mission, truth).joints(0.0)),
+        LAYOUT: layout_text(mission, truth.floor),
+        LAUNCH: LAUNCH_TEXT,
+        SCENARIO: toml_text(moved(raw, file.parent, folder)),
+    }
+    _write(folder, texts)
+    if removed:
+        announce(f"The scenario for Gazebo does without your {', '.join(removed)}.")
+    if any(person.manners.postures for person in scenario.persons.values()):
+        announce("In Gazebo, a person's body stays upright: a posture changes only their pace and their tag's height.")
+    if ":" in scenario.planning.policy:
+        announce(f"If the module of planning.policy lies beside {file}, copy it into {folder}.")
+    return [*texts]
+
+
+def _refusals(scenario: Scenario, floor: Environment) -> Iterator[str]:
+    if floor.building is not None:
+        yield "the map is a building, and the world for Gazebo has one floor; write a scenario for one storey"
+    for table, person in scenario.person_tables.items():
+        if not person.simulated:
+            yield f"{table}.simulated is false, and robots in Gazebo cannot follow a real person; remove that key"
+    if scenario.robots.nodes:
+        yield "robots.nodes is given, and robots in Gazebo drop no routers; remove it"
+
+
+def _write(folder: Path, texts: Mapping[str, str]) -> None:
+    contents = {folder / name: text.encode() for name, text in texts.items()}
+    if folder.exists() and not folder.is_dir():
+        raise ScenarioFault(f"{folder} is a file; name a folder")
+    for file, content in contents.items():
+        if os.path.lexists(file) and not (file.is_file() and file.read_bytes() == content):
+            raise ScenarioFault(f"{file} has other content, and is not overwritten; remove it, or name another folder")
+    folder.mkdir(parents=True, exist_ok=True)
+    for file, content in contents.items():
+        file.write_bytes(content)

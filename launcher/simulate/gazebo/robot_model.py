@@ -1,0 +1,100 @@
+"""A robot in Gazebo: a cylinder on two wheels and two skids, with the size, limits and lidar of its scenario."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from typing import Final
+from xml.etree.ElementTree import Element
+
+from agents.hardware.simulated_scanner import NOISE_M, RAYS
+from agents.mission import Mission, RobotBuild
+from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
+from launcher.simulate.gazebo import sdf
+from launcher.simulate.gazebo.sdf import LIDAR_HEIGHT_M, Value, element, pose
+
+WHEEL_M, SKID_M = 0.036, 0.02
+"""Their radii."""
+
+HULL_M: Final = 0.28
+"""The hull's height. Other lidars see the hull. Its own does not, because Gazebo draws no surface from inside."""
+
+ODOMETRY_HZ: Final = 25
+HULL, DARK = (0.1, 0.4, 0.8), (0.1, 0.1, 0.1)
+
+
+def robot_model(mission: Mission, name: str) -> Element:
+    """The model at its start. Its topics are ``cmd_vel``, ``odom``, ``tf``, ``scan`` and ``contacts`` in ``/NAME``."""
+    build = mission.build_of(name)
+    limits, heading_deg = build.wheel_limits, mission.drivers[name].options.get("start_heading_deg", 0.0)
+    axle_m = limits.axle_m or 1.3 * build.robot_radius_m
+    drive = sdf.system(
+        "diff-drive",
+        topic=f"/{name}/cmd_vel",
+        left_joint="left",
+        right_joint="right",
+        wheel_separation=axle_m,
+        wheel_radius=WHEEL_M,
+        min_linear_velocity=-build.robot_speed_m_s if build.reverses else 0.0,
+        max_linear_velocity=build.robot_speed_m_s,
+        min_angular_velocity=-limits.turning_rad_s,
+        max_angular_velocity=limits.turning_rad_s,
+        min_linear_acceleration=-limits.gain_m_s2,
+        max_linear_acceleration=limits.gain_m_s2,
+        min_angular_acceleration=-limits.turn_gain_rad_s2,
+        max_angular_acceleration=limits.turn_gain_rad_s2,
+    )
+    true_pose = sdf.system(
+        "odometry-publisher",
+        odom_topic=f"/{name}/odom",
+        tf_topic=f"/{name}/tf",
+        odom_frame="map",
+        robot_base_frame=f"{name}/base_link",
+        odom_publish_frequency=ODOMETRY_HZ,
+    )
+    start = pose(*mission.entry(name).start, yaw=math.radians(heading_deg))
+    body = element("link", "base_link", *_body(name, build))
+    return element("model", name, body, *_wheels(axle_m), drive, true_pose, pose=start)
+
+
+def _body(name: str, build: RobotBuild) -> Iterator[Element]:
+    radius_m = build.robot_radius_m
+    middle, hull = pose(z=SKID_M + 0.5 * HULL_M), sdf.cylinder(radius_m, HULL_M)
+    yield sdf.inertial(3.0, radius_m**2)
+    yield sdf.collision("hull", middle, hull)
+    yield sdf.visual("hull", middle, hull, HULL)
+    yield sdf.visual("front", pose(0.6 * radius_m, z=SKID_M + HULL_M), sdf.cylinder(0.25 * radius_m, 0.02), DARK)
+    for skid, ahead_m in ("front_skid", 0.75 * radius_m), ("rear_skid", -0.75 * radius_m):
+        # The skids hang a little above the floor, so that the wheels carry the weight.
+        yield sdf.collision(skid, pose(ahead_m, z=SKID_M + 1e-4), {"sphere": {"radius": SKID_M}}, friction=0.0)
+    yield element("sensor", "contacts", kind="contact", contact={"collision": "hull", "topic": f"/{name}/contacts"})
+    if build.scanner:
+        yield _lidar(name, build.scanner_limits or BUILT_IN_SCANNER)
+
+
+def _lidar(name: str, scanner: ScannerLimits) -> Element:
+    rays = round(RAYS * scanner.field_deg / 360.0)
+    half_rad = math.pi * (rays - 1) / RAYS
+    return element(
+        "sensor",
+        "lidar",
+        kind="gpu_lidar",
+        pose=pose(z=LIDAR_HEIGHT_M),
+        topic=f"/{name}/scan",
+        gz_frame_id=f"{name}/base_link",
+        update_rate=scanner.rate_hz,
+        lidar={
+            "scan": {"horizontal": {"samples": rays, "min_angle": -half_rad, "max_angle": half_rad}},
+            "range": {"min": 0.1, "max": scanner.reach_m},
+            "noise": {"type": "gaussian", "stddev": NOISE_M},
+        },
+    )
+
+
+def _wheels(axle_m: float) -> Iterator[Element]:
+    ball: Value = {"sphere": {"radius": WHEEL_M}}  # it meets the floor in one point, so turns are exact
+    for side, left_m in ("left", 0.5 * axle_m), ("right", -0.5 * axle_m):
+        parts = sdf.inertial(0.2, 1e-4), sdf.collision("tyre", pose(), ball, sdf.FIXED)
+        yield element("link", f"{side}_wheel", *parts, pose=pose(y=left_m, z=WHEEL_M))
+        axis: Value = {"xyz": (0, 1, 0)}
+        yield element("joint", side, kind="revolute", parent="base_link", child=f"{side}_wheel", axis=axis)

@@ -1,0 +1,159 @@
+"""The files of ``sightline gazebo`` fit their scenario and each other. `make gazebo` runs them."""
+
+import ast
+import json
+import math
+import tomllib
+from types import SimpleNamespace
+from xml.etree import ElementTree
+
+import pytest
+import shapely
+import yaml
+from shapely import affinity
+from typer.testing import CliRunner
+
+from agents.ros2.options import Ros2Options
+from agents.simulated.body_places import BODIES, BodyPlaces
+from launcher.cli import app
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.run.live.puppeteer import Puppeteer
+from launcher.simulate.gazebo.driven_scenario import toml_text
+from tests.campaigns.gazebo.judge import count_reversals, find_touches
+
+pytest.importorskip("cyclonedds")
+
+FLOOR = {"outer": [[0, 0], [9, 0], [8, 6], [0, 6]], "holes": [[[4, 3], [4, 4], [4.06, 4], [4.06, 3]]]}
+SCENARIO = """
+map = "floor.json"
+base = { position = [1, 1], sensors.wifi = {} }
+agent = { start = [6, 1] }
+[robots]
+profile = "turtlebot4"
+starts = [[2, 1], [4, 1]]
+robot2 = { profile = "jackal", driver = "ros2", options = { domain = 7, start_heading_deg = 90 } }
+[world]
+bystanders = 1
+things = [{ box = [1, 4, 2, 5] }, { box = [6, 4, 7, 5], from_s = 5, until_s = 9, stops_scans = false }]
+"""
+
+
+def export(home, text=SCENARIO):
+    (home / "floor.json").write_text(json.dumps(FLOOR))
+    (home / "mine.toml").write_text(text)
+    return CliRunner().invoke(app, ["gazebo", str(home / "mine.toml"), str(home / "out")], catch_exceptions=False)
+
+
+@pytest.fixture(scope="module")
+def out(tmp_path_factory):
+    result = export(home := tmp_path_factory.mktemp("gazebo"))
+    assert result.exit_code == 0, result.output
+    return SimpleNamespace(
+        folder=home / "out",
+        said=result.output,
+        world=ElementTree.parse(home / "out/world.sdf").find("world"),
+        bridge=yaml.safe_load((home / "out/bridge.yaml").read_text()),
+        ready=prepare(home / "out/scenario.toml", lambda _: None),
+    )
+
+
+def numbers(element, path):
+    return [*map(float, element.findtext(path).split())]
+
+
+def cut_at_lidar(world, model, kind):
+    """What the boxes of a model cover at the height of the lidars."""
+    height_m, shapes = numbers(world, ".//sensor[@name='lidar']/pose")[2], []
+    for box in world.findall(f"model[@name='{model}']/link/{kind}"):
+        (x, y, z, _, _, yaw), (long, wide, high) = numbers(box, "pose"), numbers(box, "geometry/box/size")
+        if abs(height_m - z) < high / 2:
+            shape = shapely.box(x - long / 2, y - wide / 2, x + long / 2, y + wide / 2)
+            shapes.append(affinity.rotate(shape, yaw, use_radians=True))
+    return shapely.union_all(shapes)
+
+
+@pytest.mark.parametrize("kind", ["collision", "visual"])
+def test_walls_line_the_floor_and_its_holes_and_take_none_of_it(out, kind):
+    floor, walls = shapely.Polygon(FLOOR["outer"], FLOOR["holes"]), cut_at_lidar(out.world, "Floor", kind)
+    assert walls.buffer(1e-6).covers(floor.boundary)
+    assert walls.intersection(floor).area < 1e-6
+    assert cut_at_lidar(out.world, "thing1", kind).bounds == pytest.approx((1, 4, 2, 5))
+
+
+def test_glass_stops_bodies_and_no_rays(out):
+    assert cut_at_lidar(out.world, "thing2", "collision").bounds == pytest.approx((6, 4, 7, 5))
+    assert cut_at_lidar(out.world, "thing2", "visual").is_empty
+
+
+def test_each_robot_has_its_profile_and_its_start(out):
+    paths = "cylinder/radius", "min_linear_velocity", "max_linear_velocity", "samples", "range/max", "update_rate"
+    turtlebot, jackal = (out.world.find(f"model[@name='robot{number}']") for number in (1, 2))
+    assert [numbers(turtlebot, f".//{path}")[0] for path in paths] == [0.175, 0, 0.306, 360, 12, 7.4]
+    assert [numbers(jackal, f".//{path}")[0] for path in paths] == [0.334, 0, 2, 270, 30, 40]
+    assert numbers(jackal, "pose") == pytest.approx([4, 1, 0, 0, 0, math.pi / 2])
+
+
+def test_the_bridge_joins_the_topics_of_the_world_to_those_of_the_drivers(out):
+    in_world = {one.text for one in out.world.iter() if one.tag.endswith("topic") and "contacts" not in one.text}
+    assert {entry["gz_topic_name"] for entry in out.bridge} == in_world | {"/clock"}
+    directions = {entry["ros_topic_name"]: entry["direction"] for entry in out.bridge}
+    for name in "robot1", "robot2":
+        options = Ros2Options(name, **out.ready.mission.drivers[name].options)
+        topics = options.commands_to, options.resolve(options.odometry), options.resolve(options.scan)
+        assert [directions[topic] for topic in topics] == ["ROS_TO_GZ", "GZ_TO_ROS", "GZ_TO_ROS"]
+        assert (options.use_sim_time, options.domain) == (True, None)
+    assert "without your base.sensors, robots.robot2.driver, robots.robot2.options" in out.said
+
+
+def test_the_launch_file_and_the_layout_name_what_exists(out):
+    launch = ast.parse((out.folder / "gazebo.launch.py").read_text())
+    named = {node.right.value for node in ast.walk(launch) if isinstance(getattr(node, "op", None), ast.Div)}
+    assert named | {"gazebo.launch.py", "scenario.toml"} == {file.name for file in out.folder.iterdir()}
+    displays = yaml.safe_load((out.folder / "sightline.rviz").read_text())["Visualization Manager"]["Displays"]
+    shown = [display["Topic"]["Value"] for display in displays]
+    assert shown == ["/sightline/map", "/sightline/markers", "/robot1/scan", "/robot2/scan"]
+
+
+def test_a_run_moves_the_person_and_the_things_by_the_bridged_topics(out, tmp_path):
+    mission, said = out.ready.mission, {}
+    node = SimpleNamespace(publisher=lambda topic, _: SimpleNamespace(write=lambda one: said.update({topic: one.data})))
+    puppeteer = Puppeteer(mission, out.ready.casting.truth, tmp_path)
+    puppeteer.publish(node, 0.0)
+    assert not said
+    BodyPlaces(tmp_path / BODIES, mission.bodies, create=True).put("agent", (6.5, 3.0))
+    for now_s, is_there in (4.0, False), (6.0, True), (10.0, False):
+        puppeteer.publish(node, now_s)
+        assert (said["/sightline/bodies/thing2/z"] == 0.0) == is_there
+    assert set(said) == {entry["ros_topic_name"] for entry in out.bridge if entry["gz_type_name"] == "gz.msgs.Double"}
+    start = numbers(out.world, "model[@name='agent']/pose")
+    assert [start[i] + said[f"/sightline/bodies/agent/{axis}"] for i, axis in enumerate("xyz")] == [6.5, 3.0, 0.0]
+
+
+def test_a_changed_file_stays_and_nothing_else_is_written(tmp_path):
+    assert [export(tmp_path).exit_code for _ in range(2)] == [0, 0]
+    (tmp_path / "out/world.sdf").unlink()
+    (tmp_path / "out/scenario.toml").write_text("mine")
+    assert "scenario.toml has other content, and is not overwritten" in export(tmp_path).output
+    assert (tmp_path / "out/scenario.toml").read_text() == "mine"
+    assert not (tmp_path / "out/world.sdf").exists()
+
+
+def test_a_real_person_and_a_building_are_refused_in_a_sentence(tmp_path):
+    real = export(tmp_path, SCENARIO.replace("[6, 1]", "[6, 1], simulated = false").partition("[world]")[0])
+    building = CliRunner().invoke(app, ["gazebo", "storeys", str(tmp_path / "out")])
+    for result, words in (real, "cannot follow a real person"), (building, "has one floor"):
+        assert (result.exit_code, result.output.count("\n")) == (2, 1)
+        assert words in result.output
+    assert not (tmp_path / "out").exists()
+
+
+def test_any_text_of_a_scenario_survives():
+    raw = {"agent": {"says": [{"text": 'a "b"\n\\ \x7f 🔥'}], "a.b": {}}, "seed": 2**53, "x": [1e-9, math.inf, True]}
+    assert tomllib.loads(toml_text(raw)) == raw
+
+
+def test_the_judge_counts_large_reversals_and_separate_touches():
+    assert count_reversals([0.5, -0.2, 0.4, 0.0, -0.4, -1.0, 0.31]) == 2
+    assert count_reversals([]) == 0
+    rows = [(at_s, 0.0, "hull", "wall") for at_s in (1.0, 1.8, 2.6, 7.0)]
+    assert [*find_touches(rows)] == ["hull with wall at 1.0 s", "hull with wall at 7.0 s"]
