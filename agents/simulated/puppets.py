@@ -46,7 +46,8 @@ class Puppets:
 
         ``place_of`` says where a person truly is; None means at the start. The right leg mirrors the left one.
         """
-        bystanders, joints = self._truth.bystanders_at(self._seed, now_s), {}
+        bystanders = self._truth.bystanders_at(self._seed, now_s)
+        joints: dict[str, float] = {}
         for name, disc in self.people.items():
             x, y = bystanders.get(name) or place_of(name) or disc.start
             (leg_x, leg_y, _), _ = self._legs[name].follow((x, y), disc.radius_m, now_s)

@@ -16,8 +16,16 @@ from launcher.describe.scenario_file.scenario import Scenario
 
 Table: TypeAlias = dict[str, Any]
 
-OPTIONS: Final = {"use_sim_time": True, "odometry": "odom", "tf": "", "no_echo": "free", "battery": "", "hazards": ""}
-"""Of each driver. The odometry is the true pose in the map's frame, and no ray of Gazebo fails."""
+OPTIONS: Final = {
+    "use_sim_time": True,
+    "odometry": "odom",  # the true pose, in the map's frame
+    "tf": "",
+    "no_echo": "free",  # no ray of Gazebo fails
+    "latency_s": 0.06,  # a driver that expects a real robot's latency steers too early (docs/gazebo.md)
+    "battery": "",
+    "hazards": "",
+}
+"""The options that all drivers share."""
 
 _HARDWARE: Final = ("driver", "options", "sensors", "device")
 _BUILT_IN_BODY: Final = ("body", "slip", "pose_noise_m", "pose_jump_m")

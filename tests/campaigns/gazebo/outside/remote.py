@@ -2,6 +2,7 @@
 
 import json
 import math
+import os
 import queue
 import sys
 import time
@@ -36,7 +37,6 @@ def photograph(node, file, x, y, z):
     node.subscribe(Image, "/camera", pictures.put)
     pictures.get(timeout=ANSWERS_S)  # it may be from before the move
     picture = pictures.get(timeout=ANSWERS_S)
-    node.unsubscribe("/camera")
     Path(file).write_bytes(f"P6 {picture.width} {picture.height} 255\n".encode() + picture.data)
 
 
@@ -51,4 +51,6 @@ def ram(node, name, x, y, heading):
 
 
 if __name__ == "__main__":
-    {"pause": pause, "photograph": photograph, "ram": ram}[sys.argv[1]](Node(), *json.loads(sys.argv[2]))
+    gazebo = Node()
+    {"pause": pause, "photograph": photograph, "ram": ram}[sys.argv[1]](gazebo, *json.loads(sys.argv[2]))
+    os._exit(0)  # a callback that runs during Python's shutdown aborts the process
