@@ -195,6 +195,7 @@ def roll_out_motions() -> None:
     costs.measure_depths(tracks, walls, 1)
     costs.measure_facing(tracks, ways, 1)
     costs.measure_driving(tracks, 1.0, 1.0)
+    costs.measure_swerving(tracks, 1, 0.0)
     costs.find_entries(tracks, 1, np.ones((1, 3)))
     rollouts.measure_rollout(tracks[0], 0.0, 0.0, 1, 1)
     rollouts.shift_intention(POINTS, 0.0, 1.0)

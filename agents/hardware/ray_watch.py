@@ -82,7 +82,7 @@ class RayWatch:
         """Which rays (r,) of a scan have shown no floor for too long or too widely, given which (r,) show some now."""
         degrees = in_degrees(scan.angles_rad if scan.bearings_rad is None else scan.bearings_rad)
         self._shown_s[degrees[shows]] = time_s
-        is_out = grey_opening(self._shown_s < time_s, OUTAGE_DEG, mode="wrap")
+        is_out = grey_opening(self._shown_s < time_s, (OUTAGE_DEG,), mode="wrap")
         return np.asarray((is_out | (self._shown_s < time_s - SUSPECT_S))[degrees])
 
     def _find_own(self, scan: Scanned, degrees: Ints, heading_rad: float, now_s: float) -> Bools:

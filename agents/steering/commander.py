@@ -105,13 +105,14 @@ class Commander:
     def _turn_wheels(self, scene: Scene, options: Options, now_s: float) -> Command:
         verdict = judge(scene, Commands(options.speeds_m_s, options.turnings_rad_s))
         stand = _pick(verdict, options.costs, scene)
-        speed_m_s, turning_rad_s = verdict.speeds_m_s.item(stand.row), verdict.turnings_rad_s.item(stand.row)
+        verdict, row = _ease(scene, verdict, stand.row)
+        speed_m_s, turning_rad_s = verdict.speeds_m_s.item(row), verdict.turnings_rad_s.item(row)
         if not speed_m_s and abs(turning_rad_s) <= TURNS_RAD_S:
             return stand
         self._log.tell(speed_m_s, turning_rad_s, verdict.for_s, now_s)
         velocity = _velocity(speed_m_s, scene.motion.state.heading_rad)
         drive = Drive(velocity, verdict.for_s, wheels=(speed_m_s, turning_rad_s))
-        return stand._replace(drive=drive, track=verdict.track_of(stand.row))
+        return stand._replace(drive=drive, track=verdict.track_of(row))
 
     def _step(self, scene: Scene, options: Options, now_s: float) -> Command:
         body, headings_rad = scene.body, np.where(np.isinf(options.headings_rad), np.nan, options.headings_rad)
@@ -166,6 +167,20 @@ def _pick(verdict: Verdict, costs: Floats, scene: Scene) -> Command:
     slowed_m_s = np.abs(verdict.tracks.told_m_s[:, 0] - verdict.speeds_m_s)
     row = int((costs + SLOWED * slowed_m_s / scene.body.top_m_s).argmin())
     return Command(Drive((0.0, 0.0)), None, row, *verdict.limit_of(row if verdict.levels[row] else 0))
+
+
+def _ease(scene: Scene, verdict: Verdict, row: int) -> tuple[Verdict, int]:
+    """The verdict and the row of a command that brakes no harder than the body can, if the guard permits that.
+
+    A base without limits of its own would jerk at a sudden stop.
+    """
+    now_m_s, change_m_s = scene.motion.state.speed_m_s, scene.body.dynamics.brake_m_s2 * scene.body.lasts_s
+    gentle_m_s = now_m_s - math.copysign(change_m_s, now_m_s)
+    is_sudden = abs(now_m_s) > change_m_s and (gentle_m_s - verdict.speeds_m_s.item(row)) * now_m_s > 0.0
+    if not is_sudden or verdict.levels[row]:
+        return verdict, row
+    eased = judge(scene, Commands(np.array([gentle_m_s]), verdict.turnings_rad_s[[row]]))
+    return (verdict, row) if eased.levels[0] else (eased, 0)
 
 
 def _velocity(speed_m_s: float, heading_rad: float) -> Point:

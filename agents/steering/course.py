@@ -17,7 +17,7 @@ from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import distance, length, walk
 from planning.segments import gaps_to_capsules
 from planning.steering.rollouts import STEP_S, STEPS
-from planning.steering.window import Grid, centre_route, measure_clearances, measure_ways
+from planning.steering.window import Grid, centre_route, interpolate, measure_clearances, measure_ways
 from protocol.messages import Point
 
 CELL_M: Final = 0.06
@@ -26,6 +26,9 @@ WAY_CELL_M: Final = 0.15
 
 PITCH_M: Final = 0.08
 """Between the points of the route."""
+
+JUST_AHEAD: Final = slice(2, 16, 2)
+"""These points of the route show whether the robot is about to pass a narrow place."""
 
 SHIFT_M: Final = 0.7
 """The window follows the robot when that has come so far."""
@@ -50,6 +53,8 @@ class Course(NamedTuple):
     """(r, 2): evenly spaced points of its part within the window, moved away from the walls."""
     clearances: Grid
     ways: Grid
+    narrowest_m: float
+    """The least clearance of the route just ahead."""
     waits_for: str | None = None
     """The person on a flight, if the route ends in front of it."""
 
@@ -130,7 +135,9 @@ class CourseKeeper:
         route = centre_route(route, clearances, clear_m + ROOM_M)
         cell_m, rest_m = min(WAY_CELL_M, self._body.door_m), local.rest_m + length_m - float(along_m[len(route) - 1])
         ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles)
-        return Course(whole, route, clearances, (ways, clearances[1], clearances[2], cell_m), local.waits_for)
+        ahead_m = min((interpolate(*clearances, x, y) for x, y in route[JUST_AHEAD].tolist()), default=math.inf)
+        way_grid = ways, clearances[1], clearances[2], cell_m
+        return Course(whole, route, clearances, way_grid, max(ahead_m, self._body.door_m), local.waits_for)
 
 
 def _shortest(routes: GeodesicMap, start: Point, goal: Point) -> Floats:

@@ -39,6 +39,9 @@ OPTIONS: Final = 3
 STEADY, SETTLED = 0.05, 0.4
 """Another wish has to be so much cheaper than the last one; the same for an escort behind somebody who stays."""
 
+FADES_S, STRAIGHT_RAD_S = 3.0, 0.35
+"""A robot remembers its last turn for about so long, or until it stands or turns the other way faster than this."""
+
 ESCORT_M, FILE_M = 1.0, 1.4
 """The first escort wants to be so near to its person, and each further one so much farther."""
 
@@ -140,6 +143,7 @@ class Pilot:
         self._kept = np.zeros((2, 5))
         """The aims of the last wish, and of the last rollout that was driven."""
         self._chosen_s, self._delay, self._stays = -math.inf, 0, True
+        self._turned_rad_s = 0.0
         self._followed: tuple[Point, float] = (math.inf, math.inf), 0.0
         """Where the one whom an escort follows has been, and since when."""
         self._rest: tuple[RobotTask, Command, Manoeuvre] | None = None
@@ -159,7 +163,8 @@ class Pilot:
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
         aims, tracks, commands, crashes = self._roll_out(snapshot, course)
         haste = max(haste, INSISTENCE if task.insists or bay else PURSUIT if _pursues(snapshot) else 1.0)
-        costs = price(Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste), len(self._kept), OPTIONS)
+        rollouts = Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste, self._follow_turn(snapshot))
+        costs = price(rollouts, len(self._kept), OPTIONS)
         totals = add_up(costs.values())
         totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
         rows = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
@@ -198,6 +203,15 @@ class Pilot:
         rests = stays and is_alone and drive.wheels is None and command.track is None
         self._rest = (snapshot.task, command, manoeuvre) if rests else None
         return manoeuvre
+
+    def _follow_turn(self, snapshot: Snapshot) -> float:
+        """:attr:`Rollouts.turned_rad_s` for this period."""
+        faded_rad_s = self._turned_rad_s * math.exp((self._chosen_s - snapshot.time_s) / FADES_S)
+        now_rad_s = snapshot.state.turning_rad_s
+        has_reversed = now_rad_s * faded_rad_s < 0.0 and abs(now_rad_s) > STRAIGHT_RAD_S
+        stands = not (now_rad_s or snapshot.state.speed_m_s)
+        self._turned_rad_s = now_rad_s if has_reversed or stands else max(now_rad_s, faded_rad_s, key=abs)
+        return self._turned_rad_s
 
     def _find_goal(self, snapshot: Snapshot, task: RobotTask) -> tuple[Point, Floats]:
         """Where the robot is heading, and how far from there is near enough at each moment of progress, metres."""

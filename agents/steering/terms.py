@@ -16,6 +16,7 @@ from agents.scene.hazards import is_expected_at
 from agents.steering.course import Course
 from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
 from planning.arrays import Floats, Ints
+from planning.guard.limits import CRAWL_M_S
 from planning.guard.stopping import STANDS_M_S
 from planning.guard.tracks import AWAY
 from planning.paths.polyline import length
@@ -26,6 +27,7 @@ from planning.steering.costs import (
     measure_driving,
     measure_facing,
     measure_nearness,
+    measure_swerving,
     measure_wall_nearness,
     measure_way_left,
 )
@@ -39,6 +41,9 @@ PROGRESS_MOMENTS: Final[Ints] = np.array([2, 5, 7])
 
 METRE, RADIAN = 0.1, 0.04
 """The costs of driving and of turning."""
+
+SWERVE, SHARP, SWERVE_STEPS = 1.5, 0.6, 13
+"""The costs of turning to both sides at the greatest rate, and of gaining that rate, within so many steps."""
 
 FACING, FACING_MOMENT = 0.25, 3
 """The cost of facing at right angles to the way at this moment."""
@@ -66,9 +71,14 @@ PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
 DOORWAY, STAYS_MOMENT, LANE_ROOM_M = 4.0, 3, 0.15
 """The cost of each metre inside the lane through a door, from this moment on; and the room wanted beside the lane."""
 
+IN_DOOR_M, THROUGH_M = 1.3, 0.5
+"""A robot whose path ends the second distance beyond a door drives through, unless somebody comes towards it or is
+within the first."""
+
 AT_DOOR_M: Final = 2.5
-LEAVES_M, LEAVES_STEPS = 0.4, 10
-"""A person who is so near to a door may want to pass, unless they get so much farther from the robot so soon."""
+LEAVES, LEAVES_STEPS = 0.3, 10
+"""A person who is so near to a door may want to pass, unless they leave the robot at this share of their speed during
+so many steps."""
 
 VERY_NEAR_M, SETS_OFF_STEPS, REFUSED = 0.7, 2, 1.0
 """The cost of not driving away, within so many steps, from a place so near where somebody may be."""
@@ -115,17 +125,43 @@ class Rollouts(NamedTuple):
     """The way to the goal that may be left at no cost, at each of :data:`PROGRESS_MOMENTS`."""
     haste: float
     """The factor of the cost of progress; above 1 for a robot that insists, or has long been held back."""
+    turned_rad_s: float
+    """The greatest rate of the robot's last turn, which fades with time; above 0 to the left."""
 
 
 def progress(rollouts: Rollouts) -> Floats:
     """The time that the robot still has to drive to its goal, or to its place behind the person."""
     left_m = measure_way_left(rollouts.tracks, rollouts.course.ways, PROGRESS_MOMENTS, rollouts.enough_m)
-    return np.asarray(rollouts.haste * PROGRESS_S / rollouts.body.top_m_s * (left_m - left_m.min()))
+    return np.asarray(rollouts.haste * PROGRESS_S / _pace_m_s(rollouts) * (left_m - left_m.min()))
+
+
+def _pace_m_s(rollouts: Rollouts) -> float:
+    """The speed that a robot can have on its way. Judged by its top speed, a crawl would not seem worth the trouble."""
+    body, course = rollouts.body, rollouts.course
+    if body.takes != "velocities":
+        return body.top_m_s
+    is_narrow = course.narrowest_m < body.wall_m and rollouts.snapshot.scene.door_slack_m > 0.0
+    stops_m_s = 0.0 if is_narrow else math.sqrt(body.dynamics.brake_m_s2 * length(course.path))
+    return min(max(stops_m_s, CRAWL_M_S), body.top_m_s)
 
 
 def driving(rollouts: Rollouts) -> Floats:
     """Metres and turns, so that a robot without a reason to move stands."""
     return measure_driving(rollouts.tracks, METRE, RADIAN)
+
+
+def swerving(rollouts: Rollouts) -> Floats | None:
+    """Turning sharply, or to one side and soon to the other. The noise of forecasts would else make a robot twitch.
+
+    Nav2's MPPI controller stays smooth by averaging and filtering its rollouts. One that is taken as it is has to be
+    smooth itself. A robot with a goal pays less for a sharp turn the slower it drives, or it would put that turn off.
+    """
+    body = rollouts.body
+    if body.takes != "velocities":
+        return None
+    both_ways_rad_s, gained_rad_s = measure_swerving(rollouts.tracks, SWERVE_STEPS, rollouts.turned_rad_s)
+    share = 1.0 if rollouts.snapshot.task.escorts else abs(rollouts.snapshot.state.speed_m_s) / body.top_m_s
+    return np.asarray((SWERVE * both_ways_rad_s + share * SHARP * gained_rad_s) / body.dynamics.turning_rad_s)
 
 
 def facing(rollouts: Rollouts) -> Floats | None:
@@ -147,9 +183,10 @@ def facing(rollouts: Rollouts) -> Floats | None:
 
 
 def near_wall(rollouts: Rollouts) -> Floats:
-    """Passing close to walls and things, and running into them."""
+    """Passing close to walls and things, and running into them. A robot asks for no more room than its route has."""
     speeds_m_s, steps = rollouts.crashes.T
-    lacks = measure_wall_nearness(rollouts.tracks, rollouts.course.clearances, rollouts.body.wall_m + WALL_M)
+    wanted_m = min(rollouts.body.wall_m + WALL_M, rollouts.course.narrowest_m)
+    lacks = measure_wall_nearness(rollouts.tracks, rollouts.course.clearances, wanted_m)
     return np.asarray(WALL * lacks + speeds_m_s * np.where(steps < SOON_STEPS, CRASH, LATE_CRASH))
 
 
@@ -198,12 +235,24 @@ def in_doorway(rollouts: Rollouts) -> Floats | None:
     is_wanted = np.zeros(len(doors.middles), np.bool_)
     for person in snapshot.forecasts.values():
         now, soon = person.likely[[0, LEAVES_STEPS], :2].tolist()
-        if math.dist(soon, snapshot.position) < math.dist(now, snapshot.position) + LEAVES_M:
-            is_wanted |= np.hypot(*(doors.middles - now).T) < AT_DOOR_M
+        gains_m = math.dist(soon, snapshot.position) - math.dist(now, snapshot.position)
+        if gains_m < (walks_m := LEAVES * person.likely.item(0, 6) * LEAVES_STEPS * STEP_S):
+            away_m = np.hypot(*(doors.middles - now).T)
+            for row in np.flatnonzero(away_m < AT_DOOR_M):
+                may_pass = gains_m > -walks_m and away_m[row] > IN_DOOR_M
+                is_wanted[row] |= not (may_pass and _leads_through(rollouts, doors.middles[row], doors.widths_m[row]))
     if not is_wanted.any():
         return None
     lanes = doors.lanes(rollouts.body.radius_m + LANE_ROOM_M)[is_wanted]
     return DOORWAY * measure_depths(rollouts.tracks, lanes, STAYS_MOMENT)
+
+
+def _leads_through(rollouts: Rollouts, middle: Floats, width_m: float) -> bool:
+    """Whether a robot has to drive through the door with this middle (2,), and well beyond it."""
+    course = rollouts.course
+    away_m = np.hypot(*(course.route - middle).T)
+    beyond_m = length(course.path) - rollouts.enough_m[0] - length(course.route[: away_m.argmin() + 1])
+    return bool(away_m.min() < 0.5 * width_m and beyond_m > THROUGH_M)
 
 
 def past_person(rollouts: Rollouts) -> Floats | None:
@@ -268,6 +317,7 @@ def near_blind_corner(rollouts: Rollouts) -> Floats | None:
 TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     progress,
     driving,
+    swerving,
     facing,
     near_wall,
     near_teammate,

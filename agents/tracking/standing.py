@@ -16,7 +16,7 @@ from typing import Final
 import numpy as np
 
 from agents.sensing.latest_ranges import ReadRange
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 
 WINDOW_S: Final = 3.0
 """The ranges of so long a time have to agree with one position."""
@@ -32,6 +32,10 @@ LASTS_S: Final = 1.5
 
 REPEATS_M: Final = 0.12
 """A radio stands if its positions stay so near to their median, and the same goes for the ranges that it repeats."""
+
+DRIFT_M, DRIFT_NOISES, FEWEST = 0.2, 3.0, 8
+"""A slow walker stays within the bounds, but the residuals of a radio with so many ranges drift. They do if the halves
+of the window differ by this distance, and by so many times their noise."""
 
 
 class StandingWatch:
@@ -58,8 +62,20 @@ class StandingWatch:
 def _agreeing(positions: Floats, ranges: Sequence[ReadRange]) -> Floats:
     """Those of some positions (n, 2) that nearly all ranges agree with."""
     x, y, range_m, bound_m = np.array([(*one.anchor, one.range_m, one.bound_m) for one in ranges]).T
-    agree = np.abs(np.hypot(positions[:, :1] - x, positions[:, 1:] - y) - range_m) <= bound_m
-    return np.asarray(positions[agree.mean(axis=1) >= AGREEING])
+    residuals_m = np.hypot(positions[:, :1] - x, positions[:, 1:] - y) - range_m
+    rows = np.flatnonzero((np.abs(residuals_m) <= bound_m).mean(axis=1) >= AGREEING)
+    for peer in {one.peer for one in ranges}:
+        rows = rows[~_drift(residuals_m[rows][:, [one.peer == peer for one in ranges]])]
+    return np.asarray(positions[rows])
+
+
+def _drift(residuals_m: Floats) -> Bools:
+    """For which of n positions the residuals (n, k) of one radio drift."""
+    if not len(residuals_m) or residuals_m.shape[1] < FEWEST:
+        return np.zeros(len(residuals_m), np.bool_)
+    earlier_m, later_m = (np.median(half, axis=1) for half in np.array_split(residuals_m, 2, axis=1))
+    noise_m = np.diff(residuals_m).std(axis=1) / math.sqrt(2.0)
+    return np.asarray(np.abs(later_m - earlier_m) > np.maximum(DRIFT_M, DRIFT_NOISES * noise_m))
 
 
 def _repeat(ranges: Sequence[ReadRange]) -> bool:

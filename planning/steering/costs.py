@@ -60,6 +60,23 @@ def measure_driving(tracks: Floats, metre: float, radian: float) -> Floats:
 
 
 @kernel
+def measure_swerving(tracks: Floats, steps: int, before_rad_s: float) -> tuple[Floats, Floats]:
+    """How much each rollout turns to both sides (c,), and how much turning it gains (c,), within so many steps; rad/s.
+
+    The first is the lesser of its greatest rates to the left and to the right, among which one from before counts.
+    Ending a turn adds to neither, or a robot would rather spin for ever.
+    """
+    both_ways, gained = np.empty(len(tracks)), np.zeros(len(tracks))
+    for c in range(len(tracks)):
+        left, right = max(before_rad_s, 0.0), max(-before_rad_s, 0.0)
+        for step in range(1, steps + 1):
+            left, right = max(left, tracks[c, step, 4]), max(right, -tracks[c, step, 4])
+            gained[c] += max(abs(tracks[c, step, 4]) - abs(tracks[c, step - 1, 4]), 0.0)
+        both_ways[c] = min(left, right)
+    return both_ways, gained
+
+
+@kernel
 def find_entries(tracks: Floats, steps: int, discs: Floats) -> Bools:
     """Which rollouts (c,) enter any of some discs within so many steps. A disc is x, y and radius, metres."""
     enters = np.zeros(len(tracks), np.bool_)

@@ -32,7 +32,8 @@ ALONG_ROUTE: Final = 100.0
 """In place of a heading: pursue the route."""
 
 TURN_SHARE: Final = 0.4
-"""A robot turns so fast that it takes out this share of the error of its heading in each period."""
+"""A robot turns so fast that it takes out this share of the error of its heading in each period, unless it could
+then not end the turn in time."""
 
 
 @kernel
@@ -144,6 +145,8 @@ def roll_out(
     at_start = interpolate(values, x0, y0, cell_m, state.x_m, state.y_m)
     least_m, is_nimble = min(room[0], at_start - 0.002), dynamics.brake_m_s2 == math.inf
     period_s = max(dynamics.period_s, STEP_S)  # with fewer commands, each has to be gentler
+    turn_hz = min(TURN_SHARE / period_s, dynamics.turn_gain_rad_s2 / dynamics.turning_rad_s)
+    change_rad_s = dynamics.turn_gain_rad_s2 * period_s
     for c in range(len(aims)):
         now, nearest, clearance = state, 0, at_start
         for step in range(STEPS + 1):
@@ -163,11 +166,8 @@ def roll_out(
                 speed = max(-room[2], min(speed, room[2]))
             off = aim - now.heading_rad
             off -= 2.0 * math.pi * math.floor((off + math.pi) / (2.0 * math.pi))
-            turning = (
-                0.0
-                if is_nimble
-                else max(-dynamics.turning_rad_s, min(dynamics.turning_rad_s, TURN_SHARE * off / period_s))
-            )
+            turning = 0.0 if is_nimble else max(-dynamics.turning_rad_s, min(dynamics.turning_rad_s, turn_hz * off))
+            turning = max(now.turning_rad_s - change_rad_s, min(turning, now.turning_rad_s + change_rad_s))
             speed *= 1.0 if is_nimble else max(0.0, 1.0 - 0.45 * off * off)
             spare_m_s = max(dynamics.wheel_m_s - 0.5 * dynamics.axle_m * abs(turning), 0.0)  # as the guard bounds it
             speed = max(-spare_m_s, min(speed, spare_m_s))

@@ -21,10 +21,12 @@ def rollouts_along_x(aside_m, **snapshot):
     return SimpleNamespace(snapshot=SimpleNamespace(**snapshot), tracks=tracks, body=BODY)
 
 
-def walking(start, velocity):
+def walking(start, velocity, top_m_s=1.3):
     """The forecast of somebody who walks straight on."""
     moments, steps = (start + np.outer(times_s, velocity) for times_s in (MOMENT_S * np.arange(MOMENTS), TIMES_S))
-    return PersonForecast(moments[None], np.hstack([steps, np.zeros((STEPS, 6))]), 0.2)
+    return PersonForecast(
+        moments[None], np.hstack([steps, np.tile([0.0, 0.0, 0.0, 0.0, top_m_s, 0.0], (STEPS, 1))]), 0.2
+    )
 
 
 def passing(aside_m, hazard, **forecasts):
@@ -65,12 +67,19 @@ def test_a_robot_keeps_out_of_the_lane_of_a_passer_by():
 def test_a_robot_stays_out_of_a_door_at_which_the_person_stands_but_follows_them_through():
     floor = SimpleNamespace(doors=find_doors(Environment(DOOR["outer"], DOOR["holes"])))
 
-    def costs(velocity):
-        person = {"agent": walking((1.25, 7.0), velocity)}
+    def costs(velocity, y=7.0, top_m_s=1.3, goal_y=5.6):
+        person = {"agent": walking((1.25, y), velocity, top_m_s)}
         rollouts = rollouts_along_x([0.0, 0.0], floor=floor, forecasts=person, position=(1.25, 5.5))
         rollouts.tracks[:, :, :2] = np.array([(1.25, 5.6), (2.2, 4.6)])[:, None]
+        route = np.linspace((1.25, 5.5), (1.25, goal_y), 20)
+        rollouts.course, rollouts.enough_m = SimpleNamespace(path=route, route=route), np.zeros(3)
         return in_doorway(rollouts)
 
     in_lane, aside = costs((0.0, 0.0))
     assert in_lane > aside == 0.0
     assert costs((0.0, 1.3)) is None
+    assert costs((0.0, 0.25), top_m_s=0.25) is None
+    # Somebody stands two metres beyond the door: the robot may pass it, but not stay in it, nor meet them there.
+    assert costs((0.0, 0.0), y=8.1, goal_y=7.0) is None
+    assert costs((0.0, 0.0), y=8.1)[0] > 0.0
+    assert costs((0.0, -1.3), y=8.1, goal_y=7.0)[0] > 0.0

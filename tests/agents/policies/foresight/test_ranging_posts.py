@@ -42,3 +42,18 @@ def test_a_person_stands_after_more_than_a_pause_and_until_they_walk_on(walks_fr
             stood_s.append(now_s)
             assert np.abs(found[:, 0] - 2.0).max() < 0.25
     assert stood_s == stands_at_s
+
+
+@pytest.mark.parametrize("speed_m_s", [0.0, 0.25])
+def test_a_slow_walker_does_not_stand_although_one_position_keeps_all_bounds(speed_m_s):
+    times_s, noise_m = np.arange(0.0, 30.0, 0.25), np.random.default_rng(0).normal(0.0, 0.04, 120)
+    ranges = [
+        ReadRange("robot1", time_s, (0.0, 0.0), range_m, 0.45)
+        for time_s, range_m in zip(times_s, 2.0 + speed_m_s * times_s + noise_m, strict=True)
+    ]
+    positions, watch = np.column_stack([np.arange(0.0, 15.0, 0.1), np.zeros(150)]), StandingWatch(0.25)
+    stands = [
+        watch.find(positions, [one for one in ranges if now_s - WINDOW_S <= one.time_s <= now_s], now_s) is not None
+        for now_s in times_s[::2]
+    ]
+    assert set(stands[10:]) == {not speed_m_s}

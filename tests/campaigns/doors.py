@@ -1,0 +1,164 @@
+"""Campaign: a robot of each profile drives to and fro through doors, from and to random positions.
+
+    python -m tests.campaigns.doors
+    python -m tests.campaigns.doors jackal --doors 5 --seed 100 --picture doors.png
+
+Each door is 0.01 to 0.5 m wider than ``sightline check`` demands. A passage is *slow* if it takes more than twice as
+long as the free drive, plus 3 s. The free drive turns on the spot, and follows the shortest path at top speed.
+The command ends with status 1 if a passage is slow, or if a robot has broken a rule.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import math
+import tempfile
+from functools import partial
+from pathlib import Path
+from random import Random
+from typing import ClassVar, NamedTuple
+
+import numpy as np
+import shapely
+from matplotlib.figure import Figure
+
+from agents.hardware.profiles import PROFILES
+from agents.policies import Posts
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.kernels import warm_up
+from launcher.simulate.virtual_team import simulate
+from launcher.simulate.workers.mission_pool import run_seeds
+from planning.paths.polyline import length
+from planning.world.door_radii import DOOR_MARGIN_M
+from tests.campaigns.wheel_commands import count_reversals, record_commands
+
+PASSAGES = 5
+"""Through each door."""
+
+ARRIVED_M, GIVEN_UP_S = 0.3, 60.0
+CORRIDOR_M, ROOM_M = 2.0, 3.0
+
+
+class Passage(NamedTuple):
+    title: str
+    floor: shapely.Polygon
+    track: np.ndarray
+    took_s: float
+    free_s: float
+    reversals: int
+    breaches: tuple
+
+    @property
+    def is_slow(self) -> bool:
+        return self.took_s > 2.0 * self.free_s + 3.0
+
+
+class Errand:
+    """A policy that sends the robot where the campaign says."""
+
+    goal: ClassVar[tuple[float, float]]
+
+    def __init__(self, _site) -> None: ...
+
+    def plan(self, _situation) -> Posts:
+        return Posts({}, {"robot1": self.goal}, attended=["agent"])
+
+
+def pass_door(profile: str, seed: int) -> list[Passage]:
+    """The passages of one door between a corridor and a room. The person stands far down the corridor."""
+    chance, robot = Random(seed), PROFILES[profile]
+    least_m = max(2.0 * (robot.radius_m + DOOR_MARGIN_M), 0.48)
+    width_m, wall_m = least_m + 0.01 + 0.49 * chance.random() ** 2, chance.uniform(0.1, 0.3)
+    boxes = (-12, -CORRIDOR_M, 3, 0), (-width_m / 2, -1, width_m / 2, 1), (-2.5, wall_m, 2.5, wall_m + ROOM_M)
+    floor = shapely.simplify(shapely.union_all([shapely.box(*box) for box in boxes]), 0.0)
+    start, *goals = (
+        (chance.uniform(-1.5, 1.5), wall_m + chance.uniform(0.7, 1.6) if row % 2 else -chance.uniform(0.7, 1.3))
+        for row in range(PASSAGES + 1)
+    )
+    Errand.goal = start
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "floor.json").write_text(json.dumps({"outer": floor.exterior.coords[:-1]}))
+        (file := Path(folder, "door.toml")).write_text(f"""\
+map = "floor.json"
+base = {{ position = [-11.5, -1.0] }}
+agent = {{ start = [-10.5, -1.0], behaviour = "script", goals = [[-10.0, -1.0]] }}
+robots = {{ profile = "{profile}", starts = [{list(start)}], scanner = true }}
+radio = {{ model = "path-loss", links = "radio" }}
+planning = {{ policy = "{__name__}:Errand" }}
+""")
+        ready = prepare(file, lambda _: None)
+    passages = []
+
+    def conduct(team, _ends_s):
+        team.time.run_until(now_s := 3.0)
+        ((body, commands),) = told.items()
+        for row, goal in enumerate(goals):
+            jambs = [(0.0, 0.0), (0.0, wall_m)][:: -1 if row % 2 else 1]
+            free_s = _drive_freely_s(robot, np.array([body.place, *jambs, goal]), body.heading_rad)
+            Errand.goal, begun_s, track = goal, now_s, [body.place]
+            commands.clear()
+            while math.dist(body.place, goal) > ARRIVED_M and now_s < begun_s + GIVEN_UP_S:
+                team.time.run_until(now_s := now_s + 0.1)
+                track.append(body.place)
+            title, breaches = f"{profile} {seed}/{row}, {width_m:.2f} m", tuple(team.breaches.values())
+            passages.append(
+                Passage(title, floor, np.array(track), now_s - begun_s, free_s, count_reversals(commands), breaches)
+            )
+            if math.dist(body.place, goal) > ARRIVED_M:
+                break
+            team.time.run_until(now_s := now_s + 1.0)
+        return now_s
+
+    with record_commands() as told:
+        simulate(ready.mission, ready.environment, casting=ready.casting, seed=seed, duration_s=600.0, conduct=conduct)
+    return passages
+
+
+def _drive_freely_s(robot, path: np.ndarray, heading_rad: float) -> float:
+    turn_rad = abs(math.remainder(math.atan2(*(path[1] - path[0])[::-1]) - heading_rad, math.tau))
+    drives_s = (length(path) - ARRIVED_M) / robot.speed_m_s + robot.speed_m_s / robot.deceleration_m_s2
+    return turn_rad / robot.turning_rad_s + drives_s
+
+
+def draw_slowest(passages: list[Passage], file: Path) -> None:
+    """A picture of twelve tracks, with a dot for each tenth of a second."""
+    figure = Figure(figsize=(16, 11), layout="constrained")
+    slowest = sorted(passages, key=lambda one: 2.0 * one.free_s - one.took_s)
+    for axes, one in zip(figure.subplots(3, 4).flat, slowest, strict=False):
+        axes.plot(*one.floor.exterior.xy, color="black")
+        axes.scatter(*one.track.T, c=np.arange(len(one.track)), s=6)
+        title = f"{one.title}: {one.took_s:.1f} s; free {one.free_s:.1f} s"
+        axes.set(title=title, xlim=(-2.2, 2.2), ylim=(-1.8, 2.2), aspect="equal")
+    figure.savefig(file)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("profiles", nargs="*", help=f"some of {', '.join(PROFILES)}")
+    parser.add_argument("--doors", type=int, default=20, help=f"each is passed {PASSAGES} times")
+    parser.add_argument("--seed", type=int, default=0, help="of the first door")
+    parser.add_argument("--picture", type=Path, help="draw the slowest passages into this file")
+    options = parser.parse_args()
+    if unknown := set(options.profiles) - set(PROFILES):
+        parser.error(f"there is no profile {min(unknown)!r}")
+    warm_up(print)
+    seeds, everything = range(options.seed, options.seed + options.doors), []
+    for profile in options.profiles or PROFILES:
+        everything += (passages := [one for door in run_seeds(partial(pass_door, profile), seeds) for one in door])
+        took_s, free_s, reversals = np.array([(one.took_s, one.free_s, one.reversals) for one in passages]).T
+        print(
+            f"{profile}: {sum(one.is_slow for one in passages)} of {len(passages)} passages are slow. They take"
+            f" {np.median(took_s / free_s):.2f} times the free drive, and at most {max(took_s / free_s):.2f} times."
+            f" The turning reverses {60.0 * reversals.sum() / took_s.sum():.1f} times a minute.",
+            flush=True,
+        )
+    for one in (failed := [one for one in everything if one.is_slow or one.breaches]):
+        print(f"{one.title}: {one.took_s:.1f} s, beside {one.free_s:.1f} s", *one.breaches)
+    if options.picture is not None:
+        draw_slowest(everything, options.picture)
+    return int(bool(failed))
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())
