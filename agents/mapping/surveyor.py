@@ -36,6 +36,9 @@ from protocol.messages import MOST_TILES, MapObservation, Point, State
 SCAN_S: Final = 0.15
 """Least time between two scans that enter the grid, because a passer-by has to have moved on after three."""
 
+STILL_S, SETTLED_S = 0.95, 3.0
+"""That time for a robot that has stood for the second time, and has seen nothing but what the map explains."""
+
 TELL_S: Final = 0.35
 """Least time between two observations."""
 
@@ -97,7 +100,7 @@ class Surveyor:
         self._tell_own, self._strangers = tell_own, strangers
         self._grid: ScanGrid | None = None
         """None before the first scan."""
-        self._added_s = self._told_s = self._blocked_s = -math.inf
+        self._added_s = self._stirred_s = self._told_s = self._blocked_s = -math.inf
         self._told: dict[Index, _Told] = {}
         self._on_steps: Floats = np.empty((0, 2))
         """The hits of the last scan that stood out from the steps of a flight."""
@@ -143,7 +146,12 @@ class Surveyor:
         walls, others = self._tables.plan_walls, TeamBodies(team[kept], self._bodies.radii_m[kept])
         self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others, floor_m=floor_m)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
-        if now_s < self._added_s + SCAN_S or (building is not None and find_tilt(building, scan.origin) is not None):
+        stands = self._robot.state is not None and self._robot.state.velocity == (0.0, 0.0)
+        has_news = self._told or np.count_nonzero(~(kinds.explained | known)) > LEAST_OCCUPIED
+        if has_news or not stands or self._added_s == -math.inf:
+            self._stirred_s = now_s
+        apart_s = SCAN_S if now_s < self._stirred_s + SETTLED_S else STILL_S
+        if now_s < self._added_s + apart_s or (building is not None and find_tilt(building, scan.origin) is not None):
             return  # the ranges of a tilted scanner are too long for the map
         self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
         marks[marks] = ~(known | on_walkers(scan.origin, scan.hits, kinds.on_open_floor, self._view.movers))

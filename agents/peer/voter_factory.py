@@ -140,6 +140,8 @@ class VoterBuilder:
         self.attendance = Attendance(team.persons, sources, heard_s, self.instructions)
         for person, estimate in self.estimates.items():
             estimate.is_wanted = partial(self.attendance.may_be_near, person)
+            if self.steers and name != team.base and factory.atlas.roadmap.world.free.building is None:
+                estimate.stands_by = self.is_led_by_base
         self.meter = LinkMeter(team, briefing.ranging, name, self.needs_sight)
         self.team_links = TeamLinks(name, self.meter)
         self.known_radio = KnownRadio(radio, team.voters.voters, now_s)
@@ -224,6 +226,10 @@ class VoterBuilder:
         if not self.estimates:
             return self.briefing.ranging.needs_sight
         return not any(estimate.radios.through_walls for estimate in self.estimates.values())
+
+    def is_led_by_base(self, now_s: float) -> bool:
+        """Whether this peer obeys the base station."""
+        return (term := self.allegiance.obeyed(now_s)) is not None and term.leader == self.briefing.team.base
 
     def position_of(self, other: str) -> Point | None:
         """Where a robot is, which may be this one; None if it is absent or lost."""

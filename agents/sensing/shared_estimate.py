@@ -57,7 +57,7 @@ CALM_DIGEST_S: Final = 2.5
 other peers get one after so long."""
 
 SELDOM_S: Final = 1.9
-"""On a host that is short of processor time, the least time between two such records."""
+"""The least time between two records of the set, for a peer that stands by or is short of processor time."""
 
 FLIGHT_S: Final = 0.3
 """Ranges younger than this at the time of a digest may still have been on their way to its sender."""
@@ -148,6 +148,8 @@ class SharedEstimate:
         """The set as it was last recorded; readers that need no newer one save the work."""
         self.is_wanted: Callable[[float], bool] = lambda _: True
         """Says whether the set is recorded at a time. That of a person who has left would only grow."""
+        self.stands_by: Callable[[float], bool] = lambda _: False
+        """Says at a time whether other peers plan with the set and report it. The guard reads the present set."""
         self.position_in: Callable[[TargetSet], Point] = lambda target: target.center
         """Returns the position that is reported with the present set. A tracker may know a likelier one."""
         self.storeys_of: Callable[[Sequence[Sequence[Point]], Point, float], tuple[str, ...]] = lambda *_: ()
@@ -199,7 +201,8 @@ class SharedEstimate:
         if self._digest.due(now_s) or now_s >= self._asks_s:
             yield from self._sum_up(now_s)
         yield from self._answer(now_s)
-        is_spared = self._batches.is_short and self.recorded and now_s < self.recorded.time_s + SELDOM_S
+        is_recent = self.recorded and now_s < self.recorded.time_s + SELDOM_S
+        is_spared = is_recent and (self._batches.is_short or self.stands_by(now_s))
         if (
             self._recording.due(now_s)
             and not is_spared

@@ -23,6 +23,7 @@ from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import in_mouth_m
 from agents.steering.terms import PERSON, PROGRESS_MOMENTS, TERM_NAMES, Rollouts, add_up, price
 from planning.arrays import Floats
+from planning.guard.body import Dynamics
 from planning.guard.limits import CRAWL_M_S
 from planning.guard.stopping import STANDS_M_S
 from planning.paths.polyline import length, walk_points
@@ -87,7 +88,10 @@ SLOW_M_S: Final = 0.5
 RESTS_S: Final = 0.3
 """A robot that wishes to stand, and is near no person, reconsiders after so long."""
 
+SEARCH_S, ALERT_M = 0.25, 2.5
+"""A robot follows its wish for so long without a new search, unless somebody is so near."""
 
+_DUE: Final = None, -math.inf
 _FAR_STEPS: Final = round(LONG_CLAIM_S / STEP_S)
 _DELAYED_STEPS: Final = [
     np.maximum(np.arange(STEPS_PER_MOMENT, STEPS + 1, STEPS_PER_MOMENT) - delay, 0) for delay in range(MOST_DELAY + 1)
@@ -144,6 +148,8 @@ class Pilot:
         """The aims of the last wish, and of the last rollout that was driven."""
         self._chosen_s, self._delay, self._stays = -math.inf, 0, True
         self._turned_rad_s = 0.0
+        self._searched: tuple[RobotTask | None, float] = _DUE
+        """The task and the time of the last search, for as long as the guard permits its wish."""
         self._followed: tuple[Point, float] = (math.inf, math.inf), 0.0
         """Where the one whom an escort follows has been, and since when."""
         self._rest: tuple[RobotTask, Command, Manoeuvre] | None = None
@@ -157,13 +163,33 @@ class Pilot:
 
     def propose(self, snapshot: Snapshot, haste: float = 1.0) -> Options:
         """The options of this period. ``haste`` above 1 makes progress count more against links and room."""
-        body, task = self.body, snapshot.task
+        turned_rad_s = self._follow_turn(snapshot)
+        return self._go_on(snapshot) or self._search(snapshot, haste, turned_rad_s)
+
+    def _go_on(self, snapshot: Snapshot) -> Options | None:
+        """The last wish from the present state, if that will do until the next search."""
+        last, (task, searched_s) = self._proposal, self._searched
+        if last is None or task != snapshot.task or snapshot.time_s > searched_s + SEARCH_S:
+            return None
+        if self.body.takes != "velocities" or _has_to_be_alert(snapshot):
+            return None
+        tracks, commands, crashes = self._roll_out(snapshot, last.course, aims := self._advance_kept(snapshot)[:1])
+        if crashes[0, 0]:
+            return None
+        self._proposal = last._replace(aims=aims, wish=tracks[0])
+        speeds_m_s, turnings_rad_s, headings_rad = np.ascontiguousarray(commands.T)
+        return Options(np.zeros(1), speeds_m_s, turnings_rad_s, headings_rad, tracks[:, :, :2])
+
+    def _search(self, snapshot: Snapshot, haste: float, turned_rad_s: float) -> Options:
+        body, task, self._searched = self.body, snapshot.task, (snapshot.task, snapshot.time_s)
         bay = _find_bay(snapshot, body)
         goal, enough_m = self._find_goal(snapshot, task if bay is None else RobotTask(robot=task.robot, goal=bay))
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
-        aims, tracks, commands, crashes = self._roll_out(snapshot, course)
+        draws = self._chance.random((TRIES[not (snapshot.scene.persons or snapshot.passers_by)], 8))
+        aims = sample_aims(snapshot.state, _dynamics(snapshot, body), self._advance_kept(snapshot), course.ways, draws)
+        tracks, commands, crashes = self._roll_out(snapshot, course, aims)
         haste = max(haste, INSISTENCE if task.insists or bay else PURSUIT if _pursues(snapshot) else 1.0)
-        rollouts = Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste, self._follow_turn(snapshot))
+        rollouts = Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste, turned_rad_s)
         costs = price(rollouts, len(self._kept), OPTIONS)
         totals = add_up(costs.values())
         totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
@@ -182,6 +208,7 @@ class Pilot:
         assert self._proposal is not None
         (aims, wish, course, left_m, costs, holds_back), drive = self._proposal, command.drive
         self._kept, self._chosen_s = aims[[0, command.row]], snapshot.time_s
+        self._searched = _DUE if command.limit or command.row else self._searched
         path, figures = measure_rollout(wish, *snapshot.position, STEPS // 3, _FAR_STEPS)
         length_m, far_m, first_m_s, fastest_m_s, farthest_m = figures.tolist()
         stays = self._stays = farthest_m < 0.02 or fastest_m_s <= STANDS_M_S  # it would be told to stand
@@ -230,23 +257,20 @@ class Pilot:
         ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(*space.offsets((x, y), path[PROGRESS_MOMENTS]).T)
         return (x, y), np.maximum(gap_m - ahead_m, 0.0)
 
-    def _roll_out(self, snapshot: Snapshot, course: Course) -> tuple[Floats, Floats, Floats, Floats]:
-        body, kept = self.body, self._kept.copy()
+    def _advance_kept(self, snapshot: Snapshot) -> Floats:
+        """The kept aims, for rollouts that begin now."""
+        kept = self._kept.copy()
         kept[:, 4] -= min(snapshot.time_s - self._chosen_s, 1.0)
         for aim in kept:
             if aim[4] <= 0.0:
                 aim[:2], aim[4] = aim[2:4], 1.0
-        state, scene, dynamics = snapshot.state, snapshot.scene, body.dynamics
-        draws = self._chance.random((TRIES[not (scene.persons or snapshot.passers_by)], 8))
-        if scene.pace_m_s < dynamics.top_m_s:
-            pace_m_s = float(scene.pace_m_s)
-            dynamics = dynamics._replace(top_m_s=pace_m_s, reverse_m_s=min(dynamics.reverse_m_s, pace_m_s))
-        aims = sample_aims(state, dynamics, kept, course.ways, draws)
+        return kept
+
+    def _roll_out(self, snapshot: Snapshot, course: Course, aims: Floats) -> tuple[Floats, Floats, Floats]:
+        body, state, scene, dynamics = self.body, snapshot.state, snapshot.scene, _dynamics(snapshot, self.body)
         persons = np.array([one.likely for one in (*snapshot.forecasts.values(), *snapshot.passers_by)])
         room = body.wall_m - scene.door_slack_m, body.wall_m if scene.door_slack_m else 0.0, CRAWL_M_S
-        return aims, *roll_out(
-            state, dynamics, aims, course.route, course.clearances, room, persons.reshape(-1, STEPS, 8)
-        )
+        return roll_out(state, dynamics, aims, course.route, course.clearances, room, persons.reshape(-1, STEPS, 8))
 
     def _claim(self, snapshot: Snapshot, path: Floats, length_m: float, far_m: float, speed_m_s: float) -> Floats:
         """The first part of a wish: long enough to drive on until the next answer, and longer where that is free.
@@ -262,6 +286,22 @@ class Pilot:
         wanted_m = min(wanted_m, length_m)
         pieces = min(math.ceil(wanted_m / CLAIM_PITCH_M), 12)
         return walk_points(path, np.arange(pieces + 1, dtype=np.float64) * (wanted_m / max(pieces, 1)))
+
+
+def _dynamics(snapshot: Snapshot, body: SteeredBody) -> Dynamics:
+    """Those of a body at the pace that its place allows."""
+    dynamics, pace_m_s = body.dynamics, float(snapshot.scene.pace_m_s)
+    if pace_m_s >= dynamics.top_m_s:
+        return dynamics
+    return dynamics._replace(top_m_s=pace_m_s, reverse_m_s=min(dynamics.reverse_m_s, pace_m_s))
+
+
+def _has_to_be_alert(snapshot: Snapshot) -> bool:
+    """Whether a robot is a first escort, or is near somebody, a narrow door or stairs."""
+    task, scene, walkers = snapshot.task, snapshot.scene, (*snapshot.forecasts.values(), *snapshot.passers_by)
+    if (task.escorts and not task.behind) or scene.door_slack_m or scene.flights or scene.pace_m_s < math.inf:
+        return True
+    return any(math.dist(one.likely[0, :2], snapshot.position) < ALERT_M for one in walkers)
 
 
 def _find_bay(snapshot: Snapshot, body: SteeredBody) -> Point | None:

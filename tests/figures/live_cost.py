@@ -1,13 +1,11 @@
-"""Processor time of teams of real processes beside the baseline commit: a large team, and one that stands."""
+"""Processor time of teams of real processes beside the baseline commit: the demo, and one that stands."""
 
 from __future__ import annotations
 
-import json
 import time
 from pathlib import Path
 from statistics import mean
 
-from tests.campaigns import crowd
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.scenarios import STARTS, field_conditions
 from tests.figures.table import Size, Table, contact_of, judged, percent
@@ -25,13 +23,13 @@ TITLES = (
 
 def measure(size: Size, folder: Path) -> Table:
     baseline = export(BASELINE, folder / "baseline")
-    (folder / "hall.json").write_text(json.dumps(crowd.HALL))
+    demo = (baseline / "launcher" / "scenarios" / "rescue.toml").read_text(encoding="utf-8")
     standing = field_conditions("office", *STARTS["office"]).replace('"tour"', '"goals"')
     cases = (
-        ("20 peers in a hall, the person walks", crowd.SCENARIO.format(robots=18), 2.0),
-        ("8 peers under field conditions, the person stands", standing, 5.0),
+        ("the demo, before its faults", demo, 1.25),
+        ("8 peers under field conditions, the person stands", standing, 1.25),
     )
-    runs, window_s = size.count(1), size.seconds(12.0)
+    runs, window_s = size.count(1), size.seconds(30.0)
     rows, notes = [], [f"Runs of each team and commit: {runs}, each measured for {window_s:g} s."]
     for name, text, aim in cases:
         (folder / "team.toml").write_text(text, encoding="utf-8")

@@ -8,14 +8,14 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from statistics import mean
 
-from tests.benchmarks.simulation_benchmarks import HOSPITAL, ON_HOSPITAL_FLOOR
-from tests.figures.scenarios import on_floor12
+from tests.figures.scenarios import TOURS, read_tour
 from tests.figures.table import Size, Table, contact_of, judged, percent, with_interval
 from tests.figures.timed_missions import TimedMission, simulator
 from tests.figures.trees import BASELINE, export
 from tests.places import ROOT
+from tests.yardstick.rows import SCENARIOS
 
-AIM = 2.5
+AIM = 1.25
 FIRST_SEED = 100
 
 TITLES = (
@@ -29,13 +29,11 @@ Pair = tuple[TimedMission, TimedMission]
 
 def measure(size: Size, folder: Path) -> Table:
     baseline = export(BASELINE, folder / "baseline")
-    office = (baseline / "launcher" / "scenarios" / "office.toml").read_text(encoding="utf-8")
-    field = "field conditions on `floor12`", on_floor12()
-    cases, notes = [(*field, 4, 90.0), (f"the scenario `office` of `{BASELINE}`", office, 2, 75.0)], []
-    if HOSPITAL.exists():
-        cases.append(("a hospital floor, seven discs", ON_HOSPITAL_FLOOR, 2, 60.0))
-    else:
-        notes.append("The hospital is left out, because SIGHTLINE_DATA has no maps/grids/hospital.yaml.")
+    radio = SCENARIOS / "large23.toml"
+    cases = (
+        ("an office tour by sight", read_tour(TOURS[2]), 2, 90.0),
+        ("four Jackals by radio", read_tour(radio), 2, 90.0),
+    )
     rows, failures = [], []
     for name, text, missions, usual_s in cases:
         file = folder / "scenario.toml"
@@ -44,7 +42,7 @@ def measure(size: Size, folder: Path) -> Table:
         pairs = run_pairs((baseline, ROOT), file, seeds, size.seconds(usual_s))
         rows.append((name, f"{len(seeds)} of {size.seconds(usual_s):g} s", *compare(pairs)))
         failures += [f"{name}: {failure}" for _, ours in pairs for failure in ours.metrics["failures"]]
-    return Table(TITLES, rows, notes, failures=failures)
+    return Table(TITLES, rows, [], failures=failures)
 
 
 def run_pairs(trees: tuple[Path, Path], scenario: Path, seeds: Sequence[int], duration_s: float) -> list[Pair]:

@@ -104,7 +104,7 @@ def test_costs_are_compared_by_their_means_and_contact_pair_by_pair():
 
     pairs = [(mission(10.0, 0.90), mission(2.0, 0.91)), (mission(14.0, 0.80), mission(6.0, 0.83))]
     # The differences are 1 and 3 points: a standard error of 1, and Student's t for one degree of freedom is 12.7.
-    assert compare(pairs) == ("12.0", "4.0", "3.00", "2.5: met", "85.0", "87.0", "+2.0 ± 12.7")
+    assert compare(pairs) == ("12.0", "4.0", "3.00", "1.25: met", "85.0", "87.0", "+2.0 ± 12.7")
 
 
 def test_a_leader_that_is_killed_or_leads_to_the_end_is_not_lost():

@@ -9,7 +9,7 @@ from pathlib import Path
 from tests.figures.table import MissingInput
 from tests.places import ROOT
 
-BASELINE = "13aa97f1"
+BASELINE = "afe5d3ba"
 
 ONE_THREAD = {"OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1", "NUMBA_NUM_THREADS": "1"}
 """Idle threads of the numerical libraries would count as processor time."""
