@@ -42,8 +42,11 @@ PROGRESS_MOMENTS: Final[Ints] = np.array([2, 5, 7])
 METRE, RADIAN = 0.1, 0.04
 """The costs of driving and of turning."""
 
-SWERVE, SHARP, SWERVE_STEPS = 1.5, 0.6, 13
-"""The costs of turning to both sides at the greatest rate, and of gaining that rate, within so many steps."""
+SWERVE, SHARP, SWERVE_STEPS = 2.5, 1.0, 13
+"""The costs of each second of full angular acceleration within so many steps: against an earlier turn, and into any."""
+
+MOST_SWERVE: Final = 0.4
+"""The first counts up to this share of the greatest turning rate, or a robot would rather turn the long way round."""
 
 FACING, FACING_MOMENT = 0.25, 3
 """The cost of facing at right angles to the way at this moment."""
@@ -161,7 +164,8 @@ def swerving(rollouts: Rollouts) -> Floats | None:
         return None
     both_ways_rad_s, gained_rad_s = measure_swerving(rollouts.tracks, SWERVE_STEPS, rollouts.turned_rad_s)
     share = 1.0 if rollouts.snapshot.task.escorts else abs(rollouts.snapshot.state.speed_m_s) / body.top_m_s
-    return np.asarray((SWERVE * both_ways_rad_s + share * SHARP * gained_rad_s) / body.dynamics.turning_rad_s)
+    both_ways_rad_s = np.minimum(both_ways_rad_s, MOST_SWERVE * body.dynamics.turning_rad_s)
+    return np.asarray((SWERVE * both_ways_rad_s + share * SHARP * gained_rad_s) / body.dynamics.turn_gain_rad_s2)
 
 
 def facing(rollouts: Rollouts) -> Floats | None:
