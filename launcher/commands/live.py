@@ -17,6 +17,7 @@ from typer.core import TyperCommand
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.run.live.lasting_objects import lasting_objects
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, tell
 from launcher.wording import in_prose
 
@@ -228,13 +229,14 @@ def _run(
 ) -> None:
     """Run a team, then merge and measure its recordings."""
     check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
-    from launcher.describe.starter.first_scenario import is_bare_map
-    from launcher.run.live.real_time_factor import LEAST
+    with lasting_objects():
+        from launcher.describe.starter.first_scenario import is_bare_map
+        from launcher.run.live.real_time_factor import LEAST
 
-    check_option("--real-time-factor", factor, LEAST, 1)
-    tell(f"Checking {named if is_bare_map(named) else find_scenario(named)} ...")
-    opened = open_and_tell(named)
-    from launcher.run.live.run import run as run_team
+        check_option("--real-time-factor", factor, LEAST, 1)
+        tell(f"Checking {named if is_bare_map(named) else find_scenario(named)} ...")
+        opened = open_and_tell(named)
+        from launcher.run.live.run import run as run_team
 
     @contextlib.contextmanager
     def beside(folder: RunFolder) -> Iterator[None]:

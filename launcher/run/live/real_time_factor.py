@@ -8,20 +8,16 @@ If its robots live in a simulator of ROS 2, that simulator sets the pace instead
 from __future__ import annotations
 
 import math
-import os
 from typing import Any, Final
 
 from agents.hardware.loading import load
 from agents.mission import Mission
 from agents.plug_ins import DriverChoice
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.run.hosts.kit.processor import quota
+from launcher.run.hosts.kit.processor import FULL, PEER_CORES
 
-CORES_PER_PEER: Final = 0.5
-"""What a peer of a steering team needs of a core of 2 GHz while a person walks, if all cores are at work."""
-
-CORES_IN_BUILDING: Final = 1.0
-"""The same in a building, where the feasible set and the plans span several storeys."""
+IN_BUILDING: Final = 2.0
+"""A peer costs so many times as much where the feasible set and the plans span several storeys."""
 
 LEAST: Final = 0.25
 """A voice, which keeps real time, still fits into its channel at this factor."""
@@ -30,17 +26,12 @@ STEPS: Final = 20
 """A chosen factor is a multiple of one in so many."""
 
 
-def usable_cores() -> float:
-    """The number of cores that this process may use."""
-    return min(len(os.sched_getaffinity(0)), quota())
-
-
 def choose_factor(mission: Mission, cores: float, asked: float | None = None, *, has_storeys: bool = False) -> float:
     """The real-time factor of a run.
 
     Args:
         mission: as its peers will read it.
-        cores: of the host.
+        cores: of the host, times their speed (:func:`~launcher.run.hosts.kit.processor.measure_speed`).
         asked: the user's factor; None: the greatest that the host keeps up with, and at most 1.
         has_storeys: whether the mission's map is a building.
 
@@ -58,7 +49,8 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None, *,
         return asked
     if real or mission.motion != "steering":
         return 1.0
-    share = cores / ((CORES_IN_BUILDING if has_storeys else CORES_PER_PEER) * len(mission.processes))
+    needs = PEER_CORES * (len(mission.processes) + 1) * (IN_BUILDING if has_storeys else 1.0)  # the leader counts twice
+    share = FULL * cores / needs
     return min(max(math.floor(STEPS * share + 1e-9) / STEPS, LEAST), 1.0)
 
 

@@ -29,6 +29,7 @@ from launcher.describe.scenario_file.preparation import Preparation, kernel_part
 from launcher.describe.scenario_file.run_folder import RUNS, RunFolder
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.kernels import load
+from launcher.run.hosts.kit.processor import measure_speed, usable_cores
 from launcher.run.hosts.meeting import Meeting
 from launcher.run.hosts.places import elsewhere
 from launcher.run.live.admission import check_network_table, on_network
@@ -42,11 +43,12 @@ from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.gathering import begin, dismiss, gather
 from launcher.run.live.guest_watch import GuestWatch
 from launcher.run.live.journal import OBSERVER, Journal
+from launcher.run.live.lasting_objects import lasting_objects
 from launcher.run.live.observer import HEARD_KINDS, Status, TeamView
 from launcher.run.live.processes import age_s
 from launcher.run.live.puppeteer import Puppeteer
 from launcher.run.live.radio_process import RADIO_LOG, RadioProcess
-from launcher.run.live.real_time_factor import choose_factor, simulator_domain, unfollowed_simulator, usable_cores
+from launcher.run.live.real_time_factor import choose_factor, simulator_domain, unfollowed_simulator
 from launcher.run.live.replacement import Replacements
 from launcher.run.live.status import shown
 from launcher.run.live.supervisor import PeerProcesses, Supervisor
@@ -108,7 +110,7 @@ def run(
     """
     check_real_time(read[0], f"{file}: ")
     check_network_table(file, read[0])
-    with busy("Checking ..."):
+    with busy("Checking ..."), lasting_objects():
         preparation = prepare(file, lambda text: tell(text, console), read)
         import_all()  # before mission time begins
         load(kernel_parts(preparation.mission, preparation.environment))
@@ -117,7 +119,7 @@ def run(
     mission, network = on_network(file, preparation), preparation.scenario.network
     here = [entry.name for entry in mission.processes if entry.name not in elsewhere(mission)]
     cores, has_storeys = usable_cores(), preparation.environment.building is not None
-    factor = choose_factor(mission, cores, real_time_factor, has_storeys=has_storeys)
+    factor = choose_factor(mission, cores * measure_speed(), real_time_factor, has_storeys=has_storeys)
     mission = structs.replace(mission, duration_s=duration_s or mission.duration_s, real_time_factor=factor)
     if factor < 1.0 and real_time_factor is None:
         text = f"{counted(len(here), 'peer')} share {cores:g} core{'s' * (cores != 1)}, so mission time passes"

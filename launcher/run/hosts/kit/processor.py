@@ -15,8 +15,14 @@ from launcher.run.hosts.kit.survey import ProcessorSurvey
 REFERENCE_S: Final = 0.00106
 """What :func:`_time_work` takes with Python 3.11 on the reference: a Xeon of 2 GHz."""
 
+PEER_CORES: Final = 0.25
+"""What a peer of a steering team takes of the reference's core while a person walks. The leader takes twice as much."""
+
+FULL: Final = 0.7
+"""A host that is busier than this makes its peers late at times."""
+
 WATCHES_S: Final = 1.0
-TRIALS: Final = 200
+TRIALS: Final = 100
 """The quickest counts. Each is short, so that some are disturbed by no other thread."""
 
 PROC: Final = Path("/proc")
@@ -29,9 +35,18 @@ def survey_processor() -> ProcessorSurvey:
     began_s, others_s = time.monotonic(), _busy_s(cores) - time.process_time()
     time.sleep(WATCHES_S)
     busy = max(_busy_s(cores) - time.process_time() - others_s, 0.0) / (time.monotonic() - began_s)
-    usable = min(len(cores), quota())
-    speed = REFERENCE_S / max(min(_time_work() for _ in range(TRIALS)), 1e-5)
+    usable, speed = usable_cores(), measure_speed()
     return ProcessorSurvey(cores=usable, busy=min(max(busy - (len(cores) - usable), 0.0), usable), speed=speed)
+
+
+def usable_cores() -> float:
+    """The number of cores that this process may use."""
+    return min(len(os.sched_getaffinity(0)), quota())
+
+
+def measure_speed() -> float:
+    """A core's speed as a multiple of the reference's. It goes by processor time, which a load hardly changes."""
+    return REFERENCE_S / max(min(_time_work() for _ in range(TRIALS)), 1e-5)
 
 
 def quota() -> float:

@@ -7,16 +7,11 @@ from typing import Final
 
 from agents.mission import Mission
 from launcher.run.hosts.finding import Finding
+from launcher.run.hosts.kit.processor import FULL, PEER_CORES
 from launcher.run.hosts.kit.survey import ProcessorSurvey
 from launcher.wording import counted, in_prose
 
 WHAT: Final = "processor"
-
-PEER_CORES: Final = 0.23
-"""What a peer takes of the reference's core. Six peers take 1.6 cores (`make air`), and the leader twice."""
-
-FULL: Final = 0.7
-"""A host that is busier than this makes its peers late at times."""
 
 OVERLOADED: Final = 1.5
 """The need is an estimate, so only this multiple of the cores is surely too much."""

@@ -6,6 +6,8 @@ from msgspec import structs
 from agents.plug_ins import DriverChoice, SensorChoice
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.run.hosts.kit.processor_findings import judge_processor
+from launcher.run.hosts.kit.survey import ProcessorSurvey
 from launcher.run.live.real_time_factor import choose_factor, simulator_domain, unfollowed_simulator
 
 
@@ -14,13 +16,22 @@ def demo():
     return prepare(find_scenario("rescue"), print).mission
 
 
-@pytest.mark.parametrize(("cores", "factor"), [(64, 1.0), (4, 1.0), (3, 0.75), (2, 0.5), (1.5, 0.35), (0.1, 0.25)])
-def test_each_of_the_eight_peers_gets_half_a_core(demo, cores, factor):
-    assert choose_factor(demo, cores) == factor
+@pytest.mark.parametrize(
+    ("cores", "speed", "factor"),
+    [(64, 1.0, 1.0), (4, 1.0, 1.0), (2, 1.9, 1.0), (2, 1.0, 0.6), (1, 1.9, 0.55), (1, 0.2, 0.25)],
+)
+def test_the_pace_follows_the_number_and_the_speed_of_the_cores(demo, cores, speed, factor):
+    assert choose_factor(demo, cores * speed) == factor
 
 
-def test_in_a_building_each_peer_gets_a_whole_core(demo):
-    assert choose_factor(demo, 4, has_storeys=True) == 0.5
+@pytest.mark.parametrize("speed", [1.0, 1.5, 1.7, 3.0])
+def test_a_team_is_slowed_on_just_those_hosts_of_which_doctor_warns(demo, speed):
+    peers, survey = [entry.name for entry in demo.processes], ProcessorSurvey(cores=2, busy=0.0, speed=speed)
+    assert (choose_factor(demo, 2 * speed) == 1.0) == (judge_processor(demo, "here", peers, survey).grade == "good")
+
+
+def test_a_building_needs_twice_the_cores(demo):
+    assert choose_factor(demo, 4, has_storeys=True) == choose_factor(demo, 2) < 1.0
 
 
 def test_the_user_has_the_last_word(demo):
