@@ -7,7 +7,7 @@ A leader asks :meth:`Allegiance.warrant` for the warrant that each order bears. 
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Final, Literal
 
 from msgspec import structs
@@ -57,6 +57,7 @@ class Allegiance:
         seed: seed of the waiting times.
         heartbeat_s: time between two heartbeats.
         now_s: the present time.
+        load: returns the share of its time for which this peer is at work; None if that is not measured.
     """
 
     hears = frozenset({"vote", "vote_request", "heartbeat", "state", "intent", "range_reply"})
@@ -74,8 +75,9 @@ class Allegiance:
         seed: int,
         heartbeat_s: float,
         now_s: float,
+        load: Callable[[], float | None] = lambda: None,
     ) -> None:
-        self.name, self.incarnation = name, incarnation
+        self.name, self.incarnation, self._load = name, incarnation, load
         self.is_restarted = promise is not None
         """Whether an earlier process of this voter has taken part in the team."""
         self.election = Election(
@@ -211,6 +213,8 @@ class Allegiance:
         elif now_s >= self._membership_s:
             self._join(self.membership.handle(TICK, now_s))
         if word is not None or now_s >= self._election_s:
+            if self.term is None:  # the work of leading must not count against a leader whose lease lapses
+                self.election.load = self._load()
             ended_s = self.election.lease_until_s, self.obeyed_until_s
             self._vote(self.election.handle(word or TICK, now_s))
             self._note_terms(*ended_s, now_s)

@@ -29,6 +29,7 @@ from protocol.core import Note, PeerSaid, Persist, Say, Tick, TickAt, Written
 from protocol.election.ballot import CAUTION, Ballot
 from protocol.election.election_states import TRANSITIONS, ElectionOccurrence, Standing
 from protocol.election.obedience import Obedience, Obeys, ObeysNobody
+from protocol.election.patience import patience_s
 from protocol.election.promises import encode_promise
 from protocol.election.roster import Roster
 from protocol.election.times import (
@@ -41,7 +42,6 @@ from protocol.election.times import (
     ROUND_S,
     SMALL_TEAM,
     URGENT_ROUND_S,
-    WAITING_S,
 )
 from protocol.election.voter import Voter
 from protocol.messages import LastHeard, Term, Vote, VoteRequest, Warrant
@@ -93,6 +93,8 @@ class Election:
         """Decides which orders to obey, this peer's own included."""
         self.lease_until_s = -math.inf
         """When its lease ends; minus infinity while it holds none."""
+        self.load: float | None = None
+        """The share of its time for which this peer is at work, if the caller knows it. A busier voter stands later."""
         self._roster = roster
         self._team = team
         self._name = name
@@ -374,7 +376,8 @@ class Election:
             self._waiting_since_s, self._patience_s = now_s, self._draw_patience_s()
 
     def _draw_patience_s(self) -> float:
-        return self._slower * self._chance.uniform(*WAITING_S[self._name != self._roster.voters[0]])
+        voters, chance = self._roster.voters, self._chance.random()
+        return self._slower * patience_s(chance, self.load, len(voters), is_first=self._name == voters[0])
 
     @property
     def _stands_at_s(self) -> float:

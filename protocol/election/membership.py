@@ -1,6 +1,6 @@
 """Which peers of the roster are present, judged by liveliness tokens *and* messages, as neither alone suffices.
 
-A process whose main thread hangs still holds its token. A cut link hides the token of a peer whose messages may still
+A process whose role hangs still holds its token. A cut link hides the token of a peer whose messages may still
 arrive. The end of a process shows within milliseconds by its token, but only after a while by its silence.
 
 ============  ===============  ======================  ====================================================
