@@ -143,7 +143,7 @@ class WakeAt(msgspec.Struct, frozen=True):
 class Compute(msgspec.Struct, frozen=True):
     """Run a pure function beside the control loop; :class:`JobDone` returns the result under the same name.
 
-    Live, it runs in a worker thread; in simulation, inline with a modelled delay. A role runs only one job of each name
+    Live, it runs in another thread; in simulation, inline with a modelled delay. A role runs only one job of each name
     at a time.
     """
 

@@ -1,9 +1,9 @@
 """One peer as a process: ``python -m agents.runtime MISSION.json NAME``. Started by the launcher's supervisor.
 
-One thread runs the role (:mod:`agents.peer.peer_loop`), and a relay has its own. A second thread runs
-computations and returns their results as events. A third waits for the signal to end, and then arms a watchdog that
-needs no Python lock. So even a process whose main thread hangs ends within two seconds. If the launcher dies, the
-kernel kills this process at once.
+One thread runs the role (:mod:`agents.peer.peer_loop`), and a relay has its own. The main thread runs computations
+while these two rest (:mod:`agents.peer.worker`). Another waits for the signal to end, and then arms a watchdog that
+needs no Python lock. So even a process that hangs ends within two seconds. If the launcher dies, the kernel kills
+this process at once.
 
 The module imports little before the peer is tied to its launcher. :func:`live` imports the rest, unless the launcher,
 of which this process is a fork, has imported it already.
@@ -22,6 +22,7 @@ import threading
 import time
 import traceback
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
 from queue import SimpleQueue
@@ -31,7 +32,8 @@ if TYPE_CHECKING:
     from agents.mission import Mission
     from agents.peer.composition import Casting
     from agents.peer.recording.recorder import Recorder
-    from agents.role import Called, Compute, JobDone, Written
+    from agents.peer.worker import Worker
+    from agents.role import Called, JobDone, Written
     from protocol.buses.bus import BusEvent
     from protocol.buses.inbox import Inbox
 
@@ -78,33 +80,6 @@ class Ending:
             self._inbox.wake()
 
 
-class Worker:
-    """A thread that runs computations one after the other, beside the control loop. ``now`` times them."""
-
-    def __init__(self, inbox: Inbox[JobDone | Written | Called], now: Callable[[], float] = time.perf_counter) -> None:
-        self._inbox, self._now = inbox, now
-        self._jobs: SimpleQueue[Compute] = SimpleQueue()
-        threading.Thread(target=self._run, name="worker", daemon=True).start()
-
-    def execute(self, compute: Compute) -> None:
-        """Queue a computation; its :class:`~agents.role.JobDone` goes to the inbox."""
-        self._jobs.put(compute)
-
-    def _run(self) -> None:
-        from agents.role import JobDone
-
-        while True:
-            compute = self._jobs.get()
-            begun_s = self._now()
-            result, failure = None, ""
-            try:
-                result = compute.function(*compute.arguments)
-            except Exception as problem:
-                traceback.print_exc()
-                failure = f"{type(problem).__name__}: {problem}"
-            self._inbox.put(JobDone(compute.job, result, self._now() - begun_s, failure))
-
-
 def tie_to(launcher: int) -> None:
     """Make the kernel kill this process when its launcher dies; end now if that has happened.
 
@@ -131,13 +106,22 @@ def import_all() -> None:
         "agents.peer.recording.recorder",
         "agents.peer.shell",
         "agents.peer.user_data",
+        "agents.peer.worker",
         "protocol.buses.inbox",
         "protocol.buses.zenoh_bus",
     ):
         import_module(module)
 
 
-def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: Ending, casting: Casting | None) -> None:
+def live(
+    mission: Mission,
+    folder: Path,
+    name: str,
+    incarnation: int,
+    ending: Ending,
+    casting: Casting | None,
+    serve: Callable[[Worker], None],
+) -> None:
     """Run the peer until a signal ends it.
 
     Args:
@@ -147,18 +131,22 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
         incarnation: number of earlier processes of this name.
         ending: tells when to end.
         casting: the team's, if one exists already; else the map is read from the folder.
+        serve: has the main thread run the peer's worker.
     """
     from agents.hardware.checked_driver import CheckedDriver
     from agents.hardware.simulated_battery import SimulatedBattery
     from agents.peer.composition import Casting
     from agents.peer.live_relay import LiveRelay
+    from agents.peer.load import LoadGauge
     from agents.peer.mission_clock import MissionClock
     from agents.peer.passing_on import heard_kinds
     from agents.peer.peer_loop import LaterRecords, PeerLoop
+    from agents.peer.right_of_way import RightOfWay
     from agents.peer.shell import PeerShell
     from agents.peer.team_identity import identity_of
     from agents.peer.user_data import carry_data
     from agents.peer.voter_file import VoterFile
+    from agents.peer.worker import Worker
     from agents.role import Called
     from agents.simulated.body_places import BODIES, BodyPlaces
     from protocol.buses.inbox import Inbox
@@ -184,16 +172,18 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     voter_file = VoterFile(folder, name)
     promise = voter_file.read(team=mission.team, incarnation=incarnation) if name in mission.voters.voters else None
     equipment = casting.equipment(name, folder)
+    right_of_way, load = RightOfWay(), LoadGauge()
     role, driver = casting.cast(
         name, incarnation=incarnation, promise=promise, instructed=voter_file.instructed, now_s=now(),
-        witness=None if identity is None else identity.witness, equipment=equipment,
+        witness=None if identity is None else identity.witness, equipment=equipment, load=load.share,
     )  # fmt: skip
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
 
     records = LaterRecords(recorder, name)
     inbox: Inbox[JobDone | Written | Called] = Inbox()
-    worker = Worker(inbox, now)
+    worker = Worker(right_of_way, inbox.put, now, records.record)
+    serve(worker)
     voter_file.serve(inbox.put)
     ending.wakes(inbox)
     relaying: LiveRelay | None = None
@@ -216,7 +206,7 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
     if mission.is_relayed:
         relaying = LiveRelay(
             mission, incarnation, bus, role, deliver=inbox.put, now=now, record=records.record, identity=identity,
-            passes=(lambda _: True) if links is None else links.passes, wait_s=clock.wait_s,
+            passes=(lambda _: True) if links is None else links.passes, wait_s=clock.wait_s, right_of_way=right_of_way,
         )  # fmt: skip
 
     data = carry_data(
@@ -265,7 +255,9 @@ def live(mission: Mission, folder: Path, name: str, incarnation: int, ending: En
             sensors=equipment.sensors,
         )
         shell.start()
-        loop = PeerLoop(shell, relaying, inbox, records, now, wake, wait_s=clock.wait_s)
+        loop = PeerLoop(
+            shell, relaying, inbox, records, now, wake, wait_s=clock.wait_s, right_of_way=right_of_way, load=load
+        )
         while not ending.wished.is_set():
             loop.turn(poll, bus.poll_every_s, ending.wished.is_set)
         time.sleep(LINGER_S)
@@ -356,26 +348,37 @@ def main(arguments: Sequence[str] | None = None, casting: Casting | None = None)
     ending = Ending()
     if options.launcher is not None:
         tie_to(options.launcher)
+    call_oneself(options.name)
+    # In one piece, as the process before it may still write to the same log.
+    os.write(1, f"--- {options.name}, incarnation {options.incarnation}, process {os.getpid()}\n".encode())
+    workers: SimpleQueue[Worker] = SimpleQueue()
+    threading.Thread(target=_control, args=(options, ending, casting, workers.put), name="control").start()
+    workers.get().serve()
+
+
+def _control(
+    options: argparse.Namespace, ending: Ending, casting: Casting | None, serve: Callable[[Worker], None]
+) -> None:
+    """Run the peer, and then end the process."""
     from protocol.credentials.holders import KeyFault
     from protocol.election.promises import VoterFileFault
     from protocol.election.roster import RosterFault
 
-    call_oneself(options.name)
-    # In one piece, as the process before it may still write to the same log.
-    os.write(1, f"--- {options.name}, incarnation {options.incarnation}, process {os.getpid()}\n".encode())
-    status = 0
+    status = 1
     try:
         mission = _read_mission(options.mission, options.name, options.position)
-        live(mission, options.mission.parent, options.name, options.incarnation, ending, casting)
+        live(mission, options.mission.parent, options.name, options.incarnation, ending, casting, serve)
+        status = 0
     except (AlreadyRun, KeyFault, RosterFault, VoterFileFault) as fault:
         print(f"{options.name} cannot join the team: {fault}", file=sys.stderr)
         status = WOULD_JOIN_WRONGLY
     except Exception:
         traceback.print_exc()
-        status = 1
-    sys.stderr.flush()
-    # All is closed. Do not wait for the threads of the worker and of zenoh: they might never end.
-    os._exit(status)
+    finally:
+        with suppress(OSError):  # the disk may be full
+            sys.stderr.flush()
+        # All is closed. Do not wait for the worker and for the threads of zenoh: they might never end.
+        os._exit(status)
 
 
 if __name__ == "__main__":

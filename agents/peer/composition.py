@@ -136,6 +136,7 @@ class Casting:
         body: PeerBody | None = None,
         witness: Witness | None = None,
         equipment: Equipment | None = None,
+        load: Callable[[], float | None] = lambda: None,
     ) -> tuple[Role, PeerBody]:
         """Role and body of a peer.
 
@@ -148,6 +149,7 @@ class Casting:
             body: that of an earlier process, if it lives on.
             witness: checks the operators' signatures, in a team with keys.
             equipment: that of :meth:`equipment`; None in a simulation, which opens no sensor.
+            load: returns the share of its time for which a live peer is at work.
 
         Raises:
             KeyError: the roster does not have this name.
@@ -172,6 +174,7 @@ class Casting:
                 seed=mission.seed,
                 heartbeat_s=1.0 / mission.heartbeat_hz,
                 now_s=now_s,
+                load=load,
             )
             layers = () if (building := self.environment.building) is None else building.layer_names
             is_real_time = mission.real_time_factor == 1.0 and self.simulator is None

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Final
 
 from agents.mission import Mission
 from agents.peer.passing_on import pass_on
+from agents.peer.right_of_way import RightOfWay
 from agents.records import AnyRecord, ChannelUse, LogLine
 from protocol.buses.bus import BusEvent, Deliver, Received
 from protocol.buses.datagrams import Datagrams
@@ -58,6 +59,7 @@ class LiveRelay:
         identity: of a team with keys.
         passes: says whether a datagram of this neighbour gets through the radio and the faults that are simulated.
         wait_s: turns a span of mission time into the real seconds to wait for it.
+        right_of_way: pauses the peer's computations while the thread passes frames on.
 
     Raises:
         BusUnavailable: the peer's UDP port is not available.
@@ -76,11 +78,13 @@ class LiveRelay:
         identity: Identity | None,
         passes: Callable[[str], bool] = lambda _: True,
         wait_s: Callable[[float], float] = lambda span_s: span_s,
+        right_of_way: RightOfWay | None = None,
     ) -> None:
         name, self._endpoints = programs.name, {entry.name: entry.endpoint for entry in mission.processes}
         self._programs, self._now, self._record, self._passes = programs, now, record, passes
         self._lock, self._is_open, self._wait_s = threading.Lock(), True, wait_s
         self._deliver, self._news = deliver, deque[BusEvent]()
+        self._right_of_way = right_of_way or RightOfWay()
         sys.setswitchinterval(SWITCH_S)
         self._arrivals: SimpleQueue[bytes] = SimpleQueue()
         self._datagrams = Datagrams(mission.team, name, self._endpoints, self._arrive, identity, self._warn)
@@ -177,7 +181,8 @@ class LiveRelay:
                 while len(arrived) < MOST_WAITING and not self._arrivals.empty():
                     arrived.append(self._arrivals.get())
             try:
-                self._turn(arrived)
+                with self._right_of_way:
+                    self._turn(arrived)
             except Exception:  # loses these datagrams only
                 traceback.print_exc()
                 self._sleeps_s = self._now() + LOOK_S

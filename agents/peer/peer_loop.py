@@ -1,7 +1,7 @@
 """The main loop of a live peer: it waits for the next message or wake-up, and does the urgent work first.
 
 Votes, leases and commands to the body never wait for the recording: records are written when nothing is due.
-Plans are made in another thread, and the estimate takes a few ranges at a time (:mod:`agents.sensing.range_batches`).
+Plans pause while the loop works, and the estimate takes a few ranges at a time (:mod:`agents.sensing.range_batches`).
 """
 
 from __future__ import annotations
@@ -12,6 +12,8 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 
 from agents.peer.lateness import LatenessGauge
+from agents.peer.load import LoadGauge
+from agents.peer.right_of_way import RightOfWay
 from agents.records import AnyRecord, LogLine, Mishap
 from agents.role import Called, JobDone, Written
 from protocol.relaying.relaying_bus import RelayingBus
@@ -20,6 +22,7 @@ if TYPE_CHECKING:
     from agents.peer.live_relay import LiveRelay
     from agents.peer.recording.recorder import Recorder
     from agents.peer.shell import PeerShell
+    from protocol.buses.bus import BusEvent
     from protocol.buses.inbox import Inbox
 
 RECORDS_WAIT_S: Final = 0.5
@@ -69,6 +72,8 @@ class PeerLoop:
         wake: wakes the shell.
         factor: seconds of mission time in a second.
         wait_s: turns a span of mission time into the real seconds to wait for it; None: ``factor`` does.
+        right_of_way: pauses the peer's computations while the loop works.
+        load: is told for how long the loop sleeps and works.
     """
 
     def __init__(
@@ -81,18 +86,29 @@ class PeerLoop:
         wake: Callable[[], None],
         factor: float = 1.0,
         wait_s: Callable[[float], float] | None = None,
+        *,
+        right_of_way: RightOfWay | None = None,
+        load: LoadGauge | None = None,
     ) -> None:
+        self._right_of_way, self._load = right_of_way or RightOfWay(), load or LoadGauge()
         self._wait_s = wait_s or (lambda span_s: span_s / factor)
         self._shell, self._relaying, self._inbox, self._records = shell, relaying, inbox, records
         self._now, self._wake, self._gauge = now, wake, LatenessGauge(records.record)
 
     def turn(self, poll: Callable[[], None], longest_s: float, ends: Callable[[], bool]) -> None:
         """Sleep until something is due, but ``longest_s`` at most; then ``poll`` the bus, and do what is due."""
+        begun_s = self._now()
+        events = self._inbox.wait(min(self._wait_s(self._due_s() - begun_s), longest_s))
+        with self._right_of_way:
+            woke_s = self._now()
+            poll()
+            self._work(events + self._inbox.wait(0.0), ends)
+            self._load.note(woke_s - begun_s, self._now() - woke_s)
+
+    def _work(self, events: list[BusEvent | JobDone | Written | Called], ends: Callable[[], bool]) -> None:
         shell, relaying, now = self._shell, self._relaying, self._now
         asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
-        events = self._inbox.wait(min(self._wait_s(self._due_s() - now()), longest_s))
-        poll()
-        for event in events + self._inbox.wait(0.0):
+        for event in events:
             if ends():
                 return
             if isinstance(event, JobDone):

@@ -30,17 +30,21 @@ class LiveRun:
     def sleep_until(self, mission_s: float) -> None:
         time.sleep(max(0.0, self.mission["epoch_unix_s"] + mission_s - time.time()))
 
+    def peers(self) -> dict[str, int]:
+        """The process id of each peer."""
+        names = {entry["name"] for entry in self.mission["roster"]}
+        children = Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text().split()
+        found = {Path(f"/proc/{child}/comm").read_text().strip(): int(child) for child in reversed(children)}
+        if missing := names - found.keys():
+            raise RuntimeError(f"the launcher has no process for {', '.join(sorted(missing))}")
+        return {name: found[name] for name in names}
+
     def peers_processor_s(self) -> float:
         """Processor time of all peers so far, without the launcher and the simulated radio."""
-        names = {entry["name"] for entry in self.mission["roster"]}
         ticks = 0
-        for child in Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text().split():
-            name, _, rest = Path(f"/proc/{child}/stat").read_text().partition("(")[2].rpartition(")")
-            if name in names:
-                names.remove(name)
-                ticks += sum(map(int, rest.split()[11:13]))  # utime and stime, of all its threads
-        if names:
-            raise RuntimeError(f"the launcher has no process for {', '.join(sorted(names))}")
+        for peer in self.peers().values():
+            fields = Path(f"/proc/{peer}/stat").read_text().rpartition(")")[2].split()
+            ticks += sum(map(int, fields[11:13]))  # utime and stime, of all its threads
         return ticks / os.sysconf("SC_CLK_TCK")
 
     def interrupt(self) -> None:

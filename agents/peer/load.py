@@ -1,0 +1,29 @@
+"""Measures which share of its time a peer's control loop is at work.
+
+A slow processor, a quota and other programs all raise that share. The rest of the time is the headroom for leading.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+MEMORY_S: Final = 5.0
+"""Time constant of the average."""
+
+
+class LoadGauge:
+    """An exponential moving average over the turns of a loop."""
+
+    def __init__(self) -> None:
+        self._busy = self._all = 0.0
+
+    def note(self, slept_s: float, worked_s: float) -> None:
+        """Note a turn, in which the loop slept and then worked."""
+        asleep, at_work = math.exp(-slept_s / MEMORY_S), math.exp(-worked_s / MEMORY_S)
+        self._busy = 1.0 - (1.0 - self._busy * asleep) * at_work
+        self._all = 1.0 - (1.0 - self._all) * asleep * at_work
+
+    def share(self) -> float | None:
+        """From 0 to 1; None before any time has passed."""
+        return self._busy / self._all if self._all > 0.0 else None

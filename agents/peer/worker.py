@@ -1,0 +1,94 @@
+"""Runs the computations of a live peer, such as its plans, in the time that its urgent work leaves."""
+
+from __future__ import annotations
+
+import signal
+import threading
+import traceback
+from collections.abc import Callable
+from queue import SimpleQueue
+from typing import Final, NoReturn
+
+from agents.leading.leadership import PLANNING
+from agents.peer.right_of_way import RightOfWay
+from agents.records import LogLine
+from agents.role import Compute, JobDone
+
+GIVE_UP: Final = signal.Signals.SIGRTMAX
+
+LOOK_S: Final = 1.0
+PATIENCE_LOOKS: Final = 30
+"""A job that is seen so often may hang. Looks are counted, and not seconds, because the process may be suspended."""
+
+
+class Worker:
+    """Runs jobs one after the other in the main thread (:mod:`agents.peer.right_of_way` says why).
+
+    It reports a job that seems to hang. If that job is a plan, it raises TimeoutError in it. Each report doubles its
+    patience, so a plan that is only slow succeeds in the end.
+
+    Args:
+        right_of_way: of the threads that go first.
+        deliver: takes the end of each job.
+        now: mission time, seconds.
+        record: keeps a record of this mission time, in any thread.
+    """
+
+    def __init__(
+        self,
+        right_of_way: RightOfWay,
+        deliver: Callable[[JobDone], None],
+        now: Callable[[], float],
+        record: Callable[[float, LogLine], None],
+    ) -> None:
+        self._right_of_way, self._deliver, self._now, self._record = right_of_way, deliver, now, record
+        self._jobs: SimpleQueue[Compute] = SimpleQueue()
+        self._running: Compute | None = None
+        self._overdue: Compute | None = None
+
+    def execute(self, compute: Compute) -> None:
+        """Queue a job. Any thread."""
+        self._jobs.put(compute)
+
+    def serve(self) -> NoReturn:
+        """Run jobs until the process ends. Main thread only."""
+        signal.signal(GIVE_UP, self._give_up)
+        ended = threading.Event()
+        threading.Thread(target=self._watch, args=(ended,), name="job watch", daemon=True).start()
+        try:
+            while True:
+                self._deliver(self._run(self._jobs.get()))
+        finally:
+            ended.set()
+
+    def _run(self, compute: Compute) -> JobDone:
+        result, failure = None, ""
+        with self._right_of_way.yielding():
+            begun_s = self._now()
+            try:
+                self._running = compute
+                result = compute.function(*compute.arguments)
+                self._running = None
+            except BaseException as problem:  # a policy may even call sys.exit
+                self._running = None
+                traceback.print_exc()
+                failure = f"{type(problem).__name__}: {problem}"
+        return JobDone(compute.job, result, self._now() - begun_s, failure)
+
+    def _watch(self, ended: threading.Event) -> None:
+        seen, looks, patience = None, 0, PATIENCE_LOOKS
+        while not ended.wait(LOOK_S):
+            running = self._running
+            seen, looks = running, looks + 1 if running is seen else 0
+            if running is None or looks < patience:
+                continue
+            patience *= 2
+            text = f"the job '{running.job}' has run for {looks * LOOK_S:g} s, and this peer's other jobs wait for it"
+            self._record(self._now(), LogLine(level="warning", text=text))
+            if running.job == PLANNING and (main := threading.main_thread().ident) is not None:
+                self._overdue = running
+                signal.pthread_kill(main, GIVE_UP)  # a true signal also ends a wait for a socket or a lock
+
+    def _give_up(self, *_: object) -> None:
+        if self._running is not None and self._running is self._overdue:
+            raise TimeoutError("the plan took too long, and was interrupted")

@@ -1,0 +1,116 @@
+"""Runs a live team in which each peer has a fifth of a core, and a robot leads.
+
+    python -m tests.campaigns.slow_hosts [SCENARIO] [--share 0.2]
+
+This stands in for a Raspberry Pi on each robot. It needs the right to create control groups, which root has. The base
+station is paused once, so that a robot takes over. The campaign fails if that robot loses its lease, or if a command to
+drive expires before the next one comes.
+"""
+
+from __future__ import annotations
+
+import argparse
+import math
+import os
+import sys
+import tempfile
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+from agents.peer.shell import PeerShell
+from agents.role import Drive
+from launcher import cli
+from launcher.run.hosts.kit.processor import CGROUPS, measure_speed
+from tests.figures.demo import leaders_lost
+from tests.figures.live_runs import started
+from tests.figures.trees import environment_of
+from tests.places import ROOT
+
+PERIOD_US = 10_000
+"""Of the quota. With the usual 100 ms, a peer would do the work of a control period at full speed."""
+
+WEIGHT = 3
+"""Beside other programs of this host, which a robot's computer would not have to run."""
+
+TAKEOVER = '[[faults]]\nkind = "pause"\nwho = "base"\nat_s = 4.0\nfor_s = 2.0\n'
+SPARE = "seconds left of the last command: "
+
+
+def launch() -> None:
+    """Be ``sightline``, with peers that log how much was left of each command to move when the next one came."""
+    drive, expires_s = PeerShell._drive, None
+
+    def timed(shell: PeerShell, command: Drive) -> None:
+        nonlocal expires_s
+        drive(shell, command)
+        now_s = shell._now()
+        if expires_s is not None:
+            os.write(1, f"\n{SPARE}{expires_s - now_s}\n".encode())
+        expires_s = now_s + command.for_s if any(command.velocity) else None
+
+    PeerShell._drive = timed
+    cli.main()
+
+
+@contextmanager
+def control_group(name: str, share: float) -> Iterator[Path]:
+    """A new control group with this share of a core. Yields the file that takes its processes."""
+    is_unified = (CGROUPS / "cgroup.controllers").exists()
+    group = (CGROUPS if is_unified else CGROUPS / "cpu") / f"sightline-{os.getpid()}-{name}"
+    quota_us = round(share * PERIOD_US)
+    group.mkdir()
+    try:
+        if is_unified:
+            (group / "cpu.max").write_text(f"{quota_us} {PERIOD_US}")
+            (group / "cpu.weight").write_text(str(100 * WEIGHT))
+        else:
+            (group / "cpu.shares").write_text(str(1024 * WEIGHT))
+            (group / "cpu.cfs_period_us").write_text(str(PERIOD_US))
+            (group / "cpu.cfs_quota_us").write_text(str(quota_us))
+        yield group / "cgroup.procs"
+    finally:
+        group.rmdir()
+
+
+def run_team(scenario: str, share: float, folder: Path) -> tuple[dict, list[float]]:
+    """The figures of a run, and the seconds that were left of each command."""
+    (folder / "takeover.toml").write_text(TAKEOVER)
+    command = [sys.executable, "-c", "from tests.campaigns.slow_hosts import launch; launch()", "run", scenario]
+    with ExitStack() as groups, started([*command, "--chaos", "takeover.toml"], folder, environment_of(ROOT)) as run:
+        run.sleep_until(1.0)
+        for name, process in run.peers().items():
+            groups.enter_context(control_group(name, share)).write_text(str(process))
+        metrics = run.metrics()
+    lines = [line for log in run.folder.glob("logs/*.log") for line in log.read_text().splitlines()]
+    return metrics, [float(line.removeprefix(SPARE)) for line in lines if line.startswith(SPARE)]
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("scenario", nargs="?", default="lab", help="a packaged scenario, or a file's absolute path")
+    parser.add_argument("--share", type=float, default=0.2, help="of a core for each peer; at least 0.1")
+    options = parser.parse_args()
+    try:
+        with control_group("trial", options.share):
+            print(f"Each peer has {options.share:g} cores like a Xeon of {2.0 * measure_speed():.1f} GHz.")
+    except OSError as problem:
+        parser.error(f"no control group can be made ({problem}): run this as root, with a --share of at least 0.1")
+    folder = Path(tempfile.mkdtemp(prefix="sightline-slow-"))
+    metrics, spare_s = run_team(options.scenario, options.share, folder)
+    terms, lost, late = metrics["reigns"], leaders_lost(metrics), sum(one < 0.0 for one in spare_s)
+    print("Leaders   " + ", ".join(f"{one['leader']} {one['from_s']:.1f} to {one['until_s']:.1f} s" for one in terms))
+    print(f"Leases    {lost} lost")
+    print(
+        f"Commands  {late} of {len(spare_s)} late; the least margin was {1e3 * min(spare_s, default=math.nan):.0f} ms"
+    )
+    for title, figures in (("Lateness", metrics["lateness"]), ("Planning", metrics["planning"])):
+        if figures:
+            print(f"{title}  median {1e3 * figures['median_s']:.0f} ms, at most {1e3 * figures['max_s']:.0f} ms")
+    print(f"Failures  {'; '.join(metrics['failures']) or 'none'}\nRun       {folder / 'runs/latest'}")
+    is_staged = spare_s and terms and terms[-1]["leader"] != "base"
+    return 0 if is_staged and not (lost or late or metrics["failures"]) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
