@@ -53,6 +53,9 @@ __all__ = [
 UNLINKED_S = 1.0
 """On several hosts a peer whose token has gone may still be heard over others. It is down once it is silent so long."""
 
+LOCATES_S = 5.0
+"""A robot that has just started may take so long to get its first pose, as its driver has yet to find the topics."""
+
 HEARD_KINDS = frozenset(
     {
         "heartbeat",
@@ -78,8 +81,8 @@ class PeerStatus:
     name: str
     up: bool
     mode: str
-    """As in its messages. ``starting`` before the first; ``lost`` if it spoke once and is down, or does not know
-    where it is."""
+    """As in its messages. ``starting`` before the first, and while it awaits its first pose; ``lost`` if it spoke
+    once and is down, or does not know where it is."""
     position: Point | None
     obeying: bool
     """Whether it follows a task, or the stages of a motion."""
@@ -136,6 +139,8 @@ class Status:
 @dataclass
 class _Known:
     heard_at_s: float = float("-inf")
+    locates_until_s: float = float("-inf")
+    """Until when it is no fault that this process has not had a position yet."""
     spoke: bool = False
     token: bool = False
     mode: str = "starting"
@@ -214,14 +219,18 @@ class TeamView:
         if order[0] < known.order[0] or order <= known.reports.get(subject, (-1, -1)):
             return  # late or twice
         known.reports[subject] = order
+        if order[0] > known.order[0]:
+            known.locates_until_s = now_s + LOCATES_S
         known.order, known.heard_at_s, known.spoke, known.token = max(order, known.order), now_s, True, True
         match envelope.body:
             case Heartbeat(mode=mode):
                 known.mode = mode
             case State(lost=True):
-                known.position, known.mode, known.obeying, known.driving = None, "lost", False, None
+                known.position, known.obeying, known.driving = None, False, None
+                known.mode = "starting" if now_s < known.locates_until_s else "lost"
             case State(position=position, mode=mode, progress=progress, driving=driving):
                 known.position, known.mode, known.driving = position, mode, driving
+                known.locates_until_s = float("-inf")
                 known.obeying = progress is not None if driving is None else mode not in ("waiting", "holding")
             case Intent(position=position, mode=mode, goal=goal):
                 known.position, known.mode = position, mode

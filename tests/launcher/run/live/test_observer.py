@@ -140,10 +140,19 @@ def test_a_peer_of_another_host_is_up_while_it_is_heard_over_others(mission: Mis
 
 def test_a_robot_that_does_not_know_where_it_is_is_named(view: TeamView, mission: Mission) -> None:
     view.handle(said("base", deployment(1), 1), 1.0)
-    view.handle(said("robot1", structs.replace(state((1.0, 2.0)), lost=True), 1), 1.1)
+    view.handle(said("robot1", state((1.0, 2.0)), 1), 1.0)
+    view.handle(said("robot1", structs.replace(state((1.0, 2.0)), lost=True), 2), 1.1)
     status = view.status(1.1)
     assert (status.up, status.peers[2].mode) == (2, "lost")
     assert rows_of(status, mission, 1.1)["Attention"] == "robot1 has no position; see logs/robot1.log"
+
+
+def test_a_robot_that_awaits_its_first_pose_is_named_only_if_that_takes_long(view: TeamView, mission: Mission) -> None:
+    named = []
+    for now_s in (20, 22, 24, 26):
+        view.handle(said("robot1", structs.replace(state((1.0, 2.0)), lost=True), now_s), now_s)
+        named.append(rows_of(view.status(now_s), mission, now_s).get("Attention"))
+    assert named == [None, None, None, "robot1 has no position; see logs/robot1.log"]
 
 
 def test_whoever_is_silent_is_not_up_whatever_the_token_says(view: TeamView) -> None:
