@@ -68,7 +68,7 @@ def test_the_changes_for_real_hardware_give_a_folder_that_each_host_can_check(tm
     monkeypatch.chdir("prepared")
     judged = []
     monkeypatch.setattr(robot_checks, "_is_here", "127.0.0.12".__eq__)
-    monkeypatch.setattr(robot_checks, "survey_robots", lambda robots, _: [None] * len(robots))
+    monkeypatch.setattr(robot_checks, "survey_robots", lambda robots, *_: [None] * len(robots))
     monkeypatch.setattr(robot_checks, "judge", lambda setup, _: judged.append(setup) or ())
     sightline("doctor", "robot2")
     (setup,) = judged

@@ -77,6 +77,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     from launcher.run.hosts.network_checks import check_network
     from launcher.run.hosts.robot_checks import check_robots
     from launcher.run.live.admission import check_network_table, on_network
+    from launcher.run.live.real_time_factor import simulator_domain
 
     with busy("Checking ..."):
         preparation = prepare(file, lambda text: tell(text, err), opened.read if opened else None)
@@ -89,7 +90,8 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         yield from check_network(mission, preparation.environment, wait_s, partial(check_kit, preparation, mission))
     else:
         yield Finding("ports", f"{len(mission.processes)} are free on this machine")
-    yield from check_robots(preparation.scenario, preparation.mission, preparation.environment, wait_s)
+    follows_clock = simulator_domain(mission) is not None
+    yield from check_robots(preparation.scenario, mission, preparation.environment, wait_s, follows_clock=follows_clock)
     if not preparation.scenario.network.hosts:  # last, because by now the robots have appeared
         yield from check_kit(preparation, mission)
 

@@ -24,7 +24,9 @@ from launcher.run.hosts.ros2.survey import RobotSetup, wrong
 from planning.environment import Environment
 
 
-def check_robots(scenario: Scenario, mission: Mission, plan: Environment, wait_s: float) -> Iterator[Finding]:
+def check_robots(
+    scenario: Scenario, mission: Mission, plan: Environment, wait_s: float, *, follows_clock: bool = False
+) -> Iterator[Finding]:
     """Listen to the ROS 2 robots whose peers run on this machine. Nothing is published, so nothing moves.
 
     Args:
@@ -32,6 +34,7 @@ def check_robots(scenario: Scenario, mission: Mission, plan: Environment, wait_s
         mission: has their drivers, sensors and starts.
         plan: the team's map.
         wait_s: longest wait for the robots to appear.
+        follows_clock: whether the team will follow a simulator's ``/clock``, so that any pace is right.
     """
     hosts, robots = scenario.network.hosts, []
     for name, choice in mission.drivers.items():
@@ -42,7 +45,7 @@ def check_robots(scenario: Scenario, mission: Mission, plan: Environment, wait_s
             yield Finding(name, text, careful=True)
         else:
             robots.append(Ros2Options(name, **choice.options))
-    for options, survey in zip(robots, survey_robots(robots, wait_s), strict=True):
+    for options, survey in zip(robots, survey_robots(robots, wait_s, follows_clock), strict=True):
         if isinstance(survey, str):
             yield wrong(options.name, survey)
         else:

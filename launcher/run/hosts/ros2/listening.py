@@ -37,12 +37,13 @@ KEPT: Final = 200
 """Messages of a topic between two looks, so that a slow machine does not make a robot seem slow."""
 
 
-def survey_robots(robots: Sequence[Ros2Options], wait_s: float) -> list[RobotSurvey | str]:
+def survey_robots(robots: Sequence[Ros2Options], wait_s: float, follows_clock: bool = False) -> list[RobotSurvey | str]:
     """The survey of each robot, or why its domain cannot be joined.
 
     Args:
         robots: how each one is reached.
         wait_s: longest wait for the robots to appear, before the listening begins.
+        follows_clock: whether the team will follow a simulator's ``/clock``, so that any pace is right.
     """
     with ExitStack() as stack:
         nodes: list[GraphNode | str] = []
@@ -54,7 +55,8 @@ def survey_robots(robots: Sequence[Ros2Options], wait_s: float) -> list[RobotSur
                 nodes.append(str(problem))
         _await_robots([node for node in nodes if not isinstance(node, str)], wait_s)
         ears = [
-            node if isinstance(node, str) else _Listener(node, one) for node, one in zip(nodes, robots, strict=True)
+            node if isinstance(node, str) else _Listener(node, one, follows_clock)
+            for node, one in zip(nodes, robots, strict=True)
         ]
         listeners, until_s = [one for one in ears if not isinstance(one, str)], time.monotonic() + LISTENS_S
         while listeners and time.monotonic() < until_s:
@@ -103,8 +105,11 @@ class _Topic:
 class _Listener:
     """Of one robot."""
 
-    def __init__(self, node: GraphNode, options: Ros2Options) -> None:
+    def __init__(self, node: GraphNode, options: Ros2Options, follows_clock: bool) -> None:
         self._node, self._options, self._locator = node, options, Locator(node, options)
+        self._follows_clock = follows_clock
+        if follows_clock:
+            self._locator.clock.trust_pace()
         self._topics: list[tuple[str, _Topic]] = []
         self._pose: Pose | str = ""
         self._scan: Scan | None = None
@@ -142,8 +147,9 @@ class _Listener:
         stamp = self._locator.header.at(now_s)["stamp"]
         self._before_s, self._robot_s = self._robot_s, stamp["sec"] + 1e-9 * stamp["nanosec"]
         self._ahead_s = self._robot_s - time.time() if self._robot_s else None
+        team_s = self._locator.clock.now_s(now_s) if self._follows_clock else now_s  # rates count in the team's time
         for name, topic in self._topics:
-            self._drain(name, topic, now_s)
+            self._drain(name, topic, team_s)
 
     def survey(self) -> RobotSurvey:
         """All that has been heard. The map is read only now, since a large one takes seconds."""

@@ -6,18 +6,22 @@ import threading
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from agents.ros2.messages import message
+from agents.ros2.options import Ros2Options
 from agents.ros2.transport import open_node
 from launcher.describe.scenario_file.ground import Ground
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import parse_scenario
 from launcher.run.hosts.robot_checks import check_robots
 from launcher.run.hosts.ros2 import listening
+from launcher.run.hosts.ros2.survey import ODOMETRY
 from protocol.buses.zenoh_settings import free_endpoints
+from tests.agents.ros2.stand_ins import EXAMPLE, Domain
 from tests.launcher.describe.starter.test_places import offices
 from tests.launcher.run.hosts.ros2.stock_robot import StockRobot
 from tests.processes.test_rmw_zenoh import open_router
@@ -47,6 +51,26 @@ def router(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> I
     (endpoint,) = free_endpoints(1)
     with open_router(endpoint):
         yield endpoint
+
+
+@pytest.mark.parametrize(("follows_clock", "rate_hz"), [(True, 20.0), (False, 5.0)])
+def test_a_slow_simulator_is_a_fault_only_if_the_team_cannot_follow_it(monkeypatch, follows_clock, rate_hz):
+    domain, real_s = Domain(), 0.0
+    domain.other_domains = set
+    clock, odometry = domain.publisher("/clock", "rosgraph_msgs/Clock"), domain.publisher("/robot1/odom", ODOMETRY)
+
+    def step(_):
+        nonlocal real_s
+        real_s += 0.2
+        stamp = EXAMPLE.stamp(0.25 * real_s)
+        clock.write(message("rosgraph_msgs/Clock", clock=stamp))
+        odometry.write(message(ODOMETRY, header={"stamp": stamp}))
+
+    monkeypatch.setattr(listening, "time", SimpleNamespace(monotonic=lambda: real_s, time=lambda: real_s, sleep=step))
+    monkeypatch.setattr(listening, "open_node", lambda *_: domain)
+    (survey,) = listening.survey_robots([Ros2Options("robot1", use_sim_time=True)], 0.0, follows_clock)
+    assert ("set its real-time factor to 1" in survey.caveat) is not follows_clock
+    assert survey.heard["/robot1/odom"].rate_hz == pytest.approx(rate_hz)
 
 
 @pytest.mark.long
