@@ -87,16 +87,19 @@ class DataBus:
             self._lanes[lane] = SimpleQueue()
             _spawn(self._publish_reliably, self._lanes[lane], priority, REDIAL_S * has_restarted)
         senders, remote = "*" if is_end else name, zenoh.Locality.REMOTE
-        for expression, handle in (
-            (keys.Address(team, "*", keys.CARRY, to=name).key, self._hear),
-            (keys.data_key(team, senders, MAYDAY, "**"), partial(self._take, maydays=True)),
-            (keys.data_key(team, senders, "**"), partial(self._take, maydays=False)),
-        ):
+        readers: dict[str, Callable[[Any], None]] = {
+            keys.data_key(team, senders, MAYDAY, "**"): partial(self._take, maydays=True),
+            keys.data_key(team, senders, "**"): partial(self._take, maydays=False),
+        }
+        if relay is None:
+            readers[keys.Address(team, "*", keys.CARRY, to=name).key] = self._hear
+        else:
+            _spawn(self._hear_relayed)
+        for expression, handle in readers.items():
             ring: Any = zenoh.handlers.RingChannel(MOST_WAITING)
             _spawn(_read, session.declare_subscriber(expression, ring, allowed_origin=remote), handle)
         _spawn(_read, session.declare_queryable(keys.texts_key(team, name), zenoh.handlers.RingChannel(16)), self._tell)
         _spawn(self._keep_time)
-        _spawn(self._hear_relayed)
 
     def put(self, channel: str, payload: bytes) -> None:
         """Send a message of the peer itself."""
