@@ -42,6 +42,9 @@ DATA = "data"
 PEERS = "@peers1"
 """Stands in place of :data:`VERSION` in the keys under which peers get each other's :data:`REPEATED_KINDS`."""
 
+OWN = "@own1"
+"""Stands in place of :data:`VERSION` in the keys under which a peer that relays publishes only its own messages."""
+
 REPEATED_KINDS = frozenset({"state", "confirmation", "range_digest"})
 """Kinds that every voter repeats at a fixed rate for programs that watch. The other peers get only the changes and slow
 repetitions, so a robot that stands costs them little."""
@@ -95,9 +98,15 @@ def among_peers(key: str) -> str:
     return key.replace(f"/{VERSION}/", f"/{PEERS}/", 1)
 
 
+def without_echoes(key: str) -> str:
+    """The key under which the messages of this key come from their speaker alone, where peers relay."""
+    team, _, rest = key.split("/", 2)
+    return f"{team}/{OWN}/{rest}"
+
+
 def for_programs(key: str) -> str:
-    """The reverse of :func:`among_peers`; any other key stays as it is."""
-    return key.replace(f"/{PEERS}/", f"/{VERSION}/", 1)
+    """The reverse of :func:`among_peers` and :func:`without_echoes`; any other key stays as it is."""
+    return key.replace(f"/{PEERS}/", f"/{VERSION}/", 1).replace(f"/{OWN}/", f"/{VERSION}/", 1)
 
 
 def everything(team: str) -> str:

@@ -86,8 +86,7 @@ The other messages coordinate the team. The person's peer is named `agent`.
 
 Every peer is a zenoh peer. All that it publishes under `<team>/{version}` is JSON (encoding `application/json`).
 To listen or to give an order you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
-Connect to each peer whose messages you want: `runs/<name>/mission.json` lists their endpoints. One connection suffices
-if the peers [relay messages](../radio.md#relaying).
+[Subscribing](#subscribing) shows how to get each message once.
 
 A team with [keys](../keys.md) accepts only senders that have a key. Each message then carries a signature beside the
 payload.
@@ -107,6 +106,36 @@ replaces the one before, so a slow reader may skip to the last. The mission file
 Among themselves, peers send `state`, `confirmation` and `range_digest` under `<team>/@peers1/`, and leave out most
 repetitions there. `<team>/**` does not match these keys, and programs do not need them.
 
+## Subscribing
+
+`mission` is the content of `runs/<name>/mission.json`. This program gets the whole team's messages, each once:
+
+```python
+config = zenoh.Config()
+config.insert_json5("mode", '"client"')
+config.insert_json5("scouting/multicast/enabled", "false")
+config.insert_json5("connect/endpoints", json.dumps([one["endpoint"] for one in mission["roster"] if one["endpoint"]]))
+with zenoh.open(config) as session:
+    for sample in session.declare_subscriber(f"{{mission['team']}}/{version}/**"):
+        print(sample.key_expr, json.loads(sample.payload.to_bytes())["body"])
+```
+
+A zenoh client connects to the first peer that answers, and to another if that peer dies. It may miss or repeat some
+messages during the change. Start it after the team, and leave `connect/timeout_ms` alone: with -1, a client waits for
+the first endpoint for ever.
+
+Where peers [relay messages](../radio.md#relaying), you have this choice:
+
+| mode | subscribe under | each message arrives | in a split team, you hear |
+|---|---|---|---|
+| `client` | `<team>/{version}/` | once; some kinds at a [lower rate](#who-gets-what) | the part with your peer |
+| `peer` | `<team>/{own}/` | once, from its sender, at the full rate | each peer that you reach |
+| `peer` | `<team>/{version}/` | from every peer that has it | each part that you reach |
+
+Mode `peer` connects to all endpoints, which loads the radio of a team on several hosts. Copies of a message have the
+same `sender`, `incarnation` and `sequence`. Only peers that relay publish under `{own}`, and a signature there is
+that of the key with `{version}`.
+
 ## Who gets what
 
 Where peers [relay messages](../radio.md#relaying), each kind goes only to the peers that need it. A link sends the rows
@@ -124,10 +153,7 @@ A subscriber that joins late need not wait for repetitions. Every peer answers q
 message of each of these kinds, if that is at most {stands_for:g} seconds old: {standing}.
 
 ```python
-config = zenoh.Config()
-config.insert_json5("scouting/multicast/enabled", "false")
-config.insert_json5("connect/endpoints", json.dumps([peer["endpoint"] for peer in mission["roster"]]))
-with zenoh.open(config) as session:
+with zenoh.open(config) as session:  # as for subscribing
     for reply in session.get(f"{{mission['team']}}/{version}/**", target=zenoh.QueryTarget.ALL, timeout=1.0):
         print(reply.ok.key_expr, json.loads(reply.ok.payload.to_bytes())["body"])
 ```
@@ -314,6 +340,7 @@ def _page() -> str:
         keys=markdown_table(("key", "publisher", "rate", "content"), rows),
         operator=keys.OPERATOR,
         version=keys.VERSION,
+        own=keys.OWN,
         standing=", ".join(f"`{kind}`" for kind in BODIES if kind in messages.STANDING_KINDS),
         stands_for=messages.STANDS_FOR_S,
         envelope="envelope",

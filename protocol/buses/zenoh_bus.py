@@ -17,6 +17,8 @@
   is not repeated, so a bus that needs it asks again every second until it has it.
 - *Peers that pass messages on* (:mod:`protocol.relaying`) use this bus only for programs, and for frames that UDP does
   not carry. They do not ask, and answer for all whom they have heard.
+- *Echoes*: such a peer also publishes what it hears, so that a program needs only one link. A listener with a link to
+  every peer would get each message from all of them. It subscribes under :data:`protocol.keys.OWN` instead.
 """
 
 from __future__ import annotations
@@ -33,14 +35,13 @@ import zenoh
 
 from protocol import keys
 from protocol.buses.bus import Deliver, PeerAppeared, PeerVanished, Received, Refused
+from protocol.buses.demand import Demand
 from protocol.buses.zenoh_settings import ANSWERS_MS, BusUnavailable, free_endpoints, open_session
 from protocol.credentials.holders import REPLAYED
 from protocol.messages import (
-    BODIES,
     LASTING_KINDS,
     MAXIMUM_PAYLOAD_BYTES,
     OPERATORS_KINDS,
-    PERIODIC_KINDS,
     STANDING_KINDS,
     STANDS_FOR_S,
 )
@@ -60,6 +61,9 @@ ECHO_EVERY_S: Final = 0.1
 POLL_BESIDE_FRAMES_S: Final = 0.1
 """Time between two polls where frames bring everything but tokens and operators' orders."""
 
+POLL_WITHOUT_ECHOES_S: Final = 0.04
+"""Time between two polls of a listener that takes no echoes. It only shows the team, and no peer waits for it."""
+
 MOST_WAITING: Final = 1024
 """Most messages of one expression that wait to be read."""
 
@@ -73,8 +77,6 @@ MOST_REFUSALS: Final = 256
 """Most speakers and reasons whose refused publications are counted."""
 
 _TASK_KINDS: Final = frozenset({"deployment", "acting_tasks"})
-
-_FREQUENT_KINDS: Final = PERIODIC_KINDS | {"vote", "ranges", "range_reply"}
 
 _FRAME: Final = zenoh.Encoding.APPLICATION_OCTET_STREAM
 
@@ -106,6 +108,7 @@ class ZenohBus:
         kinds: frozenset[str] | None,
         identity: Identity | None = None,
         operator: bool = False,
+        echoes: bool = True,
     ) -> None:
         self.team = team
         self.name = name
@@ -119,7 +122,7 @@ class ZenohBus:
         self._deliver = deliver
         self._kinds = kinds
         self._identity = identity
-        self._operator = operator
+        self._operator, self._takes_echoes = operator, echoes
         self._open = True
         self._declared: list[Any] = []
         self._sources: list[tuple[Take, Callable[[Any], None]]] = [(self._next_answer, self._hear_answer)]
@@ -137,10 +140,8 @@ class ZenohBus:
         self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
         """Standing key → time, payload and seal of its last publication; None: it is this peer's own."""
         self._asked_s, self._polled_s = time.monotonic(), 0.0
-        self._offers: dict[str, Any] = {}
-        """Kind → a publisher that only tells whether a program subscribes to that kind."""
-        self._unwanted = frozenset[str]()
-        """Frequent kinds to which no program subscribed at the last look. They are neither signed nor put."""
+        spaces = (keys.VERSION, keys.OWN) if self._passes_on else ()
+        self._demands = {space: Demand(session, team, space) for space in spaces}
         self._leaving = threading.Event()
         self._left = threading.Event()
 
@@ -158,6 +159,7 @@ class ZenohBus:
         identity: Identity | None = None,
         answers_ms: int = ANSWERS_MS,
         polls: bool = True,
+        echoes: bool = True,
     ) -> ZenohBus:
         """Join a team. Returns at once; links come up as peers start, and :class:`PeerAppeared` reports each.
 
@@ -174,6 +176,8 @@ class ZenohBus:
             identity: signs what is published, and judges what arrives; None: nobody is authenticated.
             answers_ms: how long a dial waits for an answer.
             polls: whether a thread of the bus polls. If not, the caller calls :meth:`poll` every :attr:`poll_every_s`.
+            echoes: False: receive each message only from its speaker. That is for an operator who dials every peer of
+                a team that relays.
 
         Raises:
             BusUnavailable: a name or an endpoint is malformed, or the port to listen on is not available.
@@ -185,7 +189,7 @@ class ZenohBus:
                     f"a letter first, and not '{keys.OPERATOR}'"
                 )
         session = open_session(listen, connect, identity, answers_ms=answers_ms)
-        bus = cls(session, team, name, deliver, None if kinds is None else frozenset(kinds), identity, operator)
+        bus = cls(session, team, name, deliver, None if kinds is None else frozenset(kinds), identity, operator, echoes)
         bus._declare(peer=not operator)
         workers = [threading.Thread(target=bus._read, name="zenoh bus reads", daemon=True)] if polls else []
         if bus._passes_on:
@@ -198,15 +202,18 @@ class ZenohBus:
 
     def publish(self, key: str, payload: bytes) -> None:
         """Send to all linked listeners; a listener whose queue is full misses the message."""
-        self._put(key, payload, None, to_peers=not self._passes_on)
+        self._say(key, payload, to_peers=True)
 
     def repeat(self, key: str, payload: bytes) -> None:
         """Send one of :data:`protocol.keys.REPEATED_KINDS` to the programs that watch, and not to the other peers."""
-        self._put(key, payload, None)
+        self._say(key, payload, to_peers=False)
 
     def echo(self, key: str, payload: bytes, seal: bytes) -> None:
         """Publish what somebody else has said, with its seal, for programs that watch. Returns at once."""
-        self._echoes.append((key, payload, seal))
+        kind, _ = keys.route(key)
+        self._remember(kind, key, payload, seal)
+        if self._passes_on and kind not in self._demands[keys.VERSION].unwanted:
+            self._echoes.append((key, payload, seal))
 
     def _echo_all(self) -> None:
         """Publish echoes in batches until the bus is closed.
@@ -215,18 +222,33 @@ class ZenohBus:
         message that it hears, and read its votes too late.
         """
         while not self._leaving.wait(ECHO_EVERY_S):
-            for _ in range(len(self._echoes)):
-                self._put(*self._echoes.popleft())
+            batch = [self._echoes.popleft() for _ in range(len(self._echoes))]
+            if batch and self._demands[keys.VERSION].exists():
+                for key, payload, seal in batch:
+                    self._put((key,), key, payload, seal)
 
-    def _put(self, key: str, payload: bytes, seal: bytes | None, *, to_peers: bool = False) -> None:
+    def _say(self, key: str, payload: bytes, *, to_peers: bool) -> None:
+        """Publish a message of this peer under each of its keys that may have a subscriber."""
         kind, _ = keys.route(key)
+        self._remember(kind, key, payload, None)
+        if self._passes_on and kind != keys.HOP:
+            under = {keys.VERSION: key, keys.OWN: keys.without_echoes(key)}
+            expressions = [under[space] for space, demand in self._demands.items() if kind not in demand.unwanted]
+        else:
+            expressions = [keys.among_peers(key), key] if to_peers and kind in keys.REPEATED_KINDS else [key]
+        self._put(expressions, key, payload, None)
+
+    def _remember(self, kind: str, key: str, payload: bytes, seal: bytes | None) -> None:
         if kind in STANDING_KINDS or kind in LASTING_KINDS:
             self._said[key] = (time.monotonic(), payload, seal)
-        if kind in self._unwanted or not self.may_send():
+
+    def _put(self, expressions: Sequence[str], key: str, payload: bytes, seal: bytes | None) -> None:
+        if not expressions or not self.may_send():
             return
+        kind, _ = keys.route(key)
         attachment = self._seal(key, payload) if seal is None and kind != keys.HOP else seal or None
         try:
-            for expression in (keys.among_peers(key), key) if to_peers and kind in keys.REPEATED_KINDS else (key,):
+            for expression in expressions:
                 self._keep_route(expression)
                 self._session.put(
                     expression,
@@ -240,12 +262,9 @@ class ZenohBus:
             self.dropped += 1
 
     def subscribed_kinds(self) -> frozenset[str]:
-        """The kinds to which programs subscribe at this peer. Only for a peer that passes messages on."""
-        with suppress(zenoh.ZError):  # the session is closed
-            wanted = frozenset(kind for kind, offer in self._offers.items() if offer.matching_status.matching)
-            self._unwanted = _FREQUENT_KINDS - wanted
-            return wanted
-        return frozenset()
+        """The kinds whose echoes programs want from this peer. A peer that passes messages on asks regularly."""
+        wanted = {space: demand.look() for space, demand in self._demands.items()}
+        return wanted.get(keys.VERSION, frozenset())
 
     @property
     def session(self) -> Any:
@@ -255,6 +274,8 @@ class ZenohBus:
     @property
     def poll_every_s(self) -> float:
         """Longest time that should pass between two calls of :meth:`poll`."""
+        if not self._takes_echoes:
+            return POLL_WITHOUT_ECHOES_S
         return POLL_BESIDE_FRAMES_S if self._passes_on else reading_period_s(len(self._linked), passes_on=False)
 
     def poll(self) -> None:
@@ -279,7 +300,8 @@ class ZenohBus:
 
     def _declare(self, *, peer: bool) -> None:
         session, remote = self._session, zenoh.Locality.REMOTE
-        for expression in _expressions(self.team, self.name, self._kinds, peer=peer):
+        expressions = _expressions(self.team, self.name, self._kinds, peer=peer)
+        for expression in expressions if self._takes_echoes else map(keys.without_echoes, expressions):
             subscriber = session.declare_subscriber(expression, _ring(), allowed_origin=remote)
             if keys.route(expression)[0] == keys.HOP:
                 self._declared.append(subscriber)
@@ -294,9 +316,6 @@ class ZenohBus:
             self._declared.append(queries)
             # In a thread of its own: an answer uses its query's congestion control, and so may block on a stuck asker.
             threading.Thread(target=self._answer_all, args=(queries,), name="zenoh bus answers", daemon=True).start()
-        for kind in sorted(BODIES.keys() - OPERATORS_KINDS) if self._passes_on else ():
-            expression = f"{keys.Address(self.team, '*', kind).key}/**"
-            self._offers[kind] = session.declare_publisher(expression, allowed_destination=remote)
         liveliness = session.liveliness()
         self._listen(liveliness.declare_subscriber(keys.tokens(self.team), _ring(), history=True), self._notice)
         if peer:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import json
 import time
 from contextlib import ExitStack, closing
 from types import SimpleNamespace
 
 import pytest
+import zenoh
 from msgspec import structs
 
 from agents.peer.live_relay import LiveRelay
@@ -19,6 +21,7 @@ from protocol.credentials.identity import Identity
 from protocol.keys import Address
 from protocol.relaying.relaying_bus import HEARD_KINDS
 from tests.missions import make_mission
+from tests.processes.manual_programs import SUBSCRIBING
 from tests.processes.test_protected_bus import keys_in, wait_for
 
 pytestmark = pytest.mark.processes
@@ -34,7 +37,7 @@ class Peer:
     """Its mind only listens to states, and it hears only the peers next to it."""
 
     def __init__(self, stack, mission, name, folder):
-        self.heard, identity = [], Identity(folder, name, NAMES[:-1])
+        self.heard, self.is_deaf, identity = [], False, Identity(folder, name, NAMES[:-1])
         self.bus = ZenohBus.open(
             mission.team,
             name,
@@ -48,7 +51,7 @@ class Peer:
         self.relay = LiveRelay(
             mission, 0, self.bus, SimpleNamespace(hears={"state"}), deliver=self.heard.append, now=time.monotonic,
             record=lambda *_: None, identity=identity,
-            passes=lambda other: abs(NAMES.index(other) - NAMES.index(name)) == 1,
+            passes=lambda other: not self.is_deaf and abs(NAMES.index(other) - NAMES.index(name)) == 1,
         )  # fmt: skip
         stack.callback(self.relay.close)
         self._number = 0
@@ -92,6 +95,51 @@ def test_a_program_at_one_end_gets_a_kind_that_no_peer_there_needs_as_signed_jso
     encoding, key, payload, seal = samples[0]
     assert (encoding, key, visitor.judge(key, payload, seal)) == ("application/json", vote, "")
     assert not [event for peer in peers.values() for event in peer.heard if isinstance(event, Received | Refused)]
+
+
+def hear_votes(mission, peers, speakers, heard):
+    """Let peers vote until five different new votes of each are among the keys and payloads that ``heard`` returns."""
+    votes, before = {name: Address(mission.team, name, "vote", to="robot2").key for name in speakers}, set(heard())
+
+    def are_heard():
+        for name, vote in votes.items():
+            peers[name].say(vote)
+        new = [key for key, _ in set(heard()) - before]
+        return all(new.count(vote) >= 5 for vote in votes.values())
+
+    wait_for(are_heard, f"the votes of {speakers}")
+
+
+@pytest.mark.long
+def test_the_manuals_subscriber_gets_each_message_once_and_outlives_its_peer(row):
+    (mission, peers, visitor), heard = row, []
+    endpoints = [*free_endpoints(1), "", *mission.endpoints]  # a dead peer, and a person without a device
+    roster = [{"endpoint": endpoint.replace("tcp/", "tls/")} for endpoint in endpoints]
+    program = {"json": json, "zenoh": zenoh, "mission": {"roster": roster}}
+    exec(SUBSCRIBING.partition("with zenoh.open")[0], program)
+    for place, value in visitor.settings.items():
+        program["config"].insert_json5(place, json.dumps(value))
+    with zenoh.open(program["config"]) as session:
+        session.declare_subscriber(
+            f"{mission.team}/v1/**", lambda one: heard.append((str(one.key_expr), bytes(one.payload)))
+        )
+        hear_votes(mission, peers, NAMES, heard.copy)
+        assert len(so_far := heard.copy()) == len(set(so_far))
+        peers["base"].bus.close()
+        hear_votes(mission, peers, NAMES[1:], heard.copy)
+
+
+def test_on_one_host_the_launcher_hears_both_parts_of_a_split_team_and_no_peer_fetches_anything_for_it(row):
+    (mission, peers, visitor), watched = row, []
+
+    def heard():
+        return [(event.key, event.payload) for event in watched if isinstance(event, Received)]
+
+    peers["robot1"].is_deaf = True
+    with closing(watch_team(structs.replace(mission, meeting=""), "robot2", watched.append, {"vote"}, visitor)):
+        hear_votes(mission, peers, NAMES, heard)
+        assert not any(peer.bus.subscribed_kinds() for peer in peers.values())
+    assert not any(isinstance(event, Refused) for event in watched)
 
 
 @pytest.mark.long

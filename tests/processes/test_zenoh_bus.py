@@ -21,7 +21,7 @@ from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
 from protocol.carrying.channels import LONGEST_BYTES
 from protocol.messages import MAXIMUM_PAYLOAD_BYTES, Envelope, Heartbeat, decode, encode
-from tests.places import ROOT
+from tests.processes.manual_programs import QUERYING
 
 pytestmark = pytest.mark.processes
 
@@ -220,16 +220,16 @@ def test_other_programs_may_ask_as_the_page_on_messages_says(
     stack: ExitStack, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(zenoh_bus, "STANDS_FOR_S", 1e6)
-    page = (ROOT / "docs/messages/README.md").read_text()
-    program = page.partition("```python\n")[2].partition("```")[0]
-    endpoints = free_endpoints(2)
+    endpoints, ears = free_endpoints(2), []
     for i in range(2):
-        bus, _ = join(stack, f"r{i}", endpoints, i)
+        bus, ear = join(stack, f"r{i}", endpoints, i)
+        ears.append(ear)
         body = Heartbeat(role="robot", mode="waiting")
         envelope = Envelope(sender=f"r{i}", incarnation=0, sequence=0, sent_at_s=0.0, body=body)
         bus.publish(f"{TEAM}/v1/r{i}/heartbeat", encode(envelope))
+    ears[0].wait_for(PeerAppeared("r1"))  # the program asks through the first peer
     mission = {"team": TEAM, "roster": [{"endpoint": endpoint} for endpoint in endpoints]}
-    exec(program, {"json": json, "zenoh": zenoh, "mission": mission})
+    exec(QUERYING, {"json": json, "zenoh": zenoh, "mission": mission})
     said = "{'kind': 'heartbeat', 'role': 'robot', 'mode': 'waiting'}"
     assert sorted(capsys.readouterr().out.splitlines()) == [f"{TEAM}/v1/r{i}/heartbeat {said}" for i in range(2)]
 
@@ -238,15 +238,14 @@ def test_the_map_is_said_once_and_told_to_who_asks_for_it(
     stack: ExitStack, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(zenoh_bus, "STANDS_FOR_S", 0.0)
-    program = (ROOT / "docs/messages/README.md").read_text().partition("```python\n")[2].partition("```")[0]
     endpoints = free_endpoints(1)
     bus, _ = join(stack, "r0", endpoints, 0)
     for kind in ("heartbeat", "map"):
         bus.publish(f"{TEAM}/v1/r0/{kind}", b'{"body": "..."}')
     mission = {"team": TEAM, "roster": [{"endpoint": endpoint} for endpoint in endpoints]}
     for key in ("/**", "/*/map"):
-        assert "/**" in program
-        exec(program.replace("/**", key), {"json": json, "zenoh": zenoh, "mission": mission})
+        assert "/**" in QUERYING
+        exec(QUERYING.replace("/**", key), {"json": json, "zenoh": zenoh, "mission": mission})
     assert capsys.readouterr().out == f"{TEAM}/v1/r0/map ...\n", "long as it is, it does not come unasked"
 
 

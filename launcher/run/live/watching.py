@@ -26,6 +26,8 @@ LOOK_S: Final = 0.5
 def watch_team(mission: Mission, name: str, deliver: Deliver, kinds: Collection[str], identity: Identity | None) -> Bus:
     """Join a team as an operator. On several hosts that takes one link, since each would cross the radio.
 
+    On one host each peer is heard directly, and none has to echo. So both parts of a split team stay in view.
+
     Args:
         mission: of the running team.
         name: of the operator.
@@ -35,7 +37,7 @@ def watch_team(mission: Mission, name: str, deliver: Deliver, kinds: Collection[
     """
     join = partial(ZenohBus.open, mission.team, name, None, operator=True, kinds=kinds, identity=identity)
     if not mission.meeting:
-        return join(mission.endpoints, deliver)
+        return join(mission.endpoints, deliver, echoes=not mission.is_relayed)
     return OnePeerBus(join, [entry.endpoint for entry in (mission.base_station, *mission.robots)], deliver)
 
 
