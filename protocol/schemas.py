@@ -116,7 +116,8 @@ config.insert_json5("mode", '"client"')
 config.insert_json5("scouting/multicast/enabled", "false")
 config.insert_json5("connect/endpoints", json.dumps([one["endpoint"] for one in mission["roster"] if one["endpoint"]]))
 with zenoh.open(config) as session:
-    for sample in session.declare_subscriber(f"{{mission['team']}}/{version}/**"):
+    subscriber = session.declare_subscriber(f"{{mission['team']}}/{version}/**")
+    for sample in subscriber:
         print(sample.key_expr, json.loads(sample.payload.to_bytes())["body"])
 ```
 

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import json
+import threading
 import time
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, nullcontext
 from types import SimpleNamespace
 
 import pytest
@@ -30,7 +31,7 @@ NAMES = ("base", "robot1", "robot2", "agent")
 
 
 def text(number):
-    return b'{"incarnation": 0, "sequence": %d}' % number
+    return b'{"incarnation": 0, "sequence": %d, "body": %d}' % (number, number)
 
 
 class Peer:
@@ -115,14 +116,23 @@ def test_the_manuals_subscriber_gets_each_message_once_and_outlives_its_peer(row
     (mission, peers, visitor), heard = row, []
     endpoints = [*free_endpoints(1), "", *mission.endpoints]  # a dead peer, and a person without a device
     roster = [{"endpoint": endpoint.replace("tcp/", "tls/")} for endpoint in endpoints]
-    program = {"json": json, "zenoh": zenoh, "mission": {"roster": roster}}
-    exec(SUBSCRIBING.partition("with zenoh.open")[0], program)
-    for place, value in visitor.settings.items():
-        program["config"].insert_json5(place, json.dumps(value))
-    with zenoh.open(program["config"]) as session:
-        session.declare_subscriber(
-            f"{mission.team}/v1/**", lambda one: heard.append((str(one.key_expr), bytes(one.payload)))
-        )
+    stack = ExitStack()
+
+    def open_with_keys(config):
+        for place, value in visitor.settings.items():
+            config.insert_json5(place, json.dumps(value))
+        return nullcontext(stack.enter_context(zenoh.open(config)))  # the program ends when the test closes this
+
+    names = {
+        "json": json,
+        "zenoh": SimpleNamespace(Config=zenoh.Config, open=open_with_keys),
+        "mission": {"team": mission.team, "roster": roster},
+        "print": lambda key, body: heard.append((str(key), body)),
+    }
+    program = threading.Thread(target=exec, args=(SUBSCRIBING, names), daemon=True)
+    with stack:
+        stack.callback(program.join)
+        program.start()
         hear_votes(mission, peers, NAMES, heard.copy)
         assert len(so_far := heard.copy()) == len(set(so_far))
         peers["base"].bus.close()
