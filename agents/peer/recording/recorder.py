@@ -141,13 +141,26 @@ class RerunRecorder:
         peer: name of this process's peer; the recording's properties list it with its file.
         indexed: whether the file ends with an index. That grows in memory until the end, by some 50 MB in an hour of
             one peer. Merging adds the index to a file that has none.
+        in_bulk: whether rows may wait for a minute, because nobody needs the file of a killed process. The file and its
+            index are then much smaller.
 
     Raises:
         OSError: the file cannot be created.
     """
 
-    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str, indexed: bool = True) -> None:
-        self._file = RecordingFile(file, team=team, recording_id=recording_id, peer=peer, indexed=indexed)
+    def __init__(
+        self,
+        file: Path | Served,
+        *,
+        team: str,
+        recording_id: str,
+        peer: str,
+        indexed: bool = True,
+        in_bulk: bool = False,
+    ) -> None:
+        self._file = RecordingFile(
+            file, team=team, recording_id=recording_id, peer=peer, indexed=indexed, in_bulk=in_bulk
+        )
         self._plan: Environment | None = None
         self._revision = (0, 0)
         self._roles: dict[str, str] = {}
@@ -319,7 +332,8 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(f"{record.sender} on {record.channel}: {said}", level=level))
             case LogLine():
                 self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=LEVELS[record.level]))
-        if isinstance(record, Decision | Directed | LogLine | Mishap | TopologyChange | TreeAnswer):
+        is_urgent = isinstance(record, Decision | Directed | LogLine | Mishap | TopologyChange | TreeAnswer)
+        if is_urgent and not self._file.in_bulk:
             self._file.write(f"{JOURNAL}/{peer}", journal_columns)  # not the drawings: a host in trouble logs much
         self._file.flush(now=isinstance(record, LogLine) and record.level == "error")
 

@@ -30,6 +30,12 @@ DRAW_PERIOD_S: Final = 2.0
 """Wall time between two writes of the drawings in a file. A write costs the same for few rows as for many, and a peer
 has a dozen."""
 
+BULK_PERIOD_S: Final = 60.0
+"""Wall time between two writes in bulk. Each write of an entity takes kilobytes of the file, and of its index."""
+
+MOST_ROWS: Final = 1000
+"""So many rows of one kind are written without waiting any longer."""
+
 STALLED_S: Final = 5.0
 """Wall time. A file that is being closed and does not grow for so long is given up."""
 
@@ -52,14 +58,25 @@ class RecordingFile:
         OSError: the file cannot be created.
     """
 
-    def __init__(self, file: Path | Served, *, team: str, recording_id: str, peer: str, indexed: bool = True) -> None:
+    def __init__(
+        self,
+        file: Path | Served,
+        *,
+        team: str,
+        recording_id: str,
+        peer: str,
+        indexed: bool = True,
+        in_bulk: bool = False,
+    ) -> None:
+        self.in_bulk = in_bulk
+        self._flush_period_s = BULK_PERIOD_S if in_bulk else FLUSH_PERIOD_S
         if isinstance(file, Path):
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_bytes(b"")  # fails with a clear error if the place is unusable, which rerun does not
         self._stream = rr.RecordingStream(
             APPLICATION,
             recording_id=recording_id,
-            batcher_config=rr.ChunkBatcherConfig(flush_tick=FLUSH_PERIOD_S),
+            batcher_config=rr.ChunkBatcherConfig(flush_tick=self._flush_period_s),
         )
         rr.set_log_time_enabled(False, recording=self._stream)
         if isinstance(file, Path):
@@ -111,12 +128,14 @@ class RecordingFile:
 
     def gather(self, now_ns: int, entity: str, columns: Columns, value: Any) -> None:
         """Keep a row, to be written together with others of its kind."""
+        if len(self._rows.get((entity, columns), ())) >= MOST_ROWS:
+            self.write(entity, columns)
         self._rows.setdefault((entity, columns), []).append((now_ns, value))
 
     def flush(self, *, now: bool) -> None:
         """Write the gathered rows, if it is time or ``now`` is set."""
         now_s = time.monotonic()
-        if now or now_s - self._flushed_at >= FLUSH_PERIOD_S:
+        if now or now_s - self._flushed_at >= self._flush_period_s:
             self._flushed_at = now_s
             if now or (not self._due and now_s - self._drawn_at >= self._draw_period_s):
                 self._drawn_at, self._due = now_s, [kind for kind in self._rows if kind[1] is not journal_columns]

@@ -41,7 +41,7 @@ def record_simulation(
 
     mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.roadmap.graph
     name = f"{mission.team}-{seed}"
-    recorder = RerunRecorder(file, team=mission.team, recording_id=name, peer="simulation")
+    recorder = RerunRecorder(file, team=mission.team, recording_id=name, peer="simulation", in_bulk=True)
     try:
         recorder.attach(SETTING, Setting.of(mission, environment))
         recorder.log_map(environment, graph.outlines, graph.positions)
