@@ -16,9 +16,10 @@ from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.recording.recorder import REFEREE, RerunRecorder
 from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.review.judging.account import record_account
-from launcher.review.judging.recordings import merge, read_records
+from launcher.review.judging.recordings import merge, stream_records
 from launcher.review.judging.refuted_motions import refuted_motions
 from launcher.review.judging.report import Metrics, measure
+from launcher.review.trace.kept_records import KeptRecords
 from launcher.review.trace.lean_records import without_drawings
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
@@ -108,7 +109,7 @@ def recorded(folder: RunFolder) -> Iterator[Path]:
 def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, MissionTrace]:
     mission = folder.read_mission()
     environment, true_floor = load_floors(folder.path, mission)
-    records = read_records(recording, without_drawings)
+    records = KeptRecords((at_s, peer, without_drawings(one)) for at_s, peer, one in stream_records(recording))
     trace = MissionTrace.of(
         records, mission, true_floor=true_floor, scenery=load_scenery(folder.path), space=environment.space
     )
@@ -123,7 +124,9 @@ def _until_stopped(trace: MissionTrace) -> MissionTrace:
 
 
 def _write_account(file: Path, run: MeasuredRun) -> None:
-    recorder = RerunRecorder(file, team=run.mission.team, recording_id=run.mission.recording_id, peer=REFEREE)
+    recorder = RerunRecorder(
+        file, team=run.mission.team, recording_id=run.mission.recording_id, peer=REFEREE, in_bulk=True
+    )
     try:
         recorder.know(run.mission, run.environment)
         record_account(recorder, run.mission, run.environment, run.trace, run.metrics)

@@ -26,10 +26,11 @@ def find_hops(trace: MissionTrace) -> Iterator[tuple[float, Hops]]:
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     heard: dict[str, dict[str, str]] = {}
     """Who hears → whom → over which neighbour."""
-    changes, led = list(reversed(trace.hearings)), trace.leader_terms.led
-    for time_s, present, at in zip(times_s.tolist(), there, places.tolist(), strict=True):
-        while changes and changes[-1][0] <= time_s:
-            _, hearer, hearing = changes.pop()
+    changes, taken, led = trace.hearings, 0, trace.leader_terms.led
+    for time_s, present, at in zip(times_s.tolist(), there, map(np.ndarray.tolist, places), strict=True):
+        while taken < len(changes) and changes[taken][0] <= time_s:
+            _, hearer, hearing = changes[taken]
+            taken += 1
             heard[hearer] = hearing.last_hops
         known: dict[str, Point] = {name: (x, y) for name, here, (x, y) in zip(names, present, at, strict=True) if here}
         links = {

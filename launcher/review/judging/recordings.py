@@ -12,10 +12,11 @@ import subprocess
 import sys
 import time
 import warnings
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from importlib import resources
-from itertools import chain
+from itertools import chain, groupby
 from pathlib import Path
 
 import msgspec
@@ -27,6 +28,7 @@ from agents.peer.recording.recorder_layout import TIMELINE
 from agents.records import AnyRecord
 from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.review.judging.recorded_setting import SETTING, Setting
+from launcher.review.trace.packed_list import pack, unpack
 
 _MERGING_S = 600.0
 _VIEWER_START_S = 30.0
@@ -34,6 +36,8 @@ _VIEWER_DRAW_S = 15.0
 _VIEWER_SETTLE_S = 6.0
 """Views load in the background under the viewer's notices. Nothing reports when that is over."""
 _PICTURE_SIZE = "1600x900"
+_SPAN_NS = 10_000_000_000
+"""The records of so much mission time are unpacked and sorted together."""
 
 _decoder = msgspec.json.Decoder(AnyRecord)
 
@@ -97,33 +101,48 @@ def read_records(
     """Read all records: (mission time in seconds, peer, record), by time and then by peer.
 
     A file may hold several recordings: processes on other machines may have recorded under another id. ``kept_of``
-    returns what is kept of each record, so that a long recording is never in memory as a whole.
+    returns what is kept of each record.
 
     Raises:
         RecordingFault: the file is missing, damaged, of another version, or not of a run.
     """
+    return [(time_s, peer, kept_of(record)) for time_s, peer, record in stream_records(rrd)]
+
+
+def stream_records(rrd: Path) -> Iterator[tuple[float, str, AnyRecord]]:
+    """Yield what :func:`read_records` returns, and raise what it raises. The records to come stay compressed."""
     if not rrd.is_file():
         raise RecordingFault(f"{rrd}: there is no such recording; name the folder of a run")
-    records: list[tuple[float, str, AnyRecord]] = []
     try:
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
-            reader = RrdReader(rrd)
-            for chunk in chain.from_iterable(_journal(reader, store) for store in reader.recordings()):
-                peer = chunk.entity_path.rpartition("/")[2]
-                batch = chunk.to_record_batch()
-                times = batch.column(TIMELINE).cast("int64").to_pylist()
-                for time_ns, texts in zip(times, batch.column("TextDocument:text").to_pylist(), strict=True):
-                    records.extend((time_ns * 1e-9, peer, kept_of(_decoder.decode(text))) for text in texts)
+        spans = _read_spans(rrd)
+        numbers = sorted(spans)
+        for number in numbers:
+            rows: list[tuple[int, str, str]] = [*chain.from_iterable(map(unpack, spans.pop(number)))]
+            for time_ns, peer, text in sorted(rows, key=lambda row: row[:2]):
+                yield time_ns * 1e-9, sys.intern(peer), _decoder.decode(text)
     except (RuntimeError, ValueError, KeyError) as problem:
         raise RecordingFault(
             f"{rrd}: not a recording of a run by this version, or damaged ({problem}); remove it, and `sightline "
             "review` reads the files of the processes, or use the version that versions.json beside it names"
         ) from problem
-    if not records:
+    if not numbers:
         raise RecordingFault(f"{rrd}: no record of any peer in it; is it the recording of something else?")
-    records.sort(key=lambda entry: entry[:2])
-    return records
+
+
+def _read_spans(rrd: Path) -> dict[int, list[bytes]]:
+    """The journal, which a file has in any order: number of a span of time → packed rows (nanoseconds, peer, JSON)."""
+    spans = defaultdict(list)
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
+        reader = RrdReader(rrd)
+        for chunk in chain.from_iterable(_journal(reader, store) for store in reader.recordings()):
+            peer, batch = chunk.entity_path.rpartition("/")[2], chunk.to_record_batch()
+            times = batch.column(TIMELINE).cast("int64").to_pylist()
+            cells = zip(times, batch.column("TextDocument:text").to_pylist(), strict=True)
+            rows = ((time_ns, peer, text) for time_ns, texts in cells for text in texts)
+            for number, within in groupby(rows, key=lambda row: row[0] // _SPAN_NS):
+                spans[number].append(pack(list(within)))
+    return spans
 
 
 def read_setting(rrd: Path) -> Setting:

@@ -81,28 +81,25 @@ def measure_estimates(
     """
     building = building if floor is None else floor.building
     trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
-    judged = [
-        (time_s, peer, estimate, truths)
-        for time_s, peer, estimate in trace.estimates
-        if (truths := _places(trails[estimate.agent], time_s, trace.control_hz))
-        or not trace.persons[estimate.agent].is_known
-    ]
+    counts, judged, held = [], [], []
+    for time_s, peer, whole in trace.estimates:
+        trail, estimate = trails[whole.agent], msgspec.structs.replace(whole, rings=())  # outlines take much memory
+        counts.append((time_s, peer, estimate))
+        if truths := _places(trail, time_s, trace.control_hz):
+            held.append((time_s, (peer, whole.agent), _holds_any(whole, truths, trail, trace.control_hz)))
+        if truths or not trace.persons[whole.agent].is_known:
+            judged.append((time_s, peer, estimate, truths))
     if not judged:
         return None
     placed = [(estimate.center, truths[0]) for *_, estimate, truths in judged if truths]
     errors_m = [trace.space.distance_m(*pair) for pair in placed]
-    held = [
-        (at_s, (peer, one.agent), _holds_any(one, truths, trails[one.agent], trace.control_hz))
-        for at_s, peer, one, truths in judged
-        if truths
-    ]
     outside_s = [at_s for at_s, _, inside in held if not inside]
     is_tagged, floor = trace.has_tags and bool(placed), trace.true_floor or floor
     error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
     area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for *_, estimate, _ in judged], (50, 95)).tolist()
-    last = {(peer, estimate.agent): (time_s, estimate) for time_s, peer, estimate in trace.estimates}
+    last = {(peer, estimate.agent): (time_s, estimate) for time_s, peer, estimate in counts}
     ends_s = max(time_s for time_s, _ in last.values())
-    made = _made(trace.estimates)
+    made = _made(counts)
     at_end = [estimate for time_s, estimate in last.values() if time_s > ends_s - AT_THE_END_S]
     lacking = [max(made[estimate.agent] - estimate.heard, 0) / max(made[estimate.agent], 1) for estimate in at_end]
     figures = EstimateFigures(
@@ -114,7 +111,7 @@ def measure_estimates(
         age_p95_s=float(np.percentile([estimate.age_s for *_, estimate, _ in judged], 95)),
         contained=(len(errors_m) - len(outside_s)) / len(errors_m) if errors_m else None,
         outside_until_s=max(outside_s, default=None),
-        equal=_equal(trace.estimates),
+        equal=_equal(counts),
         ranges=made.total(),
         unshared=float(np.mean(lacking)),
         late=sum(estimate.late for _, estimate in last.values()),

@@ -6,8 +6,7 @@ of several hosts differ by what their clocks do.
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Final
@@ -67,7 +66,7 @@ class LeaderTerms:
 
 
 def find_leader_terms(
-    records: Sequence[tuple[float, str, AnyRecord]], epoch_unix_s: float | None = None, clocks_s: float = 0.0
+    records: Iterable[tuple[float, str, AnyRecord]], epoch_unix_s: float | None = None, clocks_s: float = 0.0
 ) -> LeaderTerms:
     """Find who led and who was obeyed when.
 
@@ -77,19 +76,18 @@ def find_leader_terms(
         clocks_s: most by which the clocks of two peers differ; 0 on one host.
     """
     records = sorted(records, key=lambda entry: entry[0])
-    by_peer: dict[str, list[tuple[float, AnyRecord]]] = defaultdict(list)
-    for time_s, peer, record in records:
-        by_peer[peer].append((time_s, record))
+    times_s: dict[str, list[float]] = {}
     led: list[TermInterval] = []
     obeyed: list[TermInterval] = []
-    for peer, entries in by_peer.items():
+    voters = {peer for _, peer, record in records if isinstance(record, TermChange)}
+    for peer in dict.fromkeys(peer for _, peer, _ in records if peer in voters):
+        entries = [(time_s, record) for time_s, whose, record in records if whose == peer]
+        times_s[peer] = [time_s for time_s, _ in entries]
         led += find_intervals(peer, entries, "leads")
         obeyed += find_intervals(peer, entries, "obeys")
     led.sort(key=lambda interval: interval.from_s)
     obeyed.sort(key=lambda interval: interval.from_s)
     mishaps = tuple((time_s, record) for time_s, _, record in records if isinstance(record, Mishap))
-    voters = {peer for peer, entries in by_peer.items() if any(isinstance(record, TermChange) for _, record in entries)}
-    times_s = {peer: [time_s for time_s, _ in by_peer[peer]] for peer in voters}
     acted = find_acting(records)
     return LeaderTerms(
         led=tuple(led),

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from msgspec import structs
 
-from agents.records import AnyRecord, Connectivity, Track, Weighed
+from agents.records import AnyRecord, Track
 
 
 def without_drawings(record: AnyRecord) -> AnyRecord:
-    """The record without a path, a track's location, costs and the lines between peers: no figure needs them.
+    """The record without a track's path and location: no figure needs them.
 
     Of a robot's intention only the first point stays, which tells that the robot wants to move. These lines are
     recorded in every control period, and take half of the memory of all records.
@@ -20,6 +20,4 @@ def without_drawings(record: AnyRecord) -> AnyRecord:
         elif not record.path and record.location is None:
             return record
         return structs.replace(record, path=(), driving=driving, location=None)
-    if isinstance(record, Weighed):
-        return Weighed(costs={})
-    return structs.replace(record, links=(), tree_links=()) if isinstance(record, Connectivity) else record
+    return record

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final, Literal
@@ -33,7 +33,9 @@ from agents.records import (
 from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from agents.simulated.scenery import NO_SCENERY, Scenery
 from agents.simulator import Testimony
+from launcher.review.trace.kept_records import SIGN_OF_LIFE, KeptRecords
 from launcher.review.trace.leader_terms import LeaderTerms, find_leader_terms
+from launcher.review.trace.packed_list import PackedList
 from launcher.review.trace.person_trace import PersonTrace
 from planning.arrays import Floats
 from planning.environment import Environment
@@ -103,8 +105,8 @@ class Trail:
         They lie evenly between two records, and on the level of the nearer one.
         """
         if not self._changes_level:
-            return np.column_stack([np.interp(times_s, self.times_s, axis) for axis in self.positions.T])
-        rows = np.interp(times_s, self.times_s, np.arange(len(self.times_s)))
+            return np.column_stack([np.interp(times_s, self.times_s, axis) for axis in self._axes])
+        rows = np.interp(times_s, self.times_s, self._rows)
         before = np.minimum(rows.astype(np.int64), len(self.times_s) - 2)
         return self.space.between(self.positions[before], self.positions[before + 1], rows - before)
 
@@ -112,6 +114,15 @@ class Trail:
         """:meth:`positions_at` for one time."""
         x, y = self.positions_at(np.array([time_s]))[0].tolist()
         return x, y
+
+    @cached_property
+    def _axes(self) -> Floats:
+        """The positions as (2, n). ``np.interp`` would copy a whole column for each single time."""
+        return np.ascontiguousarray(self.positions.T)
+
+    @cached_property
+    def _rows(self) -> Floats:
+        return np.arange(len(self.times_s), dtype=np.float64)
 
     @cached_property
     def _changes_level(self) -> bool:
@@ -125,17 +136,17 @@ class MissionTrace:
     trails: tuple[Trail, ...]
     """One for each peer on the roster, in roster order."""
     decisions: tuple[tuple[float, Decision], ...]
-    planned: tuple[Planned, ...]
+    planned: Sequence[Planned]
     """All planning jobs."""
     motions: tuple[tuple[float, Ordered], ...]
     """Empty if robots steer themselves."""
     trees: tuple[tuple[float, str, TopologyChange], ...]
     """Proposals for another tree, each when it was settled, with its leader."""
-    estimates: tuple[tuple[float, str, Estimate], ...]
+    estimates: Sequence[tuple[float, str, Estimate]]
     """Each peer's estimates of each person who announces nothing."""
     logs: tuple[tuple[float, str, LogLine], ...]
     failed_jobs: tuple[tuple[float, str, JobFailure], ...]
-    lateness: tuple[tuple[float, str, Lateness], ...]
+    lateness: Sequence[tuple[float, str, Lateness]]
     """How late each process woke."""
     persons: Mapping[str, PersonTrace]
     """What belongs to each person, by name, in roster order. There is at least one person."""
@@ -144,7 +155,7 @@ class MissionTrace:
     duration_s: float
     leader_terms: LeaderTerms
     """Who led, and who took over from whom."""
-    hearings: tuple[tuple[float, str, Hearing], ...] = ()
+    hearings: Sequence[tuple[float, str, Hearing]] = ()
     """Over whom each peer hears the others, where peers pass on what they hear."""
     routers: tuple[Trail, ...] = ()
     """Relays that are no peers."""
@@ -163,9 +174,9 @@ class MissionTrace:
     """Users' messages, each when it arrived, and where."""
     chains: tuple[tuple[float, ChainReport], ...] = ()
     """What the team has reported of its contact."""
-    corrections: tuple[tuple[float, MapCorrections], ...] = ()
+    corrections: Sequence[tuple[float, MapCorrections]] = ()
     """The revisions of the team's map in rising order, each with the time at which it was first told."""
-    coverages: tuple[tuple[float, CoverageReport], ...] = ()
+    coverages: Sequence[tuple[float, CoverageReport]] = ()
     """What the team has known of its radio, and where it has reached; empty with links by sight."""
     has_hosts: bool = False
     """Whether the peers ran on several hosts, whose radios no model knows."""
@@ -181,11 +192,11 @@ class MissionTrace:
     order_replies: tuple[OrderReply, ...] = field(default=(), kw_only=True)
     maydays: tuple[tuple[float, str, MaydaySent], ...] = ()
     """Calls for help and the answers to them, each when and where it was sent."""
-    told_estimates: tuple[tuple[float, EstimateReport], ...] = ()
+    told_estimates: Sequence[tuple[float, EstimateReport]] = ()
     """What the team has reported of where each person is."""
     breaches: tuple[str, ...] = ()
     """What :mod:`launcher.review.trace.ground_ledger` has found in a simulation of robots that steer themselves."""
-    steered: Mapping[str, tuple[tuple[float, Track], ...]] = field(default_factory=dict)
+    steered: Mapping[str, Sequence[tuple[float, Track]]] = field(default_factory=dict)
     """The records of each robot's control periods, with what held it up; empty if the team drove in stages. They
     may lack paths and most of each intention (:mod:`launcher.review.trace.lean_records`)."""
     has_tags: bool = False
@@ -210,10 +221,14 @@ class MissionTrace:
     @property
     def learned(self) -> LearnedRadio | None:
         """The most that the team has known of its radio; None if it has said nothing of that."""
-        return max((told.learned for _, told in self.coverages[::-1]), key=lambda one: one.readings, default=None)
+        latest_first = (told.learned for _, told in reversed(self.coverages))
+        return max(latest_first, key=lambda one: one.readings, default=None)
 
     def for_person(self, name: str) -> MissionTrace:
         """The trace as if this person had been the only one; for all code that is about one person."""
+        estimates = self.estimates
+        if len(self.persons) > 1:
+            estimates = PackedList(one for one in estimates if one[2].agent == name)
         return replace(
             self,
             trails=tuple(trail for trail in self.trails if trail.role != "tracked_agent" or trail.peer == name),
@@ -221,7 +236,7 @@ class MissionTrace:
                 (time_s, structs.replace(one, deployment=one.deployment.for_person(name)))
                 for time_s, one in self.decisions
             ),
-            estimates=tuple(one for one in self.estimates if one[2].agent == name),
+            estimates=estimates,
             chains=tuple((time_s, chain.for_person(name)) for time_s, chain in self.chains),
             persons={name: self.persons[name]},
         )
@@ -229,7 +244,7 @@ class MissionTrace:
     @classmethod
     def of(
         cls,
-        records: Iterable[tuple[float, str, AnyRecord]],
+        records: Iterable[tuple[float, str, AnyRecord]] | KeptRecords,
         mission: Mission,
         duration_s: float | None = None,
         true_floor: Environment | None = None,
@@ -237,26 +252,24 @@ class MissionTrace:
         space: Space = ONE_FLOOR,
     ) -> MissionTrace:
         """Sort records (mission time, peer, record). The trace ends after ``duration_s``, or with the last record."""
-        ordered = sorted(records, key=lambda entry: entry[0])
-        tracks: dict[str, list[tuple[float, Track]]] = {entry.name: [] for entry in mission.roster}
-        for time_s, peer, record in ordered:
-            if isinstance(record, Track) and peer in tracks:
-                tracks[peer].append((time_s, record))
+        kept = records if isinstance(records, KeptRecords) else KeptRecords(sorted(records, key=lambda entry: entry[0]))
+        ordered = [entry for entry in kept.timeline() if entry[2] is not SIGN_OF_LIFE]
         trails = tuple(
             Trail(
                 entry.name,
                 entry.role,
                 *_radius_and_speed(mission, entry.name),
-                np.array([time_s for time_s, _ in tracks[entry.name]], dtype=np.float64),
-                np.array([track.position for _, track in tracks[entry.name]], dtype=np.float64).reshape(-1, 2),
+                times_s,
+                positions,
                 climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
                 has_driver=entry.name in mission.drivers,
                 scanner=mission.build_of(entry.name).scanner_limits or BUILT_IN_SCANNER,
-                headings_rad=np.array([track.heading_rad for _, track in tracks[entry.name]], dtype=np.float64),
+                headings_rad=headings_rad,
                 stopping_s=_stopping_s(mission, entry.name) if entry.role == "robot" else None,
                 space=space,
             )
             for entry in mission.roster
+            for times_s, positions, headings_rad in [_poses(kept.tracks[entry.name])]
         )
         routers = {name: (0.0, place) for name, place in mission.routers.items()}
         for time_s, _, record in ordered:
@@ -265,38 +278,34 @@ class MissionTrace:
                     node.name: (time_s, node.position) for node in record.deployment.nodes if node.name not in routers
                 }
         if duration_s is None:
-            duration_s = ordered[-1][0] if ordered else 0.0
+            duration_s = kept.ends_s
         return cls(
             trails=trails,
             decisions=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Decision)),
-            planned=tuple(record for _, _, record in ordered if isinstance(record, Planned)),
+            planned=kept.planned,
             motions=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Ordered)),
             trees=tuple((at_s, peer, change) for at_s, peer, change in ordered if isinstance(change, TopologyChange)),
-            estimates=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Estimate)),
+            estimates=kept.estimates,
             logs=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, LogLine)),
             failed_jobs=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, JobFailure)),
-            lateness=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, Lateness)),
+            lateness=kept.lateness,
             persons={name: PersonTrace.of(ordered, name, traits) for name, traits in mission.person_traits.items()},
             control_hz=mission.control_hz,
             planning_period_s=mission.planning_period_s,
             duration_s=duration_s,
             leader_terms=find_leader_terms(
-                ordered, mission.epoch_unix_s, mission.ranging.clock_bound_s if mission.meeting else 0.0
+                kept.timeline(), mission.epoch_unix_s, mission.ranging.clock_bound_s if mission.meeting else 0.0
             ),
             real_time_factor=mission.real_time_factor,
-            hearings=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Hearing)),
+            hearings=kept.hearings,
             carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
             chains=tuple(
                 (time_s, record.body)
                 for time_s, _, record in ordered
                 if isinstance(record, Told) and isinstance(record.body, ChainReport)
             ),
-            corrections=_revisions(ordered),
-            coverages=tuple(
-                (time_s, record.body)
-                for time_s, _, record in ordered
-                if isinstance(record, Told) and isinstance(record.body, CoverageReport)
-            ),
+            corrections=kept.corrections,
+            coverages=kept.coverages,
             charges=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Charge)),
             reliefs=tuple(
                 (time_s, record.body)
@@ -308,12 +317,8 @@ class MissionTrace:
                 one.body for _, _, one in ordered if isinstance(one, Told) and isinstance(one.body, OrderReply)
             ),
             maydays=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, MaydaySent)),
-            told_estimates=tuple(
-                (time_s, record.body)
-                for time_s, _, record in ordered
-                if isinstance(record, Told) and isinstance(record.body, EstimateReport)
-            ),
-            steered={one.name: tuple(tracks[one.name]) for one in mission.robots if mission.motion == "steering"},
+            told_estimates=kept.told_estimates,
+            steered={one.name: kept.tracks[one.name] for one in mission.robots if mission.motion == "steering"},
             channel_uses=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, ChannelUse)),
             has_hosts=bool(mission.meeting),
             has_tags=mission.ranging.tag is not None,
@@ -347,10 +352,8 @@ def _stopping_s(mission: Mission, robot: str) -> float | None:
     return (PATH_PERIODS if takes_paths else VELOCITY_PERIODS) / mission.control_hz + own.braking_s
 
 
-def _revisions(ordered: Iterable[tuple[float, str, AnyRecord]]) -> tuple[tuple[float, MapCorrections], ...]:
-    found: list[tuple[float, MapCorrections]] = []
-    for time_s, _, record in ordered:
-        body = record.body if isinstance(record, Told) else None
-        if isinstance(body, MapCorrections) and (not found or body.revision > found[-1][1].revision):
-            found.append((time_s, body))
-    return tuple(found)
+def _poses(tracks: Iterable[tuple[float, Track]]) -> tuple[Floats, Floats, Floats]:
+    """The times, positions and headings of a :class:`Trail`."""
+    rows = [(time_s, *track.position, track.heading_rad) for time_s, track in tracks]
+    table = np.array(rows, dtype=np.float64).reshape(-1, 4)
+    return table[:, 0].copy(), table[:, 1:3].copy(), table[:, 3].copy()

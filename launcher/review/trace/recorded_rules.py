@@ -17,7 +17,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Any, Final, TypeVar
 
-from agents.records import Advance, AnyRecord, Decision, Ordered, Taken, TermChange, TopologyChange, Track, TreeAnswer
+from agents.records import Advance, AnyRecord, Decision, Ordered, Taken, TermChange, TopologyChange, TreeAnswer
 from launcher.review.trace.intervals import SILENT_S, TermInterval
 from protocol.messages import NamedEdge
 from protocol.tree.negotiation import ROUNDS
@@ -32,6 +32,9 @@ TAKING_S: Final = 0.25
 """A peer that accepts orders of a new leader records the change of leader within this time."""
 
 ROUNDING_S: Final = 1e-6
+
+ORDERS: Final = (Decision, Ordered, Advance, TopologyChange)
+"""The kinds of records that stand for orders."""
 
 Number = tuple[int, int]
 """Epoch of a tree, and its number in that epoch."""
@@ -63,9 +66,10 @@ class RecordedRules:
         self._restarts_s: dict[str, list[float]] = defaultdict(list)
         """The time of the first record after each restart of a peer."""
         incarnations: dict[str, int] = {}
-        for time_s, peer, record in records:
+        for entry in records:
+            time_s, peer, record = entry
             self._times_s[peer].append(time_s)
-            self._records[type(record)].append((time_s, peer, record))
+            self._records[type(record)].append(entry)
             if isinstance(record, TermChange):
                 if incarnations.get(peer, record.incarnation) != record.incarnation:
                     self._restarts_s[peer].append(time_s)
@@ -114,7 +118,7 @@ class RecordedRules:
 
     def _orders(self) -> Iterator[str]:
         """Only leaders give orders."""
-        kinds = (records for kind, records in self._records.items() if kind is not Track)
+        kinds = (records for kind, records in self._records.items() if kind in ORDERS)
         for time_s, peer, record in heapq.merge(*kinds, key=lambda entry: entry[0]):
             epoch = _epoch_of(record)
             if epoch is not None and not any(

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import math
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import dropwhile
 from statistics import fmean
 from typing import TYPE_CHECKING, Final, NamedTuple
 
@@ -108,8 +108,8 @@ def main_hold_up(
 ) -> RobotWait | None:
     """What held up a robot for longest between two mission times, with the sum of that time; None if nothing did."""
     causes = defaultdict[tuple[str, str | None, bool], list[_Period]](list)
-    for period in _periods(trace, robot):
-        if from_s <= period.from_s < until_s and (cause := hold_up_of(period.driving)):
+    for period in _periods(trace, robot, from_s, until_s):
+        if cause := hold_up_of(period.driving):
             causes[cause, period.driving.waits_for, is_standing(period.driving)].append(period)
     periods = max(causes.values(), key=_total_s, default=[])
     return _as_wait(periods, _total_s(periods), rooms) if _total_s(periods) >= LEAST_S else None
@@ -135,11 +135,19 @@ def _name_cause(cause: str) -> str:
     return repr(cause) if words is None else words.many or words.one
 
 
-def _periods(trace: MissionTrace, robot: str) -> Iterator[_Period]:
-    """The control periods from the robot's first task on. After a record that no other follows soon, one period."""
-    tracks = [*dropwhile(lambda one: one[1].mode in ("waiting", "holding"), trace.steered.get(robot, ()))]
-    for row, (time_s, track) in enumerate(tracks, 1):
-        next_s = tracks[row][0] if row < len(tracks) else math.inf
+def _periods(
+    trace: MissionTrace, robot: str, from_s: float = -math.inf, before_s: float = math.inf
+) -> Iterator[_Period]:
+    """The control periods that begin between two times, from the robot's first task on.
+
+    A record that no other follows soon stands for one period.
+    """
+    tracks = trace.steered.get(robot, ())
+    tasked = next((row for row, (_, one) in enumerate(tracks) if one.mode not in ("waiting", "holding")), len(tracks))
+    first, end = (bisect_left(tracks, at_s, lo=tasked, key=lambda one: one[0]) for at_s in (from_s, before_s))
+    for row in range(first, end):
+        time_s, track = tracks[row]
+        next_s = tracks[row + 1][0] if row + 1 < len(tracks) else math.inf
         due_s = time_s + 1.0 / trace.control_hz
         until_s = next_s if next_s <= due_s + SILENT_S else due_s
         if track.driving is not None and time_s < trace.duration_s:

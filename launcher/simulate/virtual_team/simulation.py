@@ -14,6 +14,7 @@ from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.records import AnyRecord, Carried, ChannelUse
 from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.review.trace.kept_records import KeptRecords
 from launcher.review.trace.lean_records import without_drawings
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.run.live.true_roles import TrueRoles
@@ -183,10 +184,10 @@ def simulate(
     """
     mission = structs.replace(mission.as_run(), seed=mission.seed if seed is None else seed)
     ends_s = duration_s or mission.duration_s or UNTIL_TOLD_S
-    records: list[tuple[float, str, AnyRecord]] = []
+    records = KeptRecords()
 
     def record(time_s: float, peer: str, what: AnyRecord) -> None:
-        records.append((time_s, peer, without_drawings(what)))
+        records.add(time_s, peer, without_drawings(what))
         if recorder is not None:
             recorder.record(time_s, peer, what)
 

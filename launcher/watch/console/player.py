@@ -159,9 +159,13 @@ class Player:
     def _follow_reel(self) -> list[ConsoleFrame]:
         """Take in the moments that the reel has gained. Return their changes of contact."""
         moments = self._film.reel.moments
-        new, self._judged = moments[self._judged :], len(moments)
-        self._calls.hear(said for one in new for said in one.said)
-        return [frame for one in new for frame in self._contacts.add(one.time_s, one.said, one.up)]
+        frames: list[ConsoleFrame] = []
+        for number in range(self._judged, len(moments)):
+            one = moments[number]
+            self._calls.hear(one.said)
+            frames += self._contacts.add(one.time_s, one.said, one.up)
+        self._judged = len(moments)
+        return frames
 
     def _news(self, count: int) -> list[ConsoleFrame]:
         """What has happened in the moments that pages do not know."""

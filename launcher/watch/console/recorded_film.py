@@ -8,7 +8,7 @@ from typing import Literal
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import recorded
 from launcher.review.judging.recorded_setting import Setting
-from launcher.review.judging.recordings import read_records, read_setting
+from launcher.review.judging.recordings import read_setting, stream_records
 from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.frames import Ask
 from launcher.watch.console.original_plan import frames_of
@@ -35,13 +35,13 @@ class RecordedFilm:
         """None for the file of a simulation, which has only the outlines of its map."""
         if isinstance(folder, Path):
             setting = read_setting(folder)
-            self.reel = make_reel(read_records(folder), setting.mission)
+            self.reel = make_reel(stream_records(folder), setting.mission)
         else:
             mission = folder.read_mission()
             plan = Environment.load(folder.path / mission.map_path)
             setting, self.reach = Setting.of(mission, plan), ExpectedReach(mission, lambda: plan)
             with recorded(folder) as recording:
-                self.reel = make_reel(read_records(recording), mission)
+                self.reel = make_reel(stream_records(recording), mission)
         self.mission, self.map, self.plans = setting.mission, setting.map, frames_of(setting.pictures)
         self.duration_s = self.reel.ends_s
 

@@ -8,7 +8,7 @@ believed.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import groupby
+from itertools import groupby, tee
 from typing import Final
 
 from msgspec import structs
@@ -67,8 +67,9 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
         records: by time: mission time in seconds, peer, record.
         mission: the mission.
     """
-    known = list(records)
-    remade = _Remade(mission, complete=any(isinstance(record, Told) for _, _, record in known))
+    known, ahead = tee(records)
+    remade = _Remade(mission, complete=any(isinstance(record, Told) for _, _, record in ahead))
+    del ahead  # or all records that it has not read would be kept for it
     reel, names, seen_s = Reel(), {entry.name for entry in mission.roster}, dict[str, float]()
     persons, number = mission.person_traits, 0
     for moment, group in groupby(known, key=lambda entry: int(entry[0] / MOMENT_S)):

@@ -11,6 +11,7 @@ from msgspec import structs
 
 from agents.mission import Mission
 from agents.records import Carried
+from launcher.review.trace.packed_list import PackedList
 from launcher.watch.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_answers
 from launcher.watch.console.feed import Gathered, gather
 from launcher.watch.console.frames import MessagesFrame, TextLine
@@ -53,9 +54,10 @@ class Instant:
 class Reel:
     """The moments of a mission in their order."""
 
-    moments: list[Instant] = field(default_factory=list)
+    moments: PackedList[Instant] = field(default_factory=PackedList)
     revisions: RevisionLog = field(default_factory=RevisionLog)
     """Of the team's map."""
+    _times_s: list[float] = field(default_factory=list)
     _latest: Gathered = field(default_factory=dict)
     _snaps: list[Gathered] = field(default_factory=list)
     _texts: list[tuple[float, TextLine]] = field(default_factory=list)
@@ -65,6 +67,7 @@ class Reel:
         if len(self.moments) % SNAP == 0:
             self._snaps.append(dict(self._latest))
         self.moments.append(moment)
+        self._times_s.append(moment.time_s)
         gather(self._latest, moment.said, replies=False)
 
     def add_arrival(self, time_s: float, peer: str, arrived: Carried, mission: Mission) -> None:
@@ -92,11 +95,11 @@ class Reel:
     @property
     def ends_s(self) -> float:
         """Time of the last moment."""
-        return self.moments[-1].time_s if self.moments else 0.0
+        return self._times_s[-1] if self._times_s else 0.0
 
     def count(self, time_s: float) -> int:
         """How many moments there are until a time. O(log n)."""
-        return bisect_right(self.moments, time_s + 1e-6, key=lambda moment: moment.time_s)
+        return bisect_right(self._times_s, time_s + 1e-6)
 
     def latest(self, count: int) -> tuple[Envelope, ...]:
         """The latest message of each speaker and kind after so many moments."""
@@ -110,7 +113,7 @@ class Reel:
 
     def between(self, first: int, last: int) -> tuple[Envelope, ...]:
         """What was said from one moment until before another, of most kinds the latest only."""
-        return _said(self.moments[first:last])
+        return _said(self.moments[number] for number in range(len(self.moments))[first:last])
 
     def thinned(self) -> tuple[MessagesFrame, ...]:
         """All that was said, a frame a second, or fewer of a long mission."""

@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import itertools
 import math
 import os
 import random
@@ -9,6 +10,7 @@ import subprocess
 import sys
 import textwrap
 from pathlib import Path
+from types import SimpleNamespace
 
 import msgspec
 import numpy as np
@@ -16,6 +18,7 @@ import pytest
 from PIL import Image
 from rerun.chunk import RrdReader
 
+from agents.peer.recording import recorder_file
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import AnyRecord, Connectivity, Decision, Ordered, Track
 from launcher.describe.scenario_file.run_folder import RunFolder
@@ -332,3 +335,17 @@ def test_the_picture_is_not_mirrored_and_no_view_complains(
     assert right - left == pytest.approx(bottom - top, abs=4)
     assert np.median(columns) == pytest.approx(left + scale, abs=scale)
     assert np.median(rows) == pytest.approx(bottom - scale, abs=scale)
+
+
+def test_a_recording_in_bulk_has_few_chunks_and_is_read_by_time(tmp_path: Path, monkeypatch) -> None:
+    ticks = itertools.count()
+    monkeypatch.setattr(recorder_file, "time", SimpleNamespace(monotonic=lambda: 0.01 * next(ticks)))
+    recorder = RerunRecorder(tmp_path / "a.rrd", team="demo", recording_id="bulk", peer="simulation", in_bulk=True)
+    written = [(at_s, name, one) for name in ("robot_1", "base") for at_s, one in synthetic.tracks(name, 0.0, 110.0)]
+    for entry in written:
+        recorder.record(*entry)
+    recorder.close()
+    rows = [chunk.num_rows for chunk in RrdReader(tmp_path / "a.rrd").stream().filter(content="/journal/robot_1")]
+    assert len(rows) == 2 and max(rows) == recorder_file.MOST_ROWS
+    written.sort(key=lambda entry: entry[:2])
+    assert [entry[1:] for entry in read_records(tmp_path / "a.rrd")] == [entry[1:] for entry in written]

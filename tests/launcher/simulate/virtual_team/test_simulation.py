@@ -45,7 +45,7 @@ def digest(trace: MissionTrace) -> str:
     content = hashlib.sha256()
     for trail in trace.trails:
         content.update(trail.times_s.tobytes() + trail.positions.tobytes())
-    content.update(msgspec.json.encode((trace.decisions, trace.planned, trace.motions, trace.logs)))
+    content.update(msgspec.json.encode((trace.decisions, [*trace.planned], trace.motions, trace.logs)))
     return content.hexdigest()
 
 

@@ -1,0 +1,81 @@
+"""A list that keeps its items compressed, so that the records of a mission of hours fit into memory."""
+
+from __future__ import annotations
+
+import operator
+import pickle
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final, TypeVar, overload
+
+import zstandard
+
+BLOCK: Final = 64
+"""So many items are compressed together. Reading one item unpacks its whole block."""
+
+Item = TypeVar("Item")
+
+
+class PackedList(Sequence[Item]):
+    """Immutable values in the order in which they were added. Records take about a tenth of their usual memory.
+
+    Reading gives exact copies. The list equals any sequence of equal items, and a slice of it is a tuple. It unpickles
+    only what it has pickled itself.
+    """
+
+    def __init__(self, items: Iterable[Item] = ()) -> None:
+        self._blocks: list[bytes] = []
+        self._rest: list[Item] = []
+        self._last_read: tuple[int, list[Item]] = -1, []
+        for item in items:
+            self.append(item)
+
+    def append(self, item: Item) -> None:
+        """Add an item at the end."""
+        self._rest.append(item)
+        if len(self._rest) == BLOCK:
+            self._blocks.append(pack(self._rest))
+            self._rest = []
+
+    def __len__(self) -> int:
+        return BLOCK * len(self._blocks) + len(self._rest)
+
+    @overload
+    def __getitem__(self, index: int) -> Item: ...
+    @overload
+    def __getitem__(self, index: slice) -> tuple[Item, ...]: ...
+    def __getitem__(self, index: int | slice) -> Item | tuple[Item, ...]:
+        if isinstance(index, slice):
+            return tuple(self[row] for row in range(len(self))[index])
+        number, row = divmod(range(len(self))[index], BLOCK)
+        return self._read(number)[row]
+
+    def __iter__(self) -> Iterator[Item]:
+        for number in range(len(self._blocks) + 1):
+            yield from self._read(number)
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Sequence) and len(self) == len(other) and all(map(operator.eq, self, other))
+
+    def __repr__(self) -> str:
+        return f"PackedList({list(self)!r})"
+
+    def _read(self, number: int) -> list[Item]:
+        if number == len(self._blocks):
+            return self._rest
+        last, items = self._last_read
+        if last != number:
+            items = unpack(self._blocks[number])
+            self._last_read = number, items
+        return items
+
+
+def pack(items: list[Item]) -> bytes:
+    """Compress some values."""
+    packed = zstandard.compress(pickle.dumps(items, pickle.HIGHEST_PROTOCOL), 1)
+    return bytes(memoryview(packed))  # zstandard's own result keeps as much memory as its input took
+
+
+def unpack(packed: bytes) -> list[Item]:
+    """The values that :func:`pack` was given."""
+    items: list[Item] = pickle.loads(zstandard.decompress(packed))
+    return items
