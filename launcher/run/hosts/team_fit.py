@@ -17,8 +17,9 @@ PAIR_BIT_S: Final = 52_000
 VOICE_BIT_S: Final = 70_000
 """What one voice takes on each hop, with all heads."""
 
-FULL: Final = 0.6
-"""A channel that is busier than this delays votes and voice. Short frames also cost more airtime than a burst shows."""
+TIGHT: Final = 0.6
+"""A team that needs more than this share of the measured rate may or may not fit. Its short frames cost more airtime
+than a burst shows. But all hosts measure at once, so a burst shows less than the free channel carries."""
 
 LOSSY: Final = 0.2
 """The loss that plans accept for a link."""
@@ -74,8 +75,12 @@ def judge_links(
         f"{1e-6 * bit_s:.1f} Mbit/s, and {lossiest.speaker} to {lossiest.hearer} loses most, {100.0 * lost:.0f} %; "
         f"the team needs about {1e-6 * needs:.1f} Mbit/s"
     )
-    if needs / max(lossiest.delivery, 1e-3) > FULL * bit_s:
+    carried_bit_s = lossiest.delivery * bit_s
+    if needs > carried_bit_s:
         yield Finding("radio", f"{text}, and does not fit", "use a free channel, faster radios, or fewer robots")
+    elif needs > TIGHT * carried_bit_s:
+        advice = "try a voice before you rely on it, since rates fall as the robots spread out"
+        yield Finding("radio", f"{text}, which is tight; {advice}", careful=True)
     elif lost > LOSSY:
         yield Finding("radio", f"{text}, and fits, but voice may stutter", careful=True)
     else:

@@ -29,6 +29,8 @@ def links(near, far):
     [
         ((1.0, 5e6), "good", "with 5.0 Mbit/s"),
         ((0.7, 5e6), "note", "voice may stutter"),
+        ((1.0, 6e5), "note", "is tight"),
+        ((0.7, 6e5), "wrong", "does not fit"),
         ((1.0, 3e5), "wrong", "does not fit"),
         ((0.3, None), "note", "too little arrives"),
     ],
@@ -37,6 +39,16 @@ def test_only_the_links_that_the_team_needs_count(near, grade, words):
     (finding,) = judge_links(MISSION, links(near, (0.1, None)), ())
     assert finding.grade == grade
     assert words in finding.text
+
+
+@pytest.mark.parametrize(("robots", "bit_s", "grade"), [(4, 4.6e6, "good"), (4, 2.3e6, "note"), (8, 4.6e6, "wrong")])
+def test_the_lowest_rate_of_wifi_carries_four_robots_but_not_eight(robots, bit_s, grade):
+    """At 6 Mbit/s, ns-3 carries 4.6 Mbit/s. Two bursts that overlap each show half of that."""
+    names = ["agent", *(f"robot{number + 1}" for number in range(robots))]
+    network = Network(address="10.0.0.1", hosts={name: f"10.0.0.{host}" for host, name in enumerate(names, 2)})
+    mission = spread(make_mission((0, 0), (3, 0), [(1, y) for y in range(robots)]), network)
+    gauged = [GaugedLink(speaker=a, hearer=b, delivery=1.0, bit_s=bit_s) for a, b in permutations(("base", *names), 2)]
+    assert [finding.grade for finding in judge_links(mission, gauged, ())] == [grade]
 
 
 def test_a_host_out_of_range_is_not_taken_for_one_that_blocks_udp():
