@@ -79,7 +79,7 @@ class PersonSenses:
             return
         self.source = self.estimate = estimate = SharedEstimate(
             team, person, ranging, name, incarnation, self.sight, seed=briefing.seed,
-            begun_s=now_s, is_calm=is_calm, things=lambda: tables().obstacles,
+            begun_s=now_s, is_calm=is_calm, things=lambda: tables().obstacles, is_relayed=briefing.radio.is_relayed,
         )  # fmt: skip
         self._has_regions = ranging.tag is not None or building is not None
         if building is not None:

@@ -94,6 +94,7 @@ class SharedEstimate:
             and each takes some 20 ms to work out the set, so together they would keep one another from their bodies.
         is_calm: tells at a mission time whether messages have lately all arrived.
         things: returns the shapes (n,) of the present map that stop sight, and that the plan lacks.
+        is_relayed: whether peers relay. Their links repeat what is lost, so a calm team sends each range once.
     """
 
     hears = frozenset({"ranges", "range_digest", "range_base"})
@@ -111,6 +112,7 @@ class SharedEstimate:
         begun_s: float = 0.0,
         is_calm: Callable[[float], bool] = lambda _: False,
         things: Callable[[], NDArray[np.object_]] = lambda: NO_THINGS,
+        is_relayed: bool = False,
     ) -> None:
         self._name, self._speaks_for_all = name, name == team.base
         self.agent = person.name
@@ -138,7 +140,7 @@ class SharedEstimate:
         self._debts = Debts(others, f"{seed}/{name}/{incarnation}/turns")
         share = voters.index(name) / len(voters)
         self._digest = Rhythm(DIGEST_S, DIGEST_S * (share - 1.0))
-        self._is_calm, self._digested_s = is_calm, -math.inf
+        self._is_calm, self._is_relayed, self._digested_s = is_calm, is_relayed, -math.inf
         self._joining, self._asks_s = True, math.inf
         self._shown: dict[str, tuple[float, Mapping[str, KnownRanges]]] = {}
         """When each peer's digest has come since this peer's last one, and what it has shown."""
@@ -253,7 +255,8 @@ class SharedEstimate:
         self._ages_s.append(age_s)
         self.newest_s = max(self.newest_s, self._said_s)
         self._batches.note(self._name, self._said_s, now_s)
-        return (Publish(Ranges(ranges=tuple(map(range_to_wire, self._own)), agent=self.agent)),)
+        said = (own,) if self._is_relayed and self._is_calm(now_s) else self._own
+        return (Publish(Ranges(ranges=tuple(map(range_to_wire, said)), agent=self.agent)),)
 
     def _find_clear_m(self, anchor: Point, shortest_m: float, now_s: float) -> float:
         """How far the view of the person is clear of things. Only a worn tag is known to answer through them."""

@@ -6,6 +6,7 @@ import pytest
 from msgspec import structs
 
 from agents.former_classes import SharedEstimate
+from agents.mission import brief
 from agents.role import Heard, Publish, Woken
 from agents.sensing import shared_estimate
 from agents.sensing.range_message import MOST_RANGES, MOST_SOURCES
@@ -292,6 +293,19 @@ def test_a_new_range_is_said_at_once_with_those_before_it() -> None:
         numbers = [one.number for one in effect.body.ranges]
         assert numbers == list(range(max(0, number + 1 - REPEATED), number + 1))
         assert decode(encode(heard(effect.body, "base").envelope)).body == effect.body
+
+
+@pytest.mark.parametrize(("is_relayed", "counts"), [(True, [1, 1, 1, 3]), (False, [1, 2, 3, 3])])
+def test_a_range_is_sent_once_only_while_links_repeat_it_and_the_team_is_calm(is_relayed, counts) -> None:
+    mission = make_mission(1)
+    team, sight = brief(mission).team, LightCasting(mission).sight
+    estimate = shared_estimate.SharedEstimate(
+        team, team.first_person, mission.ranging, "base", 0, lambda: sight, seed=0, is_calm=lambda now_s: now_s < 3.5,
+        is_relayed=is_relayed,
+    )  # fmt: skip
+    said = [one.body.ranges for at_s in (1.0, 2.0, 3.0, 4.0) for one in estimate.measured((1.0, 1.0), 5.83, 0.2, at_s)]
+    assert [len(ranges) for ranges in said] == counts
+    assert [ranges[-1].number for ranges in said] == [0, 1, 2, 3]
 
 
 def test_who_joins_late_says_what_it_has_as_soon_as_it_hears_what_others_have() -> None:
