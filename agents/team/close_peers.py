@@ -1,10 +1,14 @@
-"""Which peers need every state of a voter. Where peers relay, the others get one now and then."""
+"""Which peers need every state of a voter. Where peers relay, the others get one now and then.
+
+Robots often drive in a crowd, where all are near each other. So in a team that is whole and led, a robot gets every
+state only of its nearest teammates, and of those that it is about to meet. Their number does not grow with the team.
+"""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Mapping
-from typing import Final
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Final, NamedTuple
 
 from agents.briefing import Team
 from agents.role import Effect, Event, Woken
@@ -12,12 +16,48 @@ from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
 from planning.space import Space
-from protocol.messages import Point
+from protocol.messages import Point, RobotTask
 
 NEAR_M: Final = 8.0
 """Two robots that are farther apart do not meet within the time for which each plans its motion."""
 
+NEAREST: Final = 2
+"""A robot gets every state of so many nearest teammates. In a file, these are the one ahead and the one behind."""
+
+MEETS_M, MEETS_S = 1.5, 2.0
+"""Two robots are about to meet if their velocities bring their bodies so near within so long."""
+
 LOOK_S: Final = 0.29
+
+
+class Disc(NamedTuple):
+    """A robot as seen from above: metres and metres a second in the map frame."""
+
+    position: Point
+    velocity: Point
+    radius_m: float
+
+
+def needs_states(hearer: str, sender: str, robots: Mapping[str, Disc], tasks: Sequence[RobotTask]) -> bool:
+    """Whether a robot needs every state of another that is near it, in a team that is whole and led. O(n)."""
+    escorts = {task.robot: task for task in tasks if task.escorts}
+    if (task := escorts.get(hearer)) is not None:
+        # The first escort uses everybody's sightings of the person. Each other escort follows the one ahead.
+        ahead = escorts.get(sender)
+        if not task.behind or (ahead is not None and (ahead.escorts, ahead.behind) == (task.escorts, task.behind - 1)):
+            return True
+    here = robots[hearer].position
+    apart_m = math.dist(here, robots[sender].position)
+    nearer = sum(math.dist(here, one.position) < apart_m for name, one in robots.items() if name != hearer)
+    return nearer < NEAREST or _least_gap_m(robots[hearer], robots[sender]) <= MEETS_M
+
+
+def _least_gap_m(one: Disc, other: Disc) -> float:
+    """The gap between two bodies at their closest approach within :data:`MEETS_S`."""
+    x, y = other.position[0] - one.position[0], other.position[1] - one.position[1]
+    u, v = other.velocity[0] - one.velocity[0], other.velocity[1] - one.velocity[1]
+    time_s = min(max(-(x * u + y * v) / max(u * u + v * v, 1e-9), 0.0), MEETS_S)
+    return math.hypot(x + time_s * u, y + time_s * v) - one.radius_m - other.radius_m
 
 
 class ClosePeers:
@@ -49,25 +89,44 @@ class ClosePeers:
         is_near: Mapping[str, Callable[[float, Point, float], bool]],
         space: Space,
     ) -> None:
-        self._apart_m = space.from_above_m
+        self._space, self._traits = space, team.robots
         self.names: tuple[str, ...] = team.peers
         """Replaced whole, so that other threads may read it."""
         self._name, self._robots = name, [robot for robot in team.robots if robot != name]
         self._direction, self._orders, self._reports, self._is_near = direction, orders, reports, is_near
         self._near: list[str] = []
-        self._looks_s = -math.inf
+        self._looked_s, self._position = -math.inf, team.starts[name]
+        """When and where it has last looked."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Look who is close now."""
         if not isinstance(event, Woken):
             return ()
-        if now_s >= self._looks_s:
-            self._looks_s, here, order = now_s + LOOK_S, event.position, self._orders.latest
-            places = ((robot, self._reports.heard_at(robot)) for robot in self._robots)
-            self._near = [robot for robot, place in places if place is None or self._apart_m(here, place) <= NEAR_M]
+        if now_s >= self._looked_s + LOOK_S:
+            here, order = event.position, self._orders.latest
+            self._near = self._find_robots(here, now_s)
+            self._looked_s, self._position = now_s, here
             self._near += [person for person, is_near in self._is_near.items() if is_near(NEAR_M, here, now_s)]
             edges = () if order is None else order.edges
             self._near += [end for ends in edges if self._name in ends for end in ends]
         granter = self._direction.granter()
         self.names = (*self._near, *(() if granter is None else (granter.leader,)))
         return ()
+
+    def _find_robots(self, here: Point, now_s: float) -> list[str]:
+        """The robots that need every state because of where they are."""
+        space, order = self._space, self._orders.in_force(now_s)
+        places = {robot: self._reports.heard_at(robot) for robot in self._robots}
+        near = [robot for robot, place in places.items() if place is None or space.from_above_m(here, place) <= NEAR_M]
+        if order is None or order.gap is not None:
+            return near
+        if self._name not in self._traits:  # the base station never moves
+            return []
+        (x, y), since_s = space.project(self._position, here), now_s - self._looked_s
+        velocity = (here[0] - x) / since_s, (here[1] - y) / since_s
+        discs = {self._name: Disc(here, velocity, self._traits[self._name].radius_m)}
+        for robot in near:  # one on another level hides no teammate, and gets every state
+            if (state := self._reports.state(robot)) is not None and space.share_level(here, state.position):
+                (x, y), (u, v), age_s = state.position, state.velocity, now_s - self._reports.reported_s(robot)
+                discs[robot] = Disc((x + age_s * u, y + age_s * v), (u, v), self._traits[robot].radius_m)
+        return [robot for robot in near if robot not in discs or needs_states(robot, self._name, discs, order.tasks)]
