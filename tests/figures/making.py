@@ -22,7 +22,7 @@ RATIOS = ("simulation-cost", "live-cost", "growth", "start")
 
 ONLY_PRINTED = (
     "references", "thesis", "evidence", "building", "crews", "storeys", "fleet", "doors", "batteries",
-    "faults", "data", "air", "demo", "speed", *RATIOS,
+    "faults", "data", "air", "traffic", "demo", "speed", *RATIOS,
 )  # fmt: skip
 """The tables for developers, which `make bench` prints."""
 
