@@ -22,7 +22,9 @@ with zenoh.open(config) as session:
     patience_s = time.monotonic() + 10.0
     while not list(session.get(f"{team}/texts/{person}")):  # a put before the link is up would be lost
         if time.monotonic() > patience_s:
-            sys.exit("The person's peer does not answer: check that the mission runs, and whether it needs keys.")
+            sys.exit(
+                "The person's peer does not answer: check that the mission runs, and whether it needs credentials."
+            )
         time.sleep(0.1)
     session.put(f"{team}/data/{sender}/pictures", picture, congestion_control=zenoh.CongestionControl.BLOCK)
     for sample in receipts:

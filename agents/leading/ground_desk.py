@@ -94,8 +94,8 @@ class GroundDesk:
         unbounded, told = [robot for robot in book.unbounded if book.is_silent(robot, now_s)], self._unbounded
         for robot in (robot for robot in unbounded if robot not in told):
             text = (
-                f"no robot may drive: {robot} is silent, and the peers that knew its ground have restarted; bring it "
-                f"back, or take it off the floor and give the order `sightline order free {robot}`"
+                f"no robot may drive: {robot} is silent, and the peers that knew its reserved area have restarted; "
+                f"bring it back, or take it off the floor and give the order `sightline order free {robot}`"
             )
             effects.append(Record(LogLine(level="warning", text=text)))
         self._unbounded = unbounded

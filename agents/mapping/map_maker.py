@@ -183,7 +183,7 @@ class MapMaker:
         if (news := ordered or self._gathered(term, now_s)) is None:
             return
         for robot in sorted({robot for robot, _, _ in term.seen if term.disputes.is_distrusted(robot, now_s)}):
-            text = f"other robots see through things that {robot} reports: its hits do not count for {MUTED_S:g} s"
+            text = f"other robots see through obstacles that {robot} reports: its hits do not count for {MUTED_S:g} s"
             yield from _complain(term, f"{text}; check its scanner and its localisation")
         if ordered is None:
             term.seen, term.added = [], {}

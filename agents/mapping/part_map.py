@@ -20,7 +20,7 @@ from planning.arrays import Int8s
 from planning.mapping.raster import Index, Tiles
 from protocol.messages import MOST_PART_AREAS, MapArea, MapObservation
 
-FINDING: Final = "finding the part's obstacles"
+FINDING: Final = "finding the partition's obstacles"
 """Name of the job beside the control loop."""
 
 OUTLASTS_S: Final = 4.0

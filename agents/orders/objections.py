@@ -39,7 +39,7 @@ def object_to_form(order: OperatorOrder, team: Team, planning: PlanningChoices) 
     if order.what in ("leave", "free", "go") and order.robot is None and order.agent is None:
         return f"the order '{order.what}' needs a robot: name one"
     if order.what == "free" and not steers:
-        return "robots that drive in stages hold no ground to free: give the order 'leave'"
+        return "robots that drive in stages have no reserved area to free: give the order 'leave'"
     if order.what == "meet" and order.robot is not None:
         return "the order 'meet' is for the whole team: name no robot"
     if (order.what in ("go", "meet")) is not (order.place is not None):

@@ -31,7 +31,7 @@ from protocol.orders.entering import Arrival, admit, enter
 from protocol.orders.notary import Notary
 from protocol.orders.subjects import is_urgent
 
-LOOKING: Final = "looking at a place"
+LOOKING: Final = "checking a position"
 """Name of the job that finds out whether a robot can go somewhere, or an area can be closed."""
 
 LEADERLESS_S: Final = 0.4

@@ -200,7 +200,7 @@ class BodyPlace:
         if frame.strip("/") != self._frame.strip("/"):
             raise ValueError(
                 f"{topic} is in the frame '{frame}', not '{self._frame}': name a topic with poses in that frame as "
-                f"localisation, or say frame = '{frame}' if that is the frame of the map"
+                f"localisation, or set frame = '{frame}' if that is the frame of the map"
             )
 
 

@@ -18,7 +18,7 @@ HAZARDS: Final = OwnType("irobot_create_msgs/HazardDetectionVector", [_HEADER, F
 BUMP, CLIFF, STALL, WHEEL_DROP = 1, 2, 3, 4
 MEANINGS: Final = {
     BUMP: "its bumper has touched something",
-    CLIFF: "its cliff sensors see a drop; close that place by an order",
+    CLIFF: "its cliff sensors see a drop; close that area by an order",
     STALL: "its wheels have stalled",
     WHEEL_DROP: "a wheel has left the floor",
 }

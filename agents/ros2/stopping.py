@@ -77,7 +77,7 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
     if (speed_m_s := _last_speed_m_s(before)) is None:
         raise Inconclusive(f"{base.odometry} is too slow for the test; publish it at 10 Hz or more")
     if not speed_m_s < STANDS_M_S:
-        raise Inconclusive(f"{base.odometry} says that the robot is moving; end all other programs that command it")
+        raise Inconclusive(f"{base.odometry} reports that the robot is moving; end all other programs that command it")
     with _deferred_signals() as received:
         try:
             began_s = time.monotonic()

@@ -123,5 +123,5 @@ def _cut_out(floor: Environment, shapes: shapely.Geometry, unwalled: Environment
         main = max(shapely.get_parts(free), key=lambda part: part.area)
     rings = [hole.coords for hole in main.interiors if shapely.Polygon(hole).area > CHINK_M**2]
     if main.area < 0.5 * free.area:
-        raise InvalidEnvironment("the things cut the floor into pieces")
+        raise InvalidEnvironment("the obstacles cut the floor into pieces")
     return Environment(main.exterior.coords, rings, floor.name, unwalled=unwalled)

@@ -205,7 +205,7 @@ def way_concerns(
         if place is None or distance_m(place, goal) < THERE_M or distance_m(place, last.center) > BESIDE_M:
             continue
         where, there = describe_position(place, rooms), describe_place(goal, rooms)
-        text = f"{robot} is on its way to {there}, but stands {where} and cannot get past {agent}"
+        text = f"{robot} is on its way to {there}, but has stopped {where} and cannot get past {agent}"
         concerns.append(Concern("agent_in_way", text, f"ask {agent} to make room", robot))
     return concerns
 
@@ -293,7 +293,7 @@ def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) ->
             remedy = "check what blocks it, and whether its scanner and its radio work; or order it to go elsewhere"
         else:
             continue
-        why = f"{robot} finds no way to drive" if cause == "choice" else describe_hold_up(robot, driving)
+        why = f"{robot} finds no path to drive" if cause == "choice" else describe_hold_up(robot, driving)
         text = f"{why}, and does not get on; position: {describe_place(state.position, rooms)}"
         concern = Concern("robot_stuck", text, remedy, robot)
         concerns.append(concern if driving.stalled else replace(concern, patience_s=BLOCKED_S))
@@ -342,7 +342,7 @@ def voter_concerns(
         )
     why = f", although {count}" if can_elect else f": {count}"
     if drives_in_parts:  # no robot stops for lack of votes, so a narrow majority is worth no alarm
-        text = "no elected leader is heard" if acting is None else f"{acting} acts for lack of an elected leader"
+        text = "no elected leader is reachable" if acting is None else f"{acting} acts for lack of an elected leader"
         return [] if led else [Concern("nobody_leads", text + why, f"{remedy}; the robots drive on", None, ACTING_S)]
     if not led:
         if can_elect:

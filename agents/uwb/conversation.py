@@ -126,7 +126,7 @@ class Conversation:
                 return self._kit.wrong_mode or (
                     f"sends bytes that are not those of a {self._kit.name}; check the kit's name, and {self._kit.needs}"
                 )
-            return f"says nothing; check that this is the kit's port, and {self._kit.needs}"
+            return f"sends nothing; check that this is the kit's port, and {self._kit.needs}"
         if self._ignores_role:
             return f"has an older firmware, which ignores the addresses that it is sent; {self._kit.needs}"
         if self._refusal:

@@ -14,7 +14,8 @@ from launcher.terminal import plainly
 Listen = Annotated[
     str,
     typer.Option(
-        metavar="ADDRESS", help="IP address of this machine. Other machines may connect only if the team has keys."
+        metavar="ADDRESS",
+        help="IP address of this machine. Other machines may connect only if the team has credentials.",
     ),
 ]
 Port = Annotated[int | None, typer.Option(min=1, max=65535, help="Port of the page; a free port if not given.")]
@@ -26,9 +27,12 @@ def console(
         typer.Argument(help="Folder or name of the run, or a copy of its mission.json; the latest run if not given."),
     ] = None,
     keys: Annotated[
-        Path | None, typer.Option(help="Folder of the team's keys, if it has any. Default: the folder in mission.json.")
+        Path | None,
+        typer.Option(help="Folder of the team's credentials, if it has any. Default: the folder in mission.json."),
     ] = None,
-    operator: Annotated[str, typer.Option("--as", help="Name of the operator whose keys are used.")] = "launcher",
+    operator: Annotated[
+        str, typer.Option("--as", help="Name of the operator whose credentials are used.")
+    ] = "launcher",
     listen: Listen = "127.0.0.1",
     port: Port = None,
     browser: Annotated[bool, typer.Option("--open/--no-open", help="Open the page in a browser.")] = True,
@@ -52,7 +56,8 @@ def console(
         if exposed and not team.has_keys:
             team.close()
             raise ScenarioFault(
-                f"--listen {listen}: anybody on that network could steer this team; make keys first (docs/keys.md)"
+                f"--listen {listen}: anybody on that network could steer this team; "
+                "make credentials first (docs/keys.md)"
             )
         show(team, host=listen, port=port, note=note, browser=browser, talk=team.talk)
 

@@ -50,7 +50,8 @@ def device(
             raise ScenarioFault(f"{in_prose(name)} of {folder.path} carries no peer: set device = true in [{table}]")
         if exposed and not mission.keys:
             raise ScenarioFault(
-                f"--listen {listen}: anybody on that network could speak as the person; make keys first (docs/keys.md)"
+                f"--listen {listen}: anybody on that network could speak as the person; "
+                "make credentials first (docs/keys.md)"
             )
         identity_of(mission, name, time.time)  # no address is printed if the key is missing
         own, ended = read_certificate(certificate, key), threading.Event()

@@ -18,7 +18,7 @@ KEYS: Final = "keys"
 app = typer.Typer(
     name="keys",
     cls=PlainGroup,
-    help="Manage the keys that authenticate the peers and operators of a team on several machines.",
+    help="Manage the credentials that authenticate the peers and operators of a team on several machines.",
     no_args_is_help=True,
 )
 
@@ -31,13 +31,13 @@ HolderName = Annotated[
     ),
 ]
 KeysPlace = Annotated[
-    str, typer.Argument(metavar="[PLACE]", help="Folder of the keys, or a scenario file that they are for.")
+    str, typer.Argument(metavar="[PLACE]", help="Folder of the credentials, or a scenario file that they are for.")
 ]
 
 
 @app.command()
 def init(place: KeysPlace = KEYS) -> None:
-    """Make a certificate authority, and keys for the launcher and for all peers of a scenario."""
+    """Make a certificate authority, and credentials for the launcher and for all peers of a scenario."""
     from protocol.credentials.holders import LAUNCHER
     from protocol.credentials.key_folder import KeyFolder
 
@@ -47,8 +47,8 @@ def init(place: KeysPlace = KEYS) -> None:
         folder.create()
         for name in names:
             folder.add(name, is_peer=name != LAUNCHER)
-        tell(f"{folder.path} has a certificate authority, and keys for {', '.join(names)}.")
-        tell("Keep authority.key secret: anybody who has it can make keys.")
+        tell(f"{folder.path} has a certificate authority, and credentials for {', '.join(names)}.")
+        tell("Keep authority.key secret: anybody who has it can make credentials.")
 
 
 @app.command()
@@ -87,7 +87,10 @@ def revoke(name: HolderName, place: KeysPlace = KEYS) -> None:
     with plainly():
         folder = KeyFolder(_folder(place))
         folder.revoke(name)
-        tell(f"The keys of {name} are refused here within a second. Copy {folder.path / REVOKED} to the other hosts.")
+        tell(
+            f"The credentials of {name} are refused here within a second. "
+            f"Copy {folder.path / REVOKED} to the other hosts."
+        )
         tell(f"`sightline keys add {name} {place}` makes a new one.")
 
 

@@ -78,7 +78,7 @@ Tolerance = Annotated[
 Picture = Annotated[Path | None, typer.Option(help="Write a picture (.png, .svg or .pdf).")]
 GifOption = Annotated[
     Path | None,
-    typer.Option("--picture", metavar="FILE.gif", help="Write a moving picture of the mission, with true positions."),
+    typer.Option("--picture", metavar="FILE.gif", help="Write an animation of the mission, with true positions."),
 ]
 
 LARGEST_M = 100.0

@@ -250,7 +250,7 @@ def plan(
         _answer(request, as_json)
         if (longest_m := table.max_link_m) is not None and by_radio is None:
             tell(
-                f"Warning: this plan ignores the scenario's max_link_m = {longest_m:g}; sightline size heeds it.",
+                f"Warning: this plan ignores the scenario's max_link_m = {longest_m:g}; sightline size applies it.",
                 err,
                 "yellow",
             )

@@ -73,7 +73,7 @@ class FrameKeys:
         try:
             certificate, introduced = _decode(introduction)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
-            return "its sender has no keys"
+            return "its sender has no credentials"
         known = self._recognise(certificate)
         if (doubt := self._doubt(known)) or known is None:
             return doubt

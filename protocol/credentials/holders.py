@@ -96,10 +96,10 @@ def why_unprotected(endpoint: str) -> str:
     """Why a team with keys must not use an endpoint, and what to do; empty if TLS with its keys protects the link."""
     scheme = endpoint.partition("/")[0]
     if scheme not in ("tcp", "tls"):
-        return f"{endpoint} uses '{scheme}', and keys encrypt only tcp and tls links; write it as tcp/HOST:PORT"
+        return f"{endpoint} uses '{scheme}', and credentials encrypt only tcp and tls links; write it as tcp/HOST:PORT"
     for setting in filter(None, endpoint.partition("#")[2].split(";")):
         if (name := setting.partition("=")[0]) not in _SOCKET_SETTINGS:
-            return f"{endpoint} sets '{name}', which could overrule the team's keys; leave that setting out"
+            return f"{endpoint} sets '{name}', which could overrule the team's credentials; leave that setting out"
     return ""
 
 

@@ -87,7 +87,7 @@ class Roster:
             return f"{text}: if the team splits into two halves, the one without {self.voters[0]} continues"
         return (
             f"{text}: if the team splits into two halves of {voters // 2}, neither has a majority and all robots hold; "
-            "with one robot more or fewer, one part could continue"
+            "with one robot more or fewer, one partition could continue"
         )
 
     @property

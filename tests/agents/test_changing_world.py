@@ -103,7 +103,7 @@ def test_a_low_thing_stops_a_robot_and_no_link(body):
     trace = run(mission, corner, 5.0, box(4, 0, 4.1, 3, stops_sight=False))
     assert trace.trails[2].positions[:, 0].max() == pytest.approx(3.8, abs=0.002)
     figures = measure(trace, corner)
-    assert figures.wall_contacts == () and "first robot1" in dict(tell_figures(figures))["robots that hit a thing"]
+    assert figures.wall_contacts == () and "first robot1" in dict(tell_figures(figures))["robots that hit an obstacle"]
 
 
 @pytest.mark.long
@@ -124,7 +124,7 @@ def test_a_door_stops_ranges_radio_and_contact_while_it_is_shut(stops_sight):
     assert min(said) < 2.0 and max(said) > 4.0 and any(2.3 < at_s < 4.0 for at_s in said) != stops_sight
     breaks = measure(trace, CORRIDOR).chain_breaks
     assert [(round(one.at_s, 1), round(one.lasted_s, 1)) for one in breaks] == [(2.0, 2.0)] * stops_sight
-    assert all(describe_cause(one).startswith("a thing appeared between") for one in breaks)
+    assert all(describe_cause(one).startswith("an obstacle appeared between") for one in breaks)
 
 
 def test_the_person_turns_back_at_a_door_that_shuts():

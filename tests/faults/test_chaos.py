@@ -182,7 +182,7 @@ def test_the_rule_on_things_finds_a_robot_without_a_scanner_out() -> None:
     casting = Casting(mission, corner, scenery=Scenery(things=(Thing(outline=((4, 0), (5, 0), (5, 3), (4, 3))),)))
     team = SimulatedTeam(mission, casting, lambda *_: None)
     ThingRules(mission, team, casting.truth.changing)
-    with pytest.raises(BrokenRule, match=r"robot1 hit thing 0 at \(3\.80"):
+    with pytest.raises(BrokenRule, match=r"robot1 hit obstacle 0 at \(3\.80"):
         team.time.run_until(5.0)
 
 

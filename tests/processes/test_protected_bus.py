@@ -75,7 +75,7 @@ def test_the_settings_of_an_identity_let_zenoh_itself_open_no_plain_link(scheme:
         config.insert_json5(place, json.dumps(value))
     with pytest.raises(zenoh.ZError, match=f"Unsupported protocol: {scheme}"):
         zenoh.open(config).close()
-    with pytest.raises(BusUnavailable, match="uses 'udp', and keys encrypt only tcp and tls"):
+    with pytest.raises(BusUnavailable, match="uses 'udp', and credentials encrypt only tcp and tls"):
         open_session(None, [endpoint.replace("tcp", "udp")], identity)
 
 

@@ -14,9 +14,9 @@ from protocol.messages import Point, RobotDuty
 def describe_outlook(outlook: str, lasts_s: float | None) -> str:
     """The outlook of a ``relief`` message in words."""
     if lasts_s is not None:
-        return f"the batteries can hold the present posts for about {describe_time(round(lasts_s))}"
+        return f"the batteries can hold the present relay positions for about {describe_time(round(lasts_s))}"
     if outlook == "for_good":
-        return "the robots charge fast enough to hold the present posts for good"
+        return "the robots charge fast enough to hold the present relay positions for good"
     return "it is unknown how long the batteries last: give robots.battery_s and robots.charge_s"
 
 
@@ -32,9 +32,9 @@ def describe_duty(one: RobotDuty) -> str:
 
 
 def no_relief(robot: str, leaves_in_s: float) -> Concern:
-    """A relay has to leave its post, and no robot has taken over."""
+    """A relay has to leave its relay position, and no robot has taken over."""
     when = f"in about {describe_time(round(leaves_in_s))}" if leaves_in_s >= 1.0 else "now"
-    text = f"{robot} has to leave its post {when} to charge, and no robot has taken over"
+    text = f"{robot} has to leave its relay position {when} to charge, and no robot has taken over"
     return Concern(
         "no_relief", text, "ask the person to come back towards the base station, or add a robot", robot, 0.0
     )

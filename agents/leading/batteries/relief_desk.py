@@ -29,7 +29,7 @@ from agents.team.standing_orders import StandingOrders
 from planning.environment.named_rooms import Room
 from protocol.messages import Duty, Point, ReliefReport, RobotDuty, Term
 
-SURVEYING: Final = "surveying the way home"
+SURVEYING: Final = "surveying the path home"
 """Name of the job beside the control loop."""
 
 ROLL_S: Final = 1.0

@@ -143,7 +143,7 @@ class _Views:
             shares.append(2.4 + lanes + min(len(self._mission.robots), 4))
             texts[:0] = (
                 rrb.TextLogView(origin=f"/{EVENTS}", name="True events: click a time to go there", columns=columns),
-                rrb.TextDocumentView(origin=f"/{VERDICT}", name="Verdict: true, but a mayday's place as believed"),
+                rrb.TextDocumentView(origin=f"/{VERDICT}", name="Verdict: true, but a mayday's position as believed"),
             )
         above = rrb.Horizontal(legend, plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[1.2, 6, 2.8])
         return rrb.Vertical(above, rrb.Tabs(*texts, active_tab=0), row_shares=[7, 3], name="Mission")

@@ -119,7 +119,7 @@ class TfPlace:
             topic = self._options.resolve(self._options.localisation or "amcl_pose")
             raise LookupError(f"no covariance has arrived on {topic} yet; if none does, give the localiser the pose")
         if self._awaits_scanner(now_s):
-            raise LookupError(f"the scanner's place has not arrived on {self.topic}_static yet")
+            raise LookupError(f"the scanner's pose has not arrived on {self.topic}_static yet")
         return self.place.pose(now_s, within_s)
 
     def scanner(self, frame: str) -> tuple[Place, bool] | None:

@@ -91,7 +91,7 @@ def _of_one(table: Table, wanted: str | None, changes: list[str]) -> Table:
         name, ids = telling[0], list(dict.fromkeys(columns[telling[0]]))
         raise BadData(
             f"{table.file}: the column {name} tells {len(ids)} people apart ({_some(ids)}); choose one, as in "
-            f"{table.file.name}#{name}={ids[0]}, or say {table.file.name}#all if they are one"
+            f"{table.file.name}#{name}={ids[0]}, or write {table.file.name}#all if they are one"
         )
     if wanted == "all":
         return table

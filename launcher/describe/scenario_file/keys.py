@@ -30,7 +30,7 @@ def key_folder(file: Path, scenario: Scenario) -> str:
     folder = KeyFolder((file.parent / scenario.network.keys).absolute())
     if not folder.names():
         raise ScenarioFault(
-            f"{file}: network.keys: {folder.path} has no keys yet; `sightline keys init {file}` makes them"
+            f"{file}: network.keys: {folder.path} has no credentials yet; `sightline keys init {file}` makes them"
         )
     try:
         for name in (*scenario.processes, LAUNCHER):
@@ -85,6 +85,7 @@ def _check_hidden(file: Path, mission: Mission) -> None:
     exposed = next((endpoint for endpoint in (*mission.endpoints, *listens) if is_exposed(endpoint)), "")
     if exposed:
         raise ScenarioFault(
-            f"{file}: {exposed} can be reached from other machines, and the team has no keys, so anybody could steer "
-            f'it; make some with `sightline keys init {file}`, and add keys = "keys" to [network]'
+            f"{file}: {exposed} can be reached from other machines, and the team has no credentials, "
+            "so anybody could steer it; "
+            f'make some with `sightline keys init {file}`, and add keys = "keys" to [network]'
         )

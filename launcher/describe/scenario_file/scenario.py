@@ -482,7 +482,7 @@ def _mapless(scenario: Scenario) -> str:
         or len(drivers_of(robots, scenario.own)) < robots.number
         or scenario.world != TrueWorld()
     ):
-        return 'map is missing, and simulated robots, people and things need a floor; add map = "office" to [world]'
+        return 'map is missing, and simulated robots, people and obstacles need a floor; add map = "office" to [world]'
     if not robots.starts:
         return "map is missing, so no starts can be chosen for the robots; give their positions as robots.starts"
     return ""

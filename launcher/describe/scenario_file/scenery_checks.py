@@ -63,8 +63,8 @@ def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
         raise ScenarioFault(f"{file}: world.things leave no valid floor ({problem}); move or join them") from problem
     except NothingLeft as problem:
         raise ScenarioFault(
-            f"{file}: world.bystanders have no room near base.position, as they keep clear of all things; move the "
-            "things there, or remove the bystanders"
+            f"{file}: world.bystanders have no room near base.position, as they keep clear of all obstacles; move the "
+            "obstacles there, or remove the bystanders"
         ) from problem
     if truth.scenery.simulator is not None:
         _check_simulator(file, truth.scenery.simulator.simulator, mission, truth)

@@ -12,20 +12,20 @@ def describe_split_rule(mission: Mission) -> list[str]:
         return []
     if brief(mission).drives_in_parts:
         return [
-            "If the team splits, each part drives on, because all robots have scanners.",
-            "  Robots of different parts are then kept apart by their scanners alone, so each scanner must see the "
-            "other robots. If one does not, set needs_majority = true in [planning].",
+            "If the team splits, each partition drives on, because all robots have scanners.",
+            "  Robots of different partitions are then kept apart by their scanners alone, so each scanner must see "
+            "the other robots. If one does not, set needs_majority = true in [planning].",
         ]
     voters = mission.voters
     count = len(voters.voters)
     cost = "The robots stop whenever the leader loses its majority."
     if count > 2:  # the side with the base station is the larger one, and no tie is broken in its favour
         cost = (
-            f"The robots of a smaller part stop. All stop if a dead relay leaves {count // 2} on the base station's "
-            f"side and {(count - 1) // 2} on the other."
+            f"The robots of a smaller partition stop. All stop if a dead relay leaves {count // 2} on the base "
+            f"station's side and {(count - 1) // 2} on the other."
         )
     return [
-        f"If the team splits, only a part with a majority drives on, because {_why_majority(mission)}.",
+        f"If the team splits, only a partition with a majority drives on, because {_why_majority(mission)}.",
         f"  The base station and the robots are {count} voters, and a majority is {voters.describe_votes_needed()}. "
         + cost,
     ]

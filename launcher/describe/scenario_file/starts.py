@@ -77,7 +77,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
         _check_bodies(truth, scenario, starts)
     if not has_plan and not _is_open(drawn, scenario, [base, *starts]):
         raise ScenarioFault(
-            f"{ground.file}: a wall or a thing stands between base.position and robots.starts, and a team without a "
+            f"{ground.file}: a wall or an obstacle lies between base.position and robots.starts, and a team without a "
             "map takes the floor between them to be free; move them into one open space"
         )
     robot_discs = [(*start, size[1]) for start, size in zip(named("robots.starts", starts).items(), sizes, strict=True)]

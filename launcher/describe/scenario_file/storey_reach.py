@@ -36,7 +36,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
         return tuple(f"{key} is true, and the map is one floor: it has no effect" for key in given)
     reach = _StoreyReach(scenario, roadmap, building)
     warnings = [
-        f"robots do not take the {one.kind} at {text_of(one.middle)}, and a person may; the robots need another way"
+        f"robots do not take the {one.kind} at {text_of(one.middle)}, and a person may; the robots need another route"
         for one in building.lifts
         if one.kind != "lift"
     ]
@@ -54,7 +54,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
         and not kind.graph.geodesics.joins(team.starts[robot], team.base_position)
     ]:
         warnings.append(
-            f"no way leads {', '.join(stranded)} to the base station to charge, so the battery has to last for the "
+            f"no path leads {', '.join(stranded)} to the base station to charge, so the battery has to last for the "
             "whole mission"
         )
     starts = np.array([team.base_position, *(team.starts[robot] for robot in team.robots)])
@@ -62,7 +62,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
     cut_off = [robot for robot, count in zip(team.robots, hops[1:], strict=True) if count < 0]
     if cut_off and roadmap.briefing.radio.is_relayed:
         warnings.append(
-            f"no link joins {', '.join(cut_off)} to the base station at the start, and a robot stands until it hears "
+            f"no link joins {', '.join(cut_off)} to the base station at the start, and a robot waits until it has "
             "a leader; start each robot where it has a link to the base station or to a linked robot"
         )
     return tuple(warnings)

@@ -152,9 +152,9 @@ def _misshapen(table: ThingTable) -> str:
 
     shape = shapely.Polygon(outline)
     if shape.convex_hull.area >= LEAST_AREA_M2 and not shape.is_valid:
-        return ".outline crosses or touches itself; list the corners in their order round the thing"
+        return ".outline crosses or touches itself; list the corners in their order round the obstacle"
     if shape.area < LEAST_AREA_M2:
-        return f".{key} covers less than 1 cm²; give the thing a width and a depth"
+        return f".{key} covers less than 1 cm²; give the obstacle a width and a depth"
     if table.until_s is not None and table.until_s <= table.from_s:
         return f".until_s is {table.until_s:g} and from_s is {table.from_s:g}; make until_s the greater one"
     return ""

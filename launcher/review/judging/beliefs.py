@@ -108,7 +108,7 @@ def describe_belief(one: TeamBelief) -> str:
             if one.escort
             else "no robot escorted the person"
         )
-        parts += [f"relays had not yet reached their posts: {late}"] if late else []
+        parts += [f"relays had not yet reached their positions: {late}"] if late else []
     elif one.missing:
         parts.append(f"relays had not yet reached the positions ordered {one.planned_s:.1f} s earlier: {late}")
     elif one.relays:

@@ -121,7 +121,7 @@ def find_contacts_with(
 def bystander_failures(contacts: tuple[BystanderContact, ...] | None) -> list[str]:
     """A sentence for each time that a robot drove into a bystander who stood."""
     return [
-        f"{one.robot} drove into a bystander who stood, at {one.at_s:.1f} s, at {_tell_place(one)}"
+        f"{one.robot} drove into a bystander who stood still, at {one.at_s:.1f} s, at {_tell_place(one)}"
         for one in contacts or ()
         if one.hit_standing
     ]

@@ -67,7 +67,7 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     by_radio: bool = False
     """Whether the mission's links are by radio, so that the link grew too weak. Then no robot is named as late."""
     shut: bool = False
-    """Whether a thing appeared between the two, which would have stayed linked without it."""
+    """Whether an obstacle appeared between the two, which would have stayed linked without it."""
     agent: str = AGENT
     """The person who lost contact."""
     room: str = ""
@@ -272,7 +272,7 @@ def _describe_link(one: ChainBreak) -> str:
     if not one.moved:  # stored outcomes may lack `gone`
         return f"{a} or {b} was down"
     if one.shut:
-        return f"a thing appeared between {a} and {b}"
+        return f"an obstacle appeared between {a} and {b}"
     if one.by_radio:
         return f"the radio between {a} and {b} grew too weak"
     if one.in_sight:

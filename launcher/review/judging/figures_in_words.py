@@ -74,7 +74,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
     who = "a person" if metrics.persons else "the person"
     return [
         *(("mayday", f"{describe_mayday(call)}: “{printable(call.text)}”") for call in metrics.maydays),
-        *(("setback", one.text) for one in metrics.setbacks),
+        *(("incident", one.text) for one in metrics.setbacks),
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
             "first deployment",
@@ -123,7 +123,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         (f"robots that {who} walked into", _describe_contacts(metrics.agent_walked)),
         *_describe_hold_ups(metrics),
         *_describe_wall_contacts(metrics.wall_contacts, "a wall"),
-        *_describe_wall_contacts(metrics.thing_contacts, "a thing"),
+        *_describe_wall_contacts(metrics.thing_contacts, "an obstacle"),
         *_describe_bystander_contacts(metrics.bystander_contacts),
         ("log", f"{counted(metrics.warnings, 'warning')}, {counted(metrics.errors, 'error')}; {log}"),
         *(("error", text) for text in metrics.first_errors),

@@ -24,7 +24,7 @@ def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics)
     """Breaks of contact and their ends, faults, changes of leader, maydays and setbacks, by time."""
     events = [*_summary(trace, environment, metrics), *_faults(trace), *_contact(trace, metrics), *_leaders(metrics)]
     events += (event for call in metrics.maydays for event in _mayday(trace, environment, call))
-    events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Setback: {one.text}.") for one in metrics.setbacks)
+    events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Incident: {one.text}.") for one in metrics.setbacks)
     return sorted(events, key=lambda event: event.at_s)
 
 
@@ -89,7 +89,7 @@ def _has_ended(trace: MissionTrace, one: ChainBreak) -> bool:
 
 def _who_mended(one: ChainBreak) -> str:
     if not one.closed_by:
-        return "a fault ended or a thing went away, so that a link held"
+        return "a fault ended or an obstacle went away, so that a link held"
     return describe_closers(one) or f"{' and '.join(map(in_prose, one.closed_by))} moved, so that a link held"
 
 
@@ -101,7 +101,7 @@ def _leaders(metrics: Metrics) -> Iterator[MissionEvent]:
         yield MissionEvent(takeover.at_s, "leader", "warning", text)
     for acting in metrics.acting:
         if (lasted_s := acting.until_s - acting.from_s) >= LEAST_ACTING_S:
-            text = f"Leader: {acting.peer} acted as the leader of its part for {lasted_s:.1f} s."
+            text = f"Leader: {acting.peer} acted as the leader of its partition for {lasted_s:.1f} s."
             yield MissionEvent(acting.from_s, "leader", "info", text)
 
 

@@ -7,7 +7,7 @@ from typing import Final
 from launcher.review.judging.verdict import MeasuredMissions, tell_verdict
 
 _TROUBLES: Final = (
-    "MAYDAY", "Failures", "SETBACK", "Contact", "Reported", "Worst", "Breaks", "Leader", "Note", "Faults", "Log",
+    "MAYDAY", "Failures", "INCIDENT", "Contact", "Reported", "Worst", "Breaks", "Leader", "Note", "Faults", "Log",
     "Warning",
 )  # fmt: skip
 _FIGURES: Final = ("Advice", "Storey", "Stairs", "Batteries", "Start", "Channel")
@@ -16,7 +16,7 @@ _FIGURES: Final = ("Advice", "Storey", "Stairs", "Batteries", "Start", "Channel"
 _ALWAYS: Final = _TROUBLES[:4]
 """The first line of each of these headings is never left out."""
 
-_MOST: Final = {"MAYDAY": 8, "SETBACK": 2}
+_MOST: Final = {"MAYDAY": 8, "INCIDENT": 2}
 """How many lines a heading may have, if more than one."""
 
 

@@ -85,7 +85,7 @@ def _setbacks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
             f"in {len(dict(same))} of {len(missions)} missions; with seed {same[0][0]}, {same[0][1].text}"
             for same in kinds
         ]
-    yield from (("SETBACK", text) for text in _shortened(texts, MOST_SETBACKS, "setback"))
+    yield from (("INCIDENT", text) for text in _shortened(texts, MOST_SETBACKS, "incident"))
 
 
 def _shortened(texts: Sequence[str], most: int, noun: str) -> Sequence[str]:
@@ -269,7 +269,7 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     if hits := sum(contact.episodes for metrics in every for contact in metrics.wall_contacts or ()):
         notes.append(f"robots hit a wall {counted(hits, 'time')}")
     if hits := sum(contact.episodes for metrics in every for contact in metrics.thing_contacts or ()):
-        notes.append(f"robots hit a thing {counted(hits, 'time')}")
+        notes.append(f"robots hit an obstacle {counted(hits, 'time')}")
     if troubles := sum(len(metrics.driver_troubles) for metrics in every):
         notes.append(f"drivers reported {counted(troubles, 'fault')}")
     if (factor := min(metrics.real_time_factor for metrics in every)) < 1.0:
@@ -286,7 +286,7 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         firsts.setdefault(text.split(": ")[1], text)  # as in "3.0 s: driver of robot1: ..."
     yield from (("Driver", f"first at {text}") for text in firsts.values())
     failures = sum(len(metrics.failures) for metrics in every)
-    yield "Failures", str(failures or "none" + ", but see the setbacks above" * any(one.setbacks for one in every))
+    yield "Failures", str(failures or "none" + ", but see the incidents above" * any(one.setbacks for one in every))
 
 
 def _with_seed(missions: MeasuredMissions, seed: int) -> str:

@@ -123,7 +123,7 @@ class FoundMap:
             found = [f"{added_m2:.1f} m² of floor that the plan lacks"] if added_m2 >= 0.05 else []
         for kind, noun, rest in (
             ("obstacle", "obstacle", ""),
-            ("low", "thing", " that only wheels cannot pass"),
+            ("low", "obstacle", " that only wheels cannot pass"),
             ("closed", "area", " closed by an operator"),
             ("opened", "area", " opened by an operator"),
             ("doubted", "area", " with doubted walls"),

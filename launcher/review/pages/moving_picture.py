@@ -96,7 +96,7 @@ class MovingPicture:
         self._trails = [one for one in (*run.trace.routers, *run.trace.trails) if len(one.times_s)]
         if not run.trace.are_persons_known:
             raise ValueError(
-                "a moving picture shows true positions, and those of a real person are not known; "
+                "an animation shows true positions, and those of a real person are not known; "
                 "play the run with --console instead"
             )
         firsts_s = [float(one.times_s[0]) for one in run.trace.trails if len(one.times_s)]

@@ -101,7 +101,7 @@ class RunPage:
             yield "".join(f"<li>{escape(failure)}</li>" for failure in metrics.failures)
             yield "</ul></div>"
         if metrics.setbacks:
-            yield '<div class="alarm"><b>Setbacks</b><ul>'
+            yield '<div class="alarm"><b>Incidents</b><ul>'
             yield "".join(f"<li>{escape(_sentence(one.text, (one.who,)))}</li>" for one in metrics.setbacks)
             yield "</ul></div>"
         yield '<dl class="tiles">'
@@ -177,7 +177,7 @@ class RunPage:
         if not self._metrics.reigns:
             yield "No leader was ever elected."
         if self._metrics.acting:
-            yield "Acting: a voter directed a part of the team that had no elected leader."
+            yield "Acting: a voter directed a partition of the team that had no elected leader."
 
     def _map(self) -> Iterator[str]:
         found = FoundMap.of(self._trace, self._run.environment, self._trace.duration_s)

@@ -3,7 +3,7 @@
 It shares no code with the robots or the leader. It keeps its own ledger of ground, and finds three kinds of breach:
 
 - A robot's true disc is neither on ground that it was granted and still holds, nor where it has last been on some.
-- A robot says that it holds ground that it was not granted, or has let go of before.
+- A robot says that it holds an area that it was not granted, or has let go of before.
 - A grant overlaps the ground of another robot, and deeper than the robot that gets it, or its way out, does already.
 
 In a team that drives in parts, the third rule holds between robots that have followed the same book for a moment.
@@ -93,7 +93,7 @@ class GroundLedger:
             entry.anchor = position
         elif math.dist(position, entry.anchor) + entry.radius_m > max(entry.stands_on_m, entry.radius_m + ROUNDING_M):
             where = tell_position(position, self._space, 2, "")
-            self._note(robot, "every robot is on its ground", f"left its ground at {where}", now_s)
+            self._note(robot, "every robot is in its reserved area", f"left its reserved area at {where}", now_s)
 
     def hear_report(self, robot: str, report: GroundReport, now_s: float) -> None:
         """Take a robot's report at the moment at which it is made."""
@@ -104,7 +104,7 @@ class GroundLedger:
         ground = entry.ground
         for capsule in {*kept}.difference(ground):
             if not any(_contains(one, capsule) for one in reversed(ground)):
-                self._note(robot, "robots hold only what was granted", "holds ground that it was not granted", now_s)
+                self._note(robot, "robots hold only what was granted", "holds an area that it was not granted", now_s)
         if (heard := report.heard) is not None:
             entry.unanswered = {one: grant for one, grant in entry.unanswered.items() if self._may_come(one, heard)}
             entry.book = entry.book if entry.book[0] == heard.leader else (heard.leader, now_s)
@@ -152,8 +152,8 @@ class GroundLedger:
                 reach_m = entry.stands_on_m + entry.pose_error_m + math.dist((x, y), granted[0][:2])
                 own = [(x, y, x, y, reach_m), *self._as_held(entry.stood_on, (x, y)), *entry.ground]
                 if depth_m > self._overlap(own, ground, holders) + ROUNDING_M:
-                    text = f"was granted ground that reaches {depth_m:.2f} m into that of {other}"
-                    self._note(holding.robot, "no two robots are granted the same ground", text, now_s)
+                    text = f"was granted an area that reaches {depth_m:.2f} m into that of {other}"
+                    self._note(holding.robot, "no two robots are granted the same area", text, now_s)
             entry.unanswered[grants.authority] = granted
 
     def _follow(self, entry: _Entry, position: Point) -> None:

@@ -35,7 +35,7 @@ def knock(mission: Mission, name: str) -> Finding:
     try:
         with socket.create_connection((address, port), timeout=KNOCK_S) as door:
             if mission.keys and (doubt := _doubt(door, Path(mission.keys))):
-                return Finding(name, f"listens at {where}, but its keys do not fit those here ({doubt})", ANEW)
+                return Finding(name, f"listens at {where}, but its credentials do not fit those here ({doubt})", ANEW)
             return Finding(
                 name,
                 f"listens at {where}, but does not reach this machine",
@@ -88,4 +88,4 @@ def _distrust_at(keys: Path, place: str) -> str:
     except OSError:
         return ""
     anew = "run `sightline prepare` again, and copy the new folders to the hosts"
-    return f"{address} is reachable, but its keys do not fit those here ({doubt}): {anew}" if doubt else ""
+    return f"{address} is reachable, but its credentials do not fit those here ({doubt}): {anew}" if doubt else ""

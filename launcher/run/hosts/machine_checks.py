@@ -38,7 +38,7 @@ def check_machine() -> Iterator[Finding]:
         yield Finding(
             "kernels",
             "not compiled yet on this machine, so the first start takes a minute",
-            "say `python -m launcher.kernels`",
+            "run `python -m launcher.kernels`",
         )
     free_b = shutil.disk_usage(RUNS if RUNS.is_dir() else Path()).free
     room = f"{free_b / 1e9:.1f} GB left for recordings on this machine"

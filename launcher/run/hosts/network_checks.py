@@ -61,7 +61,7 @@ def check_network(
     if mission.keys:
         folder = KeyFolder(Path(mission.keys))
         first_s = min(folder.ends_s(name) for name in folder.names())
-        yield Finding("keys", f"{folder.path} has the keys of all peers; the first expires on {as_day(first_s)}")
+        yield Finding("keys", f"{folder.path} has the credentials of all peers; the first expires on {as_day(first_s)}")
 
     def unheard() -> list[tuple[str, str]]:
         return [*meeting.book.unheard(since_start_s()), *sounding.unheard()]

@@ -132,4 +132,4 @@ class ContactRules:
                 self.healed_after_s = math.inf
             elif now_s > since_s + HEALS_S + self._drive_s:
                 text = f"none after {now_s - since_s:.0f} s, with {self._drive_s:.0f} s for search and drive"
-                raise BrokenRule("contact returns once the person stands", text)
+                raise BrokenRule("contact returns once the person stops", text)

@@ -31,7 +31,7 @@ class GroundRules:
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
         """Only a peer that holds a lease grants ground as a leader, and nobody acts where a majority is needed."""
         if isinstance(envelope.body, ActingTasks | ActingGrants) and not self._in_parts:
-            raise BrokenRule("only a team with scanners drives in parts", f"{peer.name} acts as a leader")
+            raise BrokenRule("only a team with scanners drives in partitions", f"{peer.name} acts as a leader")
         if isinstance(envelope.body, Grants) and not holds_lease(peer):
             raise BrokenRule("orders are given within a lease", f"{peer.name} publishes grants without a lease")
 

@@ -46,5 +46,5 @@ class ThingRules:
                     self._clear.add((robot.name, thing))
                 elif (robot.name, thing) in before:
                     where = tell_position((x, y), self._floor.bare.space, 2, "")
-                    raise BrokenRule("robots drive into no thing", f"{robot.name} hit thing {thing} at {where}")
+                    raise BrokenRule("robots drive into no obstacle", f"{robot.name} hit obstacle {thing} at {where}")
         self._team.time.call_at(now_s + LOOK_S, self._look)

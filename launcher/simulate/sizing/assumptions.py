@@ -103,7 +103,7 @@ def _persons(scenario: Scenario, building: Building | None) -> Iterator[str]:
     if any(person.goals or person.track or person.leaves_s for person in scenario.persons.values()):
         yield "These tours replace the routes that the scenario states, and nobody leaves early."
     if any(person.heeds for person in scenario.persons.values()):
-        yield "A person who heeds the advice gets only goals that a chain of robots reaches."
+        yield "A person who follows the advice gets only goals that a chain of robots reaches."
 
 
 def _radio(scenario: Scenario, building: Building | None, *, is_bare: bool) -> Iterator[str]:

@@ -143,7 +143,7 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     ]  # fmt: skip
     yield "<section><h2>Contact and team size</h2><figure><div class='wide'>"
     yield draw_team_sizes(points, answer.rough.reached, answer.aim)
-    yield "</div><figcaption>Grey steps: the share of the floor that a standing chain of so many robots reaches."
+    yield "</div><figcaption>Grey steps: the share of the floor that a static chain of so many robots reaches."
     if answer.rough.standing:
         yield "Robots on wheels may need more, because the chains to different storeys cannot share all their robots."
     if not answer.teams:
@@ -186,7 +186,7 @@ def _explain_missing(answer: SizeAnswer, robots: int) -> str:
     if robots > answer.robots:
         return "not judged"
     reached = percent(answer.rough.reached_by(robots))
-    chain = f"a standing chain of {robots} reaches {reached} of the {name_whole(answer.rough)}"
+    chain = f"a static chain of {robots} reaches {reached} of the {name_whole(answer.rough)}"
     return f"{'ruled out' if answer.confirmed else 'not judged'}: {chain}"
 
 

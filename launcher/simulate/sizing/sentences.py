@@ -31,7 +31,7 @@ WELL_COVERED: Final = 0.5
 """Tours that passed less of the floor are not said to go anywhere on it."""
 
 _INSTEAD: Final = {
-    "heeds": "a person who heeds the team's advice to wait (heeds = true)",
+    "heeds": "a person who follows the team's advice to wait (heeds = true)",
     "faster": "faster robots (speed_m_s)",
     "base": "a base station nearer to the middle of the floor",
 }
@@ -77,7 +77,7 @@ def explain_rough(rough: RoughAnswer) -> Iterator[str]:
         elif rough.robots < rough.persons * rough.standing:
             rule = f" But no single chain has more than {chain}, and storeys can share robots where links pass floors."
         yield (
-            f"Standing chains reach {percent(reached[-1])} of the building with {counted(rough.standing, 'robot')}, "
+            f"Static chains reach {percent(reached[-1])} of the building with {counted(rough.standing, 'robot')}, "
             f"if each storey has its own.{each}{rule}"
         )
     elif not chain:
@@ -87,7 +87,7 @@ def explain_rough(rough: RoughAnswer) -> Iterator[str]:
         each = f"Each of the {rough.persons} persons may need such a chain. " if rough.persons > 1 else ""
         ahead = rough.robots - rough.persons * chain
         yield (
-            f"A standing chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the "
+            f"A static chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the "
             f"{name_whole(rough)}{fewer} {percent(reached[chain - 1])}. {each}"
             + f"As a rule of thumb, a walking person needs {ahead} more to go ahead."
             * (ahead > 0)
@@ -104,7 +104,7 @@ def _describe_storeys(storeys: Sequence[StoreyFacts]) -> Iterator[str]:
     if shares := {one.name: one.robots for one in storeys if one.toured and one.robots is not None}:
         yield f"Robots on wheels serve the storey on which they start: {describe_shares(shares)}."
     if apart := [one.name for one in storeys if not one.toured]:
-        yield f"The person has no way to {' or '.join(apart)}, which does not count. Add stairs that lead there."
+        yield f"The person has no path to {' or '.join(apart)}, which does not count. Add stairs that lead there."
     if short := [one for one in storeys if one.toured and one.reached < WORTH_SAYING]:
         parts = ", and ".join(f"{percent(one.reached)} of {one.name}" for one in short)
         yield (
@@ -140,7 +140,7 @@ def state_answer(answer: SizeAnswer) -> str:
         where = f"tours over {percent(answer.covered)} of this {name_whole(answer.rough)}"
     if team.stalled:
         return (
-            f"With {counted(team.robots, 'robot')}, a person who heeds the advice did not get to the end of the tour."
+            f"With {counted(team.robots, 'robot')}, a person who follows the advice did not get to the end of the tour."
         )
     text = (
         f"{counted(team.robots, 'robot')} {'keeps' if team.robots == 1 else 'keep'} contact {percent(team.contact)} of "
@@ -238,7 +238,7 @@ def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | N
         yield f"{counted(smaller.robots, 'robot')} kept {percent(smaller.contact)} ({span_of(smaller)}), {verdict}."
     if fewer and (smaller is None or smaller.robots < fewer):
         reached = answer.rough.reached_by(fewer)
-        chain = f"a standing chain of {fewer} reaches {percent(reached)} of the {name_whole(answer.rough)}"
+        chain = f"a static chain of {fewer} reaches {percent(reached)} of the {name_whole(answer.rough)}"
         if answer.confirmed:
             needs = "the whole chain" if team.pace is not None else f"{aim} of what any chain reaches"
             yield f"A team of {fewer} is ruled out: {chain}, and these tours need {needs}."

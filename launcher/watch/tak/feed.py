@@ -55,8 +55,8 @@ def feed_tak(folder: RunFolder, address: str, ended: threading.Event) -> None:
     mission = folder.read_mission()
     if (anchor := mission.anchor) is None:
         raise ScenarioFault(
-            f"the map of {folder.path} has no place on the globe; add [anchor] with latitude_deg and longitude_deg to "
-            "the scenario, and run it again"
+            f"the map of {folder.path} has no position on the globe; add [anchor] with latitude_deg and "
+            "longitude_deg to the scenario, and run it again"
         )
     with ExitStack() as stack:
         settings = {}

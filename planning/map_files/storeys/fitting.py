@@ -71,7 +71,7 @@ def _tell_of_stairs(site: Site, stairways: Sequence[tuple[Stairway, bool]]) -> l
         (closed if is_kept else left_out).append(place)
     return [
         *_list_places("left out", left_out, "add [[stairs]] to a scenario"),
-        *_list_places("for persons only", closed, "draw the flight with `sightline new`"),
+        *_list_places("for persons only", closed, "draw the stairs with `sightline new`"),
     ]
 
 
@@ -82,7 +82,7 @@ def _find_fault(site: Site, stairway: Stairway) -> str:
         limit = f", and a building has at most {MOST_STOREYS} storeys" * (len(site.numbers) == MOST_STOREYS)
         return f"they lie apart from the part of the floor that is taken{limit}"
     is_full = len(site.drawn.stairs) == MOST_FLIGHTS
-    return f"a building has at most {MOST_FLIGHTS} flights" if is_full else stairway.fault
+    return f"a building has at most {MOST_FLIGHTS} flights of stairs" if is_full else stairway.fault
 
 
 def _add_flights(site: Site, stairways: Sequence[Stairway]) -> list[Stairway]:

@@ -56,7 +56,7 @@ def follow_line(
     shape = shapely.LineString(line)
     path = shapely.get_coordinates(shape.simplify(STRAY_M))
     if len(path) > MOST_TURNS + 2:
-        return Stairway(shape, levels, fault=f"a flight has at most {MOST_TURNS} turns")
+        return Stairway(shape, levels, fault=f"a flight of stairs has at most {MOST_TURNS} turns")
     if not np.diff(path, axis=0).any(axis=1).all():
         return Stairway(shape, levels, fault="they end where they begin")
     guess = ""
@@ -66,7 +66,7 @@ def follow_line(
     apart_m = (leg.distance(other) for number, leg in enumerate(legs) for other in legs[number + 2 :])
     width_m = min(width_m, MOST_WIDTH_M, *(it - BETWEEN_LEGS_M for it in apart_m))
     if width_m < LEAST_WIDTH_M:
-        return Stairway(shape, levels, fault=f"a flight is at least {LEAST_WIDTH_M:g} m wide")
+        return Stairway(shape, levels, fault=f"a flight of stairs is at least {LEAST_WIDTH_M:g} m wide")
     level_m = _find_level_stretches(shapely.LineString(path), landings)
     widths_m = dict.fromkeys(max(it, LEAST_WIDTH_M) for it in (width_m, width_m - BETWEEN_LEGS_M, 0.7 * width_m))
     fits = [fit for it in widths_m for fit in _lengthen(path, it, level_m)]

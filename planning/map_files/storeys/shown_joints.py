@@ -39,7 +39,7 @@ class Stairway:
     """The lower and the upper level. Without any fit, there may be fewer."""
     fits: Sequence[Fit] = ()
     """The likeliest first."""
-    fault: str = f"there are not {LANDING_M:g} m of connected floor in front of both ends, or the flight is too tight"
+    fault: str = f"there are not {LANDING_M:g} m of connected floor in front of both ends, or the stairs are too tight"
     """Why they are left out if none fits."""
     guesses: tuple[str, ...] = ()
     """What is taken for granted if one does."""

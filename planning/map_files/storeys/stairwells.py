@@ -128,7 +128,7 @@ def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
     fits = [*(fits or ()), *(search_well(whole, lower, upper) if climb is Climb.STAIRS else ())]
     fits.sort(key=lambda it: it.flight.length_m < _STEEP_M and may_search)
     doubt = OPEN_STAIRS if lower.is_open_by_guess or upper.is_open_by_guess else ""
-    fault = "no flight fits between the entrances of the stairwell"
+    fault = "no flight of stairs fits between the entrances of the stairwell"
     return Stairway(common, levels, fits, fault, (_GUESS, _NO_DOOR if doubt else ""), doubt)
 
 

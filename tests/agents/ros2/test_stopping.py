@@ -43,7 +43,7 @@ def test_a_base_that_ignores_the_zeros_is_not_said_to_stand(run: Callable[..., S
     [
         ("types", set(), "no node subscribes to /robot2/cmd_vel"),
         ("odometry_s", math.inf, "nothing arrives on /robot2/odom"),
-        ("drift_m_s", 0.1, "says that the robot is moving"),
+        ("drift_m_s", 0.1, "reports that the robot is moving"),
     ],
 )
 def test_a_robot_that_is_not_ready_is_not_moved(run: Callable[..., Stopping], name: str, value: Any, said: str) -> None:

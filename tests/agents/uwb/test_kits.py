@@ -101,7 +101,11 @@ def test_a_kit_from_the_factory_is_set_up_and_ranges_again_after_a_gap(kit: str,
 
 @pytest.mark.parametrize(
     ("data", "sentence"),
-    [(b"", "says nothing"), (b"\x62\x00\x00\x38", "not those of a dwm3001"), (b"error incompatible mode\n", "refuses")],
+    [
+        (b"", "sends nothing"),
+        (b"\x62\x00\x00\x38", "not those of a dwm3001"),
+        (b"error incompatible mode\n", "refuses"),
+    ],
 )
 def test_a_silent_foreign_or_refusing_kit_is_named_with_a_remedy(data: bytes, sentence: str) -> None:
     talk = Conversation(KITS["dwm3001"](), role("dwm3001"), 0.0)
@@ -233,7 +237,7 @@ def terminal() -> Iterator[tuple[int, str]]:
 @pytest.mark.usefixtures("hurried")
 def test_a_linktrack_counts_no_repeated_range_and_says_its_true_address(terminal: tuple[int, str]) -> None:
     opened, second = (sensor("linktrack", "agent", TEAM, port=terminal[1]) for _ in range(2))
-    eventually(lambda: not opened.ranges() and "says nothing" in opened.trouble())
+    eventually(lambda: not opened.ranges() and "sends nothing" in opened.trouble())
     eventually(lambda: not second.ranges() and "in use by another program" in second.trouble())
     second.close()
     os.write(terminal[0], report("linktrack", 2.0, 7.0) + report("linktrack", 2.0, 7.01))

@@ -49,7 +49,7 @@ def test_a_robot_that_creeps_off_its_ground_is_found_whatever_it_reports(ledger)
     for step in range(10):
         ledger.see("robot1", (0.01 * step, 0.0), 0.1 * step)
         report(ledger, 1)
-    assert [*ledger.breaches.values()] == ["robot1 left its ground at (0.06, 0.00) after 0.6 s"]
+    assert [*ledger.breaches.values()] == ["robot1 left its reserved area at (0.06, 0.00) after 0.6 s"]
 
 
 def test_a_robot_cannot_take_back_what_it_has_let_go_of(ledger):
@@ -63,7 +63,7 @@ def test_a_robot_cannot_take_back_what_it_has_let_go_of(ledger):
 def test_ground_is_free_only_after_a_report_that_names_its_grant(ledger, heard, is_free):
     report(ledger, heard)
     grant(ledger, 2, robot2=(SOUTH,))
-    assert rules(ledger) == ([] if is_free else ["no two robots are granted the same ground"])
+    assert rules(ledger) == ([] if is_free else ["no two robots are granted the same area"])
 
 
 def test_the_ground_of_a_freed_robot_may_be_granted(ledger):
@@ -80,4 +80,4 @@ def test_a_way_out_may_be_granted_again_after_the_robot_has_set_off_on_it():
         holdings = (Holding(robot="robot1", within=EAST, granted=granted), Holding(robot="robot2", within=EAST))
         places = {"robot1": (x, 0.0), "robot2": (0.42, 0.0)}
         ledger.hear_grants(Grants(authority=number(sequence), holdings=holdings), places, 0.0)
-    assert rules(ledger) == ["no two robots are granted the same ground"], "the last grant reaches deeper"
+    assert rules(ledger) == ["no two robots are granted the same area"], "the last grant reaches deeper"

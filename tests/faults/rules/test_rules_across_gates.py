@@ -54,7 +54,7 @@ def test_it_gains_no_ground_by_crossing(ledger):
 def test_leaving_the_ground_beyond_a_gate_is_found(ledger):
     report(ledger, 4.05, way(3.9, 4.7, FLIGHT))
     ledger.see("robot1", upwards(5.0), 2.0)
-    text = "robot1 left its ground at (5.00, 2.00) on the stairs from ground to first after 2.0 s"
+    text = "robot1 left its reserved area at (5.00, 2.00) on the stairs from ground to first after 2.0 s"
     assert [*ledger.breaches.values()] == [text]
 
 
@@ -66,7 +66,7 @@ def test_ground_of_another_storey_is_not_the_same(ledger):
 @pytest.mark.parametrize(("to_x", "layer", "meets"), [(5.0, FLIGHT, True), (5.4, FLIGHT, False), (5.0, FIRST, False)])
 def test_grounds_meet_across_a_gate_only(ledger, to_x, layer, meets):
     grant(ledger, 2, {"robot1": upwards(3.95), "robot2": at(7.0, 2.0, layer)}, robot2=(way(7.0, to_x, layer),))
-    assert rules(ledger) == ["no two robots are granted the same ground"] * meets
+    assert rules(ledger) == ["no two robots are granted the same area"] * meets
 
 
 @pytest.mark.parametrize(("to_y", "meets"), [(6.55, True), (7.3, False)])
@@ -77,7 +77,7 @@ def test_grounds_from_two_flights_meet_on_the_landing_between_them(to_y, meets):
     grant(ledger, 1, places, robot1=((*places["robot1"], *place((5.0, 6.65), LOWER), 0.31),))
     assert not ledger.breaches
     grant(ledger, 2, places, robot2=((*places["robot2"], *place((5.0, to_y), UPPER), 0.31),))
-    assert rules(ledger) == ["no two robots are granted the same ground"] * meets
+    assert rules(ledger) == ["no two robots are granted the same area"] * meets
 
 
 @pytest.mark.parametrize(("x", "y", "meets"), [(3.7, 2.9, True), (4.6, 2.9, False)])
@@ -86,7 +86,7 @@ def test_ground_that_leaves_a_flight_meets_all_of_the_landing_but_nothing_behind
     places = {"robot1": at(4.9, 2.35, FLIGHT), "robot2": at(x, 4.0, GROUND)}
     grant(ledger, 1, places, robot1=((*places["robot1"], *at(3.7, 2.35, FLIGHT), 0.3),))
     grant(ledger, 2, places, robot2=((*places["robot2"], *at(x, y, GROUND), 0.3),))
-    assert rules(ledger) == ["no two robots are granted the same ground"] * meets
+    assert rules(ledger) == ["no two robots are granted the same area"] * meets
 
 
 @pytest.mark.parametrize(("kind", "other"), [(BodyRules, "robot2"), (PersonRules, "agent")])

@@ -76,7 +76,7 @@ def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
     doors = f"its margins need doors wider than {setup.door_width_m:.2f} m"
     if pose.odometry is not None and judge.fit is not None:
         off_m = math.dist((pose.x_m, pose.y_m), (judged.x_m, judged.y_m))
-        localiser = f"{source} says {pose.error_m:.2f} m, and is {off_m:.2f} m off"
+        localiser = f"{source} reports {pose.error_m:.2f} m, and is {off_m:.2f} m off"
         return Finding(name, f"its pose is good to {judged.error_m:.2f} m by its scan, {within} ({localiser}); {doors}")
     if round(pose.error_m, 2) == 0.0:  # to a covariance of zero, only the drift since is added
         return Finding(name, f"reports no covariance, so Sightline assumes {bound}", careful=True)

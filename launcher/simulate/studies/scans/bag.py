@@ -75,7 +75,9 @@ def _make_log(messages: Sequence[BagMessage], options: Ros2Options, map_frame: s
             remedy = "record /tf while the localiser runs, or give the robot's first pose with --start"
             raise ValueError(f"no transform leads from '{map_frame}' to the robot; {remedy}")
         poses = _stand(scans, topic)
-        assumptions.append("The bag has no odometry, so the robot is taken to stand, and its scans to be on time.")
+        assumptions.append(
+            "The bag has no odometry, so the robot is taken to stand still, and its scans to be on time."
+        )
     if min(poses[-1].arrived_s, scans[-1].arrived_s) - max(poses[0].arrived_s, scans[0].arrived_s) < SHORTEST_S:
         raise ValueError(f"less than {SHORTEST_S:g} s of the scans on {topic} have poses; record both for a minute")
     return LaserLog(topic, scans, poses, *(mount or (SAME_FRAME, False)), assumptions)

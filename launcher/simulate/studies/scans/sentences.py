@@ -62,13 +62,13 @@ def list_remedies(found: Findings, replay: Replay) -> Iterator[str]:
         yield f"The robot refuses scans: {found.troubles['no_scan']}."
     elif "no_scan" in notable:
         yield (
-            f"Scans come late or pause, and the robot stands when its last one is {SILENT_S} s old. "
+            f"Scans come late or pause, and the robot stops when its last one is {SILENT_S} s old. "
             "Check the scanner's clock, the network and the load of the robot's computer."
         )
     if "passer_by" in notable:
         yield (
             "See in the recording whether the passers-by are people. If they are furniture, check the odometry and "
-            "the scanner's place on the robot (options.scanner_at), and give a --map that has the furniture."
+            "the scanner's pose on the robot (options.scanner_at), and give a --map that has the furniture."
         )
     if "unseen" in notable:
         yield (
@@ -77,7 +77,10 @@ def list_remedies(found: Findings, replay: Replay) -> Iterator[str]:
         )
     # At its top speed, any robot has to brake for what is ahead.
     if driven.get("scan", 0.0) + driven.get("walls", 0.0) >= NOTABLE and not found.body_sectors_deg:
-        yield "The robot drove nearer to things than the guard allows. Clear its path, or check --profile and radius_m."
+        yield (
+            "The robot drove nearer to obstacles than the guard allows. "
+            "Clear its path, or check --profile and radius_m."
+        )
 
 
 def _fit_scanner(found: Findings, replay: Replay) -> Iterator[str]:

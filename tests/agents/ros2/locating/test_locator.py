@@ -131,7 +131,7 @@ def test_an_unreadable_message_is_named_and_counts_as_missed(topic, kind) -> Non
 @pytest.mark.parametrize("arrives", [True, False])
 def test_the_place_of_a_scanner_is_waited_for_but_not_for_long(arrives) -> None:
     trial = Trial(moved={"/robot2/tf_static": "/late"}, scan="scan")
-    with pytest.raises(LookupError, match="the scanner's place has not arrived on /robot2/tf_static yet"):
+    with pytest.raises(LookupError, match="the scanner's pose has not arrived on /robot2/tf_static yet"):
         trial.run(3.0)
     if arrives:
         statics = trial.domain.subscription("/late", TF, latched=True).take()

@@ -49,9 +49,9 @@ def test_a_team_on_loopback_needs_no_keys_and_any_other_is_told_how_to_make_them
 
     # As it says, in any order:
     file.write_text(SCENARIO + 'keys = "keys"\n')
-    with pytest.raises(ScenarioFault, match=f"keys has no keys yet; `sightline keys init {file}` makes them"):
+    with pytest.raises(ScenarioFault, match=f"keys has no credentials yet; `sightline keys init {file}` makes them"):
         with_keys(file, read_scenario(file), team())
-    assert "keys for base, robot1, robot2, agent, launcher" in sightline("keys", "init", file)
+    assert "credentials for base, robot1, robot2, agent, launcher" in sightline("keys", "init", file)
     scenario = read_scenario(file)
     for mission in (team("tcp/10.0.0.5:17447"), driven):
         assert with_keys(file, scenario, mission) == structs.replace(mission, keys=str(tmp_path / "keys"))
@@ -83,7 +83,7 @@ def test_the_doctor_says_first_that_keys_are_missing_and_what_makes_them(tmp_pat
     file.write_text(SCENARIO + 'keys = "keys"\n')
     finding = next(check_scenario(str(file), 0.0))
     assert (finding.grade, finding.what) == ("wrong", "keys")
-    assert finding.text == f"network.keys: {tmp_path}/keys has no keys yet"
+    assert finding.text == f"network.keys: {tmp_path}/keys has no credentials yet"
     assert finding.remedy == f"`sightline keys init {file}` makes them"
 
 
@@ -112,7 +112,7 @@ def test_check_refuses_in_the_words_of_run(tmp_path: Path) -> None:
     file.write_text(SCENARIO + 'keys = "keys"\n')
     checked, run = (CliRunner().invoke(app, [command, str(file)]) for command in ("check", "run"))
     assert checked.exit_code == run.exit_code == 2
-    assert "has no keys yet" in checked.stderr
+    assert "has no credentials yet" in checked.stderr
     assert checked.stderr == run.stderr
     assert "sound" not in checked.stdout
 

@@ -16,7 +16,7 @@ STARTS = [(float(x), 2.0) for x in range(1, 8)]
 @pytest.mark.parametrize(
     ("settings", "why"),
     [
-        ({"scanner": True}, "each part drives on, because all robots have scanners"),
+        ({"scanner": True}, "each partition drives on, because all robots have scanners"),
         ({"scanner": True, "needs_majority": True}, "majority drives on, because planning.needs_majority is true"),
         ({"needs_majority": True}, "majority drives on, because the robots have no scanners"),
         ({"motion": "stages", "needs_majority": True}, "majority drives on, because the robots drive in stages"),

@@ -122,7 +122,7 @@ def test_a_router_in_the_stairwell_stands_on_the_flight(tmp_path):
 def test_a_robot_on_wheels_upstairs_has_no_way_to_charge_and_a_climber_needs_longer(tmp_path):
     team = 'starts = [[1, 3], [2, 2, "first"], [2, 4, "first"]]\nbattery_s = 600\n[robots.robot3]\nclimbs = true'
     ready = prepare(write(tmp_path, "count = 4\nclimbs = true", team), lambda _: None)
-    assert any(one.startswith("no way leads robot2 to the base station to charge") for one in ready.warnings)
+    assert any(one.startswith("no path leads robot2 to the base station to charge") for one in ready.warnings)
     roadmap = ready.casting.roadmap
     starts = {robot: roadmap.team.starts[robot] for robot in roadmap.team.robots}
     found = survey(roadmap, starts)

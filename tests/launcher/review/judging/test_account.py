@@ -62,7 +62,7 @@ def test_a_dead_relay_is_an_event_with_its_cause_and_who_mended_it(tmp_path):
     assert "robot1 was down" in broke[1]
     assert back[0] == pytest.approx(5.9, abs=0.11) and "robot2 moved" in back[1]
     assert again[1].startswith(f"Contact broke at {last.at_s:.1f} s")
-    assert (3.05, f"Setback: {metrics.setbacks[0].text}.") in events(file, "setback")
+    assert (3.05, f"Incident: {metrics.setbacks[0].text}.") in events(file, "setback")
     assert again[1].endswith("it did not come back.")
     assert events(file, "summary") == [(at_s, f"The longest break: {broke[1]}") for at_s in (0.0, 10.0)]
     assert events(file, "fault")[0] == (3.05, "Fault: robot1 is killed.")

@@ -109,7 +109,7 @@ def test_a_low_tag_and_a_full_channel_are_told():
 
 def test_several_missions_give_a_line_for_each_kind():
     missions = {1: judge(team(), 40.0), 2: judge(team(robot2=5.0), 40.0), 3: judge(team(robot1=9.9), 40.0)}
-    first, second = (text for heading, text in tell_verdict(missions) if heading == "SETBACK")
+    first, second = (text for heading, text in tell_verdict(missions) if heading == "INCIDENT")
     assert first.startswith("in 1 of 3 missions; with seed 3, contact with the person broke")
     assert second.startswith("in 2 of 3 missions; with seed 2, robot2 went down")
 

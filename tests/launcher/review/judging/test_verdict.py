@@ -24,13 +24,16 @@ def relayed(from_s: float, until_s: float) -> Metrics:
 
 def test_the_worst_comes_first_and_then_contact_since_the_person_was_found() -> None:
     assert tell_verdict({7: relayed(2.0, 8.0)}) == [
-        ("SETBACK", "contact with the person broke at 8.0 s, and did not come back in the last 2.0 s: robot1 was down"),
-        ("SETBACK", "robot2 has recorded nothing"),
+        (
+            "INCIDENT",
+            "contact with the person broke at 8.0 s, and did not come back in the last 2.0 s: robot1 was down",
+        ),
+        ("INCIDENT", "robot2 has recorded nothing"),
         ("Contact", "75.0 % of the time since the person was found (6.0 of 8.0 s)"),
         ("Start", "the person was found at 2.0 s, and was in contact at 2.0 s"),
         ("Breaks", "1; it lasted 2.0 s, at 8.0 s: robot1 was down"),
         ("Log", "0 warnings, 0 errors"),
-        ("Failures", "none, but see the setbacks above"),
+        ("Failures", "none, but see the incidents above"),
     ]
 
 
@@ -75,15 +78,15 @@ def test_a_short_verdict_has_the_worst_first_and_says_what_it_leaves_out() -> No
     calls = tuple(MaydayCall(caller=f"person{number}", at_s=1.0, text="Help", **unknown) for number in range(8))
     mild = relayed(2.0, 8.0)
     assert [one for one, _ in tell_short_verdict({1: mild}, 5)] == [
-        "SETBACK",
-        "SETBACK",
+        "INCIDENT",
+        "INCIDENT",
         "Contact",
         "Breaks",
         "Failures",
     ]
     lines = tell_short_verdict({1: structs.replace(mild, maydays=calls, failures=("a collision",))}, 6)
-    assert [heading for heading, _ in lines] == ["MAYDAY"] * 3 + ["Failures", "SETBACK", "Contact"]
-    assert [heading for heading, text in lines if "details list more" in text] == ["MAYDAY", "SETBACK"]
+    assert [heading for heading, _ in lines] == ["MAYDAY"] * 3 + ["Failures", "INCIDENT", "Contact"]
+    assert [heading for heading, text in lines if "details list more" in text] == ["MAYDAY", "INCIDENT"]
 
 
 def test_each_robot_whose_driver_has_faults_is_named_with_the_first() -> None:

@@ -155,12 +155,12 @@ def test_a_host_with_the_keys_of_another_authority_is_named(tmp_path: Path) -> N
     def said_of_robot1() -> str:
         return {finding.what: finding.text for finding in check_network(mission, ROOM, within_s=0.0)}["robot1"]
 
-    for keys, said in ((old, "its keys do not fit those here"), (ours, "does not reach this machine")):
+    for keys, said in ((old, "its credentials do not fit those here"), (ours, "does not reach this machine")):
         other = QuestionBus(mission.entry("robot1").endpoint, [], Identity(keys.path, "robot1", ()))
         assert said in said_of_robot1()
         other.close()
     assert distrust(mission) == "", "nobody listens there"
-    for keys, said in ((old, "127.0.0.1 is reachable, but its keys do not fit those here"), (ours, "")):
+    for keys, said in ((old, "127.0.0.1 is reachable, but its credentials do not fit those here"), (ours, "")):
         run = QuestionBus(mission.meeting, [], Identity(keys.path, LAUNCHER, ()))
         assert distrust(mission).startswith(said)
         assert bool(distrust(mission)) is bool(said)
@@ -168,6 +168,6 @@ def test_a_host_with_the_keys_of_another_authority_is_named(tmp_path: Path) -> N
     with socket.create_server((address, port)) as plain:
         hanging_up = threading.Thread(target=hang_up, args=(plain,))
         hanging_up.start()
-        assert "its keys do not fit those here (it has none)" in said_of_robot1()
+        assert "its credentials do not fit those here (it has none)" in said_of_robot1()
         plain.shutdown(socket.SHUT_RDWR)
         hanging_up.join()

@@ -147,14 +147,14 @@ def test_the_table_of_the_report_has_both_neighbours_and_the_team_that_survives(
 
     make_up_tours(monkeypatch, lambda robots, *_: 1.0 if robots > 1 else 0.8)
     assert rows() == {
-        "1": "ruled out: a standing chain of 1 reaches 78 % of the floor",
+        "1": "ruled out: a static chain of 1 reaches 78 % of the floor",
         "2": "100 %",
         "3": "100 %",
         "3, one dies": "survives: in 4 tours, contact was lost for up to 0 s after the death, and held for 100 % of "
         "the rest",
     }
     assert rows("--teams", "3x2") == {
-        "2": "not judged: a standing chain of 2 reaches 100 % of the floor",
+        "2": "not judged: a static chain of 2 reaches 100 % of the floor",
         "3": "100 %",
         "4": "not judged",
         "4, one dies": "not simulated",

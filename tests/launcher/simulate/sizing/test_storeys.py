@@ -55,7 +55,7 @@ def test_sight_passes_bent_stairs_only_with_robots_that_climb(tmp_path, robots, 
     assert low["reached"] > 0.98 and high["reached"] == pytest.approx(reached, abs=0.02)
     assert (high["toured"], roof["toured"], high["robots"]) == (True, False, shared)
     remarks = " ".join(answer["remarks"])
-    assert "no way to roof" in remarks and ("0 % of high" in remarks) == (not reached)
+    assert "no path to roof" in remarks and ("0 % of high" in remarks) == (not reached)
 
 
 @pytest.mark.long

@@ -48,7 +48,7 @@ def make_run(path: Path, endpoint: str = "tcp/127.0.0.1:9", **settings: Any) -> 
     ("settings", "options", "remedy"),
     [
         ({}, [], "set device = true in [agent]"),
-        ({"agent_device": True}, ["--listen", "192.0.2.7"], "make keys first"),
+        ({"agent_device": True}, ["--listen", "192.0.2.7"], "make credentials first"),
         ({"agent_device": True}, ["--listen", "phone"], "give an IP address"),
         ({"agent_device": True, "keys": "/no/such/keys"}, [], "keys"),
         ({"agent_device": True}, ["--key", "page.key"], "give --certificate too"),
