@@ -110,7 +110,7 @@ def test_each_robot_is_told_its_own_fault_and_none_is_commanded(router: str) -> 
         "76 % charged",  # it says 83 %, and is empty at 28 %
         "4.00 m to agent",
         "map > odom > base_footprint",
-        "good to 0.07 m by its scan, within pose_error_m = 0.5 (/robot1/amcl_pose says 0.18 m, and is 0.06 m off)",
+        "good to 0.07 m by its scan, within pose_error_m = 0.5 (/robot1/amcl_pose reports 0.18 m, and is 0.06 m off)",
         "/robot1/map has 100 %",
         "TwistStamped",
     ):
