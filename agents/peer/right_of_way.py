@@ -22,8 +22,8 @@ from typing import Final
 PAUSE: Final = signal.Signals.SIGRTMIN
 """Only the interpreter sees this signal, so it interrupts no system call."""
 
-LONGEST_PAUSE_S: Final = 0.08
-TURN_S: Final = 0.04
+LONGEST_PAUSE_S: Final = 0.2
+TURN_S: Final = 0.05
 """After the longest pause, the computation runs for so long: a peer that is always behind needs plans, too."""
 
 BLOCKED_S: Final = 0.2

@@ -3,7 +3,7 @@
     python -m tests.campaigns.slow_hosts [SCENARIO] [--share 0.2]
 
 This stands in for a Raspberry Pi on each robot. It needs the right to create control groups, which root has. The base
-station is paused once, so that a robot takes over. The campaign fails if that robot loses its lease, or if a command to
+station is paused once, so that a robot takes over. The campaign fails if any other lease is lost, or if a command to
 drive expires before the next one comes.
 """
 
@@ -21,8 +21,8 @@ from pathlib import Path
 from agents.peer.shell import PeerShell
 from agents.role import Drive
 from launcher import cli
-from launcher.run.hosts.kit.processor import CGROUPS, measure_speed
-from tests.figures.demo import leaders_lost
+from launcher.run.hosts.kit.processor import CGROUPS, survey_processor
+from protocol.election import LEASE_S
 from tests.figures.live_runs import started
 from tests.figures.trees import environment_of
 from tests.places import ROOT
@@ -33,7 +33,8 @@ PERIOD_US = 10_000
 WEIGHT = 3
 """Beside other programs of this host, which a robot's computer would not have to run."""
 
-TAKEOVER = '[[faults]]\nkind = "pause"\nwho = "base"\nat_s = 4.0\nfor_s = 2.0\n'
+PAUSED_S, PAUSE_S = 4.0, 2.0
+TAKEOVER = f'[[faults]]\nkind = "pause"\nwho = "base"\nat_s = {PAUSED_S}\nfor_s = {PAUSE_S}\n'
 SPARE = "seconds left of the last command: "
 
 
@@ -93,20 +94,23 @@ def main() -> int:
     options = parser.parse_args()
     try:
         with control_group("trial", options.share):
-            print(f"Each peer has {options.share:g} cores like a Xeon of {2.0 * measure_speed():.1f} GHz.")
+            host = survey_processor()
     except OSError as problem:
         parser.error(f"no control group can be made ({problem}): run this as root, with a --share of at least 0.1")
+    print(f"Each peer has {options.share:g} cores like a Xeon of {2.0 * host.speed:.1f} GHz.")
+    print(f"Other programs take {host.busy:.1f} of {host.cores:g} cores. They make peers late, too.")
     folder = Path(tempfile.mkdtemp(prefix="sightline-slow-"))
     metrics, spare_s = run_team(options.scenario, options.share, folder)
-    terms, lost, late = metrics["reigns"], leaders_lost(metrics), sum(one < 0.0 for one in spare_s)
+    terms, late = metrics["reigns"], sum(one < 0.0 for one in spare_s)
+    ended = [one for one in terms if one["until_s"] < metrics["duration_s"] - LEASE_S]
+    lost = sum(one["leader"] != "base" or not PAUSED_S < one["until_s"] < PAUSED_S + PAUSE_S for one in ended)
     print("Leaders   " + ", ".join(f"{one['leader']} {one['from_s']:.1f} to {one['until_s']:.1f} s" for one in terms))
     print(f"Leases    {lost} lost")
     print(
         f"Commands  {late} of {len(spare_s)} late; the least margin was {1e3 * min(spare_s, default=math.nan):.0f} ms"
     )
-    for title, figures in (("Lateness", metrics["lateness"]), ("Planning", metrics["planning"])):
-        if figures:
-            print(f"{title}  median {1e3 * figures['median_s']:.0f} ms, at most {1e3 * figures['max_s']:.0f} ms")
+    if plans := metrics["planning"]:
+        print(f"Planning  median {1e3 * plans['median_s']:.0f} ms, at most {1e3 * plans['max_s']:.0f} ms")
     print(f"Failures  {'; '.join(metrics['failures']) or 'none'}\nRun       {folder / 'runs/latest'}")
     is_staged = spare_s and terms and terms[-1]["leader"] != "base"
     return 0 if is_staged and not (lost or late or metrics["failures"]) else 1
