@@ -3,6 +3,9 @@
 Scans stay on the robot. It publishes only the tiles that contradict the revision in force, and repeats them, ever more
 seldom, until a revision agrees. So an observation outlives lost messages and a change of leader. A robot without a
 scanner tells where it was blocked, and any robot where its bumper or a cliff sensor has stopped it.
+
+Anything as slim as two legs is mapped only from within 4.5 m. Far rays miss the leg of a chair, so only rays from
+within 2 m remove one, also from the plan.
 """
 
 from __future__ import annotations

@@ -3,6 +3,9 @@
 The robot *wishes* the cheapest of its rollouts, whatever ground it holds. That is its intention, and it claims the
 ground for the first part of it. It *drives* the best of its options that its guard permits now. Without that
 difference, a robot that stands could only ever choose to stand. Nothing here keeps the robot safe.
+
+A first escort, and a robot near a person, a narrow door or stairs, chooses in every control period. Other robots choose
+in every third, or as soon as the guard slows them.
 """
 
 from __future__ import annotations

@@ -11,6 +11,11 @@ base failed   they return to the person, and the policy plans again
 
 A robot that is late on its way home is replaced by the next one. The ladder ends when the route has been good for some
 seconds. A robot whose route by radio is only failing returns to its last good place, too.
+
+Robots begin with returning if they were driving when their radio link broke, or are too slow to follow the person.
+Robots without a path to the base station keep mending. Mending ends after 5 s without progress, or after 15 s with
+links by sight and more than four robots. If a mending robot is held up for 3 s and no other replaces it, the person is
+told to go back. An escort that the ladder does not need stays with the person.
 """
 
 from __future__ import annotations

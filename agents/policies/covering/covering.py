@@ -3,6 +3,10 @@
 Each robot gets a post. The posts are joined to the base station, and cover most of where the person is heading
 (:mod:`agents.policies.covering.demand`). A post from which a robot ranges the person is worth a little more, so a fast
 robot follows as far as its own link allows. A slow robot goes ahead, and stays.
+
+When a person loses contact, their path back stays covered for 10 s. After 3 s, slow robots return to where they last
+had a good radio link. Plans avoid a failed link for 40 s. In a crew, covering a person has half the value of covering
+the one with the next higher priority.
 """
 
 from __future__ import annotations
