@@ -7,6 +7,7 @@ robot follows as far as its own link allows. A slow robot goes ahead, and stays.
 When a person loses contact, their path back stays covered for 10 s. After 3 s, slow robots return to where they last
 had a good radio link. Plans avoid a failed link for 40 s. In a crew, covering a person has half the value of covering
 the one with the next higher priority.
+A robot pauses on its way to a post if driving on would weaken the team's last route.
 """
 
 from __future__ import annotations
