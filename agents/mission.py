@@ -124,7 +124,8 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     talks: bool = False
     tag_height_m: float | None = None
     priority: int = 0
-    """If the robots are too few, the team keeps the persons with the higher numbers; among equals, the earlier ones."""
+    """If the robots are too few, the team keeps contact with the persons who have the higher numbers; among equals, the
+    earlier ones."""
     enters_s: float = 0.0
     leaves_s: float | None = None
     """Mission times at which the person comes in, and sets off to leave (:mod:`agents.tracking.attendance`)."""

@@ -76,35 +76,23 @@ USUAL: Final = {
 PAGE: Final = """\
 # Messages
 
-`make docs` writes this page from `protocol/messages/`: change it there.
-
-A program usually wants these five messages:
+To watch a team or give it orders from your own program, you usually need only these five messages:
 
 {usual}
 
-The other messages coordinate the team. The person's peer is named `agent`.
+The other messages coordinate the team. The person's peer is named `agent`. The *voters* are the base station and the
+robots, which elect the leader. In a partition without an elected leader, one voter may plan as the *acting leader*.
+An *escort* is a robot that stays with a person, and a *spare* is a robot that the chain does not need at present. A
+*gap* is where the chain has lost a robot or a link. The *feasible set* holds all positions of the person that agree
+with the measured ranges.
 
 Every peer is a zenoh peer. All that it publishes under `<team>/{version}` is JSON (encoding `application/json`).
 To listen or to give an order you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
-[Subscribing](#subscribing) shows how to get each message once.
 
-A team with [keys](../keys.md) accepts only senders that have a key. Each message then carries a signature beside the
-payload.
+A team with [credentials](../keys.md) accepts only signed messages. The signature travels beside the payload.
 
-Your own messages, voice and pictures travel over the chain under [other keys](../data.md).
+Your own messages, voice and pictures travel over the chain under [other zenoh keys](../data.md).
 A program that drives a robot exchanges [its own messages](bodies.md) with that robot's peer.
-
-## Keys
-
-{keys}
-
-`<team>`, `<peer>`, `<to>` and `<name>` are up to 32 lower-case letters, digits and `_`, a letter first; no peer is
-called `{operator}`. Peers ignore a message whose `sender` is not the one in its key. A key that ends in `<to>`
-addresses one peer; a subscriber to `<team>/{version}/**` receives these messages too. *Latest only*: each message
-replaces the one before, so a slow reader may skip to the last. The mission file states the rates.
-
-Among themselves, peers send `state`, `confirmation` and `range_digest` under `<team>/@peers1/`, and leave out most
-repetitions there. `<team>/**` does not match these keys, and programs do not need them.
 
 ## Subscribing
 
@@ -127,21 +115,33 @@ the first endpoint for ever.
 
 Where peers [relay messages](../radio.md#relaying), you have this choice:
 
-| mode | subscribe under | each message arrives | in a split team, you hear |
+| mode | subscribe under | each message arrives | in a split team, you receive from |
 |---|---|---|---|
-| `client` | `<team>/{version}/` | once; some kinds at a [lower rate](#who-gets-what) | the part with your peer |
+| `client` | `<team>/{version}/` | once; some kinds at a [lower rate](#who-gets-what) | your peer's partition |
 | `peer` | `<team>/{own}/` | once, from its sender, at the full rate | each peer that you reach |
-| `peer` | `<team>/{version}/` | from every peer that has it | each part that you reach |
+| `peer` | `<team>/{version}/` | from every peer that has it | each partition that you reach |
 
 Mode `peer` connects to all endpoints, which loads the radio of a team on several hosts. Copies of a message have the
-same `sender`, `incarnation` and `sequence`. Only peers that relay publish under `{own}`, and a signature there is
-that of the key with `{version}`.
+same `sender`, `incarnation` and `sequence`. Only peers that relay publish under `{own}`, and a message there is
+signed as if its zenoh key had `{version}` instead.
+
+## Zenoh keys
+
+{keys}
+
+`<team>`, `<peer>`, `<to>` and `<name>` are up to 32 lower-case letters, digits and `_`, a letter first; no peer is
+called `{operator}`. Peers ignore a message whose `sender` is not the one in its key. A key that ends in `<to>`
+addresses one peer; a subscriber to `<team>/{version}/**` receives these messages too. *Latest only*: each message
+replaces the one before, so a slow reader may skip to the last. The mission file states the rates.
+
+Among themselves, peers send `state`, `confirmation` and `range_digest` under `<team>/@peers1/`, and leave out most
+repetitions there. `<team>/**` does not match these keys, and programs do not need them.
 
 ## Who gets what
 
-Where peers [relay messages](../radio.md#relaying), each kind goes only to the peers that need it. A link sends the rows
-from top to bottom, so a full channel silences them from the bottom up. Of users' data, maydays go with `emergency`,
-voice with `voice`, texts before `reports`, and bulk last.
+Where peers [relay messages](../radio.md#relaying), each kind goes only to the peers that need it. The table lists the
+kinds by priority, so an overloaded link stops sending those of the last rows first. Among users' data, maydays have
+the urgency `emergency`, and voice has the urgency `voice`. Texts are sent before `reports`, and bulk data is sent last.
 
 {audiences}
 
@@ -202,15 +202,16 @@ their meanings below say so. `protocol.messages.decode` returns all positions in
 The `{version}` in the keys and `schema` in the envelope are one number. It increases when a change would mislead an
 older reader: when a field is removed, or changes its meaning. New kinds, and new fields with a default, come without a
 new number. So ignore kinds and fields that you do not know, as the peers do, and subscribe to `{version}` only.
+
+`make docs` writes this page from `protocol/messages/`: change it there.
 """
 
 
 BODIES_PAGE: Final = """\
 # Messages between a robot and its driver program
 
-`make docs` writes this page from `protocol/messages/bodies.py`: change it there.
-
-A robot with the driver `zenoh` is moved by a program of your own ([how](../drivers.md#a-program-in-any-language)).
+To move a robot with a program of your own, give the robot the driver `zenoh`, and exchange these messages with that
+driver ([example](../drivers.md#a-program-in-any-language)).
 The program and the driver have their own connection. They publish plain JSON, without an envelope, under `{key}`.
 
 {messages}
@@ -218,6 +219,8 @@ The program and the driver have their own connection. They publish plain JSON, w
 ## Types
 
 {types}
+
+`make docs` writes this page from `protocol/messages/bodies.py`: change it there.
 """
 
 

@@ -18,10 +18,10 @@ MOST_PART_AREAS: Final = 24
 
 
 class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
-    """The tasks of the robots in a part that has no leader. They expire 2 s after they arrive.
+    """The tasks of the robots in a partition that has no elected leader. They expire 2 s after they arrive.
 
     They never override a ``deployment`` that is in force, nor an operator's order. Only a team whose robots all have
-    scanners takes them.
+    scanners accepts them.
     """
 
     traffic = Traffic(
@@ -32,21 +32,21 @@ class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
     sequence: Count
     """Increases with every message of the sender's process."""
     members: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
-    """The voters that the sender hears. No other voter follows it."""
+    """The voters whose messages the sender receives. No other voter obeys the sender."""
     tasks: Annotated[tuple[RobotTask, ...], msgspec.Meta(max_length=64)] = ()
-    """By falling right of way. A member without a task holds."""
+    """The robots' tasks. An earlier robot in the list has the right of way. A member without a task stands still."""
     gap: Gap | None = None
     areas: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_PART_AREAS)] = ()
-    """Obstacles that the part has found, and that the sender's revision of the map lacks."""
+    """Obstacles that the partition has found, and that the sender's revision of the map lacks."""
 
 
 class ActingGrants(MessageBody, frozen=True, kw_only=True, tag="acting_grants"):
-    """An acting leader's answer to the claims of its members. Robots of other parts may hold the same ground."""
+    """The areas that an acting leader reserves for the robots of its partition. Other partitions may use them too."""
 
     traffic = Traffic(Urgency.DRIVING, Audience.VOTERS, "an acting leader", "as `grants`", is_periodic=True)
 
     authority: Authority
     """Its ``leader`` is the sender, and its ``epoch`` is 0. Its ``sequence`` increases with every message of the sender
-    about ground, also across its terms as the leader."""
+    about reserved areas, also across its terms as the leader."""
     holdings: Annotated[tuple[Holding, ...], msgspec.Meta(max_length=64)]
-    """One for each robot that the sender hears."""
+    """One entry for each robot whose messages the sender receives."""

@@ -17,7 +17,7 @@ Duty: TypeAlias = Literal["in_use", "being_relieved", "going_home", "charging", 
 
 
 class BatteryReport(MessageBody, frozen=True, kw_only=True, tag="battery"):
-    """The sender's battery. A robot whose driver does not say its charge sends no such message."""
+    """The sender's battery. A robot whose driver does not report its charge sends no such message."""
 
     traffic = Traffic(
         Urgency.REPORTS, Audience.VOTERS, "robots that know their charge", "once a second", others_s=1.0,
@@ -34,16 +34,16 @@ class BatteryReport(MessageBody, frozen=True, kw_only=True, tag="battery"):
 
 
 class RobotDuty(msgspec.Struct, frozen=True, kw_only=True):
-    """One robot's battery as the leader has last heard of it, and what the leader does about it."""
+    """One robot's battery as last reported to the leader, and what the leader does about it."""
 
     robot: Name
     charge: Share
     endurance_s: Extent | None = None
     """As in ``battery``."""
     duty: Duty
-    """``in_use``: the planner uses the robot. ``being_relieved``: it keeps its post until another robot has taken
-    over. ``going_home``: it drives to the base station. ``charging``: it stands there and is not used. ``ready``: it
-    stands there, and the planner may use it. ``empty``: it cannot drive."""
+    """``in_use``: the planner uses the robot. ``being_relieved``: it keeps its relay position until another robot has
+    taken over. ``going_home``: it drives to the base station. ``charging``: it stands there and is not used. ``ready``:
+    it stands there, and the planner may use it. ``empty``: it cannot drive."""
     home_s: Seconds | None = None
     """How long it would drive to the base station; null: no path is known."""
     place: Point | None = None
@@ -61,11 +61,12 @@ class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
     epoch: Count
     """Epoch of the leader."""
     robots: Annotated[tuple[RobotDuty, ...], msgspec.Meta(max_length=64)]
-    """The robots that have said their charge, in the order of the roster."""
+    """The robots that have reported their charge, in the order of the roster."""
     outlook: Literal["for_good", "limited", "unknown"]
-    """``for_good``: the robots charge as fast as the present posts drain them. ``limited``: a post will be left without
-    relief. ``unknown``: an endurance or a charging time is unknown. It is an estimate for the posts of now."""
+    """``for_good``: the robots charge as fast as their present work drains them. ``limited``: a relay will have to
+    leave with no robot to replace it. ``unknown``: an endurance or a charging time is unknown. The estimate assumes
+    that the relay positions stay as they are."""
     lasts_s: Seconds | None = None
-    """With ``limited``, about how long it takes until a post is left without relief."""
+    """With ``limited``, about how long it takes until a relay has to leave with no robot to replace it."""
     text: Text
     """The outlook in words."""

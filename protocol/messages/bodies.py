@@ -15,7 +15,7 @@ MOST_RAYS: Final = 10000
 """Of one scan."""
 
 Waypoint: TypeAlias = tuple[Coordinate, Coordinate]
-"""A position (x, y) in metres, in the map frame. In a building, it is on the robot's own storey or flight."""
+"""A position (x, y) in metres, in the map frame. In a building, it is on the robot's own storey or stairs."""
 
 
 class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
@@ -50,11 +50,12 @@ class BodyLink(msgspec.Struct, frozen=True, kw_only=True):
     delivery: Share
     """The share of packets that get through at present."""
     signal_dbm: float | None = None
-    """The power with which the robot receives that peer, if its radio says. Only values below 0 count, down to -130."""
+    """The power with which the robot receives that peer, if its radio reports it. Only values below 0 count, down to
+    -130."""
 
 
 class BodyScan(msgspec.Struct, frozen=True, kw_only=True):
-    """One sweep of a laser scanner. Optional. After the first, the robot drives only while two come each second."""
+    """One sweep of a laser scanner. Optional. Once scans have begun, the robot needs two a second to drive."""
 
     x_m: Coordinate
     y_m: Coordinate
@@ -67,7 +68,8 @@ class BodyScan(msgspec.Struct, frozen=True, kw_only=True):
     ranges_m: Annotated[tuple[float | None, ...], msgspec.Meta(min_length=1, max_length=10000)]
     """The distance along each ray; null where nothing is within range, and 0 where the measurement failed."""
     sweep: Annotated[tuple[tuple[Coordinate, Coordinate, float], ...], msgspec.Meta(max_length=100)] = ()
-    """x, y and heading of the scanner at later rays, evenly spread, and the last at the last ray. Empty if it stood."""
+    """x, y and heading of the scanner at later rays, evenly spread, and the last at the last ray. Empty if the scanner
+    did not move."""
     age_s: Extent | None = None
     """How long ago the oldest ray was measured; null if the sweep has just ended."""
     hides_failures: bool = False
@@ -117,9 +119,9 @@ class BodyVelocity(msgspec.Struct, frozen=True, kw_only=True):
     """A velocity, which replaces the previous command. Sent instead of ``waypoints`` if the driver has ``wheels``."""
 
     number: Count
-    """Counted together with ``number`` of ``waypoints``."""
+    """The command's number, from the same counter as ``number`` of ``waypoints``."""
     speed_m_s: float
-    """Along the heading; below 0 in reverse."""
+    """The speed along the heading; below 0 in reverse."""
     turning_rad_s: float
     """Counter-clockwise."""
     valid_for_s: Seconds
@@ -130,7 +132,7 @@ class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
     """Stop as soon as possible, without leaving the path. Repeated while the robot is to stand still."""
 
     number: Count
-    """Counted together with ``number`` of ``waypoints``."""
+    """The command's number, from the same counter as ``number`` of ``waypoints``."""
 
 
 BodyMessage: TypeAlias = (

@@ -20,7 +20,7 @@ class MeasuredLink(msgspec.Struct, frozen=True, kw_only=True):
     delivery: Share
     """The share of recent messages or ranges that got through; 0: the link does not hold."""
     signal_dbm: Signal | None = None
-    """The power with which this end receives the other; null: its radio does not say."""
+    """The power with which this end receives the other; null: its radio does not report it."""
 
 
 class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):
@@ -66,14 +66,14 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     )  # fmt: skip
 
     epoch: Count
-    """Epoch of the leader that gives the advice; 0 if the person's peer gives it because it hears no leader."""
+    """Epoch of the leader that gives the advice; 0 if the person's peer gives it because no leader is reachable."""
     what: Literal["go", "slow", "wait", "back"]
     """``go``: go on. ``slow``: walk at half the pace. ``wait``: wait here. ``back``: go back."""
     for_s: Seconds | None = None
     """About how long the person has to wait; null: unknown, or the advice is not ``wait``."""
     way: Annotated[tuple[Point, ...], msgspec.Meta(max_length=64)] = ()
-    """With ``back``, the path from the person to the last position in contact; empty: the way that they came. With
-    ``wait`` on stairs, the path to the landing where the person is to wait; empty: wait here."""
+    """With ``back``, the path from the person to the last position in contact; empty: the person retraces their steps.
+    With ``wait`` on stairs, the path to the landing where the person is to wait; empty: wait here."""
     valid_for_s: Seconds
     """The advice is void after this time, unless it has been repeated."""
     text: Text
@@ -122,7 +122,7 @@ class CallReport(MessageBody, frozen=True, kw_only=True, tag="calls"):
 
 
 class LyingReport(MessageBody, frozen=True, kw_only=True, tag="lying"):
-    """Says that a person may be lying on the floor. Robots keep a body's length until they see the person walk."""
+    """A person may be lying on the floor. Robots stay a body's length away until they see the person walk."""
 
     traffic = Traffic(
         Urgency.EMERGENCY, Audience.VOTERS, "base station, robots, a person who announces a route",
@@ -165,4 +165,4 @@ class ProbeReply(MessageBody, frozen=True, kw_only=True, tag="probe_reply"):
     )  # fmt: skip
 
     number: Count
-    """That of the probe."""
+    """The number of the probe that is answered."""

@@ -23,28 +23,28 @@ Strip: TypeAlias = Annotated[tuple[Coordinate, Coordinate, Coordinate], InLayers
 
 
 class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """What adds to the loss by distance: an offset, a loss for each wall, and the losses of the places on the way."""
+    """A link's losses besides that by distance: an offset, and a loss for each wall and square that it crosses."""
 
     offset_db: Decibels
-    """What every link loses."""
+    """The loss that all links have in common."""
     offset_doubt_db: Loss
-    """The standard deviation of that."""
+    """The standard deviation of ``offset_db``."""
     wall_db: Loss
     """The loss of a wall."""
     wall_doubt_db: Loss
-    """The standard deviation of that."""
+    """The standard deviation of ``wall_db``."""
     correlation: Annotated[float, msgspec.Meta(ge=-1.0, le=1.0)]
-    """Of the errors of the offset and of a wall's loss."""
+    """The correlation between the errors of ``offset_db`` and ``wall_db``."""
     spread_db: Loss
     """The standard deviation of a link's loss about what offset and walls explain."""
     places: Annotated[tuple[LossyPlace, ...], msgspec.Meta(max_length=128)]
-    """The squares that differ."""
+    """The squares of the floor in which the loss differs from what offset and walls explain."""
     readings: Annotated[int, msgspec.Meta(ge=0, le=2**40)]
-    """The number of measured links that all this rests on. A later message has at least as many."""
+    """The number of measured links from which the model was learned. A later message has at least as many."""
     floor_db: Loss = 16.0
     """The loss of a floor between two storeys."""
     floor_doubt_db: Loss = 4.8
-    """The standard deviation of that."""
+    """The standard deviation of ``floor_db``."""
 
 
 class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
@@ -56,9 +56,9 @@ class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
     )  # fmt: skip
 
     epoch: Count
-    """Epoch of the leader that gives it; 0 if another voter passes on what the leader lacks."""
+    """Epoch of the leader that publishes the message; 0 if another voter passes on what the leader lacks."""
     learned: LearnedRadio
-    """What all voters plan with."""
+    """The radio model that the team has learned. All voters plan with it."""
     pitch_m: Extent = 0.0
     """The height of a strip of ``covered``."""
     covered: Annotated[tuple[Strip, ...], msgspec.Meta(max_length=1024)] = ()

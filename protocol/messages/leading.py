@@ -82,12 +82,12 @@ class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     team builds its chain to ``place`` and waits there for the person, then follows the person as usual. ``go_on``: take
     back the last order. ``close``: the team treats ``area`` as a wall. ``open``: the team takes all corrections out of
     the map that block a part of ``area``; if there are none, it treats the plan's walls in ``area`` as floor. These two
-    change the map, and are not listed among the instructions. Four are for a person of a crew, whom ``agent`` names.
-    ``prefer``: if the robots are too few, the team keeps this person before the others. ``mayday``: the same, and
-    before all who are preferred; the team gives it by itself when the person calls for help. ``leave``: the person
-    has left, and the team neither follows nor searches. ``go_on``: take back all three. ``free``, for a silent
-    robot that steers itself: as ``leave``, and it has been taken off the floor, so others may drive where it was. The
-    order becomes a ``leave`` when the robot is heard again."""
+    change the map, and are not listed among the instructions. Four orders are for a person of a crew, whom ``agent``
+    names. ``prefer``: if the robots are too few, the team keeps this person before the others. ``mayday``: the same,
+    and before all who are preferred; the team gives it by itself when the person calls for help. ``leave``: the person
+    has left, and the team neither follows nor searches. ``go_on``: take back all three. ``free``, for a silent robot
+    that steers itself: as ``leave``, and it has been taken off the floor, so others may drive where it was. The order
+    becomes a ``leave`` when a message from the robot arrives again."""
     robot: Name | None = None
     """The robot that the order is for; null: the whole team."""
     place: Point | None = None
@@ -105,7 +105,7 @@ class Instructed(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Vote(MessageBody, frozen=True, kw_only=True, tag="vote"):
-    """The reply to a ``vote_request``. Peers without a vote reply too, so that warrants contain their marks."""
+    """The reply to a ``vote_request``. Peers without a vote reply too, because the leader needs their ``mark``."""
 
     traffic = Traffic(Urgency.LEADING, Audience.ADDRESSEE, "every peer, to the requester", "for each vote request")
 

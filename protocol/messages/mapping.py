@@ -14,9 +14,9 @@ MOST_TILES: Final = 64
 """Of one revision, and of one observation."""
 
 AreaKind: TypeAlias = Literal["obstacle", "thin", "blocked", "closed", "floor", "opened", "doubted", "seen_through"]
-"""What an area is. ``obstacle``: scanners have seen a thing or a shut door; it stops wheels and sight. ``thin``: they
+"""What an area is. ``obstacle``: scanners have seen an object or a shut door; it stops wheels and sight. ``thin``: they
 have seen something as thin as the leg of a table; it stops only wheels. ``blocked``: a robot without a scanner could
-not get on; it stops only wheels. ``closed``: an operator has closed it to wheels and sight. ``floor``: scanners have
+not drive on; it stops only wheels. ``closed``: an operator has closed it to wheels and sight. ``floor``: scanners have
 seen floor where the plan has a wall or unexplored space; in a wall it is free only for sight. ``opened``: an operator
 has made it floor for wheels and sight. ``doubted``: the plan's walls in it do not bound the feasible set any more.
 ``seen_through``: it surrounds ``floor`` in a wall, and asks an operator whether robots may drive there; it has at most
@@ -60,7 +60,7 @@ class MapCorrections(MessageBody, frozen=True, kw_only=True, tag="map_correction
 
 
 class MapPatch(MessageBody, frozen=True, kw_only=True, tag="map_patch"):
-    """Leads from one revision of the map to a later one. A peer applies it only to the revision ``base``.
+    """The changes from one revision of the map to a later one. A peer applies it only to the revision ``base``.
 
     A peer whose ``state`` names an earlier revision gets a patch with the base [0, 0], which holds all areas.
     """
@@ -75,7 +75,7 @@ class MapPatch(MessageBody, frozen=True, kw_only=True, tag="map_patch"):
     removed: Annotated[tuple[Count, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
     """Indices into the areas of ``base``."""
     added: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
-    """They follow the areas that remain."""
+    """The new areas. They are appended to the areas that remain."""
 
 
 class ScannedTile(msgspec.Struct, frozen=True, kw_only=True):
@@ -90,10 +90,10 @@ class ScannedTile(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MapObservation(MessageBody, frozen=True, kw_only=True, omit_defaults=True, tag="map_observation"):
-    """Where a robot's senses contradict the map. The robot repeats it until a revision agrees with them."""
+    """Where a robot's sensors contradict the map. The robot repeats it until a revision agrees with them."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "robots", "while their senses contradict the map, at most 2.5 times a second"
+        Urgency.REPORTS, Audience.VOTERS, "robots", "while their sensors contradict the map, at most 2.5 times a second"
     )
 
     revision: MapRevision

@@ -45,7 +45,7 @@ class Heartbeat(MessageBody, frozen=True, kw_only=True, tag="heartbeat"):
 
 
 class FlightCleared(msgspec.Struct, frozen=True, kw_only=True):
-    """How a robot makes way on the flight that it is on, or in front of."""
+    """How a robot lets a person pass, when the robot is on a flight of stairs or in front of one."""
 
     direction: Literal["down", "up"]
     """The direction in which the robots leave the flight."""
@@ -57,26 +57,31 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     """What a robot that steers itself is doing, and why it is not faster."""
 
     activity: Literal["resting", "driving", "waiting", "blocked", "stuck"]
-    """``resting``: it wants to stand. ``driving``: it moves. ``waiting``: a limit keeps it from moving. ``blocked``: it
-    has not got on for some seconds. ``stuck``: its wheels were told to drive, and it has hardly moved."""
+    """``resting``: the robot wants to stand still. ``driving``: it moves. ``waiting``: a limit keeps it from moving.
+    ``blocked``: it has made no progress for some seconds. ``stuck``: its wheels were told to drive, and it has hardly
+    moved."""
     limit: Annotated[str, msgspec.Meta(max_length=32)] = ""
-    """The limit that allows the lowest speed, if that is below the robot's wish: ``lease``, ``operator``, ``walls``,
-    ``scan``, ``person``, ``ground``, ``unseen``, where rays have failed to show the floor, or ``stairs``, where the
-    robot stays off a flight on which a person may be. Empty if no limit binds."""
+    """The limit that allows the lowest speed, if that is below the robot's desired speed: ``lease``, ``operator``,
+    ``walls``, ``scan``, ``person``, ``ground`` (its reserved area ends), ``unseen`` (scanner rays have failed to show
+    the floor), or ``stairs`` (it stays off a flight of stairs on which a person may be). Empty if no limit slows the
+    robot."""
     waits_for: Name | None = None
-    """The person or teammate behind that limit; null if there is none."""
+    """The person or teammate who causes ``limit``; null if there is none."""
     passer_by: bool = False
-    """True if that limit is ``scan``, and the robot gives way to somebody who moves in its scans."""
+    """True if ``limit`` is ``scan``, and the robot gives way to somebody who moves in its scans."""
     in_door: bool = False
-    """True if the robot is held up, and its map shows a door where it or that teammate is."""
+    """True if the robot is held up, and its map shows a door where the robot or the teammate in ``waits_for`` is."""
     escorts: Name | None = None
-    """The person whom the robot's task tells it to stay with; null if it drives to a goal, or holds."""
+    """The person whom the robot's task tells it to stay with; null if it drives to a goal, or has to stand still."""
     intention: Annotated[tuple[Point, ...], msgspec.Meta(max_length=16)] = ()
-    """Where the robot wants to be after 0.3 s, 0.6 s and so on; empty if it wants to stay. It binds nobody."""
+    """Where the robot wants to be after 0.3 s, 0.6 s and so on; empty if it wants to stay. The robot is not bound to
+    these positions."""
     clears: FlightCleared | None = None
-    """Null unless the robot leaves a narrow flight to a person, or has left it. Robots in its way then leave too."""
+    """Null unless the robot leaves a narrow flight of stairs to let a person pass, or has left it. Robots in its way
+    then leave too."""
     stalled: bool = False
-    """True if the robot has not got on for 7 s or more, although it keeps no link by that and waits for nobody."""
+    """True if the robot has made no progress for 7 s or more, although it is neither staying to keep a link nor waiting
+    for anybody."""
 
 
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):
@@ -94,8 +99,8 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """The position that the robot is driving to. For an escort, it is the person's predicted position or that of the
     escort ahead, and the robot stops short of it."""
     path: tuple[Point, ...] = ()
-    """The remaining path from ``position`` to ``target``. For a robot that steers itself, it is the shortest path,
-    of at most 40 points, and binds nobody: ``driving.intention`` says where the robot really wants to drive."""
+    """The remaining path from ``position`` to ``target``. For a robot that steers itself, it is the shortest path, of
+    at most 40 points, and the robot may leave it: ``driving.intention`` says where the robot really wants to drive."""
     behind: tuple[Point, ...] | None = None
     """The path that the robot has travelled, latest position first. Without a leader, the robot may retreat along it.
     Included about once a second, and null otherwise."""
@@ -107,7 +112,7 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     refusing: Text = ""
     """Why the robot refuses the motion in the current order. It then continues its previous motion, as far as that was
     released. Empty if the robot accepts the motion, or has not checked it yet. Always empty for a robot that steers
-    itself: ``driving.limit`` says why that one stands."""
+    itself: ``driving.limit`` says why such a robot has stopped."""
     heading_rad: float | None = None
     """Counter-clockwise from the x axis; null if the robot reports no heading."""
     lost: bool = False
@@ -121,13 +126,16 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """Where the robot's last scan shows a body at the range that it has measured to the person. It is a guess, and
     does not narrow the feasible set. Null if there is no such body, or several."""
     driving: DrivingReport | None = None
-    """Null for the base station, and for a robot that drives in stages."""
+    """What the robot is doing, and what limits its speed. Null for the base station, and for a robot that drives in
+    stages."""
     ground: GroundReport | None = None
-    """Null in a team that drives in stages."""
+    """The sender's reserved area, and its request for more. Null in a team that drives in stages."""
     brakes_m_s2: Extent | None = None
-    """The braking that the robot counts on, because it has braked worse than its scenario says; else null."""
+    """The reduced deceleration that the robot assumes, because it has braked worse than its scenario says; else
+    null."""
     sightings: Annotated[tuple[Sighting, ...], msgspec.Meta(max_length=64)] = ()
-    """Empty unless the team may drive in parts, and the robot has scanned the last ground of an unheard teammate."""
+    """What the robot's scanner shows in the last reserved areas of unreachable teammates. Empty if the robot has
+    scanned no such area, or if the team drives only under an elected leader."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
@@ -269,7 +277,7 @@ class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     insists: bool = False
     """True if the robot is to reach its goal even if links break, as after an operator's ``go``."""
     ignores_links: bool = False
-    """True if the leader has checked the links on the way, so that the robot does not weigh them."""
+    """True if the leader has checked the links along the path, so that the robot ignores them when it steers."""
 
 
 class Router(msgspec.Struct, frozen=True, kw_only=True):
@@ -326,7 +334,8 @@ class Branch(msgspec.Struct, frozen=True, kw_only=True):
     ``given_up``: the robots are too few, and keep persons of higher priority. ``sought``: robots search for the
     person."""
     robots: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
-    """The robots that serve this person, as relays or as spares. Those of the trunk serve several persons."""
+    """The robots that serve this person, as relays or as spares. A robot between the base station and a fork of the
+    tree serves several persons."""
     relays_needed: Count = 0
     """Minimum number of relays for this person alone; also 0 if no chain can reach the person."""
 
@@ -361,8 +370,8 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     second: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """Spares that form a backup chain to the person, from the base station outward. The two chains share no relay."""
     branches: Annotated[tuple[Branch, ...], msgspec.Meta(max_length=8)] = ()
-    """One for each person of a crew who is in the building, by falling priority; empty without a crew. While nobody
-    is inside, it has the person whom the team waits for."""
+    """One entry for each person of a crew who is in the building, the highest priority first; empty without a crew.
+    While nobody is inside, it has the person whom the team waits for."""
 
     @property
     def relays(self) -> tuple[Placement, ...]:
@@ -434,16 +443,17 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     reason: Text
     """``why`` in words: why this decision replaced the previous one."""
     motion: OrderedMotion | None = None
-    """The paths to the goals; null: all robots hold. Robots that steer themselves drive on ``tasks``, and this shows
-    only what the leader expects of them. No robot drives on ``placements`` alone."""
+    """The paths to the goals; null: all robots stand still. Robots that steer themselves drive on ``tasks``, and this
+    shows only what the leader expects of them. No robot drives on ``placements`` alone."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
     """The operator's orders that are in force. The plan respects them."""
     nodes: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()
-    """All nodes that robots have dropped, whether or not the chain uses them. They act as routers."""
+    """All routers that robots have dropped, whether or not the chain uses them."""
     drops: Router | None = None
-    """A node that a robot is to drop now, at its current position. The node's name begins with the robot's name."""
+    """A router that a robot is to drop now, at its current position. The router's name begins with the robot's name."""
     tasks: Annotated[tuple[RobotTask, ...], msgspec.Meta(max_length=64)] = ()
-    """For robots that steer themselves, by falling right of way. They count at once, while ``placements`` and ``edges``
-    change only when the new links are confirmed. A robot without a task holds. Empty if the team drives in stages."""
+    """The tasks of robots that steer themselves. An earlier robot in the list has the right of way. The tasks apply at
+    once, while ``placements`` and ``edges`` change only when the new links are confirmed. A robot without a task stands
+    still. Empty if the team drives in stages."""
     gap: Gap | None = None
     """The gap that the tasks are to close; null if there is none. Meanwhile ``placements`` and ``edges`` stay."""

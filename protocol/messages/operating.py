@@ -35,7 +35,7 @@ Checksum: TypeAlias = Annotated[str, msgspec.Meta(max_length=16)]
 class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="order"):
     """An operator's order to the team. The operator sends it to all peers, and repeats it until the team replies.
 
-    The order binds each robot that it reaches, also without a leader. Its ``correlation`` is its id.
+    Each robot that receives the order obeys it, even without a leader. The order's ``correlation`` is its id.
     """
 
     traffic = Traffic(
@@ -49,7 +49,7 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     keeps_walls: bool = False
     """For ``open``: the plan's walls in the area stay, also if nothing else blocks it."""
     only_seen: bool = False
-    """For ``open``: it opens only the plan's walls that scanners see through. Things, closed areas and other walls
+    """For ``open``: it opens only the plan's walls that scanners see through. Obstacles, closed areas and other walls
     stay. This answers an area of the kind ``seen_through`` in ``map_corrections``."""
     ends: OrderIds = ()
     """For ``go_on`` and ``open``: the orders to end, as ``chain`` lists them in ``orders``. If it is empty, the voter
@@ -77,7 +77,7 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
     From then on, ``deployment`` lists the order in ``instructions``, and ``state`` shows what each robot does.
 
     An order is refused if ``accepted`` is false and ``reason`` is not empty. Only an order with ``progress`` gets
-    replies that neither accept nor refuse it. Each part of a split team replies for itself.
+    replies that neither accept nor refuse it. Each partition of a split team replies for itself.
     """
 
     traffic = Traffic(
@@ -96,11 +96,12 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
 
 
 class OrderInForce(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """An instruction that stands, or a closed area that no revision of the map has yet."""
+    """An operator's order that is in force, or a closed area that no revision of the map has yet."""
 
     order: Instruction
     ids: OrderIds
-    """The orders behind it. A ``go_on`` or an ``open`` that names them in ``ends`` ends exactly this."""
+    """The ids of the orders that this entry comes from. A ``go_on`` or an ``open`` that names them in ``ends`` ends
+    exactly this entry."""
     unconfirmed: Voters = ()
     """The voters that are not known to have it."""
     area: OrderArea | None = None
@@ -130,13 +131,15 @@ class LedgerEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     """True for ``meet``: the person has come. For ``free``: the robot is back. For ``close`` and ``open``: a majority
     has had a revision of the map with this order."""
     blocked: bool = False
-    """For ``open``: a closed area or a thing blocked the area when the order was given, so the plan's walls stay."""
+    """For ``open``: a closed area or an obstacle blocked the area when the order was given, so the plan's walls
+    stay."""
     proof: OrderProof | None = None
-    """Null in a team without keys, and for the ``mayday`` or ``leave`` of a person that the team gives by itself."""
+    """The operator's signed order. Null in a team without credentials, and for the ``mayday`` or ``leave`` of a person
+    that the team gives by itself."""
 
 
 class LedgerReport(MessageBody, frozen=True, kw_only=True, omit_defaults=True, tag="ledger"):
-    """Says which orders a voter has, and passes on those that others lack. Voters that agree send only ``digest``."""
+    """Replicates the operator's orders among the voters. Voters that have the same orders send only ``digest``."""
 
     traffic = Traffic(
         Urgency.EMERGENCY, Audience.VOTERS, "base station, robots",
@@ -148,10 +151,10 @@ class LedgerReport(MessageBody, frozen=True, kw_only=True, omit_defaults=True, t
     stored: bool = True
     """Whether the sender has all these entries on disk."""
     mapped: bool = True
-    """Whether the sender drives and plans by the areas that these entries close."""
+    """Whether the sender's driving and planning already avoid the areas that these entries close."""
     marks: Annotated[tuple[Checksum, ...], msgspec.Meta(max_length=4096)] | None = None
     """The checksum of each entry, if the sender has received another digest. The others then send what it lacks."""
     awaits: Voters = ()
-    """The voters that the sender hears, and that have not confirmed this digest to it. They repeat theirs."""
+    """The reachable voters that have not confirmed this digest to the sender. They reply with their own digests."""
     entries: Annotated[tuple[LedgerEntry, ...], msgspec.Meta(max_length=MOST_SENT)] = ()
     """Entries that another voter lacks."""

@@ -80,7 +80,7 @@ class TagRange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TagRanges(MessageBody, frozen=True, kw_only=True, tag="tag_ranges"):
-    """The newest ranges of the sender's tag, with ``ranging.at_tag``. Each peer shares its own in ``ranges``."""
+    """The newest ranges of the sender's tag, with ``ranging.at_tag``. Each peer shares its range in ``ranges``."""
 
     traffic = Traffic(
         Urgency.RANGING, Audience.VOTERS, "a person", "at `ranging.rate_hz`, if the tag measures the ranges"
@@ -153,8 +153,8 @@ class SharedRange(msgspec.Struct, frozen=True, kw_only=True):
     """Calibration measurements of the same radio since the owner's previous range. If their errors exceed ``bound_m``,
     the peers correct that radio's ranges."""
     spare: bool = False
-    """Whether the set does without this range. Of four or more peers that range the person, those that stand take
-    turns."""
+    """True if this range is not used for the feasible set. If four or more peers range the person, the ranges of those
+    that stand still are used in turns."""
     clear_m: Extent | msgspec.UnsetType = msgspec.UNSET
     """With ``ranging.tag``: beyond this distance from the anchor, an obstacle that scanners have found may hide the
     person, so that the range may be too long as through a wall. Left out if the owner knows of no such obstacle."""

@@ -1,7 +1,7 @@
 """Status messages for programs outside the team, which need no map to read them (docs/messages/README.md).
 
 The leader publishes them from its own observations. While the base station hears no leader, the acting leader of its
-part does, or else the base station itself.
+partition does, or else the base station itself.
 """
 
 from __future__ import annotations
@@ -34,14 +34,14 @@ MOST_LIKELY: Final = 4
 
 
 class LikelyRoom(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """A place in which the person may be."""
+    """A room, a flight of stairs or unnamed floor where the person may be."""
 
     name: Text
-    """Of a room or a flight; empty for the floor outside the named rooms."""
+    """The name of the room or the stairs; empty for the floor outside the named rooms."""
     chance: Share
     """How likely the person is there. It is 1 only if the region touches no other place."""
     storey: Text = ""
-    """The name of its storey; empty for a flight, and on a single floor."""
+    """The name of its storey; empty for stairs, and on a single floor."""
     is_flight: bool = False
 
 
@@ -49,7 +49,7 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     """Where the person is: the region in which they may be, and the rooms in which they probably are."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.BASE, "the leader; without one, the base station or the acting leader of its part",
+        Urgency.REPORTS, Audience.BASE, "the leader; without one, the base station or its partition's acting leader",
         "twice a second", others_s=1.0, is_periodic=True, stands=True,
     )  # fmt: skip
 
@@ -73,15 +73,15 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     for floor outside the named rooms. The list is empty if the region touches no named room."""
     storeys: Annotated[tuple[Text, ...], msgspec.Meta(max_length=10)] = ()
     """In a building, the names of the storeys on which the person may be; the first is that of ``center``. The team is
-    sure if there is one. A flight counts for the storey at its nearer end."""
+    sure if there is one. A flight of stairs counts for the storey at its nearer end."""
     likely: Annotated[tuple[LikelyRoom, ...], msgspec.Meta(max_length=MOST_LIKELY)] = ()
-    """The likeliest places, the best first. The list is empty if the region is on a single floor, and touches no named
-    room."""
+    """The rooms or stairs where the person most probably is, the likeliest first. The list is empty if the region is on
+    a single floor, and touches no named room."""
     within_m: Extent | None = None
     """The whole region is at most this far from ``center``, as seen from above."""
     text: Text = ""
-    """All that in words, such as "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last range
-    2 s ago." """
+    """The estimate in words, such as "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last
+    range 2 s ago." """
 
 
 class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
@@ -106,7 +106,7 @@ class UnheardRobot(msgspec.Struct, frozen=True, kw_only=True):
 
     robot: Name
     position: Point | None
-    """Where it was last heard; null: it has never been heard."""
+    """The robot's last reported position; null: no message from it has ever arrived."""
     is_cut_off: bool = False
     """True if a gap explains its silence, so that it may still work. Otherwise the robot itself is silent."""
 
@@ -145,9 +145,9 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     epoch: Count
     """As in ``estimate``."""
     leader: Name | None
-    """The elected leader; null: the base station's part of the team has none. There may be one beyond a gap."""
+    """The elected leader; null: the base station's partition has none. Another partition may have one."""
     holds: bool | None
-    """Whether links that hold connect the person to the base station, via the planned links or any other robots.
+    """Whether working links connect the person to the base station, via the planned links or any other robots.
     False while the base station is unreachable, and, if peers relay, while no ``probe`` comes back. Null: unknown."""
     rests_on: Literal["measurements", "map"] = "map"
     """``map`` if ``holds`` depends on a link that nobody measures. A door or a shelf may then make it wrong."""
@@ -169,25 +169,26 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     persons: Annotated[tuple[PersonContact, ...], msgspec.Meta(max_length=8)] = ()
     """Each person of a crew, in the order of the scenario; empty without a crew."""
     orders: Annotated[tuple[OrderInForce, ...], msgspec.Meta(max_length=64)] = ()
-    """Each of ``instructions`` with its ids and who has not confirmed it, and then the latest closed areas that
-    ``map_corrections`` may lack."""
+    """Each entry of ``instructions``, with its ids and the voters that have not confirmed it. The latest closed areas
+    follow, because ``map_corrections`` may still lack them."""
     acting: Name | None = None
-    """The sender, if it acts as the leader of the base station's part. ``leader`` is then null."""
+    """The sender, if it acts as the leader of the base station's partition. ``leader`` is then null."""
     gap: Gap | None = None
-    """What the sender does about a gap in the chain. Null while the chain holds, while an operator holds the team, and
-    if the sender neither leads nor acts."""
+    """What the sender does about a gap in the chain. Null while the chain holds, while an operator has stopped the
+    team, and if the sender is neither the leader nor an acting leader."""
     unheard: Annotated[tuple[UnheardRobot, ...], msgspec.Meta(max_length=64)] = ()
-    """Robots that an operator has taken out of the team are left out."""
+    """The robots with which the sender has lost contact, except those that an operator has taken out of the team."""
     indispensable: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] | None = None
-    """The robots and routers that the chain cannot do without as everybody stands now, from the base station outward.
+    """The robots and routers that the chain cannot do without at the present positions, from the base station outward.
     Without any one of them, no links would join the base station and a person who is in contact. Null: unknown,
     or nobody is in contact."""
     is_only_ranged: bool = False
-    """True if the chain holds to a person who carries no peer. No message then crosses the last link."""
+    """True if the chain holds to a person who carries only a ranging tag, and no device. The last link then carries
+    ranges, but no messages."""
     route: Annotated[tuple[Name, ...], msgspec.Meta(max_length=128)] = ()
     """The names from the base station to the person, over the best links that hold, whether or not they are planned.
-    Measured links go before those of the map. Empty without contact, and if a probe comes back over links that the
-    team does not know. For a crew it is empty, and each of ``persons`` has its own."""
+    Measured links are preferred to those that only the map predicts. Empty without contact, and if a probe comes back
+    over links that the team does not know. For a crew it is empty, and each of ``persons`` has its own."""
 
     @property
     def routes(self) -> tuple[tuple[str, ...], ...]:
@@ -273,7 +274,7 @@ class MapFlight(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 
 class MapLift(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """A lift, or another way between storeys that persons take and robots do not."""
+    """A lift, or another connection between storeys that persons take and robots do not."""
 
     outline: Outline
     """The cabin with its doorway, on the first of its storeys. It has the same x and y on the others."""
@@ -285,11 +286,11 @@ class MapLift(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 class MapBuilding(msgspec.Struct, frozen=True, kw_only=True):
     """The storeys of a building, and what joins them.
 
-    Each storey and each flight is a *layer*. Layers count from 0: first the storeys, then the flights.
+    Each storey and each flight of stairs is a *layer*. Layers count from 0: first the storeys, then the flights.
     """
 
     storeys: Annotated[tuple[MapStorey, ...], msgspec.Meta(min_length=1, max_length=10)]
-    """In the order of their layers, which need not be that of their elevations."""
+    """The storeys in the order of their layers, which need not be that of their elevations."""
     flights: Annotated[tuple[MapFlight, ...], msgspec.Meta(max_length=40)] = ()
     lifts: Annotated[tuple[MapLift, ...], msgspec.Meta(max_length=1000)] = ()
     middle_x_m: Coordinate = 0.0
@@ -297,7 +298,7 @@ class MapBuilding(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MapLayer(msgspec.Struct, frozen=True, kw_only=True):
-    """The floor of a storey or a flight. Fields without a meaning here are as in ``map``.
+    """The floor of a storey or a flight of stairs. Fields without a meaning here are as in ``map``.
 
     A flight is an obstacle on both its storeys. The floors of a flight and of a storey overlap by 1 m on either side
     of the step at which they meet.

@@ -68,7 +68,7 @@ class TreeProposal(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Topology(MessageBody, frozen=True, kw_only=True, tag="topology"):
-    """The tree that is in force, and at most one proposal to change it.
+    """The tree of links that is in force, and at most one proposal to change it.
 
     The leader repeats this message. While a proposal is open, members keep the links of the tree in force.
     """
@@ -145,7 +145,7 @@ class Auction(MessageBody, frozen=True, kw_only=True, tag="auction"):
     center: Point
     """The person's estimated position."""
     aims: Annotated[tuple[AuctionAim, ...], msgspec.Meta(min_length=1, max_length=16)]
-    """The aims for which the leader asks for chains."""
+    """The sets of positions that a chain should see. The leader asks for a chain for each set."""
     robots: Annotated[tuple[Placement, ...], msgspec.Meta(max_length=64)]
     """Positions of the available robots."""
     standing: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]

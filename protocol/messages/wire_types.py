@@ -25,7 +25,7 @@ Coordinate: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e7, le=1e7)]
 """A coordinate. It is bounded, so that arithmetic on received values cannot overflow."""
 
 Layer: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MOST_LAYERS - 1)]
-"""A storey or a flight of a building. The storeys count from 0 in the order in which they are listed, and the flights
+"""A storey or a flight of stairs. The storeys count from 0 in the order in which they are listed, and the flights
 follow in theirs."""
 
 Point: TypeAlias = Annotated[tuple[Coordinate, Coordinate], InLayers(2)]
@@ -69,7 +69,7 @@ Mode: TypeAlias = Literal["waiting", "moving", "yielding", "arrived", "holding",
 """What a robot or the person is doing. ``waiting``: it has no order yet. ``moving``: it drives or walks. ``yielding``:
 it lets others pass first. ``arrived``: it has reached its goal. ``holding``: it has stopped because it was ordered to,
 or has no order that it can follow. ``retreating``: the team has no leader, and the robot drives back along its path.
-A robot that steers itself is ``yielding`` whenever it has a way left and does not get on, and ``driving`` in its
+A robot that steers itself is ``yielding`` whenever it has not arrived and makes no progress, and ``driving`` in its
 ``state`` says why. An escort is ``arrived`` while it is near enough to its person."""
 
 NamedEdge: TypeAlias = tuple[Name, Name]

@@ -74,7 +74,7 @@ class _PeerFault(_Fault, frozen=True, kw_only=True):
     who: Name
     """A peer's name, or ``"leader"``, ``"relay"`` or ``"escort"`` (docs/faults.md#faults-by-role)."""
     person: Name | None = None
-    """In a crew: whose relay or escort is meant. Default: the first person."""
+    """In a crew: the person whose relay or escort ``who`` refers to. Default: the first person."""
 
 
 class _LinkFault(_Fault, frozen=True, kw_only=True):
@@ -87,7 +87,7 @@ class _LinkFault(_Fault, frozen=True, kw_only=True):
 
 
 class Kill(_PeerFault, frozen=True, kw_only=True, tag="kill"):
-    """The process is killed. After ``for_s``, a new process starts under its name, where the body stands."""
+    """The process is killed. After ``for_s``, a new process starts under its name, at the same position."""
 
     disk: Literal["kept", "lost"] = "kept"
     """With ``"lost"``, the new process has forgotten its votes."""
@@ -105,7 +105,7 @@ class Pause(_PeerFault, frozen=True, kw_only=True, tag="pause"):
 
 
 class DeadRadio(_PeerFault, frozen=True, kw_only=True, tag="radio"):
-    """The peer is deaf and mute while its process runs.
+    """The peer can neither send nor receive, but its process runs.
 
     Its ranging radio is another device, and goes on working (docs/faults.md#a-dead-radio).
     """
@@ -121,11 +121,11 @@ class Partition(_Fault, frozen=True, kw_only=True, tag="partition"):
 
 
 class Cut(_LinkFault, frozen=True, kw_only=True, tag="cut"):
-    """No message passes from the speakers to the hearers. The opposite direction may work."""
+    """No message passes from the ``speakers`` to the ``hearers``. The opposite direction may work."""
 
 
 class Loss(_LinkFault, frozen=True, kw_only=True, tag="loss"):
-    """Some messages from the speakers to the hearers are lost."""
+    """Some messages from the ``speakers`` to the ``hearers`` are lost."""
 
     share: Chance
     """The share of messages that is lost."""
@@ -134,7 +134,7 @@ class Loss(_LinkFault, frozen=True, kw_only=True, tag="loss"):
 
 
 class Delay(_LinkFault, frozen=True, kw_only=True, tag="delay"):
-    """In simulations: messages from the speakers to the hearers take ``least_s`` plus a random time."""
+    """In simulations: messages from the ``speakers`` to the ``hearers`` take ``least_s`` plus a random time."""
 
     least_s: Wait = 0.001
     """The shortest time that a message takes."""

@@ -23,8 +23,8 @@ class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     hosts: Mapping[str, str] = {}
     """The addresses of the peers that run on other hosts: ``robot1 = "10.0.0.11"``."""
     keys: str = ""
-    """The folder of the team's keys, relative to the scenario (docs/keys.md). It is required if other machines can
-    reach a peer or a driver."""
+    """The folder of the team's credentials, relative to the scenario (docs/keys.md). It is required if other machines
+    can reach a peer or a driver."""
     kind: Literal["auto", "ad-hoc", "routed"] = "auto"
     """The kind of network between the hosts (docs/hosts.md#the-network)."""
 

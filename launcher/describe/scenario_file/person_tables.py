@@ -108,7 +108,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     stays_with: str = ""
     """In a crew: the name of another person. This person follows them, and has no ``behaviour``."""
     priority: Annotated[int, Meta(ge=-100, le=100)] = 0
-    """In a crew: if the robots are too few, the team keeps the persons with the higher numbers."""
+    """In a crew: if the robots are too few, the team keeps contact with the persons who have the higher numbers."""
     enters_s: PauseSeconds = 0.0
     """In a crew: when the person comes in at ``start``."""
     leaves_s: PauseSeconds | None = None

@@ -26,7 +26,7 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """The kind of cells. ``"aspect"`` makes many more cells, and sometimes saves a relay."""
     weights: Literal["normalised", "radio"] = "normalised"
     """With ``"normalised"``, the cost of a link grows a little with its length. With ``"radio"``, and always with
-    ``model = "path-loss"``, a link costs its expected number of transmissions (ETX). A spare then moves into the
+    ``model = "path-loss"``, a link costs its expected number of transmissions (ETX). A spare robot then moves into the
     middle of a poor link."""
     redundancy: Annotated[int, Meta(ge=1, le=2)] = 1
     """With 2, spare robots form a second chain (docs/policies.md#a-second-chain)."""
@@ -34,7 +34,7 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """How the leader finds chains. The thesis' searches are ``"exact"`` (all trees; slow above 10 robots),
     ``"one-edge"`` (one edge changes, §3.6) and ``"fixed"`` (no edge changes, §3.5.1)."""
     topology: Literal["optimum", "auction"] = "optimum"
-    """With ``"optimum"``, the leader plans the next tree. With ``"auction"``, the robots bid for it
+    """With ``"optimum"``, the leader plans the next tree of links. With ``"auction"``, the robots bid for it
     (docs/election.md#the-tree-of-links); leave out ``search`` then."""
     policy: str = FORESIGHT
     """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"`` or

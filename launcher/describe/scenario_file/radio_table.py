@@ -37,7 +37,7 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """
 
     model: Literal["ideal", "sight", "path-loss"] = USUAL.model
-    """With ``"ideal"``, every peer hears every other. With ``"sight"``, two peers hear each other while no wall is
+    """With ``"ideal"``, every peer reaches every other. With ``"sight"``, two peers reach each other while no wall is
     between them. With ``"path-loss"``, packets are lost by distance, walls and shadowing."""
     links: Literal["sight", "radio"] = USUAL.links
     """What a link needs: a line of sight, or with ``"radio"`` packets that get through

@@ -39,7 +39,7 @@ class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
     outlier_m: Annotated[float, Meta(ge=0, le=1000)] = 2.0
     """By how much an outlier reads too long."""
     unplugged_s: dict[str, tuple[float, float]] = {}
-    """From when until when the cable of a stand-in kit is out, such as ``{ robot1 = [20, 24] }``
+    """The interval in which a simulated ranging kit is unplugged, such as ``{ robot1 = [20, 24] }``
     (docs/kits.md#without-hardware)."""
 
 
@@ -59,7 +59,7 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     clock_bound_s: Annotated[float, Meta(ge=0, le=1)] = 0.05
     """The largest difference between the clocks of two peers."""
     through_walls: bool = False
-    """Whether the radios are known to range through walls, so that an answer proves no sight."""
+    """Whether the radios are known to range through walls, so that a range does not prove a line of sight."""
     needs_sight: bool = False
     """Whether walls are known to stop the radios, which shrinks the estimate. A team without drivers also assumes
     this if ``radio.model`` is ``"sight"``."""
@@ -78,7 +78,8 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Whether the tag measures the ranges, and the person's peer passes them on
     (docs/estimation.md#ranges-at-the-tag). It needs ``tag``."""
     radios_at_once: Annotated[int, Meta(ge=2, le=64)] | None = None
-    """How many radios such a tag ranges at a time. The leader chooses them, if the tag lets it. Default: all."""
+    """With ``at_tag``: how many radios the tag ranges at a time. The leader chooses these radios, if the tag supports
+    that. Default: all."""
     simulated: SimulatedRanging = SimulatedRanging()
 
 

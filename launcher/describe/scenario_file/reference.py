@@ -45,10 +45,14 @@ ROOT: Final = Path(__file__).parents[3]
 OPENING: Final = """\
 # Scenario keys
 
-`make docs` writes this page from the docstrings of the classes that read a scenario: change it there.
+Look up here what you can set in a scenario file. For example, `count = 4` under `[robots]` gives the team four robots.
+[Scenario files](scenario.md) shows a whole file.
 
-[Scenario files](scenario.md) has an example. The suffix of a key is its unit. A position is `[x, y]` in metres, in the
-frame of the map. In a [building](storeys.md), a position may also name its storey: `[12.0, 3.0, "first"]`."""
+The suffix of a key is its unit. A position is `[x, y]` in metres, in the frame of the map.
+In a [building](storeys.md), a position may also name its storey: `[12.0, 3.0, "first"]`.
+A *relay* is a robot that the chain needs, and an *escort* is a robot that stays with a person.
+
+`make docs` writes this page from the docstrings of the classes that read a scenario: change it there."""
 
 SECTIONS: Final[dict[str, type]] = {
     "Top of the file": Scenario,

@@ -147,8 +147,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     scan_hz: ScanRate | None = None
     """How many scans the scanner makes in a second. Default: 5."""
     scan_reach_m: ScanReach | None = None
-    """How far the scanner sees. If this is given, a robot drives slowly enough to stop for a passer-by who comes
-    from there. Default: 8."""
+    """How far the scanner sees. If this is given, a robot drives slowly enough to stop for a passer-by who appears at
+    that distance. Default: 8."""
     scan_field_deg: ScanField | None = None
     """The scanner's field of view, centred on the heading. With less than 360, a robot does not reverse. Default:
     360."""
@@ -166,7 +166,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     latency_s: Latency | None = None
     """The longest time until a robot reacts to a command. Default: 0.14."""
     usual_latency_s: Latency | None = None
-    """The usual time until then. A simulated robot takes this long. Default: 0.8 × ``latency_s``."""
+    """The usual time until a robot reacts to a command. A simulated robot takes this long. Default: 0.8 ×
+    ``latency_s``."""
     deceleration_m_s2: Deceleration | None = None
     """How hard a robot brakes and accelerates. Default: 3."""
     turning_rad_s: Turning | None = None
@@ -182,7 +183,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     climbs: bool = False
     """Whether the robots take stairs (docs/storeys.md#robots)."""
     climb_m_s: Speed = CLIMB_M_S
-    """A robot's pace on stairs, as seen from above."""
+    """A robot's horizontal speed on stairs."""
     ranges: bool = True
     """Whether the robots have ranging radios."""
     battery_s: BatterySeconds | None = None

@@ -97,7 +97,7 @@ class Rates(_Table, frozen=True, kw_only=True):
 
 
 class Scenario(_Table, frozen=True, kw_only=True):
-    """These keys stand before the first table."""
+    """These keys come before the first table."""
 
     map: str | None = None
     """The name of a packaged map, or a map file (maps/README.md) relative to the scenario. Robots with scanners can

@@ -23,9 +23,10 @@ MissionSeconds = Annotated[float, Meta(ge=0, le=86400)]
 
 
 class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Each such table puts one thing on the true floor, such as a shut door or a cart.
+    """Each such table puts one obstacle on the true floor, such as a shut door or a cart.
 
-    Give either ``box`` or ``outline``. A scenario may have 1,000 things, which may come and go at 200 different times.
+    Give either ``box`` or ``outline``. A scenario may have 1,000 obstacles, which may come and go at 200 different
+    times.
 
     It becomes a :class:`~agents.simulated.scenery.Thing`.
     """
@@ -36,16 +37,16 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     """Two opposite corners of a rectangle along the axes: ``[x0, y0, x1, y1]``. It may reach into walls. In a
     building, the name of a storey may follow."""
     from_s: MissionSeconds = 0.0
-    """When the thing appears."""
+    """When the obstacle appears."""
     until_s: MissionSeconds | None = None
-    """When the thing disappears. Default: never."""
+    """When the obstacle disappears. Default: never."""
     stops_sight: bool = True
-    """With ``false``, radio and ranges pass through the thing. It always stops bodies."""
+    """With ``false``, radio and ranges pass through the obstacle. It always stops robots and people."""
     stops_scans: bool = True
-    """With ``false``, the rays of scanners pass through the thing. Set both keys to ``false`` for a stairwell or
+    """With ``false``, the rays of scanners pass through the obstacle. Set both keys to ``false`` for a stairwell or
     clear glass."""
     loss_db: Loss | None = None
-    """With ``"path-loss"``: the loss of a link that passes the thing, such as 25 for a steel door. Default: that of
+    """With ``"path-loss"``: the loss of a link that passes the obstacle, such as 25 for a steel door. Default: that of
     a wall."""
 
     @property
@@ -98,7 +99,7 @@ class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     things: tuple[ThingTable, ...] = ()
     bystanders: Annotated[int, Meta(ge=0, le=50)] = 0
     """The number of people who walk to random positions, and stand there for 2 to 8 s. They give way to nobody, and
-    never go where a thing can appear."""
+    never go where an obstacle of ``[[world.things]]`` can appear."""
     bystander_speed_m_s: Annotated[float, Meta(ge=0.1, le=5)] = BYSTANDER_SPEED_M_S
     """The speed at which the bystanders walk."""
     radio: TrueRadio = TrueRadio()

@@ -29,8 +29,8 @@ class DrawnStairs(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 
     ends: tuple[StairsEnd, StairsEnd]
     """The middles of the first and the last step, each with the name of its storey. Each end needs 0.8 m of floor in
-    front of it. A flight that is shorter than 2.2 m, or that turns within 0.7 m of an end, takes what it lacks from
-    that floor."""
+    front of it. A flight that is shorter than 2.2 m, or that turns within 0.7 m of an end, is extended into that
+    floor."""
     turns: Annotated[tuple[Corner, ...], Meta(max_length=MOST_TURNS)] = ()
     """The positions at which the middle line bends, from the first end to the second."""
     width_m: Annotated[float, Meta(ge=0.5, le=10.0)] = FLIGHT_WIDTH_M
@@ -43,7 +43,7 @@ class DrawnStairs(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 
 
 class DrawnLift(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
-    """One lift, or another way that only persons take. Its positions are in metres, in the building's frame."""
+    """One lift, or another connection that only persons take. Its positions are in metres, in the building's frame."""
 
     outline: Annotated[tuple[Corner, ...], Meta(min_length=3, max_length=MOST_CABIN_CORNERS)]
     """The corners of the cabin and its doorway. The outline has to reach the floor of each of its storeys."""
