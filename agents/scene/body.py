@@ -16,7 +16,7 @@ REVERSE: Final = 0.4
 """A robot that is told velocities reverses at up to this share of its speed."""
 
 LASTS_PERIODS: Final = 1.3
-"""A velocity is obeyed for so many control periods. The robot has to be able to stop after that."""
+"""A velocity is usually obeyed for so many control periods. The robot has to be able to stop after that."""
 
 PATH_PERIODS: Final = 2.0
 """A path is obeyed for this many control periods, since it may pass through another process."""
@@ -55,8 +55,9 @@ class SteeredBody(Body):
 
     @classmethod
     def of(
-        cls, robot: RobotTraits, door_radii: DoorRadii, rates: Rates, wheels: WheelLimits | None = None
-    ) -> SteeredBody:
+        cls, robot: RobotTraits, door_radii: DoorRadii, rates: Rates, wheels: WheelLimits | None = None,
+        lasts_periods: float = LASTS_PERIODS,
+    ) -> SteeredBody:  # fmt: skip
         """The body of a robot in a team with these door radii. ``wheels`` is given if its driver takes velocities."""
         top_m_s, period_s, limits = robot.speed_m_s, 1.0 / rates.control_hz, wheels or robot.wheel_limits
         takes: Literal["velocities", "paths", "steps"] = "steps"
@@ -78,7 +79,7 @@ class SteeredBody(Body):
             limits.within_wheels(top_m_s, 0.0)[0],
             limits.within_wheels(0.0, limits.turning_rad_s)[1],
         )
-        lasts_s = (PATH_PERIODS if takes == "paths" else LASTS_PERIODS) * period_s
+        lasts_s = (PATH_PERIODS if takes == "paths" else lasts_periods) * period_s
         if (scanner := robot.scanner_limits) is not None:
             unaware_s = max(late_s, usual_s) + lasts_s + SWEEPS / scanner.rate_hz
             top_m_s = min(top_m_s, _sighted_m_s(scanner.reach_m - robot.clear_radius_m, unaware_s, gain_m_s2))

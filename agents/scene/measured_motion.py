@@ -60,6 +60,11 @@ class MotionWatch:
         """Whether the body has braked worse than stated."""
         return self.body is not self._stated
 
+    def restate(self, body: SteeredBody) -> None:
+        """Take the same body with commands of another duration. Brakes that have shown to be weak stay so."""
+        self.body = self.log.body = body.braking_at(self.body.dynamics.brake_m_s2) if self.brakes_badly else body
+        self._stated = body
+
     def miss(self, position: Point, now_s: float) -> Motion:
         """Take a control period without a pose, given the last position. The next pose may be anywhere."""
         self._last, self._brakes = None, BrakeCheck(self.log, self._space)

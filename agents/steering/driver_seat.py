@@ -16,7 +16,7 @@ from msgspec import structs
 from agents.briefing import Briefing
 from agents.hardware.wheel_limits import WheelLimits
 from agents.role import Drive, Woken
-from agents.scene.body import SteeredBody
+from agents.scene.body import LASTS_PERIODS, SteeredBody
 from agents.scene.hazards import HazardFinder
 from agents.scene.measured_motion import MotionWatch
 from agents.scene.scan_view import ScanView
@@ -28,6 +28,7 @@ from agents.steering.commander import Command, Commander, Options
 from agents.steering.driving_report import report_driving
 from agents.steering.handed_path import HandedPath
 from agents.steering.held_ground import HeldGround
+from agents.steering.lateness import LatenessWatch
 from agents.steering.lookout import PersonLookout
 from agents.steering.pilot import Manoeuvre, Pilot
 from agents.steering.snapshot import SteeredFloor, Teammate
@@ -154,6 +155,9 @@ class DriverSeat:
         """
         if woken.wheels != self._wheels:
             self._fit(woken.wheels)
+        if self._wheels is not None and (lasts_periods := self._lateness.note(now_s)) != self._lasts_periods:
+            self._lasts_periods = lasts_periods
+            self._motions.restate(self._body_with(self._wheels, lasts_periods))
         (dx, dy), held, motions = (shift := self.scans.shift), self._held, self._motions
         position = woken.position[0] + dx, woken.position[1] + dy
         heading_rad = self._commander.heading_rad if woken.heading_rad is None else woken.heading_rad
@@ -205,6 +209,7 @@ class DriverSeat:
     def _fit(self, wheels: WheelLimits | None) -> None:
         """Begin with a body whose driver has these limits, or takes no velocities."""
         body, self._wheels = self._body_with(wheels), wheels
+        self._lateness, self._lasts_periods = LatenessWatch(body.period_s), LASTS_PERIODS
         self._motions, self._pilot = MotionWatch(body, self.space), self._pilot_of(body)
         self._watch = self._watch_of(body)
         self._commander = Commander(self._motions.log, HandedPath(body, self.space) if body.takes == "paths" else None)
