@@ -116,7 +116,7 @@ class Ros2Options:
     """Whether the robot may be told to drive backwards. Default: ``robots.reverses``."""
     hazards: str = ""
     """The topic of bumper and cliff sensors, ``irobot_create_msgs/HazardDetectionVector``
-    (docs/ros2.md#who-has-the-last-word)."""
+    (docs/ros2.md#manual-control-and-the-robots-safeguards)."""
     start_heading_deg: float = 0.0
     """The direction that the robot faces at its start, counter-clockwise from the map's x axis. The prepared localiser
     begins with it (docs/hosts.md#the-localiser)."""

@@ -4,7 +4,7 @@ Types, limits and defaults come from the classes that read a scenario, and the t
 
 - A paragraph that refers to code, as with ``:func:`` or ``Raises:``, is for developers, and is left out.
 - A last sentence that begins with ``Default:`` replaces the default of the field.
-- A path such as ``docs/motion.md#ground`` becomes a link.
+- A path such as ``docs/motion.md#reserved-areas`` becomes a link.
 """
 
 from __future__ import annotations
