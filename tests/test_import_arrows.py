@@ -149,12 +149,10 @@ WINGS = ("describe", "plan", "review", "run", "simulate", "watch", "editor", "co
 
 EXCEPT = {
     "agents/former_classes.py": "offers classes of several rooms under their former names",
+    "planning/__init__.py": "stands above its folders: it offers their names, and registers the map formats",
     "planning/warm_up.py": "runs kernels of every room",
     "estimation/warm_up.py": "runs kernels of every room",
 }
-
-POINTS_UP = ("planning/environment/environment.py", "planning.map_files.map_file")
-"""The one import against the arrows: the promised ``Environment.load`` and ``save`` need the formats."""
 
 GUARD_MAY_USE = ("planning.guard.", "planning.arrays.", "planning.kernel.", "planning.segments.")
 
@@ -316,7 +314,7 @@ def test_folders_use_only_what_the_table_allows(package: str) -> None:
         if file in EXCEPT:
             continue
         for line, name, for_types in imports(file):
-            if name.partition(".")[0] in PACKAGES and (file, name) != POINTS_UP:
+            if name.partition(".")[0] in PACKAGES:
                 other = folder_of(name)
                 allowed = allows(folder, other) or (for_types and FOR_TYPES_ONLY.get(folder) == other)
                 assert allowed, f"{file}:{line}: {folder} may not use {other}"
@@ -346,12 +344,7 @@ def module_file(name: str) -> str:
 def test_no_files_import_each_other_in_a_circle() -> None:
     """Imports for types and within functions count too."""
     needs = {
-        file: {
-            module_file(name)
-            for _, name, _ in imports(file)
-            if name.partition(".")[0] in PACKAGES and (file, name) != POINTS_UP
-        }
-        - {file}
+        file: {module_file(name) for _, name, _ in imports(file) if name.partition(".")[0] in PACKAGES} - {file}
         for file in sources(*PACKAGES)
     }
     try:

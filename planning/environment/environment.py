@@ -9,13 +9,14 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cached_property, lru_cache, partial
 from pathlib import Path
-from typing import Protocol, overload
+from typing import overload
 
 import numpy as np
 import shapely
 from numpy.typing import ArrayLike, NDArray
 from shapely.geometry.base import BaseGeometry
 
+from planning import map_storage
 from planning.arrays import Bools, Floats, Ints
 from planning.building import Building
 from planning.environment import line_of_sight
@@ -449,7 +450,8 @@ class Environment:
             InvalidEnvironment: its rings bound no free space.
             Both are ValueErrors; their text is one sentence with file, place and remedy.
         """
-        return _map_files().read_map(Path(path), _read_point(containing))
+        storage: map_storage.MapStorage[Environment] = map_storage.provider()
+        return storage.read_map(Path(path), _read_point(containing))
 
     def save(self, path: str | Path) -> None:
         """Write the map as the project's JSON. The write is atomic: readers see the old file or the new one.
@@ -459,22 +461,7 @@ class Environment:
         Raises:
             OSError: the folder is absent or cannot be written to.
         """
-        _map_files().write_map(Path(path), self)
-
-
-class _MapFiles(Protocol):
-    def read_map(self, path: Path, containing: Floats | None) -> Environment: ...
-    def write_map(self, path: Path, floor: Environment) -> None: ...
-
-
-def _map_files() -> _MapFiles:
-    """The readers and writers of files, which stand above the map that they make.
-
-    This is the one import that points up, because ``Environment.load`` and ``save`` are promised to programs.
-    """
-    from planning.map_files import map_file
-
-    return map_file
+        map_storage.provider().write_map(Path(path), self)
 
 
 def _freeze(array: Floats) -> Floats:
