@@ -1,8 +1,8 @@
 """Turns the coordinates of geographic and projected reference systems into metres on the ground.
 
 Most projected systems measure in metres that are metres on the ground, up to a few parts in ten thousand. This module
-knows the others: degrees, feet, and the Mercator projection of web maps. The numbers of the systems are those of the
-EPSG registry and, above 100000, of ESRI.
+converts degrees, feet, and the Mercator projection of web maps. pyproj looks up the systems' numbers in the registries
+of EPSG and ESRI.
 """
 
 from __future__ import annotations
@@ -10,14 +10,18 @@ from __future__ import annotations
 import json
 import math
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
 from planning.arrays import Floats
 from planning.map_files.geojson import members
+
+if TYPE_CHECKING:
+    from pyproj import CRS
 
 FOOT_M: Final = 0.3048
 """The US survey foot differs by 2 in a million."""
@@ -33,31 +37,11 @@ _WEB_MERCATOR: Final = frozenset({3785, 3857, 900913, 102100, 102113})
 _NOT_ON_THE_GROUND: Final = frozenset({
     *(3349, 3388, 3395, 3410, 3752, 3786, 3832, 3975, 3994, 4087, 4088, 5641, 6933, 8857, 8858, 8859, 32662, 32663),
     *(53004, 54004),
-    # Links, chains, yards and kilometres.
-    *(2066, 3139, 3140, 3167, 5472, 22300, 24370, 24371, 24372, 24373, 24374, 24382, 24571, 27291, 27292, 29871, 30200),
 })  # fmt: skip
-"""Mercator and other projections of the whole world, whose scale changes with the latitude; odd units."""
-
-_IN_FEET: Final = (
-    "2136 2155 2159-2160 2194 2204 2222-2289 2314 2867-2930 2964-2968 2992-2994/2 3080 3089-3091/2 3102 3359-3365/2 "
-    "3404 3407 3417-3438 3441-3446 3451-3459 3479-3487/2 3490-3512/2 3515-3553/2 3560-3570 3582-3590/2 3593 "
-    "3598-3600/2 3605 3608-3636/2 3640-3664/2 3668-3676/2 3677-3679/2 3680-3682/2 3683 3686-3692/2 3696-3700/2 "
-    "3728-3739 3753-3760 3991-3992 4217 4399-4413 4418-4433 4438-4457 5588-5589 5623-5625 5646 5654-5655 6128-6133 "
-    "6136-6141 6200-6202 6391 6405-6413/2 6416-6438/2 6441-6479/2 6484-6496/2 6499-6507/2 6510 6515-6565/2 "
-    "6568-6578/2 6582-6590/2 6593-6609/2 6612-6618/2 6625-6627 6633 6785-6863/2 6868 6880 6885-6887/2 6923-6925/2 "
-    "6966 6997 7057-7070 7119-7128 7132 7258-7370/2 7587-7645 8035-8036 8065-8068 8091-8093/2 8096-8182/2 8177 8185 "
-    "8189 8193-8197/2 8200-8210/2 8213 8216 8220 8224-8226/2 8312-8348/2 8380-8384/2 8387 8518-8540 9748-9749 "
-    "10481-10516 10622 20050 23301-23333 24100 26729-26813 26847-26870 29872 32001-32058 32064-32077 32099 "
-    "32164-32167 32664-32667 102118-102121 102629-102646 102648-102700 102704-102705 102707-102730 102733-102761 "
-    "102763 102766"
-)
-"""Numbers and ranges of projected systems in feet; after a slash, the step of the range."""
+"""Mercator and other projections of the whole world, whose scale changes with the latitude."""
 
 _GEOGRAPHIC: Final = re.compile(
     r"CRS:?(84|83|27)\b|WGS[ _]?(19)?84(?!.*(UTM|Mercator))|GCS_|longlat|latlong|geographic", re.IGNORECASE
-)
-_GEOGRAPHIC_NUMBERS: Final = frozenset(
-    {4171, 4230, 4258, 4267, 4269, 4277, 4283, 4326, 4490, 4612, 4617, 4674, 4979, 6318, 6668, 7844, 9000}
 )
 _FEET: Final = re.compile(r"ftUS|us-ft|\(ft\)|feet|foot", re.IGNORECASE)
 _NUMBER: Final = re.compile(r"(?<![\d.])(\d{4,6})(?![\d.])")
@@ -128,19 +112,22 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
             lambda these: _flatten(these, *middle),
             f"coordinates in degrees{called}: projected to metres, {_name_origin(*middle)}",
         )
-    if numbers & _GEOGRAPHIC_NUMBERS or _GEOGRAPHIC.search(system):
+    known = [crs for crs in map(_look_up, numbers) if crs is not None]
+    units_m = {crs.axis_info[0].unit_conversion_factor for crs in known if crs.is_projected}
+    feet = {unit_m for unit_m in units_m if math.isclose(unit_m, FOOT_M, rel_tol=1e-4)}
+    if (not units_m and any(crs.is_geographic for crs in known)) or _GEOGRAPHIC.search(system):
         raise UnsuitableSystem(
             f"its reference system{called} is geographic, and {size:.4g} degrees are too large for a building: if its "
             "coordinates are metres, remove the system"
         )
-    if numbers & _NOT_ON_THE_GROUND:
+    if numbers & _NOT_ON_THE_GROUND or any(abs(unit_m - 1.0) > 1e-4 for unit_m in units_m - feet):
         raise UnsuitableSystem(
             f"a unit of its reference system{called} is not a metre on the ground: project it to a local system in "
             "metres"
         )
-    if not numbers.isdisjoint(_expand(_IN_FEET)) or _FEET.search(system):
+    if feet or _FEET.search(system):
         return Conversion(lambda these: these * FOOT_M, f"coordinates in feet{called}: converted to metres")
-    if system and not numbers:
+    if system and not units_m:
         return Conversion(lambda these: these, f"an unknown reference system{called}: its coordinates taken as metres")
     return None
 
@@ -169,11 +156,15 @@ def _from_web_mercator(points: Floats) -> Floats:
     return degrees
 
 
-def _expand(ranges: str) -> Iterator[int]:
-    for entry in ranges.split():
-        span, _, step = entry.partition("/")
-        first, _, last = span.partition("-")
-        yield from range(int(first), int(last or first) + 1, int(step or 1))
+def _look_up(number: int) -> CRS | None:
+    # Few maps name a system, and the others need not wait for this import.
+    from pyproj import CRS
+    from pyproj.exceptions import CRSError
+
+    for authority in ("EPSG", "ESRI"):
+        with suppress(CRSError):
+            return CRS.from_authority(authority, number)
+    return None
 
 
 def _name_origin(longitude: float, latitude: float) -> str:

@@ -2,6 +2,8 @@
 
 A file may hold several geometries, with or without commas or semicolons between them. Each may be tagged Z, M or ZM, or
 start with ``SRID=…;`` as PostGIS writes it.
+
+shapely's reader takes only one geometry and no ``SRID``, and its errors name no line or column.
 """
 
 from __future__ import annotations

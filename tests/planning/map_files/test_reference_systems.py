@@ -76,7 +76,7 @@ def test_well_known_text_in_degrees_is_read_like_geojson(tmp_path: Path) -> None
         assert size(Environment.load(file)) == pytest.approx((50, 30), rel=1e-4)
 
 
-@pytest.mark.parametrize("code", [2263, 2225, 2927, 6539, 102718])
+@pytest.mark.parametrize("code", [2263, 2225, 2927, 6539, 102378, 102718])
 def test_feet_become_metres(tmp_path: Path, code: int) -> None:
     environment = Environment.load(write(tmp_path, RECTANGLE / 0.3048 + 900_000, named(f"EPSG:{code}")))
     assert size(environment) == pytest.approx((50, 30), rel=1e-5)
@@ -96,14 +96,15 @@ def test_metres_stay_as_they_are(system: str) -> None:
     assert find_conversion(system, np.add(RECTANGLE, (500_000, 5_200_000))) is None
 
 
-@pytest.mark.parametrize("system", ["WGS 84 / UTM zone 32N", "Гаусс", "local"])
+@pytest.mark.parametrize("system", ["WGS 84 / UTM zone 32N", "Гаусс", "local", "EPSG:999999"])
 def test_a_system_by_an_unknown_name_is_taken_for_metres_and_said(tmp_path: Path, system: str) -> None:
     environment = Environment.load(write(tmp_path, RECTANGLE, named(system)))
     assert size(environment) == (50, 30)
     assert environment.assumptions == (f"an unknown reference system ({system}): its coordinates taken as metres",)
 
 
-def test_a_system_without_a_metre_is_refused_by_name(tmp_path: Path) -> None:
-    file = write(tmp_path, RECTANGLE + 1_000_000, named("EPSG:3395"))
-    with pytest.raises(UnreadableMap, match=r"hall.geojson: .*\(EPSG:3395\).* project it to a local system in metres"):
+@pytest.mark.parametrize("system", ["EPSG:3395", "EPSG:24370", "ESRI:102934"], ids=["Mercator", "yards", "chains"])
+def test_a_system_without_a_metre_is_refused_by_name(tmp_path: Path, system: str) -> None:
+    file = write(tmp_path, RECTANGLE + 1_000_000, named(system))
+    with pytest.raises(UnreadableMap, match=rf"hall.geojson: .*\({system}\).* project it to a local system in metres"):
         Environment.load(file)
