@@ -111,6 +111,7 @@ docs: $(READY)
 	$(BIN)/python -m protocol.schemas docs/messages
 	$(BIN)/python -m protocol.state_diagrams
 	$(BIN)/python -m launcher.describe.scenario_file.reference docs/scenario_keys.md
+	$(BIN)/python -m launcher.python_reference docs/python.md
 
 # Needs uv (`pip install uv`); the locks hold hashes for every platform and Python >= 3.11.
 lock:

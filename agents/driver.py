@@ -36,9 +36,10 @@ def patience_s(control_hz: float) -> float:
 
 @dataclass(frozen=True, slots=True)
 class Ranged:
-    """A radio of this body has measured the distance from the anchor, where the body was then, to the person."""
+    """A distance that the robot's radio has measured to the person."""
 
     anchor: Point
+    """The position of the robot at the time of the measurement."""
     range_m: float
     bound_m: float
     """Greatest difference between ``range_m`` and the distance to where the person is now; includes what they can have
@@ -49,7 +50,7 @@ class Ranged:
     their bound does not matter. If the scenario names its persons, a range to a person has that person's name here.
     The driver of a person's tag names the peer whose radio it has ranged, and its anchor does not matter."""
     age_s: float = 0.0
-    """Time since the measurement, if a :class:`Driver` knows it. Its peer adds the person's walk to the bound."""
+    """The time since the measurement. Sightline widens the bound by how far the person can have walked in it."""
     slant: Slant | None = None
     """The distance in space from which :func:`agents.slant.horizontal` has made the range. It tells whether
     the person may be lying."""
@@ -57,14 +58,14 @@ class Ranged:
 
 @dataclass(frozen=True, slots=True)
 class Pose:
-    """Where a body is, in the frame of the map. In a building, that is the frame which all storeys share."""
+    """The pose of a robot in the frame of the map. In a building, all storeys share that frame."""
 
     x_m: float
     y_m: float
     heading_rad: float | None = None
-    """Counter-clockwise from the x axis; None: not known."""
+    """The heading, counter-clockwise from the x axis; None if it is unknown."""
     error_m: float = 0.0
-    """Greatest distance between this place and where the body truly is."""
+    """An upper bound on the error of the position."""
     odometry: tuple[float, float, float] | None = field(default=None, compare=False, repr=False)
     """x, y and heading by the wheels alone, in their own frame. Give it if ``error_m`` is only three standard
     deviations of a particle filter. If there are scans, these then bound the error instead."""
@@ -72,13 +73,14 @@ class Pose:
 
 @dataclass(frozen=True, slots=True)
 class Scan:
-    """One sweep of a laser scanner, at the height at which things stop the robot."""
+    """One sweep of a laser scanner, at the height at which obstacles stop the robot."""
 
     pose: Pose
     """Where the scanner was at the first ray, with its heading."""
     first_rad: float
+    """The direction of the first ray, counter-clockwise from the scanner's heading."""
     step_rad: float
-    """Direction of the first ray, counter-clockwise from that heading, and the angle from each ray to the next."""
+    """The angle from each ray to the next."""
     ranges_m: Sequence[float]
     """The distance along each ray. Infinity where nothing is within range; NaN or 0 where the measurement failed."""
     sweep: Sequence[Pose] = ()
@@ -92,44 +94,44 @@ class Scan:
 
 @dataclass(frozen=True, slots=True)
 class Battery:
-    """What a robot's battery has left."""
+    """The state of a robot's battery."""
 
     charge: float
-    """0: empty; 1: full."""
+    """The state of charge, from 0 (empty) to 1 (full)."""
     endurance_s: float | None = None
-    """How long the robot can drive with this charge; None: the scenario's ``battery_s`` tells, if it has one."""
+    """How long the robot can drive with this charge. With None, it follows from the scenario's ``battery_s``."""
     charging: bool = False
 
 
 class Driver(Protocol):
-    """What Sightline needs of a robot. All calls come from one thread, one after another, ten times a second or so.
+    """The interface to a robot. All calls come from one thread, about ten times a second.
 
-    Subclass it, or have its methods. It is built as ``YourClass(name, **options)``, with the robot's name and the
-    ``options`` of the scenario. An exception, an answer that cannot be, and a call that does not return are recorded;
+    Subclass it, or write its methods. It is built as ``YourClass(name, **options)``, with the robot's name and the
+    ``options`` of the scenario. An exception, an impossible result, and a call that does not return are recorded;
     the team then goes on without this robot (docs/drivers.md).
     """
 
     @abstractmethod
     def pose(self) -> Pose | None:
-        """Where the body is now; None while it does not know."""
+        """The robot's current pose; None while it is not localised."""
 
     @abstractmethod
     def drive(self, way: Sequence[tuple[float, float]], speed_m_s: float, valid_for_s: float) -> None:
-        """Follow a way, which replaces the one before.
+        """Follow a path, which replaces the previous one.
 
         Args:
             way: its next waypoints, x and y in metres. Keep to the straight lines between them, and stand at the last
-                one: others may be behind it.
-            speed_m_s: the greatest speed.
-            valid_for_s: then stand, unless there has been another call.
+                one, because other robots may be beyond it.
+            speed_m_s: the speed limit.
+            valid_for_s: stop after this time, unless there has been another call.
         """
 
     @abstractmethod
     def stop(self) -> None:
-        """Stand as soon as possible, without leaving the way. Called again and again while the robot is to stand."""
+        """Stop as soon as possible, without leaving the path. It is called repeatedly while the robot has to stand."""
 
     def wheel_limits(self) -> WheelLimits | None:
-        """What the body can do, if it takes :meth:`set_velocity`; None: it takes only paths. Asked once."""
+        """The robot's limits if it takes :meth:`set_velocity`, or None if it takes only paths. It is called once."""
         return None
 
     def set_velocity(self, speed_m_s: float, turning_rad_s: float, valid_for_s: float) -> None:
@@ -138,12 +140,12 @@ class Driver(Protocol):
         Args:
             speed_m_s: along the heading; below 0 in reverse.
             turning_rad_s: counter-clockwise.
-            valid_for_s: then brake, unless there has been another call.
+            valid_for_s: brake after this time, unless there has been another call.
         """
         raise NotImplementedError("a driver that gives wheel_limits() needs set_velocity()")
 
     def ranges(self) -> Sequence[Ranged]:
-        """Ranges that its radio has measured since the last call."""
+        """The ranges that the robot's radio has measured since the last call."""
         return ()
 
     def range_only(self, radios: Sequence[str]) -> None:
@@ -184,25 +186,25 @@ class Driver(Protocol):
         return None
 
     def blocked(self) -> str:
-        """What keeps the body from going on, in a few words; empty if nothing does."""
+        """Why the robot cannot drive on, in a few words; empty if it can."""
         return ""
 
     def bumped(self) -> bool:
-        """Whether a bumper or a cliff sensor has just stopped the body. The team then maps an obstacle ahead of it."""
+        """Whether a bumper or a cliff sensor has just stopped the robot. The team then maps an obstacle ahead of it."""
         return False
 
 
 @runtime_checkable
 class ClockedDriver(Driver, Protocol):
-    """A driver that simulates its body, and lives by a given clock. Only these serve in ``sightline simulate``."""
+    """A driver that simulates its robot by a given clock. Only such drivers work in ``sightline simulate``."""
 
     @abstractmethod
     def begin(self, x_m: float, y_m: float) -> None:
-        """Put the body here. Called once, before all else."""
+        """Put the robot at its start position. It is called once, before any other method."""
 
     @abstractmethod
     def advance(self, now_s: float) -> None:
-        """Live until this time, which never falls. Called before each look at the pose."""
+        """Simulate up to this time, which never decreases. It is called before each call of :meth:`pose`."""
 
 
 class RobotDriver(Protocol):

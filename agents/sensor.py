@@ -13,7 +13,7 @@ from typing import Protocol
 
 @dataclass(frozen=True, slots=True)
 class SlantRange:
-    """A distance in space between this sensor's antenna and another one. Its peer makes it horizontal."""
+    """A distance in space between this sensor's antenna and another one. Sightline projects it onto the floor."""
 
     to: str
     """The name of the person or peer at the other end, or the ``address`` that the scenario gives it."""
@@ -32,9 +32,9 @@ class SensorTeam:
     """The names of the base station and of all robots, in the scenario's order."""
     persons: tuple[str, ...]
     carriers: tuple[str, ...]
-    """Those of both that have a sensor of the same name."""
+    """The peers and persons that have a sensor of the same name."""
     addresses: Mapping[str, str] = field(default_factory=dict)
-    """Carrier → the ``address`` in its line, if that has one."""
+    """The ``address`` that the scenario gives each carrier's sensor, if it gives one."""
     at_tag: bool = False
     """Whether the team takes its ranges from the person's end."""
     rate_hz: float = 4.0
@@ -42,9 +42,9 @@ class SensorTeam:
 
 
 class Sensor(Protocol):
-    """What Sightline asks of a sensor. Every method is optional, but a sensor must measure something.
+    """The interface to a sensor. Every method is optional, but a sensor must measure something.
 
-    It is built as ``YourClass(name, **options)``, with the peer's name and the other keys of its line. It has a thread
+    It is built as ``YourClass(name, **options)``, with the peer's name and its options in the scenario. It has a thread
     of its own, which calls it about ten times a second. If it raises or hangs, the peer goes on without its readings.
     If building it raises, that is tried again.
 

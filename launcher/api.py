@@ -43,8 +43,8 @@ def simulate_scenario(
 
     Args:
         scenario: path of a scenario file, or the name of a packaged one.
-        seed: instead of the scenario's.
-        duration_s: instead of the scenario's; 60 s if neither is given.
+        seed: replaces the scenario's seed.
+        duration_s: replaces the scenario's duration; 60 s if neither is given.
         on_message: is called with each message when a peer sends it, whether or not the radio delivers it. Its
             ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. In a building its
             positions are (x, y, layer), as on the wire, and :func:`space_of_scenario` tells their storeys. What the

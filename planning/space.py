@@ -28,13 +28,12 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Location:
-    """Where a position truly is."""
+    """A position in the frame of the map, which all storeys share, with its storey."""
 
     x_m: float
     y_m: float
-    """Both in the frame of the map, which all storeys share."""
     elevation_m: float = 0.0
-    """Of the floor or the step there."""
+    """The elevation of the floor or the step."""
     storey: str = ""
     """The name of the storey, and on stairs that of the nearer end; empty on a single floor."""
     stairs: str = ""
@@ -42,7 +41,7 @@ class Location:
 
 
 class Space:
-    """The space of a single floor. :meth:`of` also gives that of a building, and every map has its own as ``space``.
+    """Distances and storeys on a single floor or in a building. Every map has one, as ``space``.
 
     Positions and lengths are metres. Arrays of positions have the shape (..., 2), and broadcast against each other.
     """
@@ -185,7 +184,7 @@ class Space:
         return np.array(positions, dtype=np.float64)
 
     def locate(self, position: Sequence[float] | Floats) -> Location:
-        """Where a position truly is. It may also be the (x, y, layer) of a message from a building."""
+        """The storey and the coordinates of a position, which may also be the (x, y, layer) of a message."""
         return Location(float(position[0]), float(position[1]))
 
     def position(self, x_m: float, y_m: float, storey: str = "") -> Position:

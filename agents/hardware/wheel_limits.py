@@ -17,22 +17,22 @@ TURN_GAIN_RAD_S2: Final = 12.0
 
 @dataclass(frozen=True, slots=True)
 class WheelLimits:
-    """What a body can do."""
+    """The kinematic limits of a differential drive."""
 
     gain_m_s2: float = GAIN_M_S2
     """Greatest acceleration, and deceleration."""
     turning_rad_s: float = TURN_RAD_S
     """Greatest turning rate."""
     turn_gain_rad_s2: float = TURN_GAIN_RAD_S2
-    """Greatest change of the turning rate."""
+    """Greatest angular acceleration."""
     latency_s: float | None = None
     """The usual time from a command until the pose shows its effect; None: a little less than the scenario's."""
     wheel_m_s: float | None = None
-    """Greatest speed of each wheel; None: only the body's own speed is limited."""
+    """Greatest speed of each wheel; None: only the robot's own speed is limited."""
     axle_m: float | None = None
-    """Distance between the wheels, which that limit needs."""
+    """Distance between the wheels, which ``wheel_m_s`` needs."""
     reverses: bool = True
-    """Whether the body may drive backwards."""
+    """Whether the robot may drive backwards."""
 
     def within_wheels(self, speed_m_s: float, turning_rad_s: float) -> tuple[float, float]:
         """The speed and the turning rate, slowed so that the body can have them. Turning goes first."""

@@ -9,7 +9,7 @@ from agents.tracking.constants import SEARCH
 
 @dataclass(frozen=True, kw_only=True)
 class Abilities:
-    """What a policy does itself. A policy states that in a class attribute ``abilities``; the defaults fit any."""
+    """What a policy handles itself. A policy may state this in a class attribute ``abilities``."""
 
     crews: bool = False
     """Whether it plans for several persons: it reads ``request.targets``, and returns a plan with branches."""
@@ -19,6 +19,6 @@ class Abilities:
     batteries: bool = False
     """Whether it brings the robots of ``request.homeward`` home. Otherwise the leader sends them there."""
     is_steady: bool = False
-    """Whether its answer changes only when persons or robots move. Then the leader asks less often."""
+    """Whether its result changes only when persons or robots move. The leader then calls it less often."""
     pursues_s: float = SEARCH.leave_s
-    """For how long it follows the track of a person whom nobody ranges, before all robots search."""
+    """How long it follows the person's track without a range measurement, before all robots search."""

@@ -15,15 +15,15 @@ from agents.policies.situation import Posts, Situation
 
 
 class Policy(Protocol):
-    """Decides where everybody should be. It is built once for a map, and asked twice a second, also for other missions.
+    """Decides where the robots should go. It is built as ``YourClass(site)``, and called about twice a second.
 
-    So it keeps nothing but what follows from its site; the rest belongs in :attr:`Situation.notes`.
+    Keep state only in :attr:`Situation.notes`, because Sightline may reuse or replace the instance.
     """
 
     def __init__(self, site: Site) -> None: ...
 
     def plan(self, situation: Situation) -> Posts:
-        """Where the robots should be. What it raises is shown as a failed plan, and the last one stands."""
+        """Return the robots' goals. An exception is reported as a failed plan, and the last plan stays in force."""
 
 
 def build_policy(choice: PolicyChoice, site: Site) -> Policy:

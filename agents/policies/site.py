@@ -19,16 +19,18 @@ from protocol.messages import Point
 
 
 class Site:
-    """Map and team of a mission.
+    """The map and the team of a mission. Sightline builds the site, and passes it to the policy's constructor."""
 
-    Args:
-        environment: the map in which lines of sight are planned.
-        base: position of the base station, metres.
-        planner: the planner of whole deployments for the same team, or all tables of its floor.
-        robot_speed_m_s: greatest speed of the robots; in a mixed fleet, of the slowest.
-        agent_speed_m_s: greatest speed of the person.
-        apart_m: least distance between the places of two robots.
-    """
+    base: Point
+    """The position of the base station."""
+    environment: Environment
+    """The map in which lines of sight are planned."""
+    robot_speed_m_s: float
+    """The top speed of the slowest robot."""
+    agent_speed_m_s: float
+    """The top speed of the person."""
+    apart_m: float
+    """The least distance between the goals of two robots."""
 
     def __init__(
         self,
@@ -66,7 +68,7 @@ class Site:
 
     @property
     def space(self) -> Space:
-        """Tells where positions truly are and how far they are apart, and gives those of points on a storey."""
+        """Measures distances, and converts between positions and points on a storey."""
         return self.environment.space
 
     @property
@@ -75,7 +77,7 @@ class Site:
 
     @property
     def placements(self) -> PlacementGraph:
-        """Where relays can stand, who sees whom from there, and how far it is."""
+        """The candidate positions for relays, with the links and distances between them."""
         return self._planner.graph
 
     @property
@@ -84,7 +86,7 @@ class Site:
         return self._planner.graph.geodesics
 
     def sees(self, one: Point, other: Point) -> bool:
-        """Whether there is a line of sight between two places that is short enough to be a link."""
+        """Whether two positions have a line of sight that is short enough to be a link."""
         return bool(self._planner.links.direct(one, other))
 
     def joins(self, one: Point, other: Point) -> bool:
@@ -104,10 +106,10 @@ class Site:
         return self._planner.routing
 
     def chain(self, situation: Situation, place: Point) -> dict[str, Point] | None:
-        """The cheapest relays between the base station and a place, from the base station outward.
+        """The goals of the cheapest relays from the base station to a position, by robot and in the chain's order.
 
-        The cost is what they drive, and a little for each link (:mod:`agents.thesis.deployments.proposals`). None:
-        these robots make no such chain.
+        The cost is the distance that the robots drive, plus a small cost for each link. The result is None if the
+        robots cannot form such a chain.
 
         Complexity: O(2^k N²) at worst, for k robots and N placements.
         """
@@ -137,6 +139,6 @@ class Site:
         return (world.is_revised or self._source.team.envelope.scanner) and bool(world.possible.contains([place])[0])
 
     def inside(self, place: ArrayLike) -> Point:
-        """The nearest place where a robot can stand."""
+        """The nearest position where a robot can stand."""
         x, y = self.geodesics.nearest(place).tolist()
         return x, y

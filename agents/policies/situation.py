@@ -30,24 +30,24 @@ class _OnDemand:
 
 @dataclass(frozen=True, eq=False)
 class Situation:
-    """How the team stands.
+    """The state of the team and the person, for which a policy plans.
 
-    Positions are metres in the map's frame. In a building they also hold their storey, and :attr:`space` tells where
-    they truly are and how far they are apart.
+    Positions are metres in the map's frame. In a building, each storey is shifted along x, so ask ``site.space`` for
+    distances.
     """
 
     whereabouts: _OnDemand = _OnDemand()
     """All that is known of where the person may be and go."""
     robots: Mapping[str, Point]  # type: ignore[misc]  # the field before has no default, though it seems to
-    """Where each robot will be when it can set out."""
+    """The position that each robot will have when it can start to follow the plan."""
     previous: Plan | None = None
     """The plan that stands; None before the first."""
     obstacles: Sequence[Point] = ()
-    """Where robots may stand that take no part."""
+    """The possible positions of robots that take no part in the plan."""
     notes: dict[Any, Any] = field(default_factory=dict)
-    """For the policy's own use: the same dictionary each time that this leader asks, and empty for another."""
+    """The policy's own state. It is emptied for a new leader, and after each revision of the map."""
     request: PlanRequest | None = None
-    """The leader's whole request, of which the fields above are a simpler view; None in a situation made by hand."""
+    """Everything that the leader knows. It is None only in a situation that you build yourself."""
     space: Space = ONE_FLOOR
     """Of all these positions."""
 
@@ -60,7 +60,7 @@ class Situation:
 
     @property
     def agent(self) -> Point:
-        """Where the person is, or the middle of where they may be."""
+        """The person's estimated position."""
         return self.whereabouts.center
 
     @property
@@ -80,22 +80,22 @@ class Situation:
 
     @property
     def relays(self) -> dict[str, Point]:
-        """Where the present relays were sent, from the base station outward."""
+        """The goal of each current relay, from the base station outward."""
         placements = () if self.previous is None else self.previous.relays
         return {relay.robot: relay.position for relay in placements if relay.robot in self.robots}
 
 
 @dataclass(frozen=True, eq=False)
 class Posts:
-    """Where the robots should be."""
+    """The result of a policy: the goals of the robots."""
 
     relays: Mapping[str, Point]
-    """Name of a robot → its place, for the chain from the base station outward. Each must see the one before."""
+    """The goal of each relay, by name and from the base station outward. Each needs a link to the one before."""
     spares: Mapping[str, Point] = field(default_factory=dict)
-    """The positions of other robots. A robot that is named nowhere stays where it was sent last. A spare whose position
-    is occupied gets the nearest free one."""
+    """The goals of other robots. A robot that is left out keeps its goal. An occupied goal is moved to the nearest free
+    position."""
     attended: Collection[str] = ()
-    """The persons for whom the policy posts robots itself. They get no escorts."""
+    """The persons near whom the policy places robots itself. Sightline gives them no escorts."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)

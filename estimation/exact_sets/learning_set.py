@@ -78,7 +78,7 @@ def _parts(held: TightSet) -> list[TightSet]:
 
 
 class LearningSet:
-    """A :class:`TightSet` that begins again with a true bound when the ranges show that the stated one is false.
+    """The set of positions that agree with the ranges. It widens the error bound if the ranges contradict it.
 
     Args:
         bound_m: ε as far as it is known, metres.
@@ -116,14 +116,14 @@ class LearningSet:
     def measure(
         self, time_s: float, anchor_xy: ArrayLike, range_m: float, radio: str = "", checks: tuple[Check, ...] = ()
     ) -> TightReport:
-        """Take a range into account, and what it tells of the radios.
+        """Update the set and the radios' error bounds with one range.
 
         Args:
-            time_s: when it was measured; never falls.
-            anchor_xy: (2,) float, metres, from where.
-            range_m: as it was read, metres.
-            radio: which one measured it.
-            checks: what that radio has read to known places since.
+            time_s: when it was measured; it never decreases.
+            anchor_xy: (2,) float, metres, the position of the radio.
+            range_m: the measured range, metres.
+            radio: the name of the radio.
+            checks: that radio's new ranges to known positions.
 
         Raises:
             BadRange: a number is not finite.

@@ -100,9 +100,9 @@ def plan_motion(
         speed_m_s: the greatest speeds, one or (k,), finite and positive.
         joined: members that must be in one network of sight throughout, through any others; None: all, including
             unscheduled ones; empty: none.
-        unscheduled: members that move freely, without a body: name → (m, 2) float, metres, the way on which the member
+        unscheduled: members that move freely, without a body: name → (m, 2) float, metres, the path on which the member
             may be anywhere at any time.
-        obstacles: discs that are not part of the network: each a place (2,), or a way (m, 2) anywhere on which it may
+        obstacles: discs that are not part of the network: each a point (2,), or a path (m, 2) anywhere on which it may
             be, metres, and its radius. Members avoid them like walls; the schedule does not contain them.
         geodesics: of the map inflated by the radius of the movers; or those of each member, by name, where the space of
             a wider member lies within that of a narrower one. None: computed here.
@@ -112,7 +112,7 @@ def plan_motion(
         may_part: whether the connection may break so that everybody reaches its goal; else the result is the best
             attempt that keeps it.
         effort: most deployments that each search expands.
-        lag_s: time that each stage takes longer than at full speed, as bodies turn and gain speed slowly.
+        lag_s: time that each stage takes longer than at full speed, as robots turn and accelerate slowly.
 
     Raises:
         InvalidSchedule: names, places, radii or speeds do not fit together.

@@ -40,7 +40,7 @@ def _say_nothing(_: str) -> None: ...
 
 @dataclass(frozen=True, eq=False)
 class CompiledMap:
-    """A map and the derived parts that planning needs. Cached parts equal computed ones to the last bit.
+    """A map with the tables that planning needs, which are computed on first use and cached.
 
     Every part raises the errors of the function that computes it: `decompose`, `mutual_visibility`, `virtual_weights`,
     `all_pairs`, `Environment.inflated`, and the makers of a `PlacementGraph`.
@@ -51,7 +51,7 @@ class CompiledMap:
     kind: CellKind = "inflection"
     """Of the cells."""
     radius_m: float = 0.0
-    """Of the robots, metres."""
+    """The radius of the robots."""
     max_bitangent_m: float | None = None
     """As in `decompose`."""
     least_area_m2: float = 0.0
@@ -171,7 +171,7 @@ class CompiledMap:
         )  # fmt: skip
 
     def point_placements(self, spacing_m: float | None = None) -> PlacementGraph:
-        """`PlacementGraph.from_points` at this spacing, metres, or at one that suits the map."""
+        """Candidate positions for relays, and their links. The default spacing suits the map."""
 
         def compute() -> Arrays:
             graph = PlacementGraph.from_free_points(self.environment, self.free, self.radius_m, spacing_m)

@@ -100,7 +100,8 @@ def redeploy(
         W: (N, N) float, symmetric, not negative: weights of the direct links; inf if there is none. The diagonal counts
             as 0: two nodes may share a placement.
         mu: μ, not negative: cost of a unit of W, in the unit of ``move``.
-        search: see above.
+        search: ``fixed`` keeps the given topology, ``one-edge`` changes at most one link, ``exact`` tries all
+            topologies, and ``chain`` builds a chain between two ends.
         tree: (k − 1, 2) int: pairs of nodes, the present topology. ``fixed`` and ``one-edge`` need it; ``exact`` uses
             it as a start if it cannot search everything; ``chain`` ignores it. With ``idle``, nodes that are not ends
             may be missing.
@@ -119,8 +120,8 @@ def redeploy(
 
     Complexity: ``fixed`` O(k N²); ``one-edge`` O(k² N²); both also compute a lower bound in O(32 N²), which is the
     optimum for at most 6 nodes; from 9 nodes on, a better one in O(N³) if there are at most 1000 placements. ``exact``
-        O(3^(k−1) N + 2^(k−1) N²) time and O(2^k N) memory for up to 14 different nodes; for more, bounded
-        work (`planning.trees.iterated_modification`). ``chain`` as `planning.trees.chain.chain_between`.
+    O(3^(k−1) N + 2^(k−1) N²) time and O(2^k N) memory for up to 14 different nodes; for more, bounded
+    work (`planning.trees.iterated_modification`). ``chain`` as `planning.trees.chain.chain_between`.
 
     Time of ``exact`` on 236 points of the thesis' room3, and the ratio of cost to lower bound (all nodes needed, no two
     starting together, median of six random starts on one core): 12 nodes 0.05 s, 14 nodes 0.4 s, both optimal; 16 nodes

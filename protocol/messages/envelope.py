@@ -170,7 +170,7 @@ def encode(envelope: Envelope, middle_x_m: float | None = None) -> bytes:
 
 
 def decode(payload: bytes, layers: Sequence[str] | None = None) -> Envelope:
-    """Envelope of an untrusted payload. Positions that name a layer become positions of the plane.
+    """Check and decode a message. In a building, (x, y, layer) becomes (x, y) with each storey shifted along x.
 
     Args:
         payload: JSON.

@@ -108,7 +108,7 @@ class CertifiedShares(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Metrics(msgspec.Struct, frozen=True, kw_only=True):
-    """The figures of a mission. Those about the person are, for a crew, about all persons who are inside."""
+    """The figures of a mission, named as in ``sightline simulate --json``. In a crew, they cover all persons inside."""
 
     duration_s: float
     first_deployment_s: float | None

@@ -56,7 +56,7 @@ def send_goal(
     """Ask a simulated person to go somewhere, repeatedly until it answers.
 
     Args:
-        mission: the team's.
+        mission: the mission that the team runs.
         goal: where to go.
         clock: seconds since 1970 by the team's clock.
         agent: the person of a crew who is to go; None: the first person.
@@ -98,13 +98,13 @@ def send_order(
     The result adds up all replies. If no leader has accepted the order, it still binds the voters in ``confirmed``.
 
     Args:
-        mission: the team's.
+        mission: the mission that the team runs.
         order: what to do.
         area: for ``close`` and ``open``: the 3 to 64 vertices of a polygon, metres, map frame.
         clock: seconds since 1970 by the team's clock.
         keeps_walls: for ``open``: the plan's walls in the area stay.
-        building: as for :func:`send_goal`.
-        progress: is told who has confirmed so far, if that takes a while.
+        building: the building that the positions lie in; None for a single floor, or the storey that is listed first.
+        progress: is called with the confirmations so far, if they take a while.
 
     Raises:
         KeyFault: the team has keys, and none here is for the launcher.

@@ -1,0 +1,154 @@
+"""Writes docs/python.md: the Python names that programs should use, with their docstrings."""
+
+from __future__ import annotations
+
+import ast
+import inspect
+import re
+import sys
+from collections.abc import Iterator
+from itertools import pairwise
+from pathlib import Path
+from pkgutil import resolve_name
+from typing import Final
+
+ALL: Final = "*"
+
+PUBLIC: Final = {
+    "Simulate a mission": {
+        "launcher.api:simulate_scenario": "",
+        "launcher.api:Metrics": "",
+        "launcher.api:ScenarioFault": "",
+        "launcher.api:space_of_scenario": "",
+        "launcher.api:Space": "locate position distance_m",
+        "launcher.api:Location": ALL,
+    },
+    "Write a policy": {
+        "agents.policies:Policy": ALL,
+        "agents.policies:Site": "base environment robot_speed_m_s agent_speed_m_s apart_m space placements geodesics"
+        " sees chain inside",
+        "agents.policies:Situation": "agent way robots relays obstacles agent_location robot_locations notes request",
+        "agents.policies:Posts": ALL,
+        "agents.policies:Abilities": ALL,
+    },
+    "Connect a robot": {
+        **{f"agents.driver:{name}": ALL for name in ("Driver", "ClockedDriver", "Pose", "Ranged", "Scan", "Battery")},
+        "agents.driver:WheelLimits": "gain_m_s2 turning_rad_s turn_gain_rad_s2 latency_s wheel_m_s axle_m reverses",
+    },
+    "Connect a sensor": {f"agents.sensor:{name}": ALL for name in ("Sensor", "SlantRange", "SensorTeam")},
+    "Work with a run": {
+        "protocol.messages:decode": "",
+        "launcher.run.live.operator:send_order": "",
+        "launcher.review:read_records": "",
+        "launcher.review.judging.corrected_map:save_corrected_map": "",
+    },
+    "Plan on a map": {
+        "maps:names": "",
+        "maps:path": "",
+        "planning:Environment": "load save contains line_of_sight",
+        "planning:CompiledMap": "environment radius_m point_placements",
+        "planning:steiner_tree": "",
+        "planning:redeploy": "",
+        "planning:plan_motion": "",
+        "planning:certify": "",
+    },
+    "Locate a person from ranges": {
+        "estimation:RangeFilter": "measure predict feasible_set",
+        "estimation:LearningSet": "measure held",
+    },
+}
+"""Heading → ``module:name`` → the members that are listed. ``ALL`` stands for those that the class itself defines."""
+
+_INTRODUCTION: Final = """# Python reference
+
+Use these names to simulate missions, to write a [policy](policies.md), a [driver](drivers.md) or a
+[sensor](sensors.md), and to call the planners and estimators. The [messages](messages/README.md) have their own page.
+
+```python
+from launcher.api import simulate_scenario
+
+figures = simulate_scenario("room1", duration_s=10.0)
+print(figures.total_distance_m)
+```
+
+A `Point` is `(x, y)` in metres, in the frame of the map. `Floats` and `Bools` are numpy arrays.
+`make docs` generates this page from the docstrings."""
+
+
+def page() -> str:
+    """The whole page as Markdown."""
+    blocks = [_INTRODUCTION]
+    for heading, names in PUBLIC.items():
+        blocks.append(f"## {heading}")
+        for name, members in names.items():
+            blocks += [f"### `{name.replace(':', '.')}`", *_describe(name, members)]
+    return "\n\n".join(blocks) + "\n"
+
+
+def _describe(name: str, listed: str) -> Iterator[str]:
+    # The source has the annotations as they were written, and the docstrings of attributes.
+    (node,) = ast.parse(inspect.getsource(resolve_name(name))).body
+    assert isinstance(node, ast.FunctionDef | ast.ClassDef)
+    if isinstance(node, ast.FunctionDef):
+        yield f"`{_signature(node)}`"
+    yield _markdown(ast.get_docstring(node) or "")
+    if listed:
+        members = {member: (signature, text) for member, signature, text in _members(node)}
+        for member in [one for one in members if not one.startswith("_")] if listed == ALL else listed.split():
+            signature, text = members[member]
+            yield f"- `{signature}`" + re.sub(r"\n(?=.)", "\n  ", text and f"<br>\n{_markdown(text)}")
+
+
+def _members(owner: ast.ClassDef | ast.FunctionDef) -> Iterator[tuple[str, str, str]]:
+    """Name, signature and docstring of each method, property and annotated attribute."""
+    for node, following in pairwise([*owner.body, None]):
+        if isinstance(node, ast.FunctionDef):
+            yield node.name, _signature(node), ast.get_docstring(node) or ""
+        elif isinstance(node, ast.AnnAssign):
+            name = ast.unparse(node.target)
+            text = ast.literal_eval(following.value) if isinstance(following, ast.Expr) else ""
+            yield name, f"{name}: {ast.unparse(node.annotation)}{_default(node.value)}", inspect.cleandoc(text)
+
+
+def _default(value: ast.expr | None) -> str:
+    if isinstance(value, ast.Call) and ast.unparse(value.func) == "field":
+        options = {one.arg: one.value for one in value.keywords}
+        factory = options.get("default_factory")
+        return f" = {ast.unparse(factory)}()" if factory else _default(options.get("default"))
+    return "" if value is None else f" = {ast.unparse(value)}"
+
+
+def _signature(function: ast.FunctionDef) -> str:
+    result = ast.unparse(function.returns) if function.returns else "None"
+    if any(ast.unparse(one).endswith("property") for one in function.decorator_list):
+        return f"{function.name}: {result}"
+    arguments = re.sub(r"^(self|cls)\b(, )?", "", ast.unparse(function.args)).replace("=", " = ")
+    return f"{function.name}({arguments}) -> {result}"
+
+
+def _markdown(docstring: str) -> str:
+    """Turn cross-references into code, and sections such as ``Args:`` into lists. End before ``Complexity:``."""
+    text = re.sub(r":\w+:`~?", "`", docstring.partition("\n\nComplexity:")[0]).replace("``", "`")
+    text = re.sub(r"\bdocs/(\w+)\.md", r"[\1](\1.md)", text)
+    return re.sub(r"^(\w+):\n((?: {4}.*\n?)+)", _section, text, flags=re.MULTILINE)
+
+
+def _section(found: re.Match[str]) -> str:
+    entries = re.sub(r"^ {4}(\w+(?:, \w+)*): ", r"- `\1`: ", found[2], flags=re.MULTILINE)
+    entries = re.sub(r"\n +", " ", entries).lstrip()
+    title = "Arguments" if found[1] == "Args" else found[1]
+    return f"{title}:\n{entries}"
+
+
+def main(arguments: list[str]) -> int:
+    """Write the page to a file."""
+    if len(arguments) != 1:
+        print("usage: python -m launcher.python_reference FILE", file=sys.stderr)
+        return 2
+    Path(arguments[0]).write_text(page(), encoding="utf-8")
+    print(f"{arguments[0]}: {sum(map(len, PUBLIC.values()))} names")
+    return 0
+
+
+if __name__ == "__main__":
+    raise SystemExit(main(sys.argv[1:]))
