@@ -6,17 +6,23 @@ because the lock knows none. A second process would need copies of all tables, a
 
 Python can interrupt only its main thread, by a signal's handler. So computations run there, and the handler waits
 until the urgent work is done. A compiled function is not interrupted, which does no harm if it has released the lock.
+
+A computation is not paused while it may hold a lock that urgent work needs. It then runs on until the next urgent work
+begins. Sightline's own locks are taken only outside computations.
 """
 
 from __future__ import annotations
 
 import signal
+import sys
 import time
 from _thread import interrupt_main
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from functools import cached_property
 from queue import Empty, SimpleQueue
 from threading import get_ident
+from types import FrameType
 from typing import Final
 
 PAUSE: Final = signal.Signals.SIGRTMIN
@@ -28,6 +34,25 @@ TURN_S: Final = 0.05
 
 BLOCKED_S: Final = 0.2
 """Urgent work that has lasted so long pauses nothing. It may be waiting for a lock that the computation holds."""
+
+_LOCKING_MODULES: Final = (
+    "importlib._bootstrap",
+    "logging",
+    "numba.core.compiler_lock",
+    "numba.core.dispatcher",
+    "traceback",
+)
+
+
+def _may_hold_lock(frame: FrameType | None) -> bool:
+    """Whether this frame or one of its callers is library code that takes a lock which all threads share."""
+    while frame is not None:
+        if frame.f_globals.get("__name__") in _LOCKING_MODULES:
+            return True
+        if sys.version_info < (3, 12) and frame.f_code is cached_property.__get__.__code__:
+            return True  # all instances share the property's lock
+        frame = frame.f_back
+    return False
 
 
 class RightOfWay:
@@ -56,7 +81,7 @@ class RightOfWay:
         signal.signal(PAUSE, self._pause)
         self._computes = True
         try:
-            self._pause()
+            self._pause(PAUSE, None)
             yield
         finally:
             self._computes = False
@@ -64,7 +89,10 @@ class RightOfWay:
     def _is_wanted(self) -> bool:
         return any(time.monotonic() < since_s + BLOCKED_S for since_s in self._urgent.copy().values())
 
-    def _pause(self, *_: object) -> None:
+    def _pause(self, _: int, frame: FrameType | None) -> None:
+        # The signal may arrive after the computation, while its result is delivered under the inbox's lock.
+        if not self._computes or _may_hold_lock(frame):
+            return
         if self._is_paused or (begun_s := time.monotonic()) < self._runs_until_s:
             return
         try:

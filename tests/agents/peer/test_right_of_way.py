@@ -1,8 +1,15 @@
 """A computation in the main thread, beside urgent work in another."""
 
+import logging
+import signal
+import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from functools import cached_property
+from importlib import import_module
+
+from numba.core.compiler_lock import global_compiler_lock
 
 from agents.peer import right_of_way
 from agents.peer.right_of_way import RightOfWay
@@ -44,3 +51,31 @@ def test_urgent_work_gets_a_lock_that_the_paused_computation_holds():
         urgent = pool.submit(work)
         asks.wait()
     assert urgent.result()
+
+
+def test_nothing_is_paused_where_it_may_hold_a_shared_lock(monkeypatch, tmp_path):
+    way, pauses = RightOfWay(), []
+    monkeypatch.setattr(way, "_is_wanted", lambda: pauses.append(True))
+
+    def interrupt(*_):
+        signal.raise_signal(right_of_way.PAUSE)
+
+    def is_paused(function, *arguments):
+        pauses.clear()
+        function(*arguments)
+        return bool(pauses)
+
+    class Tables:
+        lazy = cached_property(interrupt)
+
+    handler = logging.Handler()
+    handler.emit = interrupt
+    (tmp_path / "interrupted.py").write_text(f"import signal; signal.raise_signal({right_of_way.PAUSE:d})")
+    monkeypatch.syspath_prepend(tmp_path)
+    with way.yielding():
+        assert is_paused(lambda: Tables().lazy) == (sys.version_info >= (3, 12))
+        assert not is_paused(handler.handle, logging.makeLogRecord({}))
+        assert not is_paused(import_module, "interrupted")
+        assert not is_paused(global_compiler_lock(interrupt))
+        assert is_paused(interrupt)
+    assert not is_paused(interrupt), "the result is being delivered"
