@@ -21,10 +21,14 @@ PATIENCE_LOOKS: Final = 30
 """A job that is seen so often may hang. Looks are counted, and not seconds, because the process may be suspended."""
 
 
+class PlanOverdue(BaseException):
+    """Interrupts a plan. Like KeyboardInterrupt it is no Exception, so that a policy's retry loop lets it pass."""
+
+
 class Worker:
     """Runs jobs one after the other in the main thread (:mod:`agents.peer.right_of_way` says why).
 
-    It reports a job that seems to hang. If that job is a plan, it raises TimeoutError in it. Each report doubles its
+    It reports a job that seems to hang. If that job is a plan, it raises PlanOverdue in it. Each report doubles its
     patience, so a plan that is only slow succeeds in the end.
 
     Args:
@@ -91,4 +95,4 @@ class Worker:
 
     def _give_up(self, *_: object) -> None:
         if self._running is not None and self._running is self._overdue:
-            raise TimeoutError("the plan took too long, and was interrupted")
+            raise PlanOverdue("the plan took too long, and was interrupted")

@@ -3,6 +3,7 @@
 import sys
 import threading
 import time
+from contextlib import suppress
 
 import pytest
 
@@ -34,14 +35,20 @@ def spin():
         time.monotonic()
 
 
+def retry():
+    for _ in range(3):
+        with suppress(Exception):
+            spin()
+
+
 def test_a_policy_that_exits_fails_only_its_plan():
     assert outcome(Compute(PLANNING, sys.exit, (4,))).failure == "SystemExit: 4"
 
 
-@pytest.mark.parametrize("hang", [spin, threading.Event().wait])
+@pytest.mark.parametrize("hang", [spin, retry, threading.Event().wait])
 def test_a_plan_that_hangs_is_interrupted(hang, monkeypatch):
     monkeypatch.setattr(worker, "LOOK_S", 0.001)
-    assert outcome(Compute(PLANNING, hang)).failure.startswith("TimeoutError")
+    assert outcome(Compute(PLANNING, hang)).failure.startswith("PlanOverdue")
 
 
 def test_another_long_job_is_reported_and_may_finish(monkeypatch):
