@@ -52,10 +52,10 @@ def make_mission(base: Point, agent: Point, robots: Sequence[Point], **settings:
     return Mission(**{**ordinary, "roster": roster, **settings})
 
 
-def steered_body(mission, wheels=None):
+def steered_body(mission, wheels=None, **more):
     """The body of the mission's first robot."""
     told = brief(mission)
-    return SteeredBody.of(told.team.robots["robot1"], told.team.door_radii, told.rates, wheels)
+    return SteeredBody.of(told.team.robots["robot1"], told.team.door_radii, told.rates, wheels, **more)
 
 
 def hazard_finder(mission, source):

@@ -96,6 +96,7 @@ class SteeredBody(Body):
             usual_s=usual_s,
             unsure_s=unsure_s,
             lasts_s=lasts_s,
+            extended_s=0.0 if takes == "paths" else (lasts_periods - LASTS_PERIODS) * period_s,
             radius_m=robot.radius_m,
             pose_error_m=robot.pose_error_m,
             tracking_m=robot.tracking_error_m,

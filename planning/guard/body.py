@@ -51,6 +51,8 @@ class Body:
     """The usual time until then."""
     lasts_s: float
     """Time for which a command is obeyed unless another one follows."""
+    extended_s: float = 0.0
+    """The part of ``lasts_s`` that was added because the control loop runs late."""
     radius_m: float
     pose_error_m: float
     wall_m: float

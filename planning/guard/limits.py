@@ -63,7 +63,7 @@ def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot stops for all that its scanner sees, gives way to all that moves there, and stands without scans."""
     if (seen := scene.scan) is None:
         return
-    if not seen.age_s <= max(SILENT_S, 2.0 * scene.body.lasts_s):
+    if not seen.age_s <= max(SILENT_S, 2.0 * (scene.body.lasts_s - scene.body.extended_s)):
         yield Permit(None)
         return
     if len(seen.hits):

@@ -5,8 +5,11 @@ from dataclasses import replace
 
 import numpy as np
 import pytest
+from msgspec import structs
 
+from agents.hardware.wheel_limits import BUILT_IN_LIMITS
 from agents.hold_ups import HOLD_UPS
+from agents.steering.lateness import DURATIONS
 from planning.guard.body import BodyState
 from planning.guard.limits import LIMITS
 from planning.guard.scene import Commands, FlightEntry, Motion, ScanScene, Scene
@@ -113,3 +116,11 @@ def test_a_body_that_may_stray_from_its_track_needs_more_room(part):
     for astray_m, limit in ((0.0, ""), (0.2, part)):
         motion = Motion(BodyState(0.0, 0.0, 0.0, 1.2, 0.0), 1.2, astray_m=astray_m)
         assert permitted(scene_of(motion=motion, **parts))[2] == limit
+
+
+@pytest.mark.parametrize("periods", DURATIONS)
+@pytest.mark.parametrize(("control_hz", "oldest_s"), [(10.0, 0.6), (5.0, 0.6), (2.0, 1.3)])
+def test_longer_commands_allow_no_older_scans(periods, control_hz, oldest_s):
+    body = steered_body(structs.replace(MISSION, control_hz=control_hz), BUILT_IN_LIMITS, lasts_periods=periods)
+    assert permitted(scene_of(body=body, scan=ScanScene(oldest_s - 0.01)))[0] > 0.0
+    assert permitted(scene_of(body=body, scan=ScanScene(oldest_s + 0.01))) == (0.0, 0.0, "scan")
