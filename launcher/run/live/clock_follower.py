@@ -2,6 +2,7 @@
 
 Mission time starts at zero, and adds up the simulator's steps forward. It glides through each step, so that a coarse
 ``/clock`` does not make all timers of the team expire together. It never runs back, and never overtakes the simulator.
+Only time beyond the highest so far counts, so that several sources on one topic do not add up.
 """
 
 from __future__ import annotations
@@ -13,6 +14,9 @@ from agents.ros2.locating.robot_clock import PAUSED_S, TOPIC
 
 LONGEST_STEP_S: Final = 0.5
 """A longer step is a jump, and does not count: the peers could not renew their leases during it."""
+
+RESETS_APART_S: Final = 1.0
+"""Least real time between two resets. A clock that falls back more often has several sources."""
 
 GLIDES_S: Final = (0.02, 0.2)
 """Mission time takes as much real time for a step as the simulator did, within these bounds."""
@@ -32,6 +36,8 @@ class ClockFollower:
         """Mission time, and its seconds in a real second."""
         self._goal_s, self._said_s = 0.0, math.nan
         """The mission time and the simulator's time of the latest message."""
+        self._highest_s, self._fell_s = math.nan, -math.inf
+        """The simulator's highest time since its last reset, and the real time at which it last fell back."""
         self._looked_s = self._stepped_s = real_s
         self._jumped_s, self._waits = -math.inf, False
 
@@ -40,15 +46,26 @@ class ClockFollower:
         self.now_s = min(self.now_s + self.pace * (real_s - self._looked_s), self._goal_s)
         self._looked_s, step_s = real_s, 0.0
         if said_s is not None:
-            step_s, self._said_s = 0.0 if math.isnan(self._said_s) else said_s - self._said_s, said_s
+            if math.isnan(self._said_s):
+                self._said_s = self._highest_s = said_s
+            step_s, self._said_s = said_s - self._said_s, said_s
         return self._step(step_s, real_s) if step_s else self._stand(real_s)
 
+    def _count(self, real_s: float) -> float:
+        """Move the highest time on to the latest message, or back after a reset. Returns the mission time gained."""
+        beyond_s = self._said_s - self._highest_s
+        is_reset = beyond_s < -LONGEST_STEP_S and real_s >= self._fell_s + RESETS_APART_S
+        if beyond_s > 0.0 or is_reset:
+            self._highest_s = self._said_s
+        return beyond_s if 0.0 < beyond_s <= LONGEST_STEP_S else 0.0
+
     def _step(self, step_s: float, real_s: float) -> str:
-        counted_s = step_s if 0.0 < step_s <= LONGEST_STEP_S else 0.0
-        self._goal_s += counted_s
+        self._goal_s += self._count(real_s)
+        if step_s < 0.0:
+            self._fell_s = real_s
         self.pace = (self._goal_s - self.now_s) / min(max(real_s - self._stepped_s, GLIDES_S[0]), GLIDES_S[1])
         self._stepped_s = real_s
-        if counted_s != step_s and real_s >= self._jumped_s + JUMPS_TOLD_S:
+        if not 0.0 < step_s <= LONGEST_STEP_S and real_s >= self._jumped_s + JUMPS_TOLD_S:
             self._jumped_s = real_s
             if step_s < 0.0:
                 return f"{TOPIC} jumped {-step_s:.1f} s back, but the mission goes on; after a reset, start a new run"

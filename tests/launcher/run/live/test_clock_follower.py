@@ -58,3 +58,15 @@ def test_two_simulators_on_one_topic_neither_rush_the_team_nor_flood_the_termina
     times_s, news = follow(lambda t: t + 100.0 * (math.floor(t / 0.01) % 2))
     assert times_s[-1] <= 21.0
     assert len(news) == 4
+
+
+@pytest.mark.parametrize(("sources", "apart_s"), [(2, 0.01), (2, 0.3), (2, 0.5), (3, 0.3)])
+def test_sources_that_are_close_together_do_not_add_up(sources, apart_s):
+    times_s, news = follow(lambda t: t + apart_s * (round(t / 0.004) % sources))
+    assert times_s[-1] - times_s[250] == pytest.approx(19.0, abs=0.03)
+    assert news
+
+
+def test_the_team_follows_the_source_that_is_left():
+    times_s, _ = follow(lambda t: t + 100.0 * (t < 5.0) * (round(t / 0.004) % 2))
+    assert times_s[-1] - times_s[2500] == pytest.approx(10.0, abs=0.03)
