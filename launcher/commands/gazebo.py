@@ -25,3 +25,4 @@ def gazebo(
         tell(f"    ros2 launch {shlex.quote(str(folder / LAUNCH))}")
         tell(f"    sightline run {shlex.quote(str(folder / SCENARIO))}")
         tell("    sightline rviz")
+        tell("In each terminal, first set a ROS_DOMAIN_ID that no real robot uses, or that robot may drive, too.")

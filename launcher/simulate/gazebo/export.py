@@ -45,6 +45,9 @@ def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[st
     _write(folder, texts)
     if removed:
         announce(f"The scenario for Gazebo does without your {', '.join(removed)}.")
+    had_none = [name for name, own in scenario.by_robot.items() if not own.robots.scanner]
+    if added := [name for name in had_none if mission.build_of(name).scanner]:
+        announce(f"The scenario for Gazebo adds a scanner to {', '.join(added)}; robots.scanner = false prevents that.")
     if any(person.manners.postures for person in scenario.persons.values()):
         announce("In Gazebo, a person's body stays upright: a posture changes only their pace and their tag's height.")
     if ":" in scenario.planning.policy:

@@ -147,6 +147,14 @@ def test_a_real_person_and_a_building_are_refused_in_a_sentence(tmp_path):
     assert not (tmp_path / "out").exists()
 
 
+def test_the_user_is_told_of_real_robots_and_of_added_scanners(out, tmp_path):
+    assert "ROS_DOMAIN_ID that no real robot uses" in out.said
+    assert "adds a scanner to robot1;" in out.said, "robot2 has that of its driver"
+    plain = SCENARIO.partition("profile")[0] + "starts = [[2, 1], [4, 1]]\nscanner = false"
+    result = export(tmp_path, plain)
+    assert result.exit_code == 0 and "adds a scanner" not in result.output
+
+
 def test_any_text_of_a_scenario_survives():
     raw = {"agent": {"says": [{"text": 'a "b"\n\\ \x7f 🔥'}], "a.b": {}}, "seed": 2**53, "x": [1e-9, math.inf, True]}
     assert tomllib.loads(toml_text(raw)) == raw
