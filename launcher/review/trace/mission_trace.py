@@ -58,6 +58,9 @@ PATH_PERIODS: Final = 2.0
 """For how many control periods a velocity and a path may be obeyed. The review states that by itself, so that a
 steering whose commands last longer does not excuse itself."""
 
+LIVE_VELOCITY_PERIODS: Final = 3.0
+"""A live robot on wheels extends its commands up to this if its control loop runs late. No record says when it did."""
+
 
 @dataclass(frozen=True, eq=False)
 class Trail:
@@ -254,6 +257,7 @@ class MissionTrace:
         """Sort records (mission time, peer, record). The trace ends after ``duration_s``, or with the last record."""
         kept = records if isinstance(records, KeptRecords) else KeptRecords(sorted(records, key=lambda entry: entry[0]))
         ordered = [entry for entry in kept.timeline() if entry[2] is not SIGN_OF_LIFE]
+        live = {peer for _, peer, _ in kept.lateness}  # nothing wakes late in virtual time
         trails = tuple(
             Trail(
                 entry.name,
@@ -265,7 +269,7 @@ class MissionTrace:
                 has_driver=entry.name in mission.drivers,
                 scanner=mission.build_of(entry.name).scanner_limits or BUILT_IN_SCANNER,
                 headings_rad=headings_rad,
-                stopping_s=_stopping_s(mission, entry.name) if entry.role == "robot" else None,
+                stopping_s=_stopping_s(mission, entry.name, entry.name in live) if entry.role == "robot" else None,
                 space=space,
             )
             for entry in mission.roster
@@ -344,10 +348,12 @@ def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:
     return own.robot_radius_m, own.robot_speed_m_s
 
 
-def _stopping_s(mission: Mission, robot: str) -> float | None:
+def _stopping_s(mission: Mission, robot: str, is_live: bool) -> float | None:
     own = mission.build_of(robot)
     if not own.scanner or robot in mission.drivers:
         return None
+    if is_live and own.body != "disc":
+        return LIVE_VELOCITY_PERIODS / mission.control_hz + own.braking_s
     takes_paths = own.body == "disc" and own.braking_s > 0.0
     return (PATH_PERIODS if takes_paths else VELOCITY_PERIODS) / mission.control_hz + own.braking_s
 

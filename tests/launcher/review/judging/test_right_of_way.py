@@ -10,6 +10,7 @@ from msgspec import structs
 
 from agents.hardware.simulated_scanner import REACH_M
 from agents.plug_ins import DriverChoice
+from agents.records import Lateness
 from agents.scanner_limits import ScannerLimits
 from agents.simulated.bystanders import bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
@@ -75,6 +76,13 @@ def test_a_passer_by_may_walk_into_a_robot_that_stands_or_recedes():
 def test_the_passer_by_has_to_be_in_view_for_the_stopping_time_and_two_sweeps(in_view_s, kind):
     door = Thing(outline=((0, -2), (0.1, -2), (0.1, 2), (0, 2)), until_s=TOUCH_S - in_view_s)
     assert kinds(drives, comes(), things=[door]) == [kind]
+
+
+@pytest.mark.parametrize(("in_view_s", "kind"), [(1.29, "seen_late"), (1.33, "driven_into")])
+def test_a_live_robot_may_have_given_a_command_of_three_periods(in_view_s, kind):
+    door = Thing(outline=((0, -2), (0.1, -2), (0.1, 2), (0, 2)), until_s=TOUCH_S - in_view_s)
+    trace = trace_of([*walks(5.0, robot1=drives), (1.0, "robot1", Lateness(late_s=(0.1,)))])
+    assert [one.kind for one in find_contacts_with(trace, [comes()], ChangingFloor(HALL, [door]).walls)] == [kind]
 
 
 def test_glass_hides_nobody_and_bodies_do():
