@@ -44,6 +44,7 @@ _GEOGRAPHIC: Final = re.compile(
     r"CRS:?(84|83|27)\b|WGS[ _]?(19)?84(?!.*(UTM|Mercator))|GCS_|longlat|latlong|geographic", re.IGNORECASE
 )
 _FEET: Final = re.compile(r"ftUS|us-ft|\(ft\)|feet|foot", re.IGNORECASE)
+_CITES_REGISTRY: Final = re.compile(r"EPSG|ESRI|SRID|^[\W\d]*$", re.IGNORECASE)
 _NUMBER: Final = re.compile(r"(?<![\d.])(\d{4,6})(?![\d.])")
 
 
@@ -115,6 +116,9 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
     known = [crs for crs in map(_look_up, numbers) if crs is not None]
     units_m = {crs.axis_info[0].unit_conversion_factor for crs in known if crs.is_projected}
     feet = {unit_m for unit_m in units_m if math.isclose(unit_m, FOOT_M, rel_tol=1e-4)}
+    if not _CITES_REGISTRY.search(system):
+        # The number in a name such as "site 4200" may be no code. It neither refuses a map nor vouches for metres.
+        known, units_m = [], feet
     if (not units_m and any(crs.is_geographic for crs in known)) or _GEOGRAPHIC.search(system):
         raise UnsuitableSystem(
             f"its reference system{called} is geographic, and {size:.4g} degrees are too large for a building: if its "

@@ -96,7 +96,9 @@ def test_metres_stay_as_they_are(system: str) -> None:
     assert find_conversion(system, np.add(RECTANGLE, (500_000, 5_200_000))) is None
 
 
-@pytest.mark.parametrize("system", ["WGS 84 / UTM zone 32N", "Гаусс", "local", "EPSG:999999"])
+@pytest.mark.parametrize(
+    "system", ["WGS 84 / UTM zone 32N", "Гаусс", "local", "EPSG:999999", "site 4200", "plot 24370", "grid 2025"]
+)
 def test_a_system_by_an_unknown_name_is_taken_for_metres_and_said(tmp_path: Path, system: str) -> None:
     environment = Environment.load(write(tmp_path, RECTANGLE, named(system)))
     assert size(environment) == (50, 30)
@@ -108,3 +110,9 @@ def test_a_system_without_a_metre_is_refused_by_name(tmp_path: Path, system: str
     file = write(tmp_path, RECTANGLE + 1_000_000, named(system))
     with pytest.raises(UnreadableMap, match=rf"hall.geojson: .*\({system}\).* project it to a local system in metres"):
         Environment.load(file)
+
+
+@pytest.mark.parametrize("system", ["EPSG:4200", "SRID 4200", 4200])
+def test_metres_under_the_code_of_a_geographic_system_are_refused(tmp_path: Path, system: object) -> None:
+    with pytest.raises(UnreadableMap, match="is geographic"):
+        Environment.load(write(tmp_path, RECTANGLE, named(system)))
