@@ -114,6 +114,7 @@ class DriverSeat:
         seed, flanks = [briefing.seed, team.voters.voters.index(name)], briefing.ranging.tag is not None and own.ranges
         self._pilot_of = partial(Pilot, seed=seed, flanks=flanks)
         self._watch_of = partial(ActivityWatch, pose_error_m=min(own.pose_error_m, own.margin_m))
+        self._lasts_periods: float
         self._fit(None)
         bodies = {
             one: SteeredBody.of(its, team.door_radii, rates, its.wheel_limits) for one, its in team.robots.items()
