@@ -68,7 +68,7 @@ class Pose:
     """An upper bound on the error of the position."""
     odometry: tuple[float, float, float] | None = field(default=None, compare=False, repr=False)
     """x, y and heading by the wheels alone, in their own frame. Give it if ``error_m`` is only three standard
-    deviations of a particle filter. If there are scans, these then bound the error instead."""
+    deviations of a particle filter. If there are scans, scan matching then bounds the error instead."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,8 +120,8 @@ class Driver(Protocol):
         """Follow a path, which replaces the previous one.
 
         Args:
-            way: its next waypoints, x and y in metres. Keep to the straight lines between them, and stand at the last
-                one, because other robots may be beyond it.
+            way: the path's next waypoints, x and y in metres. Keep to the straight lines between them, and stand at the
+                last one, because other robots may be beyond it.
             speed_m_s: the speed limit.
             valid_for_s: stop after this time, unless there has been another call.
         """
@@ -135,11 +135,11 @@ class Driver(Protocol):
         return None
 
     def set_velocity(self, speed_m_s: float, turning_rad_s: float, valid_for_s: float) -> None:
-        """Drive at a velocity, which replaces the command before. Only called if :meth:`wheel_limits` gives some.
+        """Drive at a velocity, which replaces the previous command. It is called only if the driver has wheel limits.
 
         Args:
-            speed_m_s: along the heading; below 0 in reverse.
-            turning_rad_s: counter-clockwise.
+            speed_m_s: the linear velocity along the heading; below 0 in reverse.
+            turning_rad_s: the angular velocity, counter-clockwise.
             valid_for_s: brake after this time, unless there has been another call.
         """
         raise NotImplementedError("a driver that gives wheel_limits() needs set_velocity()")
@@ -149,7 +149,7 @@ class Driver(Protocol):
         return ()
 
     def range_only(self, radios: Sequence[str]) -> None:
-        """Range the radios of these peers from now on. Only called for a person's tag, whenever the choice changes."""
+        """Measure ranges only to these peers from now on. A person's tag gets this call whenever the list changes."""
 
     def link_qualities(self) -> Mapping[str, float]:
         """Name of a peer → the share of packets that its radio gets through to that peer at present, from 0 to 1.
@@ -161,7 +161,7 @@ class Driver(Protocol):
     def signal_strengths(self) -> Mapping[str, float]:
         """Name of a peer → the power with which its radio has received that peer within the last half second, dBm.
 
-        With links by radio, the team learns its building from these.
+        With links by radio, the team learns the building's path loss from these signal strengths.
         """
         return {}
 
@@ -177,7 +177,7 @@ class Driver(Protocol):
         """Learn where in a building the robot is. Called at first, and when its centre passes a first or last step.
 
         Args:
-            name: of its storey; on stairs, of the one at their foot.
+            name: the robot's storey; on stairs, the storey at their foot.
             stairs_to: on stairs, the name of the storey at their head; else empty.
         """
 
@@ -234,7 +234,7 @@ class WayDriver(RobotDriver, Protocol):
         """Follow a way for so long at most, then brake along it. Without a way, brake along the one before.
 
         Args:
-            way: its next waypoints, metres, map frame. It must be able to stand at the last one.
+            way: the path's next waypoints, metres, map frame. It must be able to stand at the last one.
             speed_m_s: its greatest speed.
             for_s: time until it brakes, even if the mind hangs.
         """

@@ -102,7 +102,7 @@ class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     at_s: Annotated[float, msgspec.Meta(ge=0, le=86400)]
     """The mission time at which the text is sent."""
     text: Annotated[str, msgspec.Meta(min_length=1, max_length=500)]
-    """Up to 500 characters."""
+    """The text, of up to 500 characters."""
     mayday: bool = False
     """Whether the text is a call for help."""
 
@@ -639,11 +639,11 @@ class _StoredRules(msgspec.Struct, frozen=True):
 
 
 def read_mission(file: Path) -> Mission:
-    """The mission of a file.
+    """Read the description of a live run from its file, such as ``runs/latest/mission.json``.
 
     Raises:
         OSError: the file cannot be read.
-        msgspec.DecodeError: it is damaged, or of another version.
+        msgspec.DecodeError: the file is damaged, or of another version.
     """
     stored = file.read_bytes()
     mission = msgspec.json.decode(stored, type=Mission)

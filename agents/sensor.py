@@ -46,7 +46,7 @@ class Sensor(Protocol):
 
     It is built as ``YourClass(name, **options)``, with the peer's name and its options in the scenario. It has a thread
     of its own, which calls it about ten times a second. If it raises or hangs, the peer goes on without its readings.
-    If building it raises, that is tried again.
+    If the constructor raises, Sightline calls it again.
 
     Other peers are named by their names or their addresses. A reading of anybody else is dropped.
     """
@@ -56,7 +56,7 @@ class Sensor(Protocol):
         return ()
 
     def range_only(self, radios: Sequence[str]) -> None:
-        """Range the radios of these peers from now on. Only called for a person's tag, whenever the choice changes."""
+        """Measure ranges only to these peers from now on. A person's tag gets this call whenever the list changes."""
 
     def signal_strengths(self) -> Mapping[str, float]:
         """Peer → the power with which it has been received directly within the last half second, dBm."""
@@ -65,7 +65,7 @@ class Sensor(Protocol):
     def neighbours(self) -> Collection[str] | None:
         """All peers that the radio reaches without a relay; None while that is unknown. Others have no link.
 
-        A dict also gives the share of each one's packets that arrive, from 0 to 1.
+        Return a dict to also give the share of each neighbour's packets that arrive, from 0 to 1.
         """
         return None
 

@@ -80,7 +80,7 @@ def simulate_scenario(
 
 
 def space_of_scenario(scenario: str | PathLike[str]) -> Space:
-    """The space of a scenario's map. Its ``locate`` takes a position of a message or of a journal's record.
+    """The ``Space`` of a scenario's map. Its ``locate`` gives the storey of a position in a message or a recording.
 
     Args:
         scenario: path of a scenario file, or the name of a packaged one.

@@ -7,17 +7,18 @@ import inspect
 import re
 import sys
 from collections.abc import Iterator
+from contextlib import suppress
 from itertools import pairwise
 from pathlib import Path
 from pkgutil import resolve_name
-from typing import Final
+from typing import Any, Final
 
 ALL: Final = "*"
 
 PUBLIC: Final = {
     "Simulate a mission": {
         "launcher.api:simulate_scenario": "",
-        "launcher.api:Metrics": "",
+        "launcher.api:Metrics": "whole_run since_first_deployment distance_m total_distance_m failures setbacks",
         "launcher.api:ScenarioFault": "",
         "launcher.api:space_of_scenario": "",
         "launcher.api:Space": "locate position distance_m",
@@ -28,6 +29,7 @@ PUBLIC: Final = {
         "agents.policies:Site": "base environment robot_speed_m_s agent_speed_m_s apart_m space placements geodesics"
         " sees chain inside",
         "agents.policies:Situation": "agent way robots relays obstacles agent_location robot_locations notes request",
+        "agents.policies.request:PlanRequest": "world links targets time_s previous homeward",
         "agents.policies:Posts": ALL,
         "agents.policies:Abilities": ALL,
     },
@@ -38,6 +40,8 @@ PUBLIC: Final = {
     "Connect a sensor": {f"agents.sensor:{name}": ALL for name in ("Sensor", "SlantRange", "SensorTeam")},
     "Work with a run": {
         "protocol.messages:decode": "",
+        "agents.mission:read_mission": "",
+        "protocol.messages:Instruction": ALL,
         "launcher.run.live.operator:send_order": "",
         "launcher.review:read_records": "",
         "launcher.review.judging.corrected_map:save_corrected_map": "",
@@ -58,6 +62,9 @@ PUBLIC: Final = {
     },
 }
 """Heading → ``module:name`` → the members that are listed. ``ALL`` stands for those that the class itself defines."""
+
+_ABRIDGED: Final = ("Metrics", "PlanRequest")
+"""The classes whose entries link to their source for the fields that are not listed."""
 
 _INTRODUCTION: Final = """# Python reference
 
@@ -85,13 +92,31 @@ def page() -> str:
     return "\n\n".join(blocks) + "\n"
 
 
+class _ConstantValues(ast.NodeTransformer):
+    """Replaces the names of a module's numeric constants by their values, so that defaults appear as numbers."""
+
+    def __init__(self, module: str) -> None:
+        self._module = module
+
+    def visit(self, node: ast.AST) -> Any:
+        if isinstance(node, ast.Name | ast.Attribute) and re.fullmatch(r"[A-Z][A-Z\d_]+(\.\w+)?", ast.unparse(node)):
+            with suppress(AttributeError):  # A local variable may have such a name, too.
+                value = resolve_name(f"{self._module}:{ast.unparse(node)}")
+                if all(type(one) in (int, float) for one in (value if isinstance(value, tuple) else [value])):
+                    return ast.Constant(value)
+        return self.generic_visit(node)
+
+
 def _describe(name: str, listed: str) -> Iterator[str]:
     # The source has the annotations as they were written, and the docstrings of attributes.
-    (node,) = ast.parse(inspect.getsource(resolve_name(name))).body
+    public = resolve_name(name)
+    (node,) = _ConstantValues(public.__module__).visit(ast.parse(inspect.getsource(public))).body
     assert isinstance(node, ast.FunctionDef | ast.ClassDef)
     if isinstance(node, ast.FunctionDef):
         yield f"`{_signature(node)}`"
     yield _markdown(ast.get_docstring(node) or "")
+    if node.name in _ABRIDGED:
+        yield f"[The source of `{node.name}`](../{public.__module__.replace('.', '/')}.py) has its other fields."
     if listed:
         members = {member: (signature, text) for member, signature, text in _members(node)}
         for member in [one for one in members if not one.startswith("_")] if listed == ALL else listed.split():
@@ -134,7 +159,7 @@ def _markdown(docstring: str) -> str:
 
 
 def _section(found: re.Match[str]) -> str:
-    entries = re.sub(r"^ {4}(\w+(?:, \w+)*): ", r"- `\1`: ", found[2], flags=re.MULTILINE)
+    entries = re.sub(r"^ {4}([\w.]+(?:, \w+)*): ", r"- `\1`: ", found[2], flags=re.MULTILINE)
     entries = re.sub(r"\n +", " ", entries).lstrip()
     title = "Arguments" if found[1] == "Args" else found[1]
     return f"{title}:\n{entries}"

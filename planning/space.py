@@ -190,7 +190,7 @@ class Space:
     def position(self, x_m: float, y_m: float, storey: str = "") -> Position:
         """The position at a point of the map's frame, on a storey; without a name, on the one that is listed first.
 
-        A point within the steps of a flight is on that flight.
+        A point within the steps of a flight of stairs is on that flight.
 
         Raises:
             ValueError: no storey has this name.

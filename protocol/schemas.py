@@ -159,8 +159,8 @@ with zenoh.open(config) as session:  # as for subscribing
         print(reply.ok.key_expr, json.loads(reply.ok.payload.to_bytes())["body"])
 ```
 
-The answers are the original messages, with their keys, `incarnation` and `sequence`. Peers query in the same way when
-they see another peer's liveliness token.
+The replies to a query are the original messages, with their keys, `incarnation` and `sequence`. Peers query in the same
+way when they see another peer's liveliness token.
 
 The map is published only once, and never changes: query `<team>/{version}/*/map` at any time.
 
@@ -176,7 +176,7 @@ To tell old from new, compare (`incarnation`, `sequence`) with the last message 
 ## Buildings
 
 In a [building with storeys](../storeys.md), each position ends with the number of its *layer*: `[8.0, 9.0, 2]`. The
-storeys count from 0 in the order in which they are listed, and the flights of stairs follow in theirs. x and y are in
+storeys count from 0 in the order in which they are listed, and the flights of stairs come after them. x and y are in
 the frame that all storeys share. [map](#map) has the names of the storeys. In an `order` or a `goal`, the name of a
 storey may stand for its number: `[8.0, 9.0, "second"]`. A position that you send without a layer is
 on the storey that is listed first. On a single floor, no position has a layer.

@@ -26,7 +26,8 @@ class WheelLimits:
     turn_gain_rad_s2: float = TURN_GAIN_RAD_S2
     """Greatest angular acceleration."""
     latency_s: float | None = None
-    """The usual time from a command until the pose shows its effect; None: a little less than the scenario's."""
+    """The usual time from a command until the pose shows its effect; None: a little less than the scenario's
+    ``latency_s``."""
     wheel_m_s: float | None = None
     """Greatest speed of each wheel; None: only the robot's own speed is limited."""
     axle_m: float | None = None

@@ -87,9 +87,9 @@ class PlanRequest:
     """What the leader knows when it asks for a plan. Positions are metres in the map frame."""
 
     world: World
-    """The floor as the team believes it to be, with its revision."""
+    """The team's current map, with its revision."""
     links: LinkModel
-    """Which positions are linked on that floor, with the routers by now and with what was measured."""
+    """Which positions are linked on the team's map, given the current routers and the measured links."""
     targets: tuple[Target, ...]
     """What the chain has to reach, by falling priority: each person who is in the building."""
     robots: Mapping[str, RobotTraits]
@@ -101,7 +101,7 @@ class PlanRequest:
     lead_s: float = 0.0
     """How long it takes until the onset of a motion in stages; 0 if robots steer themselves."""
     previous: Plan | None = None
-    """The plan that stands; None before the first."""
+    """The leader's current plan; None before the first."""
     heading: Mapping[str, Point] = field(default_factory=dict)
     """Goals of the motion in stages under way; empty if it ends before them, or there is none: see :attr:`tasks`."""
     lost: Mapping[str, Floats] = field(default_factory=dict)
@@ -111,7 +111,8 @@ class PlanRequest:
     sent: Mapping[str, Point] = field(default_factory=dict)
     """Robots that operators have sent somewhere, and where to. The chain does without them."""
     homeward: Mapping[str, Point] = field(default_factory=dict)
-    """Robots that have to be relieved, and where they charge. No chain should count on them."""
+    """Robots that have to be replaced because their batteries are low, and where they charge. No chain should count on
+    them."""
     must_arrive: bool = False
     """Whether a robot has been sent home whatever becomes of the chain."""
     tree_rests: bool = False
@@ -124,7 +125,7 @@ class PlanRequest:
     unheard: Mapping[str, Unheard] = field(default_factory=dict)
     """The voters that the leader does not hear; empty if the robots drive in stages."""
     gap: Gap | None = None
-    """The gap that the present tasks are to close."""
+    """The gap in the chain that the present tasks are to close."""
     held_up: frozenset[str] = frozenset()
     """The robots that have lately not got on towards a gap."""
     blocked: tuple[Capsule, ...] = ()

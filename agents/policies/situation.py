@@ -39,9 +39,9 @@ class Situation:
     whereabouts: _OnDemand = _OnDemand()
     """All that is known of where the person may be and go."""
     robots: Mapping[str, Point]  # type: ignore[misc]  # the field before has no default, though it seems to
-    """The position that each robot will have when it can start to follow the plan."""
+    """The position that each robot will have when it can start to follow the new plan."""
     previous: Plan | None = None
-    """The plan that stands; None before the first."""
+    """The leader's current plan; None before the first."""
     obstacles: Sequence[Point] = ()
     """The possible positions of robots that take no part in the plan."""
     notes: dict[Any, Any] = field(default_factory=dict)
@@ -65,12 +65,12 @@ class Situation:
 
     @property
     def agent_location(self) -> Location:
-        """The storey and the true position of :attr:`agent`."""
+        """The storey and the position in the building's frame of :attr:`agent`."""
         return self.space.locate(self.agent)
 
     @property
     def robot_locations(self) -> dict[str, Location]:
-        """The storey and the true position of each of :attr:`robots`."""
+        """The storey and the position in the building's frame of each of :attr:`robots`."""
         return {name: self.space.locate(position) for name, position in self.robots.items()}
 
     @property

@@ -97,7 +97,7 @@ class Ros2Options:
     turn_to_localise: bool = True
     """Whether the robot may turn on the spot while its pose is too uncertain (docs/drivers.md#an-uncertain-pose)."""
     ranges: str | Mapping[str, object] | Sequence[str | Mapping[str, object]] = ()
-    """The topic of ``sensor_msgs/Range`` to the person, or tables with the keys of the next section.
+    """The topic of ``sensor_msgs/Range`` to the person, or tables with the keys of the section "Ranges from ROS 2".
 
     :func:`range_topics` reads the tables.
     """
@@ -118,8 +118,8 @@ class Ros2Options:
     """The topic of bumper and cliff sensors, ``irobot_create_msgs/HazardDetectionVector``
     (docs/ros2.md#manual-control-and-the-robots-safeguards)."""
     start_heading_deg: float = 0.0
-    """The direction that the robot faces at its start, counter-clockwise from the map's x axis. The prepared localiser
-    begins with it (docs/hosts.md#the-localiser)."""
+    """The direction that the robot faces at its start, counter-clockwise from the map's x axis. The localiser that
+    ``sightline prepare`` sets up begins with this heading (docs/hosts.md#the-localiser)."""
     no_echo: str = "inf"
     """How the scanner reports a ray without an echo. ``"inf"``: as infinity, and the ray may have failed. ``"zero"``:
     also as 0 or NaN. ``"free"``: as infinity, and only if nothing is within reach (docs/ros2.md#scans)."""

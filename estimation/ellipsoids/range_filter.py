@@ -111,14 +111,14 @@ class _Ellipsoids:
 
 
 class RangeFilter:
-    """Set-membership filter on ranges with bounded error (Thesis chapter 2): the target is inside, always.
+    """Set-membership filter on ranges with bounded error (Thesis chapter 2): its set contains the target.
 
     Args:
         outliers: "reject" leaves out a range that contradicts the set, and begins the set again after three in a row.
             "relaxed" or a `Relaxation` allows for a number of corrupt ranges in every block, whether they show or not.
 
     Raises:
-        ValueError: no such way to handle outliers.
+        ValueError: `outliers` has an unknown value.
     """
 
     def __init__(self, outliers: Outliers = "reject") -> None:
@@ -164,7 +164,7 @@ class RangeFilter:
         )
 
     def predict(self, distance_m: float) -> None:
-        """Grow the set: the target may have moved by this distance. Does nothing before the first range.
+        """Grow the feasible set: the target may have moved by this distance. Does nothing before the first range.
 
         Raises:
             BadRange: the distance is negative or not finite.

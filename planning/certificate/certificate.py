@@ -99,14 +99,14 @@ def certify(
     Args:
         schedule: the members' paths and stages.
         environment: the map as drawn, not inflated.
-        radius_m: of the discs, one or (k,), to replace the schedule's own values.
-        speed_m_s: the greatest speeds, likewise.
+        radius_m: the radii of the members' discs, one or (k,), to replace the schedule's own values.
+        speed_m_s: the greatest speeds, one or (k,), to replace the schedule's own values.
         links: pairs of members, by name or row, that must see each other throughout; an empty list requires no
             connection.
         ends: two members or more, by name or row, that must be in one network throughout, through any others. Without
             ``links`` and ``ends``, the whole team must be one network, including unscheduled members.
         sight: the map that lines of sight must lie in, if not the one as drawn: with walls grown by how far bodies may
-            be from their ways, sight holds wherever they are (`planning.environment.certain_sight`).
+            be from their paths, sight holds wherever they are (`planning.environment.certain_sight`).
         touching: whether discs may begin too near to walls or to each other if they then move apart.
         max_link_m: a line of sight that is longer than this is no link.
         wall_slack_m: one or (k,): discs may come so much nearer to walls than their radii, though not to each other.

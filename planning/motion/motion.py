@@ -94,8 +94,9 @@ def plan_motion(
         env: the map as drawn, or a link model on it. The routers of a model count only if they are ``unscheduled``.
         starts: (k, 2) float, metres, map frame.
         goals: (k, 2) float, metres; a member that starts at its goal stands.
-        radius_m: of the discs, one or (k,), metres; 0 for a member without a body, e.g. a base station. All movers keep
-            the distance from walls that the widest of them needs, unless each has ``geodesics`` of its own.
+        radius_m: the radii of the members' discs, one or (k,), metres; 0 for a member without a body, e.g. a base
+            station. All movers keep the distance from walls that the widest of them needs, unless each has
+            ``geodesics`` of its own.
         members: k names.
         speed_m_s: the greatest speeds, one or (k,), finite and positive.
         joined: members that must be in one network of sight throughout, through any others; None: all, including
@@ -104,14 +105,14 @@ def plan_motion(
             may be anywhere at any time.
         obstacles: discs that are not part of the network: each a point (2,), or a path (m, 2) anywhere on which it may
             be, metres, and its radius. Members avoid them like walls; the schedule does not contain them.
-        geodesics: of the map inflated by the radius of the movers; or those of each member, by name, where the space of
-            a wider member lies within that of a narrower one. None: computed here.
+        geodesics: the shortest paths in the map inflated by the radius of the movers; or those of each member, by name,
+            where the space of a wider member lies within that of a narrower one. None: computed here.
         placements: places for intermediate stops if geodesics do not suffice. None: chosen here if needed. Reuse the
             same map, geodesics and placements for all calls: shared results are cached.
         yielding: members that start at their goals, but may step aside for others and return.
         may_part: whether the connection may break so that everybody reaches its goal; else the result is the best
             attempt that keeps it.
-        effort: most deployments that each search expands.
+        effort: the greatest number of deployments that each search expands.
         lag_s: time that each stage takes longer than at full speed, as robots turn and accelerate slowly.
 
     Raises:

@@ -42,7 +42,7 @@ def _say_nothing(_: str) -> None: ...
 class CompiledMap:
     """A map with the tables that planning needs, which are computed on first use and cached.
 
-    Every part raises the errors of the function that computes it: `decompose`, `mutual_visibility`, `virtual_weights`,
+    Every table raises the errors of the function that computes it: `decompose`, `mutual_visibility`, `virtual_weights`,
     `all_pairs`, `Environment.inflated`, and the makers of a `PlacementGraph`.
     """
 

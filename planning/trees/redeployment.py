@@ -115,7 +115,7 @@ def redeploy(
         The best result of the search. If there is no redeployment: cost inf, no tree, all cells -1.
 
     Raises:
-        InvalidRedeployment: an argument is not as above; the text is one sentence.
+        InvalidRedeployment: an argument has a wrong shape or value; the text is one sentence.
         InvalidWeights: W is not a symmetric matrix of weights.
 
     Complexity: ``fixed`` O(k N²); ``one-edge`` O(k² N²); both also compute a lower bound in O(32 N²), which is the

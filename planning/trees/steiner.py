@@ -49,16 +49,16 @@ def steiner_tree(
     Args:
         W: (N, N) float, symmetric, not negative: weights of the direct links, inf if there is none, 0 on the diagonal.
         terminals: (t,) int, t ≥ 1: placements, which may repeat.
-        method: see above.
+        method: ``"exact"``, ``"mst"`` or ``"takahashi-matsuyama"``.
         vertices: exact number of nodes, one for each terminal and each robot; links within one placement cost nothing
             (:mod:`planning.trees.fixed_size_steiner`). Only for ``"exact"``. None: the cheapest number.
         placements: (N,) bool: where robots can stand. Terminals need not stand there, and links may lead on from them.
             None: everywhere.
 
     Raises:
-        InvalidWeights: W is no such matrix.
+        InvalidWeights: W is not a symmetric matrix of weights.
         InvalidRequest: a terminal is no placement, there are more terminals than vertices or too many for an exact
-            tree, or another argument is not as above.
+            tree, or another argument has a wrong shape or value.
         NoTree: a terminal cannot be reached, or only with more vertices.
     """
     weights = checked_weights(W)

@@ -41,7 +41,7 @@ class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
 
 
 class ActingGrants(MessageBody, frozen=True, kw_only=True, tag="acting_grants"):
-    """The areas that an acting leader reserves for the robots of its partition. Other partitions may use them too."""
+    """The areas that an acting leader reserves for the robots of its partition. Other partitions may overlap them."""
 
     traffic = Traffic(Urgency.DRIVING, Audience.VOTERS, "an acting leader", "as `grants`", is_periodic=True)
 

@@ -39,15 +39,15 @@ class RobotDuty(msgspec.Struct, frozen=True, kw_only=True):
     robot: Name
     charge: Share
     endurance_s: Extent | None = None
-    """As in ``battery``."""
+    """How long the robot can drive with its charge; null: unknown."""
     duty: Duty
     """``in_use``: the planner uses the robot. ``being_relieved``: it keeps its relay position until another robot has
     taken over. ``going_home``: it drives to the base station. ``charging``: it stands there and is not used. ``ready``:
     it stands there, and the planner may use it. ``empty``: it cannot drive."""
     home_s: Seconds | None = None
-    """How long it would drive to the base station; null: no path is known."""
+    """How long the robot would drive to the base station; null: no path is known."""
     place: Point | None = None
-    """Where it is to charge; null unless it is being relieved, goes home or charges."""
+    """Where the robot is to charge; null unless it is being relieved, goes home or charges."""
 
 
 class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
@@ -69,4 +69,4 @@ class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
     lasts_s: Seconds | None = None
     """With ``limited``, about how long it takes until a relay has to leave with no robot to replace it."""
     text: Text
-    """The outlook in words."""
+    """The field ``outlook`` in words."""

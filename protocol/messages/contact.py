@@ -40,7 +40,7 @@ class SensorAddress(msgspec.Struct, frozen=True, kw_only=True):
     sensor: Text
     """The name of the sensor's line in the scenario."""
     address: Text
-    """Upper and lower case are alike."""
+    """The address, which is not case-sensitive."""
 
 
 class SensorAddresses(MessageBody, frozen=True, kw_only=True, tag="addresses"):
@@ -81,7 +81,7 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     agent: Name = "agent"
     """The person whom the advice is for."""
     is_acting: bool = False
-    """True if an acting leader gives it. ``epoch`` is then that of its last leader, and at least 1."""
+    """True if an acting leader gives the advice. ``epoch`` is then that of its last leader, and at least 1."""
     is_at_limit: bool = False
     """True with ``wait`` if the team reaches no farther, so that waiting is of no use. The person may turn back."""
 
@@ -94,7 +94,7 @@ class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):
     )
 
     agents: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=8)]
-    """The persons whose calls have reached the base station. In a crew, the team now keeps them first."""
+    """The persons whose calls have reached the base station. In a crew, the team now gives them priority."""
 
 
 class OpenCall(msgspec.Struct, frozen=True, kw_only=True):
@@ -133,7 +133,7 @@ class LyingReport(MessageBody, frozen=True, kw_only=True, tag="lying"):
     why: Literal["mayday", "low_tag"]
     """``low_tag``: the sender's ranges are too short for a tag at its stated height, or the person's device says so."""
     since_s: float
-    """Mission time of the call, or of the last such range."""
+    """Mission time of the call for help, or of the last range that showed the tag near the floor."""
 
 
 class ProbedPeer(msgspec.Struct, frozen=True, kw_only=True):

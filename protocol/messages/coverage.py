@@ -23,20 +23,20 @@ Strip: TypeAlias = Annotated[tuple[Coordinate, Coordinate, Coordinate], InLayers
 
 
 class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A link's losses besides that by distance: an offset, and a loss for each wall and square that it crosses."""
+    """A link's learned signal loss besides that by distance: an offset, and a loss for each wall and grid cell."""
 
     offset_db: Decibels
     """The loss that all links have in common."""
     offset_doubt_db: Loss
     """The standard deviation of ``offset_db``."""
     wall_db: Loss
-    """The loss of a wall."""
+    """The attenuation of a wall."""
     wall_doubt_db: Loss
     """The standard deviation of ``wall_db``."""
     correlation: Annotated[float, msgspec.Meta(ge=-1.0, le=1.0)]
     """The correlation between the errors of ``offset_db`` and ``wall_db``."""
     spread_db: Loss
-    """The standard deviation of a link's loss about what offset and walls explain."""
+    """The standard deviation of a link's loss around the value that the offset and the walls predict."""
     places: Annotated[tuple[LossyPlace, ...], msgspec.Meta(max_length=128)]
     """The squares of the floor in which the loss differs from what offset and walls explain."""
     readings: Annotated[int, msgspec.Meta(ge=0, le=2**40)]
@@ -48,7 +48,7 @@ class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
-    """What the team knows of radio in its building, and where the team reaches a person. Only with links by radio."""
+    """With links by radio: the learned radio model, and the area in which a person would be in contact."""
 
     traffic = Traffic(
         Urgency.REPORTS, Audience.VOTERS, "the leader; any voter that knows more", "every 2 s, if links are by radio",
@@ -60,7 +60,7 @@ class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
     learned: LearnedRadio
     """The radio model that the team has learned. All voters plan with it."""
     pitch_m: Extent = 0.0
-    """The height of a strip of ``covered``."""
+    """The width along y of a strip of ``covered``."""
     covered: Annotated[tuple[Strip, ...], msgspec.Meta(max_length=1024)] = ()
-    """Where a person would be in contact with the planned margin, while the robots stay where they are. Strips reach
-    into walls."""
+    """Where a person would be in contact with the planned signal margin, while the robots stay where they are. Strips
+    reach into walls."""

@@ -37,6 +37,6 @@ class Gap(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     closes_in_s: Seconds | None = None
     """About how long the ``closers`` need; null if the robots seem too few."""
     is_assumed: bool = False
-    """True if the closers are beyond the gap, so that the sender only assumes what they do."""
+    """True if the robots that close the gap are beyond the gap, so that the sender only assumes what they do."""
     agents: Annotated[tuple[Name, ...], msgspec.Meta(max_length=8)] = ()
     """The persons whom the gap cuts off."""

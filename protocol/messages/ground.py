@@ -55,13 +55,14 @@ class Grants(MessageBody, frozen=True, kw_only=True, tag="grants"):
 
 
 class GroundReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The area that is reserved for a peer, and the path for which the peer requests more."""
+    """The area that is reserved for a peer, and the path for which the peer requests a further area."""
 
     heard: Authority | None = None
     """The latest ``grants`` message that the peer has accepted; null if it has accepted none."""
     holds: Capsules = ()
-    """The area that the robot keeps of the grants up to ``heard``, and the area that its body covers. The leader may
-    grant the rest to others. Empty if the robot cannot tell where it will stop; it then keeps all that it had."""
+    """The part of its granted areas that the robot still needs, as of the message ``heard``, and the area that its body
+    covers. The leader may grant the rest to others. Empty if the robot cannot tell where it will stop; it then keeps
+    all that it had."""
     claim: Annotated[tuple[Point, ...], msgspec.Meta(max_length=32)] = ()
     """The path on which the robot wants to drive next, from its position on; empty if it wants to stand still."""
     earlier: Grants | None = None

@@ -31,7 +31,7 @@ class Term(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class LastHeard(msgspec.Struct, frozen=True, kw_only=True):
-    """The latest mark that the leader has received from a peer."""
+    """The latest nonce (``mark``) that the leader has received from a peer."""
 
     peer: Name
     mark: Correlation
@@ -81,13 +81,14 @@ class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     team, for example for repair; it stops, and the team plans without it and raises no alarm about it. ``meet``: the
     team builds its chain to ``place`` and waits there for the person, then follows the person as usual. ``go_on``: take
     back the last order. ``close``: the team treats ``area`` as a wall. ``open``: the team takes all corrections out of
-    the map that block a part of ``area``; if there are none, it treats the plan's walls in ``area`` as floor. These two
-    change the map, and are not listed among the instructions. Four orders are for a person of a crew, whom ``agent``
-    names. ``prefer``: if the robots are too few, the team keeps this person before the others. ``mayday``: the same,
-    and before all who are preferred; the team gives it by itself when the person calls for help. ``leave``: the person
-    has left, and the team neither follows nor searches. ``go_on``: take back all three. ``free``, for a silent robot
-    that steers itself: as ``leave``, and it has been taken off the floor, so others may drive where it was. The order
-    becomes a ``leave`` when a message from the robot arrives again."""
+    the map that block a part of ``area``; if there are none, it treats the floor plan's walls in ``area`` as floor.
+    ``close`` and ``open`` change the map, and are not listed among the instructions. Four orders are for a person of a
+    crew, whom ``agent`` names. ``prefer``: if the robots are too few, the team keeps contact with this person first.
+    ``mayday``: this person ranks even above those with ``prefer``; the team gives this order by itself when the person
+    calls for help. ``leave``: the person has left, and the team neither follows nor searches. ``go_on``: take back
+    ``prefer``, ``mayday`` and ``leave``. ``free``, for a silent robot that steers itself: the robot leaves the team and
+    has been carried away, so others may drive where it was. The order becomes a ``leave`` when a message from the robot
+    arrives again."""
     robot: Name | None = None
     """The robot that the order is for; null: the whole team."""
     place: Point | None = None

@@ -14,13 +14,13 @@ MOST_TILES: Final = 64
 """Of one revision, and of one observation."""
 
 AreaKind: TypeAlias = Literal["obstacle", "thin", "blocked", "closed", "floor", "opened", "doubted", "seen_through"]
-"""What an area is. ``obstacle``: scanners have seen an object or a shut door; it stops wheels and sight. ``thin``: they
-have seen something as thin as the leg of a table; it stops only wheels. ``blocked``: a robot without a scanner could
-not drive on; it stops only wheels. ``closed``: an operator has closed it to wheels and sight. ``floor``: scanners have
-seen floor where the plan has a wall or unexplored space; in a wall it is free only for sight. ``opened``: an operator
-has made it floor for wheels and sight. ``doubted``: the plan's walls in it do not bound the feasible set any more.
-``seen_through``: it surrounds ``floor`` in a wall, and asks an operator whether robots may drive there; it has at most
-64 vertices, and changes no floor."""
+"""What an area is. ``obstacle``: scanners have seen an object or a shut door; it stops robots and sight. ``thin``: they
+have seen something as thin as the leg of a table; it stops only robots. ``blocked``: a robot without a scanner could
+not drive on; it stops only robots. ``closed``: an operator has closed it to robots and sight. ``floor``: scanners have
+seen floor where the floor plan has a wall or unexplored space; in a wall it is free only for sight. ``opened``: an
+operator has made it free space for robots and sight. ``doubted``: the floor plan's walls in it do not bound the
+feasible set any more. ``seen_through``: it surrounds ``floor`` in a wall, and asks an operator whether robots may drive
+there; it has at most 64 vertices, and changes no floor."""
 
 AreaRing: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=2000)]
 """The vertices of a polygon, in order. The first vertex is not repeated at the end."""
@@ -30,7 +30,7 @@ TileNumber: TypeAlias = Annotated[int, msgspec.Meta(ge=-(10**7), le=10**7)]
 
 
 class MapArea(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """An area in which the building differs from its plan."""
+    """An area in which the building differs from its floor plan."""
 
     kind: AreaKind
     outline: AreaRing
@@ -45,9 +45,9 @@ class MapArea(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 class MapCorrections(MessageBody, frozen=True, kw_only=True, tag="map_corrections"):
     """All that the team has found to differ from ``map``.
 
-    The floor is that of ``map``, together with the areas of the kinds ``floor`` and ``opened``, less those that stop
-    sight. Robots drive in the plan's walls only within ``opened``. If two peers publish this message, use the one with
-    the higher revision.
+    The free space is that of ``map``, together with the areas of the kinds ``floor`` and ``opened``, less those that
+    stop sight. Robots drive in the floor plan's walls only within ``opened``. If two peers publish this message, use
+    the one with the higher revision.
     """
 
     traffic = Traffic(
@@ -83,21 +83,21 @@ class ScannedTile(msgspec.Struct, frozen=True, kw_only=True):
 
     column: TileNumber
     row: TileNumber
-    """The tile begins at x = 1.6 m times ``column``, and y = 1.6 m times ``row``. In a building, tiles are for
-    peers: that x is greater by 1009 m for each layer."""
+    """The tile begins at x = 1.6 m times ``column``, and y = 1.6 m times ``row``. In a building, tiles use the peers'
+    internal coordinates, in which x is greater by 1009 m for each layer."""
     cells: Annotated[bytes, msgspec.Meta(max_length=1100)]
     """One byte for each cell, column by column, compressed with zlib. 0: unknown, 1: free, 2: occupied."""
 
 
 class MapObservation(MessageBody, frozen=True, kw_only=True, omit_defaults=True, tag="map_observation"):
-    """Where a robot's sensors contradict the map. The robot repeats it until a revision agrees with them."""
+    """Where a robot's sensors contradict the map. The robot repeats it until a revision of the map agrees."""
 
     traffic = Traffic(
         Urgency.REPORTS, Audience.VOTERS, "robots", "while their sensors contradict the map, at most 2.5 times a second"
     )
 
     revision: MapRevision
-    """The revision that is contradicted."""
+    """The revision of the map that the sensors contradict."""
     tiles: Annotated[tuple[ScannedTile, ...], msgspec.Meta(max_length=MOST_TILES)] = ()
     blocked: tuple[Point, Vector] | None = None
     """Where a robot without a scanner was stopped, and the velocity at which it wanted to drive on."""

@@ -85,7 +85,7 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
 
 
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):
-    """State of a robot or the base station. Sent at ``control_hz``, and when its progress changes."""
+    """State of a robot or the base station. It is sent at ``control_hz``, and when the field ``progress`` changes."""
 
     traffic = Traffic(
         Urgency.DRIVING, Audience.CLOSE, "base station, robots", "at `control_hz`, and with every change of progress",
@@ -105,10 +105,10 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """The path that the robot has travelled, latest position first. Without a leader, the robot may retreat along it.
     Included about once a second, and null otherwise."""
     obeying: Authority | None = None
-    """The latest order that the sender has received."""
+    """The latest order of the leader that the sender has received."""
     progress: Progress | None = None
-    """The robot's progress in the stages that it has accepted; null if it has accepted none. A robot that steers itself
-    has no stages, so this is always null: ``obeying`` and ``driving`` say what it does."""
+    """The robot's progress in the stages of the team's joint motion that it has accepted; null if it has accepted none.
+    A robot that steers itself has no stages, so this is always null: ``obeying`` and ``driving`` say what it does."""
     refusing: Text = ""
     """Why the robot refuses the motion in the current order. It then continues its previous motion, as far as that was
     released. Empty if the robot accepts the motion, or has not checked it yet. Always empty for a robot that steers
@@ -139,7 +139,7 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
-    """State and route of a person who announces them. Sent at ``control_hz``."""
+    """State and route of a person who announces them. It is sent at ``control_hz``."""
 
     traffic = Traffic(
         Urgency.DRIVING, Audience.VOTERS, "a person who announces a route", "at `control_hz`", others_s=1.0,
@@ -185,7 +185,7 @@ class Progress(msgspec.Struct, frozen=True, kw_only=True):
     epoch: Count
     """Epoch of the order that the robot has accepted."""
     plan: Count
-    """Number of the plan that the robot has accepted."""
+    """Number of the motion plan that the robot has accepted."""
     revision: Count
     """Revision that the robot has accepted. It knows the stages of this revision only."""
     finished: Count
@@ -222,7 +222,8 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
 
     In a team whose robots steer themselves, this only shows the paths that the leader expects. Each path is one
     unscheduled stage, ``plan`` and ``revision`` are 0, ``released`` is -1, and ``connection`` is ``none``. The paths
-    change from order to order, no robot reads them, and they certify nothing. The rest is about motion in stages.
+    change from order to order, no robot reads them, and they certify nothing. The following rules apply to motion in
+    stages.
 
     A robot begins stage n + 2 only after all scheduled members have finished stage n. It may begin earlier if it stays
     clear of the members that lag behind, and the network stays connected meanwhile.
@@ -232,9 +233,9 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     """
 
     plan: Count
-    """Number of the plan in this epoch. It increases each time that motion starts anew after a hold."""
+    """Number of the motion plan in this epoch. It increases each time that motion starts anew after a hold."""
     revision: Count
-    """Increases within a plan with every change of its stages."""
+    """Increases within a motion plan with every change of its stages."""
     first_stage: Count
     """Number of the first stage in this message. All members have finished the stages before."""
     released: Annotated[int, msgspec.Meta(ge=-1, le=2**53 - 1)]
@@ -313,8 +314,8 @@ class ChainReason(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     meets: bool = False
     """True if the chain leads to a meeting point that an operator has ordered, and ends there."""
     searches: bool = False
-    """True if robots search for a person who is out of sight. All robots search if the plan has no links; otherwise the
-    relays stay."""
+    """True if robots search for a person who is out of sight. All robots search if the leader's plan has no links;
+    otherwise the relays stay."""
     bidder: Name | None = None
     """The peer that offered the chain in an auction; null: the leader found it."""
     added: tuple[Name, Name] | None = None
@@ -326,13 +327,13 @@ class ChainReason(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
 
 
 class Branch(msgspec.Struct, frozen=True, kw_only=True):
-    """What a plan does for one person of a crew."""
+    """What the leader's plan does for one person of a crew."""
 
     agent: Name
     state: Literal["kept", "at_risk", "given_up", "sought"]
-    """``kept``: robots follow the person. ``at_risk``: they do, but will be too few if everybody walks on as expected.
-    ``given_up``: the robots are too few, and keep persons of higher priority. ``sought``: robots search for the
-    person."""
+    """``kept``: robots follow the person. ``at_risk``: robots follow the person, but will be too few if everybody walks
+    on as expected. ``given_up``: the robots are too few, and serve persons of higher priority. ``sought``: robots
+    search for the person."""
     robots: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """The robots that serve this person, as relays or as spares. A robot between the base station and a fork of the
     tree serves several persons."""
@@ -353,13 +354,13 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     """Links of the chain, from the base station via relays and routers to the person. The last link is missing if there
     are too few robots. For a crew they form a tree, and each link comes after the one that leads to its first end."""
     cost: float
-    """Virtual cost of the chain's links (thesis eq. 25–26); 0 without a chain."""
+    """The sum of the planner's weights of the chain's links (thesis eq. 25–26); 0 without a chain."""
     total_cost_m: float | None = None
     """The cost that the leader minimised, in metres: the relays' driving plus the cost of the links; null without a
     chain."""
     lower_bound_m: float | None = None
-    """Lower bound on the cost of every chain that sees as much as ``why`` states. It equals ``total_cost_m`` if this
-    chain is proven optimal."""
+    """Lower bound on the cost of every chain whose end sees as many of the person's positions as ``why`` states. It
+    equals ``total_cost_m`` if this chain is proven optimal."""
     relays_needed: Count
     """Minimum number of relays that connects the base station to the person; also 0 if no chain can reach the
     person."""
@@ -443,10 +444,10 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     reason: Text
     """``why`` in words: why this decision replaced the previous one."""
     motion: OrderedMotion | None = None
-    """The paths to the goals; null: all robots stand still. Robots that steer themselves drive on ``tasks``, and this
-    shows only what the leader expects of them. No robot drives on ``placements`` alone."""
+    """The paths to the goals; null: all robots stand still. Robots that steer themselves follow ``tasks``, and this
+    field shows only what the leader expects of them. No robot moves because of ``placements`` alone."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
-    """The operator's orders that are in force. The plan respects them."""
+    """The operator's orders that are in force. The leader's plan respects them."""
     nodes: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()
     """All routers that robots have dropped, whether or not the chain uses them."""
     drops: Router | None = None
@@ -456,4 +457,5 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     once, while ``placements`` and ``edges`` change only when the new links are confirmed. A robot without a task stands
     still. Empty if the team drives in stages."""
     gap: Gap | None = None
-    """The gap that the tasks are to close; null if there is none. Meanwhile ``placements`` and ``edges`` stay."""
+    """The gap that the tasks are to close; null if there is none. Meanwhile ``placements`` and ``edges`` do not
+    change."""

@@ -47,13 +47,13 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     area: OrderArea | None = None
     """The vertices of a polygon, for ``close`` and ``open``."""
     keeps_walls: bool = False
-    """For ``open``: the plan's walls in the area stay, also if nothing else blocks it."""
+    """For ``open``: the floor plan's walls in the area stay, also if nothing else blocks it."""
     only_seen: bool = False
-    """For ``open``: it opens only the plan's walls that scanners see through. Obstacles, closed areas and other walls
-    stay. This answers an area of the kind ``seen_through`` in ``map_corrections``."""
+    """For ``open``: it opens only the floor plan's walls that scanners see through. Obstacles, closed areas and other
+    walls stay. This answers an area of the kind ``seen_through`` in ``map_corrections``."""
     ends: OrderIds = ()
     """For ``go_on`` and ``open``: the orders to end, as ``chain`` lists them in ``orders``. If it is empty, the voter
-    that takes the order names them, from the orders that it knows."""
+    that takes the order chooses the orders to end, from those that it knows."""
     run: Annotated[str, msgspec.Meta(max_length=64)] | None = None
     """The run that the order is for: ``team``, a hyphen, and ``epoch_unix_s`` with six decimals, both from
     ``mission.json``. Any other run refuses the order. Null: the run during which it is sent."""
@@ -71,7 +71,7 @@ class UnreadableOrder(OperatorOrder, frozen=True, kw_only=True, tag="order"):
 
 
 class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
-    """The team's reply to an ``order``. A repeated order gets a reply again, with the confirmations since.
+    """The team's reply to an ``order``. A repeated order gets a new reply, with the latest confirmations.
 
     The leader accepts an order once a majority of the team knows it, so that the order survives a change of leader.
     From then on, ``deployment`` lists the order in ``instructions``, and ``state`` shows what each robot does.
@@ -103,7 +103,7 @@ class OrderInForce(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True
     """The ids of the orders that this entry comes from. A ``go_on`` or an ``open`` that names them in ``ends`` ends
     exactly this entry."""
     unconfirmed: Voters = ()
-    """The voters that are not known to have it."""
+    """The voters that are not known to have the order."""
     area: OrderArea | None = None
     """The polygon, for ``close``."""
 
@@ -114,11 +114,11 @@ class OrderProof(msgspec.Struct, frozen=True, kw_only=True):
     operator: Name
     payload: Annotated[bytes, msgspec.Meta(max_length=MOST_SIGNED_BYTES)]
     seal: Annotated[bytes, msgspec.Meta(max_length=MOST_SIGNED_BYTES)]
-    """The attachment of that message."""
+    """The zenoh attachment of the order, which holds its signature."""
 
 
 class LedgerEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """What an order does about one subject."""
+    """The effect of an operator's order on one subject, such as a robot or the closed areas."""
 
     order: OperatorOrder
     subject: Annotated[str, msgspec.Meta(max_length=48)]
@@ -126,12 +126,12 @@ class LedgerEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     given_ms: Count
     """When the order was given, in milliseconds since 1970. It can end only earlier orders."""
     ends: OrderIds = ()
-    """The orders about this subject that it ends."""
+    """The earlier orders about the same subject that this order cancels."""
     done: bool = False
     """True for ``meet``: the person has come. For ``free``: the robot is back. For ``close`` and ``open``: a majority
     has had a revision of the map with this order."""
     blocked: bool = False
-    """For ``open``: a closed area or an obstacle blocked the area when the order was given, so the plan's walls
+    """For ``open``: a closed area or an obstacle blocked the area when the order was given, so the floor plan's walls
     stay."""
     proof: OrderProof | None = None
     """The operator's signed order. Null in a team without credentials, and for the ``mayday`` or ``leave`` of a person
@@ -149,9 +149,9 @@ class LedgerReport(MessageBody, frozen=True, kw_only=True, omit_defaults=True, t
     digest: Checksum
     """The checksum of all entries of the sender."""
     stored: bool = True
-    """Whether the sender has all these entries on disk."""
+    """Whether the sender has all its ledger's entries on disk."""
     mapped: bool = True
-    """Whether the sender's driving and planning already avoid the areas that these entries close."""
+    """Whether the sender's driving and planning already avoid the areas that the orders in its ledger close."""
     marks: Annotated[tuple[Checksum, ...], msgspec.Meta(max_length=4096)] | None = None
     """The checksum of each entry, if the sender has received another digest. The others then send what it lacks."""
     awaits: Voters = ()

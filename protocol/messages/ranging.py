@@ -80,7 +80,7 @@ class TagRange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TagRanges(MessageBody, frozen=True, kw_only=True, tag="tag_ranges"):
-    """The newest ranges of the sender's tag, with ``ranging.at_tag``. Each peer shares its range in ``ranges``."""
+    """With ``ranging.at_tag``: the newest ranges of a person's tag. Each peer republishes its own in ``ranges``."""
 
     traffic = Traffic(
         Urgency.RANGING, Audience.VOTERS, "a person", "at `ranging.rate_hz`, if the tag measures the ranges"
@@ -100,17 +100,17 @@ class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
     )  # fmt: skip
 
     epoch: Count
-    """Epoch of the leader that has chosen them."""
+    """Epoch of the leader that has chosen the radios."""
     radios: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=MOST_TAG_RANGES)]
-    """The names of their peers, the most important first."""
+    """The names of the peers that carry these radios, the most important first."""
     valid_for_s: Seconds
-    """After this time the person's peer chooses by itself, unless the message has been repeated."""
+    """After this time the person's peer chooses the radios by itself, unless the message has been repeated."""
     agent: Name = "agent"
     """The person who wears the tag."""
 
 
 class AirPressure(MessageBody, frozen=True, kw_only=True, tag="pressure"):
-    """What the barometer of a person or of the base station reads. Their difference tells the person's storey."""
+    """What the barometer of a person or of the base station reads. The difference gives the person's storey."""
 
     traffic = Traffic(
         Urgency.RANGING, Audience.VOTERS, "a person with a barometer, and the base station",
@@ -179,7 +179,7 @@ class HeardRanges(msgspec.Struct, frozen=True, kw_only=True):
     owner: Name
     start: Count
     below: Count
-    """The peer has all ranges with lower numbers."""
+    """The peer has all ranges with lower numbers than this one."""
     beyond: Annotated[tuple[Count, ...], msgspec.Meta(max_length=256)] = ()
     """The peer also has the ranges with these numbers."""
 
@@ -203,8 +203,8 @@ class ConvexPiece(msgspec.Struct, frozen=True, kw_only=True):
     """A convex part of the feasible set."""
 
     corners: Annotated[tuple[Vector, ...], msgspec.Meta(min_length=3, max_length=16)]
-    """The vertices, counter-clockwise, relative to the set's origin. In a building they are for peers: x is greater by
-    1009 m for each layer beyond the origin's."""
+    """The vertices, counter-clockwise, relative to the feasible set's origin. In a building they use the peers'
+    internal coordinates, in which x is greater by 1009 m for each layer beyond the origin's."""
     checked_m: Extent
     """Width of the piece when it was last intersected with all stored rings."""
 
@@ -213,7 +213,7 @@ class Ring(msgspec.Struct, frozen=True, kw_only=True):
     """The positions that agree with one range: the annulus between two circles."""
 
     center: Vector
-    """Relative to the set's origin, as the corners of a piece are."""
+    """Relative to the feasible set's origin, as the corners of a piece are."""
     inner_m: Coordinate
     """Radius of the inner circle; negative: there is none."""
     outer_m: Extent
@@ -242,8 +242,8 @@ class SharedError(msgspec.Struct, frozen=True, kw_only=True):
     time_s: float
     """Time of the filter's last range."""
     mean: Annotated[tuple[Real, ...], msgspec.Meta(min_length=6, max_length=6)]
-    """The person's position and velocity, and the ranges' common offset and relative scale error. In a building it is
-    for peers: x is greater by 1009 m for each layer."""
+    """The person's position and velocity, and the ranges' common offset and relative scale error. In a building it uses
+    the peers' internal coordinates, in which x is greater by 1009 m for each layer."""
     covariance: Annotated[tuple[Real, ...], msgspec.Meta(min_length=36, max_length=36)]
     """The 6 by 6 covariance matrix, row by row."""
     scatter_m2: Extent
@@ -296,9 +296,10 @@ class OneSidedRegion(msgspec.Struct, frozen=True, kw_only=True):
     ]
     """Each polygon is its outline followed by those of its holes, in the map frame."""
     misfits: Annotated[int, msgspec.Meta(ge=0, le=0xFFFF)] = 0
-    """One bit for each of the latest ranges, the newest lowest: 1 if the range was too long for all of the set."""
+    """One bit for each of the latest ranges, the newest lowest: 1 if the range was too long for all of the feasible
+    set."""
     restarts: Count = 0
-    """How often the set has begun again."""
+    """How often the feasible set has been reset."""
 
 
 class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
@@ -313,28 +314,29 @@ class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
     )  # fmt: skip
 
     time_s: float
-    """Time of the last range in the set. The next three fields identify that range."""
+    """Time of the last range in the feasible set. ``owner``, ``start`` and ``number`` identify that range."""
     owner: Name
     start: Count
     number: Count
     heard: Annotated[tuple[HeardRanges, ...], msgspec.Meta(max_length=256)]
-    """The ranges that are in the set, or are too old to be added."""
+    """The ranges that are in the feasible set, or are too old to be added."""
     fingerprint: Count
-    """Checksum of all ranges in the set."""
+    """Checksum of all ranges in the feasible set."""
     origin: Point
     pieces: Annotated[tuple[ConvexPiece, ...], msgspec.Meta(min_length=1, max_length=512)]
     """The feasible set is the union of these pieces."""
     rings: Annotated[tuple[Ring, ...], msgspec.Meta(max_length=64)]
-    """Rings of the latest ranges. The set is intersected with them again as it shrinks."""
+    """The annulus of each of the latest ranges. The feasible set is intersected with them again as it shrinks."""
     rejections: Count
-    """Number of consecutive latest ranges that contradicted the set."""
+    """Number of consecutive latest ranges that contradicted the feasible set."""
     anchor: Point | None = None
-    """Where the last range was measured; null if that range contradicted the set."""
+    """Where the last range was measured; null if that range contradicted the feasible set."""
     slack_m: Extent = 0.0
     """The person is within this distance of the region that is visible from the anchor."""
     known: KnownRadios | None = None
-    """What the ranges in the set have shown about the radios; null: nothing."""
+    """What the ranges in the feasible set have shown about the radios; null: nothing."""
     agent: Name = "agent"
-    """The person whose set this is."""
+    """The person whose feasible set this is."""
     region: OneSidedRegion | None = None
-    """With ``ranging.tag``: the person is within ``slack_m`` of this region, and ``pieces`` is a box around the set."""
+    """With ``ranging.tag``: the person is within ``slack_m`` of this region, and ``pieces`` is a box around the
+    feasible set."""

@@ -39,7 +39,7 @@ class LikelyRoom(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     name: Text
     """The name of the room or the stairs; empty for the floor outside the named rooms."""
     chance: Share
-    """How likely the person is there. It is 1 only if the region touches no other place."""
+    """How likely the person is there. It is 1 only if the person's estimated region touches no other place."""
     storey: Text = ""
     """The name of its storey; empty for stairs, and on a single floor."""
     is_flight: bool = False
@@ -59,26 +59,27 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     agent: Name
     """The person's peer name."""
     center: Point | None = None
-    """The centre of the region, or the position that the person announces; null: nothing is known yet. With
-    ``ranging.tag`` it is the likeliest position in the region. The person may be anywhere in the region, and so in
-    another room."""
+    """The centre of the region in which the person may be, or the position that the person announces; null: nothing is
+    known yet. With ``ranging.tag`` it is the likeliest position in the region. The person may be anywhere in the
+    region, and so in another room."""
     area_m2: Extent = 0.0
-    """Area of the region; 0 for a person who announces a position."""
+    """Area of the region in which the person may be; 0 for a person who announces a position."""
     outline: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=1000)] = ()
-    """Borders of the region's parts and of their holes. A hole lies within a part."""
+    """The outlines of each part of the region in which the person may be, and of its holes. A hole lies within a
+    part."""
     age_s: Seconds | None = None
     """Time since the last range to the person, or the person's last announcement. The region has grown since then."""
     rooms: Annotated[tuple[Text, ...], msgspec.Meta(max_length=2001)] = ()
-    """The names of all rooms that the region touches, the likeliest first. An empty name at the end stands
-    for floor outside the named rooms. The list is empty if the region touches no named room."""
+    """The names of all rooms that the person's estimated region touches, the likeliest first. An empty name at the end
+    stands for floor outside the named rooms. The list is empty if the region touches no named room."""
     storeys: Annotated[tuple[Text, ...], msgspec.Meta(max_length=10)] = ()
     """In a building, the names of the storeys on which the person may be; the first is that of ``center``. The team is
-    sure if there is one. A flight of stairs counts for the storey at its nearer end."""
+    sure if the list has only one name. A flight of stairs counts for the storey at its nearer end."""
     likely: Annotated[tuple[LikelyRoom, ...], msgspec.Meta(max_length=MOST_LIKELY)] = ()
     """The rooms or stairs where the person most probably is, the likeliest first. The list is empty if the region is on
     a single floor, and touches no named room."""
     within_m: Extent | None = None
-    """The whole region is at most this far from ``center``, as seen from above."""
+    """The whole region in which the person may be is at most this far from ``center``, as seen from above."""
     text: Text = ""
     """The estimate in words, such as "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last
     range 2 s ago." """
@@ -143,7 +144,7 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     )  # fmt: skip
 
     epoch: Count
-    """As in ``estimate``."""
+    """The latest leader epoch that the sender knows."""
     leader: Name | None
     """The elected leader; null: the base station's partition has none. Another partition may have one."""
     holds: bool | None
@@ -163,7 +164,8 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     last_place_s: Seconds | None = None
     """The age of ``last_place``."""
     last_within_m: Extent | None = None
-    """The person was then at most this far from ``last_place``; 0 for a person who announces a position."""
+    """At the last range or announcement, the person was at most this far from ``last_place``; 0 for a person who
+    announces a position."""
     text: Text
     """The state of the chain in words."""
     persons: Annotated[tuple[PersonContact, ...], msgspec.Meta(max_length=8)] = ()
@@ -235,7 +237,7 @@ class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):
     )  # fmt: skip
 
     epoch: Count
-    """As in ``estimate``."""
+    """The latest leader epoch that the sender knows."""
     alarms: Annotated[tuple[Alarm, ...], msgspec.Meta(max_length=128)]
     """The active alarms: maydays, and then the others, each the newest first."""
     over: Annotated[tuple[Alarm, ...], msgspec.Meta(max_length=128)] = ()
@@ -246,7 +248,8 @@ class MapRoom(msgspec.Struct, frozen=True, kw_only=True):
     """A room that has a name."""
 
     name: Text
-    """Comes from a user or a map file, so show it as plain text. Several rooms may have the same name."""
+    """The room's name. It comes from a user or a map file, so show it as plain text. Several rooms may have the same
+    name."""
     outline: Outline
 
 
@@ -262,7 +265,7 @@ class MapFlight(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """Stairs or a ramp from one storey up to another."""
 
     path: Annotated[tuple[Point, ...], msgspec.Meta(min_length=2, max_length=6)]
-    """Their middle line, from the lowest step over any turns to the highest, in the flight's own layer."""
+    """The centre line of the stairs, from the lowest step over any turns to the highest, in the flight's own layer."""
     foot: Count
     """The layer of the lower storey."""
     head: Count
@@ -279,7 +282,7 @@ class MapLift(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     outline: Outline
     """The cabin with its doorway, on the first of its storeys. It has the same x and y on the others."""
     storeys: Annotated[tuple[Count, ...], msgspec.Meta(min_length=1, max_length=10)]
-    """The layers of the storeys at which it stops."""
+    """The layers of the storeys at which the lift stops."""
     kind: Literal["lift", "escalator", "spiral stairs", "closed stairs"] = "lift"
 
 
@@ -329,7 +332,7 @@ class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     unexplored: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
     """Regions next to the free space that no robot has scanned."""
     unexplored_holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
-    """Known floor and walls that lie within these regions."""
+    """Known floor and walls that lie within the regions of ``unexplored``."""
     rooms: Annotated[tuple[MapRoom, ...], msgspec.Meta(max_length=2000)] = ()
     """The rooms that have names. Where rooms overlap, the smallest one counts."""
     building: MapBuilding | None = None

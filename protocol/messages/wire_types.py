@@ -26,7 +26,7 @@ Coordinate: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e7, le=1e7)]
 
 Layer: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MOST_LAYERS - 1)]
 """A storey or a flight of stairs. The storeys count from 0 in the order in which they are listed, and the flights
-follow in theirs."""
+of stairs come after them."""
 
 Point: TypeAlias = Annotated[tuple[Coordinate, Coordinate], InLayers(2)]
 """A position (x, y) in metres, in the map frame. In a building that is the frame which all storeys share, and a
@@ -81,7 +81,7 @@ numbers."""
 
 MapRevision: TypeAlias = tuple[Count, Count]
 """Number of a revision of the map: the epoch of the leader that made it, and a count. Later revisions have higher
-numbers. [0, 0] is the plan itself."""
+numbers. [0, 0] is the uncorrected floor plan."""
 
 LinkVerdict: TypeAlias = Literal["sees", "will", "refuses"]
 """Verdict of one end of a link. ``sees``: it sees the other end now. ``will``: it will see the other end from the

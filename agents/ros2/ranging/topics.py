@@ -39,17 +39,17 @@ class RangeTable(msgspec.Struct, forbid_unknown_fields=True):
     type: str = "sensor_msgs/Range"
     """The message type."""
     definition: str = ""
-    """What ``ros2 interface show`` prints for that type. Copy it exactly, because a wrong definition can give wrong
-    ranges."""
+    """What ``ros2 interface show`` prints for the message type. Copy it exactly, because a wrong definition can give
+    wrong ranges."""
     field: str = "range"
     """The field with the distance."""
     unit: str = "m"
-    """The unit of that field: ``"m"``, ``"cm"`` or ``"mm"``."""
+    """The unit of the distance: ``"m"``, ``"cm"`` or ``"mm"``."""
     bound_m: Annotated[float, msgspec.Meta(gt=0.0, le=100.0)] = 0.2
     """The greatest error of a range."""
     height_m: _Height | dict[str, _Height] = 0.0
-    """The target's height above the robot's radio, for all targets or by name. With it, ranges are distances in
-    space (docs/estimation.md#heights)."""
+    """The target's height above the robot's radio, for all targets or by name. With it, ranges are 3D distances
+    (docs/estimation.md#heights)."""
     at: tuple[_Offset, _Offset] = (0.0, 0.0)
     """The radio's position on the robot: metres ahead and to the left."""
     antenna_m: Annotated[float, msgspec.Meta(ge=0.0, le=30.0)] = USUAL_ANTENNA_M

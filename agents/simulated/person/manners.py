@@ -25,7 +25,7 @@ class Manners(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     turns_every_m: Spacing | None = None
     """The mean distance after which the person turns round. Default: no turns."""
     turn_back_m: Annotated[float, Meta(ge=0.5, le=100)] = 3.0
-    """How far the person then walks back, before going on to the goal."""
+    """How far the person walks back after turning round, before going on to the goal."""
     strays_m: Annotated[float, Meta(ge=0, le=10)] = 0.0
     """The person's greatest deviation from the shortest path."""
     personal_distance_m: Annotated[float, Meta(ge=0, le=1)] = 0.0

@@ -36,7 +36,7 @@ class Posture(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     at_s: Annotated[float, Meta(ge=0, le=86400)]
     """The mission time at which the posture begins."""
     posture: Literal["kneel", "crawl", "lie"]
-    """What the person does. They crawl at 0.35 m/s, and fall 1.5 m forward."""
+    """What the person does. They crawl at 0.35 m/s, and fall 1.5 m forward when they lie down."""
     for_s: Annotated[float, Meta(gt=0, le=86400)] | None = None
     """How long the posture lasts. Default: to the end."""
 

@@ -83,14 +83,14 @@ class _LinkFault(_Fault, frozen=True, kw_only=True):
     speakers: Names = ()
     """The peers whose messages the fault affects. Default: all."""
     hearers: Names = ()
-    """The peers to which these messages go. Default: all."""
+    """The peers to which the affected messages go. Default: all."""
 
 
 class Kill(_PeerFault, frozen=True, kw_only=True, tag="kill"):
     """The process is killed. After ``for_s``, a new process starts under its name, at the same position."""
 
     disk: Literal["kept", "lost"] = "kept"
-    """With ``"lost"``, the new process has forgotten its votes."""
+    """With ``"lost"``, the new process has forgotten its votes in the leader election."""
     noticed_after_s: Wait = 0.0
     """In simulations: the time until zenoh reports the peer as gone. 0 stands for a process that ends. A machine
     that loses power is noticed late, or never if its peer is back by then."""
@@ -139,13 +139,13 @@ class Delay(_LinkFault, frozen=True, kw_only=True, tag="delay"):
     least_s: Wait = 0.001
     """The shortest time that a message takes."""
     mean_s: Wait
-    """The mean of the random time."""
+    """The mean of the random part of the delay."""
     tail: Literal["uniform", "exponential", "log-normal"] = "exponential"
-    """The distribution of the random time. The log-normal one has the heaviest tail (sigma 1.5)."""
+    """The distribution of the random part of the delay. The log-normal one has the heaviest tail (sigma 1.5)."""
     spikes: Chance = 0.0
     """The share of messages that take ``spike_s`` longer."""
     spike_s: Wait = 0.0
-    """The additional time of those messages."""
+    """The additional delay of the messages that ``spikes`` selects."""
     overtaking: bool = False
     """Whether a later message can arrive earlier. Links over TCP keep the order."""
 
@@ -181,7 +181,7 @@ class Slow(_PeerFault, frozen=True, kw_only=True, tag="slow"):
     """The robot drives more slowly than its peer commands."""
 
     pace: Annotated[float, Meta(gt=0.0, lt=1.0)] = 0.1
-    """The share of the commanded speed that it drives."""
+    """The share of the commanded speed that the robot drives."""
 
 
 class Clock(_PeerFault, frozen=True, kw_only=True, tag="clock"):

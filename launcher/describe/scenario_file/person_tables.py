@@ -78,7 +78,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """The driver of a real person's tag, as ``"package.module:Class"`` (docs/drivers.md#a-tag-that-measures). It
     needs ``device``, and ``ranging.at_tag`` or ``barometer``."""
     options: dict[str, Any] = {}
-    """The options of that driver."""
+    """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
     """A line for the tag, and for each other sensor that the person carries (docs/sensors.md)."""
     heeds: bool = False
@@ -94,7 +94,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Whether the simulated person sends voice to the base station all the time (docs/radio.md#airtime). A live run
     ignores this key."""
     tag_height_m: Annotated[float, Meta(gt=0, le=3)] | None = None
-    """The height of the simulated person's tag. With it, the built-in radio measures distances in space, from 0.3 m
+    """The height of the simulated person's tag. With it, the built-in radio measures 3D distances, from 0.3 m
     above the floor (docs/estimation.md#heights). Default: that of the person's ranging sensor, or 1.7 with
     ``postures``."""
     speed_m_s: Speed = 0.5

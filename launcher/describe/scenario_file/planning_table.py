@@ -21,9 +21,10 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """Relays stand on ``"points"``, which are corners and a grid, or in convex ``"cells"``. Cells often need more
     relays. A map may have at most 6,000 cells. On a corrected map, the planner always uses points."""
     spacing_m: Metres | None = None
-    """The spacing of the grid of points. Default: one that suits the map."""
+    """The spacing of the grid of candidate positions for relays. Default: one that suits the map."""
     decomposition: Literal["inflection", "aspect"] = "inflection"
-    """The kind of cells. ``"aspect"`` makes many more cells, and sometimes saves a relay."""
+    """The kind of convex cells, with ``placements = "cells"``. ``"aspect"`` makes many more cells, and sometimes saves
+    a relay."""
     weights: Literal["normalised", "radio"] = "normalised"
     """With ``"normalised"``, the cost of a link grows a little with its length. With ``"radio"``, and always with
     ``model = "path-loss"``, a link costs its expected number of transmissions (ETX). A spare robot then moves into the
@@ -51,7 +52,8 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """With ``true``, robots drive only under an elected leader, even if all of them have scanners
     (docs/scenario.md#when-the-team-splits)."""
     period_s: Annotated[float, Meta(ge=0.05, le=86400)] = 0.5
-    """The time between two plans. The default policy skips periods in which nothing has changed."""
+    """The time between two planning cycles of the leader. The default policy skips periods in which nothing has
+    changed."""
 
 
 def misplanned(planning: Planning) -> str:

@@ -57,8 +57,8 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     routers: tuple[Point, ...] = ()
     """The positions of up to 20 fixed routers (docs/radio.md#routers)."""
     max_link_m: Annotated[float, Meta(ge=0.5, le=1e5)] | None = None
-    """The greatest length of a link, and of a simulated range. With ``"path-loss"``, the radio's own reach counts,
-    too."""
+    """The greatest length of a link, and of a simulated range. With ``"path-loss"``, the radio's own reach limits a
+    link, too."""
     learned: LearnedRadio | None = None
     """A file with what an earlier mission has learned of the building (docs/radio.md#the-team-learns-its-building). It
     needs ``links = "radio"``.

@@ -24,14 +24,14 @@ class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
     """With ``"building"``, ranges behave like published ultra-wideband ranges (docs/simulation.md#simulated-ranges).
     Of the other keys, only ``bias_m``, ``scale`` and ``unplugged_s`` may be given then."""
     noise_m: Annotated[float, Meta(ge=0, le=100)] | None = None
-    """The largest error of a range, besides the errors below. It may exceed ``ranging.bound_m``. Default: as in
-    ``[ranging]``."""
+    """The largest error of a range, besides bias, scale, walls and outliers. It may exceed ``ranging.bound_m``.
+    Default: as in ``[ranging]``."""
     bias_m: Readings = 0.0
     """By how much ranges read too long: one number, or a table as in ``[ranging]``."""
     scale: Readings = 1.0
     """Measured metres per true metre, from 0.5 to 2: one number, or a table."""
     through_walls: bool = False
-    """Whether the radios answer through walls."""
+    """Whether the radios measure ranges through walls."""
     wall_m: Annotated[float, Meta(ge=0, le=100)] = 0.0
     """By how much ranges through walls read too long."""
     outliers: Annotated[float, Meta(ge=0, le=0.5)] = 0.0
@@ -61,8 +61,8 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     through_walls: bool = False
     """Whether the radios are known to range through walls, so that a range does not prove a line of sight."""
     needs_sight: bool = False
-    """Whether walls are known to stop the radios, which shrinks the estimate. A team without drivers also assumes
-    this if ``radio.model`` is ``"sight"``."""
+    """Whether walls are known to stop the radios, which shrinks the region in which the person may be. A team without
+    drivers also assumes this if ``radio.model`` is ``"sight"``."""
     outliers: Annotated[float, Meta(ge=0, le=0.4)] = 0.05
     """The share of ranges whose error may exceed ``bound_m``. If more ranges do, the team treats the bound as wrong."""
     bias_m: Readings = 0.0
@@ -72,8 +72,8 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Measured metres per true metre, from 0.5 to 2: one number, or a table as for ``bias_m``."""
     tag: Tag | None = None
     """Where the persons wear their tags. Ranges then pass walls, and may read far too long
-    (docs/estimation.md#a-worn-tag). It excludes ``needs_sight`` and ``outliers``. ``sightline check`` warns if a
-    real person has none."""
+    (docs/estimation.md#a-worn-tag). This key cannot be combined with ``needs_sight`` and ``outliers``. ``sightline
+    check`` warns if a real person has no ``tag``."""
     at_tag: bool = False
     """Whether the tag measures the ranges, and the person's peer passes them on
     (docs/estimation.md#ranges-at-the-tag). It needs ``tag``."""

@@ -55,10 +55,11 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     driver: str | None = None
     """This robot's driver. Default: ``robots.driver``."""
     options: dict[str, Any] = {}
-    """The options of its driver. They take precedence over ``robots.options``, which count only if the driver is the
-    same."""
+    """The options of this robot's driver. They take precedence over ``robots.options``, which count only if the driver
+    is the same."""
     sensors: dict[str, Any] = {}
-    """Its sensors. These keys take precedence over those of ``robots.sensors``, and ``false`` removes a sensor."""
+    """This robot's sensors. These keys take precedence over those of ``robots.sensors``, and ``false`` removes a
+    sensor."""
     profile: ProfileName | None = None
     speed_m_s: Speed | None = None
     radius_m: Metres | None = None
@@ -139,7 +140,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """
     body: Literal["disc", "differential"] | None = None
     """The body of a simulated robot. A ``"disc"`` turns and stops at once. A ``"differential"`` drive keeps the
-    limits below. Default: ``"disc"``, or ``"differential"`` with drivers or a simulator."""
+    limits on acceleration and turning in this table. Default: ``"disc"``, or ``"differential"`` with drivers or a
+    simulator."""
     slip: Slip = 0.0
     """The largest slip ratio of simulated wheels."""
     scanner: bool = False
@@ -160,7 +162,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     driver: str | None = None
     """The driver that moves your robots: ``"ros2"``, ``"zenoh"`` or ``"package.module:Class"`` (docs/drivers.md)."""
     options: dict[str, Any] = {}
-    """The options of that driver."""
+    """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
     """A line for each sensor of a robot (docs/sensors.md)."""
     latency_s: Latency | None = None

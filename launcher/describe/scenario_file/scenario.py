@@ -77,7 +77,7 @@ class Base(_Table, frozen=True, kw_only=True):
     driver: str | None = None
     """The driver of the base station's ranging radio (docs/drivers.md#a-real-person)."""
     options: dict[str, Any] = {}
-    """The options of that driver."""
+    """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
     """A line for each sensor of the base station (docs/sensors.md)."""
 
@@ -107,8 +107,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     """With ``[agents.NAME]``: the first of them."""
     robots: Robots
     map_tolerance_m: Metres | None = None
-    """How far the outline of an occupancy grid may deviate from its walls. A coarser outline plans faster. Keep it
-    well below the robots' radius. Default: two cells."""
+    """How far the outline of an occupancy grid may deviate from its walls. A coarser outline makes planning faster.
+    Keep it well below the robots' radius. Default: two cells."""
     name: str = ""
     """The team's name: up to 32 lower-case letters, digits and ``_``, beginning with a letter. Default: the file's
     name."""

@@ -20,7 +20,7 @@ class StoreyTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
     map: str
     """The map of this storey, in the frame that all storeys share."""
     elevation_m: Annotated[float, Meta(ge=-1e4, le=1e4)] | None = None
-    """The height of its floor. Default: 3.5 above the storey before it, and 0 for the first."""
+    """The height of the storey's floor. Default: 3.5 above the storey before it, and 0 for the first."""
 
 
 def with_storeys(raw: dict[str, Any], names_in_map: Callable[[], Sequence[str]]) -> dict[str, Any]:

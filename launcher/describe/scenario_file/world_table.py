@@ -43,8 +43,8 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     stops_sight: bool = True
     """With ``false``, radio and ranges pass through the obstacle. It always stops robots and people."""
     stops_scans: bool = True
-    """With ``false``, the rays of scanners pass through the obstacle. Set both keys to ``false`` for a stairwell or
-    clear glass."""
+    """With ``false``, the rays of scanners pass through the obstacle. Set this key and ``stops_sight`` to ``false`` for
+    a stairwell or clear glass."""
     loss_db: Loss | None = None
     """With ``"path-loss"``: the loss of a link that passes the obstacle, such as 25 for a steel door. Default: that of
     a wall."""
@@ -106,7 +106,7 @@ class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     simulator: str | None = None
     """An external simulator: ``"mujoco"`` or ``"package.module:Class"`` (docs/simulation.md#another-simulator)."""
     options: dict[str, Any] = {}
-    """The options of that simulator."""
+    """The options of the external simulator."""
 
 
 def misbuilt(world: TrueWorld) -> str:

@@ -25,19 +25,19 @@ ROOM_M2: Final = 2.0
 
 
 def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Path, anchor: Point | None = None) -> None:
-    """Write a plan with its corrections. Doubts about walls are not saved.
+    """Write a floor plan with its corrections. Doubts about walls are not saved.
 
     The scanners of the next team turn unexplored space into floor. So closed areas are saved as walls, and so are the
-    plan's walls that were seen through, unless an operator has opened them. A building is saved with all its
+    floor plan's walls that were seen through, unless an operator has opened them. A building is saved with all its
     storeys, stairs and lifts, but without the corrections on its flights.
 
     Args:
         plan: the map that the team was given.
-        corrections: one revision.
+        corrections: one revision of the team's corrections to the map.
         path: ``.json`` for the project's own format. ``.yaml`` or ``.yml`` for an occupancy grid, whose image is
             written beside it as ``.pgm``.
-        anchor: metres, map frame. The own format holds one connected floor: the part with this position, or else the
-            largest.
+        anchor: metres, map frame. The ``.json`` format holds one connected floor: the part with this position, or else
+            the largest.
 
     Raises:
         ScenarioFault: the path has another suffix, a building is to be a grid, or the corrections leave no floor.

@@ -113,7 +113,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     duration_s: float
     first_deployment_s: float | None
     whole_run: Shares
+    """Shares of the mission's time, from 0 to 1. ``chain_connected`` is the share in contact."""
     since_first_deployment: Shares | None
+    """The shares of time as in ``whole_run``, counted from when the robots got their first goals."""
     found_s: float | None = None
     """When somebody of the team saw the person first, or a router that was joined to it. None: never, or unknown."""
     since_found: Shares | None = None
@@ -122,7 +124,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """When the chain joined person and base station first. None: never, or unknown."""
     chain_breaks: tuple[ChainBreak, ...] | None = ()
     """Why the chain broke, each time after it had been made; in a crew, once for each person who lost contact. None:
-    unknown, as above."""
+    unknown, because the person is real."""
     two_ways: float | None = None
     """Share of the time in which the chain would have outlived the loss of any one relay. None: unknown, or the mission
     did not ask for it."""
@@ -205,11 +207,11 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     leading_faults: tuple[str, ...] | None
     """Violated rules of leading; None for a simulation, which is checked while it runs."""
     failures: tuple[str, ...]
-    """What must not happen and did, a sentence each."""
+    """One sentence for each violation that fails the mission, such as a collision of two robots."""
     noted_failures: tuple[str, ...] = ()
     """The same for rules that did not hold yet when the run was recorded. They do not fail it."""
     setbacks: tuple[Setback, ...] = ()
-    """What went badly without being a failure, the worst first."""
+    """The serious incidents that do not fail the mission, the worst first."""
     warning_kinds: tuple[WarningKind, ...] = ()
     warnings: int
     """Events that peers logged as warnings. An event that several peers logged counts once, also among the errors."""

@@ -56,14 +56,14 @@ def send_goal(
     """Ask a simulated person to go somewhere, repeatedly until it answers.
 
     Args:
-        mission: the mission that the team runs.
+        mission: the mission that the team runs, from ``read_mission``.
         goal: where to go.
         clock: seconds since 1970 by the team's clock.
         agent: the person of a crew who is to go; None: the first person.
         building: in whose plane the goal is; None for a single floor, or for the storey that is listed first.
 
     Raises:
-        KeyFault: the team has keys, and none here is for the launcher.
+        KeyFault: the team has credentials, and none here is for the launcher.
         ScenarioFault: there is no such simulated person, the team does not run, or the person does not answer
             within :data:`ANSWER_WITHIN_S`.
     """
@@ -98,16 +98,16 @@ def send_order(
     The result adds up all replies. If no leader has accepted the order, it still binds the voters in ``confirmed``.
 
     Args:
-        mission: the mission that the team runs.
-        order: what to do.
+        mission: the mission that the team runs, from ``read_mission``.
+        order: what to do, such as ``Instruction(what="hold")``.
         area: for ``close`` and ``open``: the 3 to 64 vertices of a polygon, metres, map frame.
         clock: seconds since 1970 by the team's clock.
-        keeps_walls: for ``open``: the plan's walls in the area stay.
+        keeps_walls: for ``open``: the floor plan's walls in the area stay.
         building: the building that the positions lie in; None for a single floor, or the storey that is listed first.
         progress: is called with the confirmations so far, if they take a while.
 
     Raises:
-        KeyFault: the team has keys, and none here is for the launcher.
+        KeyFault: the team has credentials, and none here is for the launcher.
         ScenarioFault: the order does not fit its schema, the team does not run, or no peer answers.
     """
     fields = {

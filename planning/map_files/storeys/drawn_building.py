@@ -50,7 +50,7 @@ class DrawnLift(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     storeys: tuple[str, ...] = ()
     """The names of the storeys at which the lift stops. Default: all."""
     kind: LiftKind = "lift"
-    """What it is. For an escalator or stairs, the outline is all that they cover."""
+    """The kind of connection. For an escalator or stairs, the outline is all that they cover."""
 
 
 class DrawnStorey(NamedTuple):
