@@ -151,6 +151,8 @@ def follow(
         ahead = mover.hits + np.subtract(mover.expected(time_s), mover.centre)
         if (is_same := is_left & find_near(hits, np.vstack([mover.hits, ahead]), STEP_M)).any():
             is_same &= np.hypot(*(hits - mover.stepped).T) < GATE_M
+            if not mover.stands:  # else a walker's track would stay on the furniture that they have brushed
+                is_same &= ~(mapped & cells.is_fixed)
         if is_same.any():
             is_left &= ~is_same
             mover.note(hits[is_same], centre_of(hits[is_same], origin), time_s, is_fresh=False, has_left=False)

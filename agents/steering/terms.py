@@ -187,10 +187,15 @@ def facing(rollouts: Rollouts) -> Floats | None:
 
 
 def near_wall(rollouts: Rollouts) -> Floats:
-    """Passing close to walls and things, and running into them. A robot asks for no more room than its route has."""
+    """Passing close to walls and things, and running into them.
+
+    A robot asks for only a little more room than its route has. That centres it in a door, and does not keep it out.
+    """
     speeds_m_s, steps = rollouts.crashes.T
-    wanted_m = min(rollouts.body.wall_m + WALL_M, rollouts.course.narrowest_m)
+    wanted_m = min(rollouts.body.wall_m + WALL_M, rollouts.course.narrowest_m + 0.5 * WALL_M)
     lacks = measure_wall_nearness(rollouts.tracks, rollouts.course.clearances, wanted_m)
+    if rollouts.snapshot.scene.door_slack_m:  # progress counts more there, and must not pay for cutting a jamb
+        lacks *= rollouts.body.top_m_s / _pace_m_s(rollouts)
     return np.asarray(WALL * lacks + speeds_m_s * np.where(steps < SOON_STEPS, CRASH, LATE_CRASH))
 
 

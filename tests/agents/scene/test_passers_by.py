@@ -1,6 +1,8 @@
 """The simulated scanner drives through a room whose furniture no map has, among people who walk."""
 
 import math
+from collections import deque
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -8,7 +10,8 @@ import shapely
 
 from agents.hardware.localisation import Localisation
 from agents.hardware.simulated_scanner import RAYS, REACH_M, SimulatedScanner
-from agents.scene.passers_by import TeamBodies
+from agents.scene import passers_by
+from agents.scene.passers_by import Mover, TeamBodies
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.segments import NO_CAPSULES
@@ -74,3 +77,13 @@ def test_somebody_who_has_only_just_set_off_is_not_forgotten_at_the_place_of_a_h
     hidden = np.array([(1.0, 0.6, 1.0, 0.6, 0.4)])
     followed = {round(now_s, 1): len(movers) for now_s, movers in follow(walker, speed_m_s=0.0, team=hidden)}
     assert {count for now_s, count in followed.items() if 2.4 <= now_s <= 3.5} == {1}, followed
+
+
+def test_a_walker_who_has_brushed_mapped_furniture_leaves_no_track_on_it():
+    shelf, each = np.column_stack([np.linspace(1.0, 3.0, 60), np.ones(60)]), np.ones(60, np.bool_)
+    walker = Mover(shelf[:3] - (0.0, 0.1), (0.0, 0.9), (1.0, 0.9), 0.0, 1.0, deque([(1.0, (1.0, 0.9))]), True)
+    movers, nobody = [walker], TeamBodies(NO_CAPSULES, np.zeros(0))
+    for time_s in np.arange(1.1, 1.8, 0.1):
+        cells = SimpleNamespace(was_empty=~each, is_fixed=each, hit_s=time_s * each)
+        movers = passers_by.follow(movers, (0.0, 0.0), shelf, cells, each, nobody, time_s)
+    assert not movers
