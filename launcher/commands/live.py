@@ -17,7 +17,6 @@ from typer.core import TyperCommand
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.run.live.lasting_objects import lasting_objects
 from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, tell
 from launcher.wording import in_prose
 
@@ -228,6 +227,8 @@ def _run(
     factor: float | None,
 ) -> None:
     """Run a team, then merge and measure its recordings."""
+    from launcher.run.live.lasting_objects import lasting_objects
+
     check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
     with lasting_objects():
         from launcher.describe.starter.first_scenario import is_bare_map

@@ -241,6 +241,8 @@ def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> Counter[str]:
         before = made.get((peer, estimate.agent), 0)
         total[estimate.agent] += estimate.made - before if estimate.made >= before else estimate.made
         made[peer, estimate.agent] = estimate.made
+    for _, _, estimate in estimates:  # a robot that records seldom has measured more since its last record
+        total[estimate.agent] = max(total[estimate.agent], estimate.heard)
     return total
 
 

@@ -10,7 +10,6 @@ from __future__ import annotations
 import math
 from typing import Any, Final
 
-from agents.hardware.loading import load
 from agents.mission import Mission
 from agents.plug_ins import DriverChoice
 from launcher.describe.scenario_file.scenario import ScenarioFault
@@ -69,6 +68,8 @@ def unfollowed_simulator(mission: Mission) -> str:
 
 
 def _is_in_simulator(choice: DriverChoice) -> bool:
+    from agents.hardware.loading import load  # it imports numba, for which no refusal should wait
+
     return choice.options.get("use_sim_time") is True and hasattr(load(choice, ()), "follow_simulator")
 
 
