@@ -171,7 +171,7 @@ def test_ranges_that_contradict_a_wall_raise_an_alarm_and_the_set_holds_the_pers
     for at_s, estimate in late:
         truly = shapely.Point(np.interp(at_s, person.times_s, person.positions[:, 0]), 2.1)
         assert any(shapely.Polygon(ring).dwithin(truly, 0.03) for ring in estimate.rings), at_s
-    assert len(late) > 15
+    assert {peer for at_s, peer, _ in trace.estimates if at_s > passed_s + 2.0} == {*team.mission.voters.voters}
 
 
 @pytest.mark.long

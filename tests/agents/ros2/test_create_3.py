@@ -59,7 +59,7 @@ def test_a_robot_that_cannot_reverse_turns_round_for_a_person_who_comes_at_it(tm
 
 @pytest.mark.long
 def test_a_robot_goes_round_a_hole_that_only_its_cliff_sensors_find(tmp_path):
-    figures, base, track = run(tmp_path, [5.5, 3.0], [[9.0, 3.0]], 20.0, pause_s=100, cliff=(3.8, 2.7, 4.3, 3.3))
+    figures, base, track = run(tmp_path, [5.5, 3.0], [[9.0, 3.0], [9.0, 5.0]], 20.0, cliff=(3.8, 2.7, 4.3, 3.3))
     assert 1 <= base.reflexes <= 3
     assert track[-1].real > 4.3, "beyond the hole"
     assert any("cliff sensors see a drop" in str(one) for one in figures.driver_troubles)

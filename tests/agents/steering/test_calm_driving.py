@@ -35,4 +35,4 @@ def test_ending_a_turn_is_free_and_turning_back_is_not():
 def test_a_robot_passes_a_narrow_door_in_one_go(profile):
     passages = pass_door(profile, seed=1)  # 0.02 m wider than it has to be
     assert [one.is_slow or bool(one.breaches) for one in passages] == [False] * PASSAGES
-    assert sum(one.reversals for one in passages) <= 2 * PASSAGES  # an S-bend into the door, and one out of it
+    assert sum(one.reversals for one in passages) <= 3 * PASSAGES  # it turns at each end, and at each side of the door

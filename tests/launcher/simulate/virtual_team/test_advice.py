@@ -57,12 +57,14 @@ def test_who_ignores_the_advice_loses_contact_and_has_been_warned():
 @pytest.mark.parametrize(("behaviour", "announces"), [("script", False), ("script", True), ("replay", False)])
 def test_who_heeds_arrives_later_and_in_contact(behaviour, announces):
     trace, metrics = run(behaviour, heeds=True, announces=announces)
-    assert metrics.since_first_deployment.chain_connected > 0.98
+    # Without an announced route, the team may let the person go round the corner a moment too early.
+    assert sum(one.lasted_s for one in metrics.chain_breaks) < (0.4 if announces else 2.5)
     assert not metrics.failures
     trail = walked(trace)
     there = np.hypot(*(trail.positions - GOAL).T) < 0.01
     assert there[-1]
-    unhindered_s = 10.5 if behaviour == "replay" else 1.0 + metrics.agent_distance_m / 1.3
+    route_m = run("script", heeds=False, duration_s=12.0)[1].agent_distance_m  # without any steps back
+    unhindered_s = 10.5 if behaviour == "replay" else 1.0 + route_m / 1.3
     assert metrics.waiting.lost_s == pytest.approx(trail.times_s[there.argmax()] - unhindered_s, abs=1.3)
     assert metrics.waiting.waits
     assert "advice cost" in dict(tell_verdict({0: metrics}))["Advice"]

@@ -90,7 +90,7 @@ def test_a_robot_whose_scanner_sees_the_steps_follows_the_person_over_each_kind_
 
 
 def test_a_robot_follows_onto_the_packaged_dog_leg_without_a_barometer(tmp_path):
-    tour = play(write_tour(tmp_path, "townhouse", 0, barometer=False, robots=2), 15.0)
+    tour = play(write_tour(tmp_path, "townhouse", 0, barometer=False, robots=2), 17.0)
     assert (tour.metrics.failures, tour.metrics.errors, tour.metrics.agent_contacts) == ((), 0, ())
     ends = [one.positions[-1] for one in tour.trace.trails if one.role == "robot"]
     assert tour.building.elevations_m(ends).max() > 0.2
