@@ -182,6 +182,7 @@ def roll_out_motions() -> None:
     standing, wheels = BodyState(1.0, 1.0, 0.0, 0.0, 0.0), Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1)
     walls, route, links = np.array([[0.0, 0.0, 4.0, 0.0, 0.0]]), POINTS[:1].copy(), LinkModel(_rooms()).tables
     clearances = window.measure_clearances(walls, 0.0, 0.0, 0.1, 40, 0.5), 0.0, 0.0, 0.1
+    window.interpolate(*clearances, 0.0, 0.0)
     route = window.centre_route(route, clearances, 0.3)
     ways = window.measure_ways(clearances, 0.2, route, 0.0, 0.2, walls), 0.0, 0.0, 0.2
     aims = rollouts.sample_aims(standing, wheels, np.zeros((1, 5)), ways, np.zeros((5, 8)))

@@ -20,6 +20,7 @@ from planning.guard.limits import CRAWL_M_S
 from planning.guard.stopping import STANDS_M_S
 from planning.guard.tracks import AWAY
 from planning.paths.polyline import length
+from planning.segments import distance_to_capsules
 from planning.steering.costs import (
     find_entries,
     measure_breaks,
@@ -56,6 +57,9 @@ WALL_M, WALL = 0.1, 3.0
 
 CRASH, LATE_CRASH, SOON_STEPS = 12.0, 0.3, 6
 """The cost of each m/s at which a rollout meets a wall: within so many steps, and later, when it can still turn."""
+
+AT_JAMB_M, LEAVES_JAMB = 0.01, 0.1
+"""A robot with no more room than this has to set off at an angle to the jamb whose sine is at least so great."""
 
 TEAMMATE_M: Final = 0.25
 TEAMMATE: Final[Floats] = np.full(MOMENTS, 6.0)
@@ -199,6 +203,23 @@ def near_wall(rollouts: Rollouts) -> Floats:
     return np.asarray(WALL * lacks + speeds_m_s * np.where(steps < SOON_STEPS, CRASH, LATE_CRASH))
 
 
+def past_jamb(rollouts: Rollouts) -> Floats | None:
+    """For a robot that stands at its least distance from a jamb: setting off along it, instead of away from it.
+
+    The grid of the rollouts does not show the last millimetres, for which the guard would refuse that for ever.
+    """
+    scene, state = rollouts.snapshot.scene, rollouts.snapshot.state
+    if not scene.door_slack_m or rollouts.body.takes != "velocities" or abs(state.speed_m_s) > STANDS_M_S:
+        return None
+    here_m, *beside_m = (
+        distance_to_capsules(state.x_m + dx, state.y_m + dy, scene.walls) for dx, dy in ((0, 0), (1e-3, 0), (0, 1e-3))
+    )
+    if here_m > rollouts.body.wall_m - scene.door_slack_m + AT_JAMB_M:
+        return None
+    steps, outward = rollouts.tracks[:, SOON_STEPS, :2] - state[:2], (np.array(beside_m) - here_m) / 1e-3
+    return np.where(steps @ outward < LEAVES_JAMB * np.hypot(*steps.T), rollouts.haste * REFUSED, 0.0)
+
+
 def near_teammate(rollouts: Rollouts) -> Floats | None:
     """Coming near to the intention of a teammate. So a robot makes way for another that wants to pass."""
     mates = rollouts.snapshot.teammates
@@ -329,6 +350,7 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     swerving,
     facing,
     near_wall,
+    past_jamb,
     near_teammate,
     detour,
     near_person,
