@@ -42,7 +42,8 @@ function describeAdvice(advice, hasCalled) {
  * @returns {[string, string]} who leads or acts, and more about that
  */
 function describeLeader({ chain, peers }, led_s) {
-  if (chain?.acting) return [`${breakable(chain.acting)} acts`, `for ${lasting(led_s)}; no elected leader is reachable`];
+  if (chain?.acting)
+    return [`${breakable(chain.acting)} acts`, `for ${lasting(led_s)}; no elected leader is reachable`];
   if (!chain?.leader)
     return ["none", chain?.unheard?.some((one) => one.is_cut_off) ? "on this side of the gap" : "election under way"];
   const isGone = peers.get(chain.leader)?.up === false;
