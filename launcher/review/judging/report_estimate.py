@@ -46,7 +46,7 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     equal: float | None
     """Share of moments for which all peers had the same ranges two seconds later; None without comparable records."""
     ranges: int
-    """Ranges measured by all peers."""
+    """Ranges measured by all peers, up to the last estimate that each has recorded."""
     unshared: float
     """Mean share of ranges that a peer lacked at the end, including those under way."""
     late: int
@@ -241,8 +241,6 @@ def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> Counter[str]:
         before = made.get((peer, estimate.agent), 0)
         total[estimate.agent] += estimate.made - before if estimate.made >= before else estimate.made
         made[peer, estimate.agent] = estimate.made
-    for _, _, estimate in estimates:  # a robot that records seldom has measured more since its last record
-        total[estimate.agent] = max(total[estimate.agent], estimate.heard)
     return total
 
 

@@ -77,7 +77,7 @@ def test_where_a_person_without_a_program_is_stays_unknown() -> None:
     figures = metrics.estimate
     assert figures is not None
     assert (figures.error_median_m, figures.contained) == (None, None)
-    assert figures.ranges > 5 * 4.0 * 3.0  # the base station's radio ranges, too
+    assert max(one.heard for *_, one in trace.estimates) > 5 * 4.0 * 3.0  # the base station's radio ranges, too
     # The team still finds the person, whom the drivers range at this place.
     _, _, estimate = trace.estimates[-1]
     assert np.hypot(*np.subtract(estimate.center, (8.0, 10.0))) < 1.0
