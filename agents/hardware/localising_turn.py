@@ -2,6 +2,9 @@
 
 AMCL improves its estimate only after a move, but a robot above ``pose_error_m`` is lost and must not drive. Turning
 keeps the robot's disc where it is, and the others already keep clear of a lost robot. So it touches nobody.
+
+The robot does not turn without a leader, under an operator's stop order, while it charges, or if its scanner shows an
+obstacle within its radius plus :data:`ROOM_M`.
 """
 
 from __future__ import annotations

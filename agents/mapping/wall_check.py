@@ -3,6 +3,9 @@
 It follows the positions that agree with all ranges twice: once through the walls, and once as the walls allow, in sight
 of whoever ranges if radios need sight. When only the first are left, time after time, a wall is not where the plan has
 it. This is a test on samples, and no bound. It only decides when the feasible set stops relying on a wall.
+
+Ranges cannot reveal a false wall if none is measured while the person crosses it, if they fit positions on both sides,
+or if the wall is displaced by less than the errors of ranges and poses.
 """
 
 from __future__ import annotations

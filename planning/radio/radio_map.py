@@ -5,6 +5,8 @@ The loss between two positions with W walls between them is taken to be
     loss by distance + offset + W · loss of a wall + the losses of the places on the way + a normal error.
 
 A *place* is a square of :data:`PLACE_M`. Its loss is that of a link which runs through it for this length.
+
+Between two storeys at the same elevation, the model misses some walls.
 """
 
 from __future__ import annotations

@@ -8,6 +8,11 @@ When a person loses contact, their path back stays covered for 10 s. After 3 s, 
 had a good radio link. Plans avoid a failed link for 40 s. In a crew, covering a person has half the value of covering
 the one with the next higher priority.
 A robot pauses on its way to a post if driving on would weaken the team's last route.
+
+With links by radio, a team covers if no robot has three quarters of the person's speed, or if the person announces no
+route and the chain needs all robots. With links by sight and a radio that walls block, it covers if the person
+announces no route, and either no robot has half their speed or a team of up to four needs all robots for one chain. The
+receding-horizon planner takes over to build a second chain, drop routers, or replace a robot with a low battery.
 """
 
 from __future__ import annotations

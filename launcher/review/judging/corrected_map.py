@@ -1,4 +1,8 @@
-"""Saves the map as a team has corrected it: as a grid for Nav2, or in the project's own format."""
+"""Saves the map as a team has corrected it: as a grid for Nav2, or in the project's own format.
+
+Shut doors, and obstacles that block driving but not sight, are occupied in a grid. In the project's own format they are
+unexplored space, and so is the room behind a shut door.
+"""
 
 from __future__ import annotations
 

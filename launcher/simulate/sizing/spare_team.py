@@ -1,4 +1,7 @@
-"""Which team also survives the death of a robot of its chain. No clock and no process is known here."""
+"""Which team also survives the death of a robot of its chain. No clock and no process is known here.
+
+A team survives if it restores contact after each of four deaths, and reaches the aim outside these outages.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Runs jobs on the workers of a Dask scheduler. Dask gives the job of a worker that dies to another one."""
+"""Runs jobs on the workers of a Dask scheduler. Dask gives the job of a worker that dies to another one.
+
+A seed gives the same figures on a worker as on the user's machine, provided that processors and libraries are alike.
+"""
 
 from __future__ import annotations
 
