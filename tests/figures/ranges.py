@@ -14,7 +14,10 @@ from tests.places import SHARED
 
 DATA_SETS = ("lias_fast", "plaza1")
 
-TITLES = ("data", "ranges", "estimator", "bound on errors, m", "target outside, % of the times", "median area, m²")
+TITLES = (
+    "data set", "range measurements", "estimator", "bound on range errors, m",
+    "target outside the estimated region, % of the estimates", "median area of the region, m²",
+)  # fmt: skip
 
 
 def measure(size: Size, folder: Path) -> Table:
@@ -31,13 +34,13 @@ def _rows(index: int) -> list[tuple[str, ...]]:
         (f"`{data.name}`", f"{ranges:,}", name, bound, f"{100 * (1 - inside.mean()):.2f}", f"{np.median(areas):.2f}")
         for name, ranges, bound, inside, areas in (
             (
-                "the team's",
+                "the team's (self-calibrating)",
                 len(data.ranges),
-                f"{found.untold_bound_m:g}, stated",
+                f"{found.untold_bound_m:g} at the start",
                 found.untold_inside,
                 found.untold_areas,
             ),
-            ("tight set", found.ranges, calibrated, found.tight_inside, found.tight_areas),
-            ("the thesis' ellipsoid", found.ranges, calibrated, found.inside, found.areas),
+            ("polygons (`TightSet`)", found.ranges, calibrated, found.tight_inside, found.tight_areas),
+            ("ellipsoid (`RangeFilter`)", found.ranges, calibrated, found.inside, found.areas),
         )
     ]

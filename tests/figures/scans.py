@@ -24,14 +24,17 @@ DRIVES, WALKS = ("tb4_spiral_a", "tb4_spiral_c", "empty_room"), ("legs_room", "l
 SPELLINGS = {"infinity": math.inf, "0": 0.0, "NaN": math.nan}
 
 SLOWING = {
-    "false": "slowed by false passers-by, %",
-    "false_top": "they deny 1.5 m/s, %",
-    "any": "slowed by any passer-by, %",
-    "any_top": "any denies 1.5 m/s, %",
-    "unseen": "slowed by unseen floor, %",
-    "unseen_top": "it denies 1.5 m/s, %",
+    "false": "slowed by falsely detected people, %",
+    "false_top": "kept below 1.5 m/s by falsely detected people, %",
+    "any": "slowed by all detected people, %",
+    "any_top": "kept below 1.5 m/s by all detected people, %",
+    "unseen": "slowed by blind spots, %",
+    "unseen_top": "kept below 1.5 m/s by blind spots, %",
 }
-TITLES = ("log", *SLOWING.values(), "walkers noticed, %", "longest gap, s", "person identified, %", "aim")
+TITLES = (
+    "laser log", *SLOWING.values(), "walking people detected, %", "longest time undetected, s",
+    "followed person identified in the scan, %", "aim",
+)  # fmt: skip
 
 ON_FIXED_M, ON_WALKER_M = 0.1, 0.45
 """A hit within these distances of a label lies on it."""
@@ -48,14 +51,15 @@ def measure(size: Size, folder: Path) -> Table:
         found = measure_slowing(name, folder)
         aim = judged("5 and 10 %", met=found["false"] <= 0.05 and found["false_top"] <= 0.1)
         rows.append((f"`{name}`", *(percent(found[key]) for key in SLOWING), *"–––", aim))
-        lost.append(percent(found["lost"]))
+        lost.append(found["lost"])
     for name in WALKS:
         for spelling, no_echo in SPELLINGS.items():
             noticed, gap_s, identified = measure_walkers(name, no_echo)
             aim = judged("97 %, 0.6 s and 90 %", met=noticed >= 0.97 and gap_s <= 0.6 and identified >= 0.9)
             figures = percent(noticed), f"{gap_s:.1f}", percent(identified)
-            rows.append((f"`{name}`, no echo as {spelling}", *"–" * len(SLOWING), *figures, aim))
-    return Table(TITLES, rows, [f"The drives leave out the time without a trusted pose: {', '.join(lost)} %."])
+            rows.append((f"`{name}`, missing echoes given as {spelling}", *"–" * len(SLOWING), *figures, aim))
+    note = f"The table omits the time in which the robot was not localised: at most {percent(max(lost))} % of a drive."
+    return Table(TITLES, rows, [note])
 
 
 def measure_slowing(name, folder):

@@ -26,8 +26,8 @@ BLUETOOTH = RadioModel(model="path-loss", links="radio", power_dbm=0.0, sensitiv
 """The usual figures of Bluetooth Low Energy. The data set does not state its own."""
 
 TITLES = (
-    "model", "loss of a wall, dB", "rms error, dB", "mean margin, dB", "readings within it, %",
-    "within its part for shadows alone, %", "aim",
+    "path-loss model", "attenuation per wall, dB", "rms error of the predicted signal, dB", "mean link margin, dB",
+    "readings that the margin covers, %", "readings that the margin for shadowing alone covers, %", "aim",
 )  # fmt: skip
 
 
@@ -90,15 +90,15 @@ def judge(known: RadioMap, survey: Survey) -> Judgement:
 def measure(size: Size, folder: Path) -> Table:
     first, second = read_halves()
     rows = []
-    for name, learned_on, judged_on in (("first", first, second), ("second", second, first)):
+    for name, other, learned_on, judged_on in (("first", "second", first, second), ("second", "first", second, first)):
         known = learn_from(learned_on)
         plain, learned = judge(BLUETOOTH.known, judged_on), judge(known, judged_on)
         aim = judged("a smaller error; 95 %", met=learned.error_db < plain.error_db and learned.held >= 0.95)
         rows += [
             (title, f"{one.wall_db:.1f}", f"{error_db:.1f}", f"{margin_db:.1f}", *map(percent, held), said)
             for title, one, (error_db, margin_db, *held), said in (
-                ("as believed", BLUETOOTH.known, plain, ""),
-                (f"learned on the {name} half", known, learned, aim),
+                (f"default values, tested on the {other} half of the drive", BLUETOOTH.known, plain, ""),
+                (f"learned on the {name} half, tested on the {other}", known, learned, aim),
             )
         ]
-    return Table(TITLES, rows, [f"Each pair of rows is judged on the other half, {len(second.poses):,} readings."])
+    return Table(TITLES, rows, [f"Each half of the drive has about {len(second.poses):,} signal readings."])

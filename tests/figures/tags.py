@@ -19,8 +19,10 @@ ROWS = {"helmet": 5.0, "body": 15.0}
 """Where the tag is worn → the median area that it aims at, m²."""
 
 TITLES = (
-    "tag", "missions", "inside the set, %", "longest miss, s", "median area, m²", "in the worst mission",
-    "median error, m", "right room, %", "in contact, %", "robots drove into the person", "aim",
+    "tag worn on the", "missions", "person inside the estimated region, % of the time",
+    "longest time outside the region, s", "median area of the region, m²", "median area in the worst mission, m²",
+    "median position error, m", "estimate in the correct room, % of the time", "time in contact, %",
+    "times that a robot drove into the person", "aim",
 )  # fmt: skip
 
 
@@ -43,7 +45,7 @@ def measure(size: Size, folder: Path) -> Table:
         for (row, tour), one in zip(work, found, strict=True)
         for failure in (*one.failures, *one.first_errors)
     ]
-    notes = [f"Missions last {duration_s:g} s. Areas and errors are the median of the missions' medians."]
+    notes = [f"Each mission lasts {duration_s:g} s. Medians are taken within each mission, and then over the missions."]
     return Table(TITLES, rows, notes, failures=failures)
 
 
