@@ -41,19 +41,20 @@ class Ranged:
     anchor: Point
     """The position of the robot at the time of the measurement."""
     range_m: float
+    """The measured distance."""
     bound_m: float
-    """Greatest difference between ``range_m`` and the distance to where the person is now; includes what they can have
-    walked since the measurement. The distance is horizontal, but to a person on another storey the range and its bound
-    must add up to at least the distance in space."""
+    """The greatest difference between ``range_m`` and the horizontal distance to where the person is now, including how
+    far they can have walked since the measurement. For a person on another storey, ``range_m`` + ``bound_m`` must be at
+    least the 3D distance."""
     to: str = ""
-    """The name of a standing team member, if the range is to that member. Such ranges show how wrong the radio is, and
-    their bound does not matter. If the scenario names its persons, a range to a person has that person's name here.
-    The driver of a person's tag names the peer whose radio it has ranged, and its anchor does not matter."""
+    """The name of the other end of the range. Leave it empty for the person, unless the scenario names its persons. A
+    range to a stationary team member calibrates the radio, and its ``bound_m`` is ignored. The driver of a person's tag
+    names the peer to which it has measured, and its ``anchor`` is ignored."""
     age_s: float = 0.0
     """The time since the measurement. Sightline widens the bound by how far the person can have walked in it."""
     slant: Slant | None = None
-    """The distance in space from which :func:`agents.slant.horizontal` has made the range. It tells whether
-    the person may be lying."""
+    """The measured 3D distance, if ``agents.slant.horizontal`` has projected it onto the floor to give ``range_m``. The
+    team uses it to notice that the person may be lying."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,14 +62,17 @@ class Pose:
     """The pose of a robot in the frame of the map. In a building, all storeys share that frame."""
 
     x_m: float
+    """The robot's x coordinate in the map frame."""
     y_m: float
+    """The robot's y coordinate in the map frame."""
     heading_rad: float | None = None
     """The heading, counter-clockwise from the x axis; None if it is unknown."""
     error_m: float = 0.0
     """An upper bound on the error of the position."""
     odometry: tuple[float, float, float] | None = field(default=None, compare=False, repr=False)
-    """x, y and heading by the wheels alone, in their own frame. Give it if ``error_m`` is only three standard
-    deviations of a particle filter. If there are scans, scan matching then bounds the error instead."""
+    """The wheel odometry (x, y, heading), in its own frame. Give it if ``error_m`` is no true bound, but three standard
+    deviations of a particle filter such as AMCL. If the robot has scans, Sightline then bounds the position error by
+    scan matching."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +88,8 @@ class Scan:
     ranges_m: Sequence[float]
     """The distance along each ray. Infinity where nothing is within range; NaN or 0 where the measurement failed."""
     sweep: Sequence[Pose] = ()
-    """The scanner's poses at later rays, evenly spread, and the last one at the last ray. Empty if it did not move."""
+    """The scanner's poses during the scan, for motion compensation. They are evenly spaced after the first ray, and end
+    at the last ray. Empty if the scanner did not move."""
     age_s: float | None = None
     """How long ago the oldest ray was measured. None: the sweep has ended within the last 0.1 s."""
     hides_failures: bool = False
@@ -101,6 +106,7 @@ class Battery:
     endurance_s: float | None = None
     """How long the robot can drive with this charge. With None, it follows from the scenario's ``battery_s``."""
     charging: bool = False
+    """Whether the battery is being charged."""
 
 
 class Driver(Protocol):
@@ -154,7 +160,7 @@ class Driver(Protocol):
     def link_qualities(self) -> Mapping[str, float]:
         """Name of a peer → the share of packets that its radio gets through to that peer at present, from 0 to 1.
 
-        Once a peer has been named, its link counts as broken whenever it is left out.
+        Once a result has included a peer, the link to that peer counts as broken whenever a later result lacks it.
         """
         return {}
 
@@ -170,11 +176,11 @@ class Driver(Protocol):
         return None
 
     def battery(self) -> Battery | None:
-        """The battery now; None if there is no new reading. The team relieves the robot in time to charge."""
+        """The battery's state, or None without a new reading. The team sends the robot to charge in time."""
         return None
 
     def set_storey(self, name: str, stairs_to: str) -> None:
-        """Learn where in a building the robot is. Called at first, and when its centre passes a first or last step.
+        """Tells the driver the robot's storey: at the start, and whenever the robot enters or leaves stairs.
 
         Args:
             name: the robot's storey; on stairs, the storey at their foot.
@@ -182,7 +188,7 @@ class Driver(Protocol):
         """
 
     def air_pressure(self) -> float | None:
-        """The barometer's newest reading in pascals; None if there is no new one. Only asked of a tag and the base."""
+        """The air pressure in pascals at a person's tag or the base station; None if there is no new reading."""
         return None
 
     def blocked(self) -> str:

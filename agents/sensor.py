@@ -13,30 +13,32 @@ from typing import Protocol
 
 @dataclass(frozen=True, slots=True)
 class SlantRange:
-    """A distance in space between this sensor's antenna and another one. Sightline projects it onto the floor."""
+    """A 3D distance between this sensor's antenna and another one. Sightline projects it onto the floor."""
 
     to: str
     """The name of the person or peer at the other end, or the ``address`` that the scenario gives it."""
     range_m: float
+    """The measured distance."""
     bound_m: float = 0.0
-    """Greatest error of the range. It counts as at least the scenario's ``ranging.bound_m``."""
+    """Greatest error of the range. If the scenario's ``ranging.bound_m`` is greater, Sightline uses that."""
     age_s: float = 0.0
     """Time since the measurement."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SensorTeam:
-    """What a sensor may know of its team. A class gets it if it takes an argument ``team``."""
+    """A description of the team. A sensor gets it if its constructor has an argument ``team``."""
 
     radios: tuple[str, ...]
     """The names of the base station and of all robots, in the scenario's order."""
     persons: tuple[str, ...]
+    """The names of the persons whom the team follows."""
     carriers: tuple[str, ...]
     """The peers and persons that have a sensor of the same name."""
     addresses: Mapping[str, str] = field(default_factory=dict)
-    """The ``address`` that the scenario gives each carrier's sensor, if it gives one."""
+    """The ``address`` that the scenario gives this sensor on each peer or person, where it gives one."""
     at_tag: bool = False
-    """Whether the team takes its ranges from the person's end."""
+    """Whether the person's tag measures the ranges, instead of the robots' radios."""
     rate_hz: float = 4.0
     """How many ranges to each person the team uses in a second."""
 
@@ -48,7 +50,7 @@ class Sensor(Protocol):
     of its own, which calls it about ten times a second. If it raises or hangs, the peer goes on without its readings.
     If the constructor raises, Sightline calls it again.
 
-    Other peers are named by their names or their addresses. A reading of anybody else is dropped.
+    A reading identifies the other peer by its name or its address. Readings of devices outside the team are dropped.
     """
 
     def ranges(self) -> Sequence[SlantRange]:
@@ -70,7 +72,7 @@ class Sensor(Protocol):
         return None
 
     def addresses(self) -> Collection[str]:
-        """The addresses by which the other peers' sensors of this name know this peer. The peers exchange them."""
+        """The device's own addresses, such as its MAC address. Other peers use them to tell whom they measure."""
         return ()
 
     def air_pressure(self) -> float | None:
@@ -78,7 +80,7 @@ class Sensor(Protocol):
         return None
 
     def trouble(self) -> str:
-        """What is wrong with the sensor now, and after a semicolon what to do; empty if nothing is."""
+        """The sensor's current fault, in the form "problem; remedy". Empty if the sensor works."""
         return ""
 
     def close(self) -> None:

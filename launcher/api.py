@@ -37,7 +37,7 @@ def simulate_scenario(
     record: str | PathLike[str] | None = None,
     quick: bool = False,  # noqa: ARG001 - programs pass it
 ) -> Metrics:
-    """Run a scenario in virtual time, as ``sightline simulate`` does. Equal arguments give equal figures.
+    """Run a scenario in virtual time, as ``sightline simulate`` does. Equal arguments give equal results.
 
     A risk that ``sightline check`` warns of becomes a ``UserWarning``.
 
@@ -46,9 +46,9 @@ def simulate_scenario(
         seed: replaces the scenario's seed.
         duration_s: replaces the scenario's duration; 60 s if neither is given.
         on_message: is called with each message when a peer sends it, whether or not the radio delivers it. Its
-            ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. In a building its
-            positions are (x, y, layer), as on the wire, and :func:`space_of_scenario` tells their storeys. What the
-            function raises ends the mission, and is raised here.
+            ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. In a building each position
+            has a third number for its storey or stairs, and :func:`space_of_scenario` looks that number up. An
+            exception in this callback ends the mission, and reaches the caller.
         record: a rerun file (``.rrd``) to write.
         quick: has no effect.
 

@@ -31,7 +31,9 @@ class Location:
     """A position in the frame of the map, which all storeys share, with its storey."""
 
     x_m: float
+    """The x coordinate in the map frame."""
     y_m: float
+    """The y coordinate in the map frame."""
     elevation_m: float = 0.0
     """The elevation of the floor or the step."""
     storey: str = ""
@@ -188,9 +190,9 @@ class Space:
         return Location(float(position[0]), float(position[1]))
 
     def position(self, x_m: float, y_m: float, storey: str = "") -> Position:
-        """The position at a point of the map's frame, on a storey; without a name, on the one that is listed first.
+        """Convert x, y and a storey's name to a position for the planners. The default is the first storey listed.
 
-        A point within the steps of a flight of stairs is on that flight.
+        If x and y lie on a flight of stairs, the result is a position on those stairs.
 
         Raises:
             ValueError: no storey has this name.

@@ -73,6 +73,12 @@ USUAL: Final = {
 }
 """The kinds that a program usually wants, and what for. The page begins with them."""
 
+INTERNAL: Final = (
+    "vote_request", "vote", "confirmation", "auction", "bid", "range_request", "range_reply", "range_digest",
+    "range_base", "ledger", "map_patch", "map_observation",
+)  # fmt: skip
+"""The kinds that only peers have a use for. The page leaves their fields to their schemas."""
+
 PAGE: Final = """\
 # Messages
 
@@ -80,16 +86,15 @@ To watch a team or give it orders from your own program, you usually need only t
 
 {usual}
 
-The other messages coordinate the team. The person's peer is named `agent`. The *voters* are the base station and the
-robots, which elect the leader. In a partition without an elected leader, one voter may plan as the *acting leader*.
-An *escort* is a robot that stays with a person, and a *spare* is a robot that the chain does not need at present. A
-*gap* is where the chain has lost a robot or a link. The *feasible set* holds all positions of the person that agree
-with the measured ranges.
+A *peer* is the process of one team member: the base station, a robot, or the person, whose peer is named `agent`.
+The base station and the robots elect one of them as the *leader*, which plans for
+all. Each leader's term has a number, the *epoch*. In a network partition without an elected leader, one peer may plan
+as the *acting leader*.
 
-Every peer is a zenoh peer. All that it publishes under `<team>/{version}` is JSON (encoding `application/json`).
+All that a peer publishes under `<team>/{version}` is JSON (encoding `application/json`).
 To listen or to give an order you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
 
-A team with [credentials](../keys.md) accepts only signed messages. The signature travels beside the payload.
+A team with [credentials](../keys.md) accepts only signed messages. The signature travels as a zenoh attachment.
 
 Your own messages, voice and pictures travel over the chain under [other zenoh keys](../data.md).
 A program that drives a robot exchanges [its own messages](bodies.md) with that robot's peer.
@@ -113,15 +118,16 @@ A zenoh client connects to the first peer that answers, and to another if that p
 messages during the change. Start it after the team, and leave `connect/timeout_ms` alone: with -1, a client waits for
 the first endpoint for ever.
 
-Where peers [relay messages](../radio.md#relaying), you have this choice:
+Where peers [relay messages](../radio.md#relaying), the mode of your zenoh session decides what you receive:
 
 | mode | subscribe under | each message arrives | in a split team, you receive from |
 |---|---|---|---|
-| `client` | `<team>/{version}/` | once; some kinds at a [lower rate](#who-gets-what) | your peer's partition |
+| `client` | `<team>/{version}/` | once; some kinds at a [lower rate](#who-gets-what) | the partition you connect to |
 | `peer` | `<team>/{own}/` | once, from its sender, at the full rate | each peer that you reach |
 | `peer` | `<team>/{version}/` | from every peer that has it | each partition that you reach |
 
-Mode `peer` connects to all endpoints, which loads the radio of a team on several hosts. Copies of a message have the
+A zenoh session in the mode `peer` connects to every team member, which adds radio traffic.
+Copies of a message have the
 same `sender`, `incarnation` and `sequence`. Only peers that relay publish under `{own}`, and a message there is
 signed as if its zenoh key had `{version}` instead.
 
@@ -132,21 +138,22 @@ signed as if its zenoh key had `{version}` instead.
 `<team>`, `<peer>`, `<to>` and `<name>` are up to 32 lower-case letters, digits and `_`, a letter first; no peer is
 called `{operator}`. Peers ignore a message whose `sender` is not the one in its key. A key that ends in `<to>`
 addresses one peer; a subscriber to `<team>/{version}/**` receives these messages too. *Latest only*: each message
-replaces the one before, so a slow reader may skip to the last. The mission file states the rates.
+replaces the one before, so a slow reader may skip to the last.
+The run's `mission.json` gives the values of rates such as `control_hz`.
 
-Among themselves, peers send `state`, `confirmation` and `range_digest` under `<team>/@peers1/`, and leave out most
-repetitions there. `<team>/**` does not match these keys, and programs do not need them.
+The zenoh keys under `<team>/@peers1/` are internal to the team. A subscription to `<team>/**` does not match them.
 
 ## Who gets what
 
 Where peers [relay messages](../radio.md#relaying), each kind goes only to the peers that need it. The table lists the
-kinds by priority, so an overloaded link stops sending those of the last rows first. Among users' data, maydays have
-the urgency `emergency`, and voice has the urgency `voice`. Texts are sent before `reports`, and bulk data is sent last.
+kinds by priority, so an overloaded link stops sending those of the last rows first. A person's calls for help have
+the priority `emergency`, and their speech has the priority `voice`. Users' texts are sent before the messages of the
+priority `reports`, and their bulk data is sent last.
 
 {audiences}
 
-A peer also asks for the kinds to which its programs subscribe. If such a kind is *latest only*, the peer gets it every
-{programs_s:g} s, and otherwise it gets every message.
+If your program subscribes to a kind of message, the peer that it is connected to requests that kind from the team.
+Kinds of which only the latest message matters then arrive every {programs_s:g} s. Of other kinds, you get each message.
 
 ## Queries
 
@@ -181,11 +188,13 @@ the frame that all storeys share. [map](#map) has the names of the storeys. In a
 storey may stand for its number: `[8.0, 9.0, "second"]`. A position that you send without a layer is
 on the storey that is listed first. On a single floor, no position has a layer.
 
-A path changes its layer between two points with the same x and y. Draw no line between points of different layers.
-Velocities have no layer. A few fields are only for peers, which keep the layers side by side, 1009 m apart along x;
-their meanings below say so. `protocol.messages.decode` returns all positions in that form, as (x + 1009 · layer, y).
+Where a path passes between a storey and a flight of stairs, it has two points with the same x and y, and different
+layer numbers. Draw no line between these points. Internally, peers lay all storeys and stairs out side by side in one
+plane, 1009 m apart. `protocol.messages.decode` returns positions in that form, as (x + 1009 · layer, y).
 
 ## Bodies
+
+The messages that only the team's own processes need have no table of fields here. Their schemas describe the fields.
 
 {bodies}
 
@@ -199,7 +208,8 @@ their meanings below say so. `protocol.messages.decode` returns all positions in
 
 ## Versions
 
-The `{version}` in the keys and `schema` in the envelope are one number. It increases when a change would mislead an
+The `{version}` in the keys and `schema` in the envelope are the same version number.
+It increases when a change would mislead an
 older reader: when a field is removed, or changes its meaning. New kinds, and new fields with a default, come without a
 new number. So ignore kinds and fields that you do not know, as the peers do, and subscribe to `{version}` only.
 
@@ -299,10 +309,11 @@ def _audiences() -> str:
     """The table of who gets each kind. Kinds that travel alike share a row."""
     rows: dict[tuple[str, str, str], list[str]] = {}
     for kind, one in sorted(TRAFFIC.items(), key=lambda entry: entry[1].urgency):
-        others = f"every {one.others_s:g} s" if math.isfinite(one.others_s) else ""
+        others = f"every {one.others_s:g} s" if math.isfinite(one.others_s) else "never"
         rows.setdefault((one.urgency.name.lower(), one.audience.value, others), []).append(f"`{kind}`")
     lines = (f"| {urgency} | {', '.join(kinds)} | {who} | {others} |" for (urgency, who, others), kinds in rows.items())
-    return "\n".join(("| urgency | kinds | every message goes to | the others get one |", "|---|---|---|---|", *lines))
+    titles = "| priority | kinds of message | every message goes to | how often the other peers get one |"
+    return "\n".join((titles, "|---|---|---|---|", *lines))
 
 
 def _page() -> str:
@@ -321,16 +332,16 @@ def _page() -> str:
             f"`{alive}`",
             "every peer",
             "a liveliness token",
-            "Gone when the peer exits, or 1 s after its link is cut",
+            "The token disappears when the peer exits, or 1 s after its link is cut",
         )
     )
     bodies = [
         f"### {kind}\n\n{as_markdown(inspect.getdoc(body) or '')} [Schema]({kind}.schema.json).\n\n"
-        f"{_field_table(body)}\n\n`{_key(kind).removesuffix(_PERSON)}`\n\n"
-        f"```json\n{_readable(payloads[kind])}\n```"
+        + ("" if kind in INTERNAL else f"{_field_table(body)}\n\n")
+        + f"`{_key(kind).removesuffix(_PERSON)}`\n\n```json\n{_readable(payloads[kind])}\n```"
         for kind, body in kinds.items()
     ]
-    types = _named_types(Envelope, *BODIES.values())
+    types = _named_types(Envelope, *(body for kind, body in BODIES.items() if kind not in INTERNAL))
     parts = [
         f"### {part.__name__}\n\n{as_markdown(inspect.getdoc(part) or '')}\n\n{_field_table(part)}"
         for part in (_definitions()[name].value for name in types)
@@ -437,7 +448,7 @@ def _type_table(names: list[str]) -> str:
         _, alias_of, meaning = _definitions()[name]
         if alias_of:
             rows.append((f"`{name}`", _type(alias_of), meaning))
-    return markdown_table(("type", "is", "meaning"), rows)
+    return markdown_table(("type", "JSON value", "meaning"), rows)
 
 
 def _type(annotation: ast.expr) -> str:

@@ -12,14 +12,16 @@ class Abilities:
     """What a policy handles itself. A policy may state this in a class attribute ``abilities``."""
 
     crews: bool = False
-    """Whether the policy plans for several persons: it reads ``request.targets``, and returns a plan with branches."""
+    """Whether the policy plans for several persons. It then reads them from ``request.targets``, and returns a branch
+    of the relay tree for each."""
     fleets: bool = False
-    """Whether the policy gives each robot goals from that robot's own graph, ``site.roadmap.fleet``. Otherwise all
-    robots are planned as the largest and the slowest."""
+    """Whether the policy allows for each robot's own size and speed, with the roadmaps in ``site.roadmap.fleet``.
+    Otherwise every robot is treated as if it were as large as the largest and as slow as the slowest."""
     batteries: bool = False
     """Whether the policy brings the robots of ``request.homeward`` to their charging positions. Otherwise the leader
     sends them there."""
     is_steady: bool = False
     """Whether the policy's result changes only when persons or robots move. The leader then calls it less often."""
     pursues_s: float = SEARCH.leave_s
-    """How long the policy follows the person's track without a range measurement, before all robots search."""
+    """For how long after the last range measurement the policy goes on following the person. After that time, all
+    robots search for the person."""

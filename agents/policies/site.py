@@ -106,7 +106,7 @@ class Site:
         return self._planner.routing
 
     def chain(self, situation: Situation, place: Point) -> dict[str, Point] | None:
-        """The goals of the cheapest relays from the base station to a position, by robot and in the chain's order.
+        """The cheapest relay chain from the base station to a position, as robot name → goal, in the chain's order.
 
         The cost is the distance that the robots drive, plus a small cost for each link. The result is None if the
         robots cannot form such a chain.

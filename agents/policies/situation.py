@@ -32,8 +32,8 @@ class _OnDemand:
 class Situation:
     """The state of the team and the person, for which a policy plans.
 
-    Positions are metres in the map's frame. In a building, each storey is shifted along x, so ask ``site.space`` for
-    distances.
+    Positions are metres in the map's frame. The storeys of a building are laid out side by side along x, so compute
+    distances with ``site.space``.
     """
 
     whereabouts: _OnDemand = _OnDemand()
@@ -65,12 +65,12 @@ class Situation:
 
     @property
     def agent_location(self) -> Location:
-        """The storey and the position in the building's frame of :attr:`agent`."""
+        """The person's storey, and their position in the frame that all storeys share."""
         return self.space.locate(self.agent)
 
     @property
     def robot_locations(self) -> dict[str, Location]:
-        """The storey and the position in the building's frame of each of :attr:`robots`."""
+        """Each robot's storey, and its position in the frame that all storeys share."""
         return {name: self.space.locate(position) for name, position in self.robots.items()}
 
     @property
@@ -90,12 +90,14 @@ class Posts:
     """The result of a policy: the goals of the robots."""
 
     relays: Mapping[str, Point]
-    """The goal of each relay, by name and from the base station outward. Each needs a link to the one before."""
+    """The goal of each relay, by name and from the base station outward. Each relay needs a link to the relay before
+    it."""
     spares: Mapping[str, Point] = field(default_factory=dict)
     """The goals of other robots. A robot that is left out keeps its goal. An occupied goal is moved to the nearest free
     position."""
     attended: Collection[str] = ()
-    """The persons near whom the policy places robots itself. Sightline gives them no escorts."""
+    """The persons near whom the policy places robots itself. Sightline sends no robots of its own choice to follow
+    them."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)

@@ -58,8 +58,9 @@ class Ros2Options:
     ``"twist"`` and ``"twist_stamped"`` fix the type. ``"path"`` sends ``nav_msgs/Path``
     (docs/ros2.md#with-nav2s-controller)."""
     command_topic: str = ""
-    """The topic of the commands, whose stamp and frame come from the odometry. If you give it, the driver looks for
-    no collision monitor. Default: ``cmd_vel`` or the input of Nav2's collision monitor, and ``way`` for paths."""
+    """The topic of the commands, whose stamp and frame come from the odometry. If you name a topic, the driver
+    publishes there, and does not look for Nav2's collision monitor. Default: ``cmd_vel`` or the input of Nav2's
+    collision monitor, and ``way`` for paths."""
     frame: str = "map"
     """The frame of the map."""
     latency_s: float = 0.15

@@ -111,11 +111,12 @@ class _Ellipsoids:
 
 
 class RangeFilter:
-    """Set-membership filter on ranges with bounded error (Thesis chapter 2): its set contains the target.
+    """Set-membership filter (thesis chapter 2): finds a region that contains a target, from bounded-error ranges.
 
     Args:
-        outliers: "reject" leaves out a range that contradicts the set, and begins the set again after three in a row.
-            "relaxed" or a `Relaxation` allows for a number of corrupt ranges in every block, whether they show or not.
+        outliers: "reject" drops a range that contradicts the estimated region, and restarts the filter after three such
+            ranges in a row. "relaxed" or a `Relaxation` tolerates a number of corrupt ranges in each block of
+            consecutive ranges, even if they cause no contradiction.
 
     Raises:
         ValueError: `outliers` has an unknown value.
@@ -145,7 +146,7 @@ class RangeFilter:
             bound_m: ε, or (below, above): the true distance lies in [z − below, z + above].
 
         Raises:
-            BadRange: a number is not finite, or a bound is negative. The set is as it was.
+            BadRange: a number is not finite, or a bound is negative. The estimate stays unchanged.
         """
         possible = annulus(anchor_xy, range_m, bound_m)
         before = math.inf if self._rule.held is None else range_cut.volume(self._rule.held)
@@ -164,7 +165,7 @@ class RangeFilter:
         )
 
     def predict(self, distance_m: float) -> None:
-        """Grow the feasible set: the target may have moved by this distance. Does nothing before the first range.
+        """Grow the estimated region by the distance that the target may have moved, if there is a region yet.
 
         Raises:
             BadRange: the distance is negative or not finite.
@@ -186,7 +187,7 @@ class RangeFilter:
         return range_cut.volume(self._state)
 
     def feasible_set(self) -> FeasibleSet:
-        """The points (x, y) with (x, y, x² + y²) in the ellipsoid. Raises NothingMeasured before the first range."""
+        """The region in which the target may be. Raises NothingMeasured before the first range."""
         state = self._state
         return FeasibleSet(state[:2], state[2:5], state[5:].reshape(3, 3))
 

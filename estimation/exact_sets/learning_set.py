@@ -81,9 +81,9 @@ class LearningSet:
     """The set of positions that agree with the ranges. It widens the error bound if the ranges contradict it.
 
     Args:
-        bound_m: ε as far as it is known, metres.
-        speed_m_s: greatest speed of the target. Between ranges the set grows by what it can have moved. None: that is
-            learned, too (:mod:`estimation.measurements.learned_speed`).
+        bound_m: the initial bound on the error of a range, metres.
+        speed_m_s: greatest speed of the target. Between ranges, the estimated region grows by how far the target can
+            have moved. With None, the speed is learned from the ranges (:mod:`estimation.measurements.learned_speed`).
     """
 
     def __init__(self, bound_m: float = 0.2, speed_m_s: float | None = None) -> None:
@@ -116,7 +116,7 @@ class LearningSet:
     def measure(
         self, time_s: float, anchor_xy: ArrayLike, range_m: float, radio: str = "", checks: tuple[Check, ...] = ()
     ) -> TightReport:
-        """Update the set and the radios' error bounds with one range.
+        """Update the estimated region and the radios' error bounds with one range.
 
         Args:
             time_s: when it was measured; it never decreases.

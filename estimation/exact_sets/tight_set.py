@@ -218,7 +218,7 @@ class TightSet:
             bound_m: ε, or (below, above): the true distance lies in [z − below, z + above].
 
         Raises:
-            BadRange: a number is not finite, or a bound is negative. The set is as it was.
+            BadRange: a number is not finite, or a bound is negative. The estimate stays unchanged.
         """
         possible = annulus(anchor_xy, range_m, bound_m)
         if self._origin is None:

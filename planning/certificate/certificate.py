@@ -94,7 +94,8 @@ def certify(
 ) -> Certificate:
     """Check a schedule against the map, the robots' bodies and speeds, and the required links.
 
-    A schedule with stages is checked by progress, one without by the clock.
+    If the schedule has stages, at which the robots wait for each other, the check holds at any pace that those stages
+    allow. Otherwise it assumes that the robots keep the schedule's times.
 
     Args:
         schedule: the members' paths and stages.
@@ -105,11 +106,11 @@ def certify(
             connection.
         ends: two members or more, by name or row, that must be in one network throughout, through any others. Without
             ``links`` and ``ends``, the whole team must be one network, including unscheduled members.
-        sight: the map that lines of sight must lie in, if not the one as drawn: with walls grown by how far bodies may
-            be from their paths, sight holds wherever they are (`planning.environment.certain_sight`).
+        sight: another map for checking lines of sight. Inflate its walls by the robots' tracking error, and the links
+            hold even if the robots deviate from their paths (`planning.environment.certain_sight`).
         touching: whether discs may begin too near to walls or to each other if they then move apart.
         max_link_m: a line of sight that is longer than this is no link.
-        wall_slack_m: one or (k,): discs may come so much nearer to walls than their radii, though not to each other.
+        wall_slack_m: one or (k,): how far a member's disc may overlap a wall. Discs may never overlap each other.
 
     Raises:
         InvalidSchedule: a link does not have two members, there are fewer than two ends, or radii or speeds do not fit.

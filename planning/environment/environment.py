@@ -57,9 +57,9 @@ class Environment:
         holes: rings of the same form.
         name: what people call the map.
         source: origin and licence of the map, kept in saved files.
-        assumptions: what the reader of a map file took for granted, each in one line for people.
+        assumptions: what had to be assumed when the map file was read, as one readable line for each assumption.
         unwalled: the same free space together with unexplored space; None if no unexplored space borders on it.
-        cut_off: floor that the map's file draws, and that is not connected to this one. It is not saved.
+        cut_off: free space in the map file that is not connected to this free space. It is not saved.
         validate: False only for rings known to be simple and disjoint; they are still cleaned and oriented.
 
     Raises:
@@ -456,7 +456,8 @@ class Environment:
     def save(self, path: str | Path) -> None:
         """Write the map as the project's JSON. The write is atomic: readers see the old file or the new one.
 
-        The original plan of ``floor.json`` is written beside it, as ``floor.plan.webp``.
+        If the map has a picture of its floor plan, saving ``floor.json`` also writes that picture as
+        ``floor.plan.webp``.
 
         Raises:
             OSError: the folder is absent or cannot be written to.

@@ -88,7 +88,7 @@ def plan_motion(
     effort: int = EFFORT,
     lag_s: float = 0.0,
 ) -> Motion:
-    """Find the best motion from starts to goals.
+    """Plan a joint, collision-free motion of a team from its starts to its goals, connected if possible.
 
     Args:
         env: the map as drawn, or a link model on it. The routers of a model count only if they are ``unscheduled``.
@@ -99,8 +99,8 @@ def plan_motion(
             ``geodesics`` of its own.
         members: k names.
         speed_m_s: the greatest speeds, one or (k,), finite and positive.
-        joined: members that must be in one network of sight throughout, through any others; None: all, including
-            unscheduled ones; empty: none.
+        joined: members that must stay connected by lines of sight at all times, directly or via other members; None:
+            all, including unscheduled ones; empty: none.
         unscheduled: members that move freely, without a body: name → (m, 2) float, metres, the path on which the member
             may be anywhere at any time.
         obstacles: discs that are not part of the network: each a point (2,), or a path (m, 2) anywhere on which it may
@@ -112,8 +112,9 @@ def plan_motion(
         yielding: members that start at their goals, but may step aside for others and return.
         may_part: whether the connection may break so that everybody reaches its goal; else the result is the best
             attempt that keeps it.
-        effort: the greatest number of deployments that each search expands.
-        lag_s: time that each stage takes longer than at full speed, as robots turn and accelerate slowly.
+        effort: the greatest number of team configurations that each search expands.
+        lag_s: the extra time that each synchronised step of the motion takes, because robots turn and accelerate
+            slowly.
 
     Raises:
         InvalidSchedule: names, places, radii or speeds do not fit together.

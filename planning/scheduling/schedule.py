@@ -81,8 +81,8 @@ def schedule(
         unscheduled: members that move along their paths freely: they may be anywhere on them at any time.
         search: "order", or "grid": the thesis' A* on the grid of box limits, which is complete on this grid and suits
             few robots.
-        lag_s: time that each stage takes longer than at full speed, as bodies turn and gain speed slowly. The more,
-            the fewer stages the schedule has. With "order" only.
+        lag_s: the extra time that each synchronised step of the motion takes, because bodies turn and gain speed
+            slowly. The more, the fewer stages the schedule has. With "order" only.
 
     Returns:
         A schedule in stages from 0 s on, as early as these allow; for "grid" one that follows a clock.

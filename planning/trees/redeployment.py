@@ -91,12 +91,12 @@ def redeploy(
     ends: ArrayLike = FIRST_TWO,
     idle: bool = False,
 ) -> Redeployment:
-    """The cheapest redeployment: thesis §3.5.1 and §3.6, and beyond them.
+    """Choose new positions and links for a team, at the least cost of driving and links (thesis §3.5.1, §3.6).
 
     Args:
-        move: (k, N) float, not negative: cost for node i to go to placement v, in any unit; inf if it cannot, or not in
-            time. The nodes are all members of the tree, including base and agent; a terminal has 0 in one place and inf
-            elsewhere.
+        move: (k, N) float, not negative: cost for node i to go to candidate position v, in any unit; inf if it cannot,
+            or not in time. The nodes are all members of the tree, including the base station and the person. A node
+            that must not move has 0 at its own position and inf elsewhere.
         W: (N, N) float, symmetric, not negative: weights of the direct links; inf if there is none. The diagonal counts
             as 0: two nodes may share a placement.
         mu: μ, not negative: cost of a unit of W, in the unit of ``move``.
@@ -105,8 +105,8 @@ def redeploy(
         tree: (k − 1, 2) int: pairs of nodes, the present topology. ``fixed`` and ``one-edge`` need it; ``exact`` uses
             it as a start if it cannot search everything; ``chain`` ignores it. With ``idle``, nodes that are not ends
             may be missing.
-        ends: nodes that stay in the tree when others may idle. ``chain`` takes exactly two; the other searches ignore
-            them without ``idle``.
+        ends: the nodes that must stay connected, such as the base station and the person. ``chain`` takes exactly two;
+            the other searches ignore them without ``idle``.
         idle: whether nodes that are not ends may be left out, at no cost. ``fixed`` then keeps only the part of the
             tree that joins the ends, and ``one-edge`` that part of each modified tree; nodes that are missing in
             ``tree`` count as leaves at the first end. ``chain`` always leaves nodes out.

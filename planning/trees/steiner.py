@@ -37,7 +37,8 @@ def steiner_tree(
 ) -> Tree:
     """A tree of direct links that joins all terminals (thesis §3.3.3, eq. 27).
 
-    Terminals in the same placement are one node of the tree, unless its size is given. With t terminals:
+    A placement is one of N candidate positions, and the terminals are the placements that have to be connected.
+    Terminals at the same placement count as one node, unless ``vertices`` is given. With t terminals:
 
     - ``"exact"``: the least cost, by Dreyfus and Wagner's programme; O(3^t N + 2^t N²) at worst.
     - ``"mst"``: the minimum spanning tree of the distance network, expanded (alg. 2; L. Kou, G. Markowsky, L. Berman

@@ -18,35 +18,43 @@ MOST_PART_AREAS: Final = 24
 
 
 class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
-    """The tasks of the robots in a partition that has no elected leader. They expire 2 s after they arrive.
+    """The robots' tasks in a network partition that has no elected leader.
 
-    They never override a ``deployment`` that is in force, nor an operator's order. Only a team whose robots all have
-    scanners accepts them.
+    One peer of the partition, the acting leader, plans these tasks. They expire 2 s after they arrive, and never
+    override a valid order of an elected leader or an operator. Robots accept them only if all robots of the team have
+    laser scanners.
     """
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.VOTERS, "an acting leader", "with every plan, and at least every 0.4 s",
+        Urgency.LEADING, Audience.VOTERS, "a partition's acting leader", "with every plan, and at least every 0.4 s",
         is_periodic=True,
     )  # fmt: skip
 
     sequence: Count
     """Increases with every message of the sender's process."""
     members: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
-    """The voters whose messages the sender receives. No other voter obeys the sender."""
+    """The team members whose messages the sender receives, without persons. Only these members obey the sender."""
     tasks: Annotated[tuple[RobotTask, ...], msgspec.Meta(max_length=64)] = ()
     """The robots' tasks. An earlier robot in the list has the right of way. A member without a task stands still."""
     gap: Gap | None = None
+    """The break in the chain that the robots are sent to repair; null if there is none."""
     areas: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_PART_AREAS)] = ()
     """Obstacles that the partition has found, and that the sender's revision of the map lacks."""
 
 
 class ActingGrants(MessageBody, frozen=True, kw_only=True, tag="acting_grants"):
-    """The areas that an acting leader reserves for the robots of its partition. Other partitions may overlap them."""
+    """The areas that are reserved for the robots to drive in, in a network partition that has no elected leader.
 
-    traffic = Traffic(Urgency.DRIVING, Audience.VOTERS, "an acting leader", "as `grants`", is_periodic=True)
+    These areas may overlap the areas of robots in another partition.
+    """
+
+    traffic = Traffic(
+        Urgency.DRIVING, Audience.VOTERS, "a partition's acting leader",
+        "at `control_hz` while a robot requests an area, else twice a second", is_periodic=True,
+    )  # fmt: skip
 
     authority: Authority
-    """Its ``leader`` is the sender, and its ``epoch`` is 0. Its ``sequence`` increases with every message of the sender
-    about reserved areas, also across its terms as the leader."""
+    """The sender's name as ``leader``, an ``epoch`` of 0, and a ``sequence`` that increases with each of the sender's
+    ``grants`` and ``acting_grants`` messages."""
     holdings: Annotated[tuple[Holding, ...], msgspec.Meta(max_length=64)]
     """One entry for each robot whose messages the sender receives."""

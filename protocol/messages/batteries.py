@@ -13,7 +13,7 @@ from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Count, Extent, MessageBody, Name, Point, Seconds, Share, Text
 
 Duty: TypeAlias = Literal["in_use", "being_relieved", "going_home", "charging", "ready", "empty"]
-"""What the leader does with a robot's battery."""
+"""Where a robot is in its cycle of working and charging."""
 
 
 class BatteryReport(MessageBody, frozen=True, kw_only=True, tag="battery"):
@@ -25,10 +25,11 @@ class BatteryReport(MessageBody, frozen=True, kw_only=True, tag="battery"):
     )  # fmt: skip
 
     charge: Share
-    """0: empty; 1: full."""
+    """The state of charge, from 0 (empty) to 1 (full)."""
     endurance_s: Extent | None = None
     """How long the robot can drive with this charge; null: unknown."""
     charging: bool = False
+    """Whether the battery is being charged."""
     full_in_s: Seconds | None = None
     """How long the robot would have to charge until it is full; null: unknown."""
 
@@ -37,7 +38,9 @@ class RobotDuty(msgspec.Struct, frozen=True, kw_only=True):
     """One robot's battery as last reported to the leader, and what the leader does about it."""
 
     robot: Name
+    """The robot's name."""
     charge: Share
+    """The state of charge, from 0 (empty) to 1 (full)."""
     endurance_s: Extent | None = None
     """How long the robot can drive with its charge; null: unknown."""
     duty: Duty
@@ -51,7 +54,7 @@ class RobotDuty(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
-    """Which robots charge, and how long the team can keep up its present work."""
+    """Which robots are charging, and how long the team's batteries can sustain the present chain."""
 
     traffic = Traffic(
         Urgency.REPORTS, Audience.VOTERS, "the leader or an acting leader, if a robot knows its charge",
@@ -59,9 +62,9 @@ class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
     )  # fmt: skip
 
     epoch: Count
-    """Epoch of the leader."""
+    """The number of the leader's term."""
     robots: Annotated[tuple[RobotDuty, ...], msgspec.Meta(max_length=64)]
-    """The robots that have reported their charge, in the order of the roster."""
+    """The robots that have reported their charge, in the order in which ``mission.json`` lists them."""
     outlook: Literal["for_good", "limited", "unknown"]
     """``for_good``: the robots charge as fast as their present work drains them. ``limited``: a relay will have to
     leave with no robot to replace it. ``unknown``: an endurance or a charging time is unknown. The estimate assumes
@@ -69,4 +72,4 @@ class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
     lasts_s: Seconds | None = None
     """With ``limited``, about how long it takes until a relay has to leave with no robot to replace it."""
     text: Text
-    """The field ``outlook`` in words."""
+    """How long the batteries can sustain the chain, in words."""

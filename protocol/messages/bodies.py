@@ -22,9 +22,11 @@ class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
     """The robot's pose. Send it at least ten times a second: after one second without it, the robot counts as lost."""
 
     x_m: Coordinate
+    """The robot's x coordinate in the map frame."""
     y_m: Coordinate
+    """The robot's y coordinate in the map frame."""
     heading_rad: float | None = None
-    """Counter-clockwise from the x axis."""
+    """The robot's heading, counter-clockwise from the x axis."""
     error_m: Extent = 0.0
     """Upper bound on the distance between this position and the true one."""
     blocked: Text = ""
@@ -35,15 +37,19 @@ class BodyRange(msgspec.Struct, frozen=True, kw_only=True):
     """A range that the robot's radio has measured. Send it at once."""
 
     range_m: Extent
+    """The measured distance."""
     bound_m: Extent
     """The true distance lies in [range_m - bound_m, range_m + bound_m]."""
     to: Name = "agent"
-    """The other end of the range: the person (``agent``), or a team member that stands still. In a crew, give the
-    person's name."""
+    """The other end of the range: the person (``agent``), or a team member that stands still. If the scenario names its
+    persons, give the person's name."""
 
 
 class BodyLink(msgspec.Struct, frozen=True, kw_only=True):
-    """The quality of a radio link. Optional. Send it four times a second: without it, the link counts as broken."""
+    """The quality of a radio link.
+
+    This message is optional. Once you have reported a link, report it four times a second, or it counts as broken.
+    """
 
     to: Name
     """The peer at the other end."""
@@ -55,50 +61,58 @@ class BodyLink(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BodyScan(msgspec.Struct, frozen=True, kw_only=True):
-    """One sweep of a laser scanner. Optional. Once scans have begun, the robot needs two a second to drive."""
+    """One laser scan. This message is optional, but after the first scan the robot needs two a second to drive."""
 
     x_m: Coordinate
+    """The scanner's x coordinate in the map frame, when it measured the first ray."""
     y_m: Coordinate
+    """The scanner's y coordinate in the map frame, when it measured the first ray."""
     heading_rad: float
-    """The scanner's pose at the first ray."""
+    """The scanner's heading in the map frame, when it measured the first ray."""
     first_rad: float
-    """The direction of the first ray, counter-clockwise from that heading."""
+    """The direction of the first ray, counter-clockwise from the scanner's heading."""
     step_rad: float
     """The angle from each ray to the next."""
     ranges_m: Annotated[tuple[float | None, ...], msgspec.Meta(min_length=1, max_length=10000)]
     """The distance along each ray; null where nothing is within range, and 0 where the measurement failed."""
     sweep: Annotated[tuple[tuple[Coordinate, Coordinate, float], ...], msgspec.Meta(max_length=100)] = ()
-    """x, y and heading of the scanner at later rays, evenly spread, and the last at the last ray. Empty if the scanner
-    did not move."""
+    """The scanner's poses (x, y, heading) during the scan, for motion compensation. They are evenly spaced after the
+    first ray, and end at the last ray. Empty if the scanner did not move."""
     age_s: Extent | None = None
     """How long ago the oldest ray was measured; null if the sweep has just ended."""
     hides_failures: bool = False
-    """Whether the scanner cannot tell a failed ray from one with nothing in range. Null and 0 then mean either."""
+    """Whether the scanner cannot tell a failed ray from one with nothing in range. A range of null or 0 then means only
+    that no echo came."""
 
 
 class BodyBattery(msgspec.Struct, frozen=True, kw_only=True):
-    """The robot's battery. Optional. Send it about once a second."""
+    """The state of the robot's battery. If the robot knows its charge, send this message about once a second."""
 
     charge: Share
-    """0: empty; 1: full."""
+    """The state of charge, from 0 (empty) to 1 (full)."""
     endurance_s: Extent | None = None
     """How long the robot can drive with this charge; null: unknown."""
     charging: bool = False
+    """Whether the battery is being charged."""
 
 
 class BodyPressure(msgspec.Struct, frozen=True, kw_only=True):
-    """What the base station's barometer reads. Only if a real person has one, too. Send it at least twice a second."""
+    """The reading of the base station's barometer.
+
+    If a real person carries a barometer too, send this message at least twice a second.
+    """
 
     pressure_pa: Annotated[float, msgspec.Meta(ge=3e4, le=1.2e5)]
+    """The air pressure in pascals."""
 
 
 class BodyStorey(msgspec.Struct, frozen=True, kw_only=True):
-    """Where in a building the robot is. Sent with every change, and once a second; never on a single floor."""
+    """The robot's storey. In a building with storeys, your program gets it once a second, and with every change."""
 
     storey: Text
-    """The name of its storey; on stairs, of the one at their foot."""
+    """The name of the robot's storey; on stairs, that of the storey at their lower end."""
     stairs_to: Text = ""
-    """On stairs, the name of the storey at their head; else empty."""
+    """On stairs, the name of the storey at their upper end; otherwise empty."""
 
 
 class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
@@ -116,20 +130,26 @@ class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BodyVelocity(msgspec.Struct, frozen=True, kw_only=True):
-    """A velocity, which replaces the previous command. Sent instead of ``waypoints`` if the driver has ``wheels``."""
+    """A velocity command, which replaces the previous one.
+
+    Your program gets it instead of ``waypoints`` if the scenario gives the driver the option ``wheels``.
+    """
 
     number: Count
     """The command's number, from the same counter as ``number`` of ``waypoints``."""
     speed_m_s: float
     """The speed along the heading; below 0 in reverse."""
     turning_rad_s: float
-    """Counter-clockwise."""
+    """The angular velocity, counter-clockwise."""
     valid_for_s: Seconds
     """Brake after this time, unless a newer message has arrived."""
 
 
 class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
-    """Stop as soon as possible, without leaving the path. Repeated while the robot is to stand still."""
+    """Tells the robot to stop as soon as possible, without leaving its path.
+
+    The driver repeats this command for as long as the robot has to stand still.
+    """
 
     number: Count
     """The command's number, from the same counter as ``number`` of ``waypoints``."""

@@ -14,7 +14,7 @@ class MeasuredLink(msgspec.Struct, frozen=True, kw_only=True):
     """What one end measures of a link."""
 
     to: Name
-    """The other end."""
+    """The peer at the other end of the link."""
     by: Evidence
     """How the link is measured; never ``map``."""
     delivery: Share
@@ -24,7 +24,7 @@ class MeasuredLink(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):
-    """The links that the sender measures. Links that it cannot measure are left out."""
+    """The quality of the sender's links to other peers, as far as the sender can measure it."""
 
     traffic = Traffic(
         Urgency.DRIVING, Audience.VOTERS, "base station, robots",
@@ -32,6 +32,7 @@ class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):
     )  # fmt: skip
 
     links: Annotated[tuple[MeasuredLink, ...], msgspec.Meta(max_length=64)]
+    """One entry for each measured link."""
 
 
 class SensorAddress(msgspec.Struct, frozen=True, kw_only=True):
@@ -52,6 +53,7 @@ class SensorAddresses(MessageBody, frozen=True, kw_only=True, tag="addresses"):
     )  # fmt: skip
 
     addresses: Annotated[tuple[SensorAddress, ...], msgspec.Meta(max_length=128)]
+    """The addresses of the sender's sensors."""
     lacks: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """The peers whose addresses the sender does not know. They answer with theirs."""
 
@@ -66,7 +68,8 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     )  # fmt: skip
 
     epoch: Count
-    """Epoch of the leader that gives the advice; 0 if the person's peer gives it because no leader is reachable."""
+    """The number of the term of the leader that gives the advice; 0 if the person's own device gives the advice because
+    no leader is reachable."""
     what: Literal["go", "slow", "wait", "back"]
     """``go``: go on. ``slow``: walk at half the pace. ``wait``: wait here. ``back``: go back."""
     for_s: Seconds | None = None
@@ -81,20 +84,22 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     agent: Name = "agent"
     """The person whom the advice is for."""
     is_acting: bool = False
-    """True if an acting leader gives the advice. ``epoch`` is then that of its last leader, and at least 1."""
+    """True if the advice comes from a peer that plans for a network partition without an elected leader. ``epoch`` is
+    then the term of that peer's last elected leader, and at least 1."""
     is_at_limit: bool = False
-    """True with ``wait`` if the team reaches no farther, so that waiting is of no use. The person may turn back."""
+    """True if the advice is ``wait`` because the chain cannot be extended any farther. Waiting will then not help, and
+    the person may turn back."""
 
 
 class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):
-    """Says that persons have called for help. The call itself is on the channel ``mayday``."""
+    """Tells the team which persons have called for help. The call's text travels on the data channel ``mayday``."""
 
     traffic = Traffic(
         Urgency.EMERGENCY, Audience.VOTERS, "base station", "when a person calls for help", is_periodic=True
     )
 
     agents: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=8)]
-    """The persons whose calls have reached the base station. In a crew, the team now gives them priority."""
+    """The persons whose calls have reached the base station. The team now gives them priority over other persons."""
 
 
 class OpenCall(msgspec.Struct, frozen=True, kw_only=True):
@@ -107,13 +112,14 @@ class OpenCall(msgspec.Struct, frozen=True, kw_only=True):
     text: Text
     """The first 200 characters of the call. Show them as plain text."""
     is_acknowledged: bool = False
+    """Whether an operator has acknowledged the call."""
 
 
 class CallReport(MessageBody, frozen=True, kw_only=True, tag="calls"):
-    """The calls for help that are open. Each of them is also in ``alarm``."""
+    """The calls for help that no operator has ended yet. The message ``alarm`` lists them, too."""
 
     traffic = Traffic(
-        Urgency.EMERGENCY, Audience.VOTERS, "base station", "with each call, and once a second after the first",
+        Urgency.EMERGENCY, Audience.VOTERS, "base station", "with each call for help, and then once a second",
         is_periodic=True,
     )  # fmt: skip
 
@@ -130,22 +136,25 @@ class LyingReport(MessageBody, frozen=True, kw_only=True, tag="lying"):
     )  # fmt: skip
 
     agent: Name
+    """The person's name."""
     why: Literal["mayday", "low_tag"]
-    """``low_tag``: the sender's ranges are too short for a tag at its stated height, or the person's device says so."""
+    """Why the person may be lying. ``mayday``: they have called for help. ``low_tag``: the measured ranges are too
+    short for a tag at standing height, or the person's device reports that they lie."""
     since_s: float
     """Mission time of the call for help, or of the last range that showed the tag near the floor."""
 
 
 class ProbedPeer(msgspec.Struct, frozen=True, kw_only=True):
-    """A peer from which a probe has come back."""
+    """A peer that has answered the base station's ping."""
 
     peer: Name
+    """The peer's name."""
     age_s: Seconds
     """How long ago its last reply reached the base station."""
 
 
 class ContactProbe(MessageBody, frozen=True, kw_only=True, tag="probe"):
-    """Asks the far ends of the chain for a reply, and says which of them have replied within the last second."""
+    """The base station's ping, which tests whether messages reach the far end of the chain and come back."""
 
     traffic = Traffic(
         Urgency.VOICE, Audience.EVERYBODY, "base station", "five times a second, if peers relay messages",
@@ -153,11 +162,13 @@ class ContactProbe(MessageBody, frozen=True, kw_only=True, tag="probe"):
     )  # fmt: skip
 
     number: Count
+    """The number of this ping, which the reply repeats."""
     answered: Annotated[tuple[ProbedPeer, ...], msgspec.Meta(max_length=72)] = ()
+    """The peers that have answered a ping within the last second."""
 
 
 class ProbeReply(MessageBody, frozen=True, kw_only=True, tag="probe_reply"):
-    """The reply to a ``probe``."""
+    """The reply to the base station's ping, ``probe``."""
 
     traffic = Traffic(
         Urgency.VOICE, Audience.BASE, "a person's peer; robots, if a person has no peer", "for each probe",

@@ -23,7 +23,7 @@ Strip: TypeAlias = Annotated[tuple[Coordinate, Coordinate, Coordinate], InLayers
 
 
 class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A link's learned signal loss besides that by distance: an offset, and a loss for each wall and grid cell."""
+    """The learned signal losses that add to the loss by distance: a constant, and a loss per wall and grid cell."""
 
     offset_db: Decibels
     """The loss that all links have in common."""
@@ -48,19 +48,19 @@ class LearnedRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
-    """With links by radio: the learned radio model, and the area in which a person would be in contact."""
+    """The path-loss model that the team has learned, and the area in which a person would have radio contact."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "the leader; any voter that knows more", "every 2 s, if links are by radio",
-        is_periodic=True,
+        Urgency.REPORTS, Audience.VOTERS, "the leader; any peer that has a later model",
+        "every 2 s, if links are by radio", is_periodic=True,
     )  # fmt: skip
 
     epoch: Count
-    """Epoch of the leader that publishes the message; 0 if another voter passes on what the leader lacks."""
+    """The number of the publishing leader's term; 0 if another peer sends a model that the leader lacks."""
     learned: LearnedRadio
-    """The radio model that the team has learned. All voters plan with it."""
+    """The path-loss model that the team has learned from measured signals, and plans with."""
     pitch_m: Extent = 0.0
-    """The width along y of a strip of ``covered``."""
+    """The width along y of each of the rectangular strips that make up the area ``covered``."""
     covered: Annotated[tuple[Strip, ...], msgspec.Meta(max_length=1024)] = ()
-    """Where a person would be in contact with the planned signal margin, while the robots stay where they are. Strips
-    reach into walls."""
+    """The area in which a person would have radio contact with the planned signal margin, if the robots stay where they
+    are. It is given as strips along x, which may overlap walls."""

@@ -98,7 +98,7 @@ class Envelope(msgspec.Struct, frozen=True, kw_only=True):
     """Number of the sender's process. Each later process of the same name has a higher number: a count of restarts, or
     the start time in milliseconds since 1970."""
     sequence: Count
-    """Increases by one with every message of an incarnation, whatever its kind."""
+    """Increases by one with every message of the sender's process, whatever its kind."""
     sent_at_s: float
     """Seconds since 1970-01-01 UTC by the sender's clock. Peers do not follow steps of the wall clock during a run.
     The clock of a simulated team falls behind if its mission has a ``real_time_factor`` below 1."""

@@ -12,24 +12,25 @@ from protocol.messages.wire_types import Coordinate, Count, Extent, InLayers, Me
 
 Capsule: TypeAlias = Annotated[tuple[Coordinate, Coordinate, Coordinate, Coordinate, Extent], InLayers(5, ((0,), (2,)))]
 """All positions within a radius of a segment: x and y of one end, x and y of the other, and the radius, in metres.
-Each end has its own layer."""
+In a building, the numbers of both ends' storeys or stairs follow."""
 
 Capsules: TypeAlias = Annotated[tuple[Capsule, ...], msgspec.Meta(max_length=64)]
-"""A reserved area, as the union of some capsules."""
+"""An area that is reserved for a robot: the union of some line segments, each inflated by a radius."""
 
 
 class Holding(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The leader's summary of the area that is reserved for one robot."""
 
     robot: Name
+    """The robot's name."""
     within: Capsule
-    """A capsule around the robot's reserved area, and around all that the robot can be granted until a majority has
-    received a later message. A new leader keeps this capsule reserved for a robot that it cannot reach."""
+    """An outer bound on the robot's reserved area, including all that the leader may add before a majority of the team
+    has received a later message. A new leader that cannot reach the robot keeps other robots out of this bound."""
     granted: Capsules = ()
     """The newly reserved area, in which the robot may drive from now on; empty if the robot has requested none, or none
     is free."""
     incarnation: Count = 0
-    """The process of the robot whose claim ``granted`` answers. Any other process ignores the grant."""
+    """The number of the robot's process that has requested the area. After a restart, the robot ignores the grant."""
     silent: bool = False
     """True if the robot has not answered the leader for some seconds. It keeps its reserved area, and is granted no
     more."""
@@ -48,10 +49,10 @@ class Grants(MessageBody, frozen=True, kw_only=True, tag="grants"):
     )  # fmt: skip
 
     authority: Authority
-    """Its ``sequence`` numbers the ``grants`` messages of one epoch."""
+    """The leader that reserves the areas, its term, and the number of this ``grants`` message in that term."""
     holdings: Annotated[tuple[Holding, ...], msgspec.Meta(max_length=64)]
-    """One entry for each robot of the team whose reserved area no operator has freed. Empty while a new leader waits
-    for reports."""
+    """The reserved area of each robot, except robots that an operator has reported as carried away. Empty while a new
+    leader waits for the robots to report their areas."""
 
 
 class GroundReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -60,12 +61,14 @@ class GroundReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True
     heard: Authority | None = None
     """The latest ``grants`` message that the peer has accepted; null if it has accepted none."""
     holds: Capsules = ()
-    """The part of its granted areas that the robot still needs, as of the message ``heard``, and the area that its body
-    covers. The leader may grant the rest to others. Empty if the robot cannot tell where it will stop; it then keeps
-    all that it had."""
+    """The area that the robot keeps reserved: its footprint, and what it still needs of the grants up to the one in
+    ``heard``. The leader may give the rest to other robots. Empty if the robot cannot tell where it will stop; it then
+    keeps its whole area."""
     claim: Annotated[tuple[Point, ...], msgspec.Meta(max_length=32)] = ()
     """The path on which the robot wants to drive next, from its position on; empty if it wants to stand still."""
     earlier: Grants | None = None
-    """The last ``grants`` of an earlier leader. It is included until the present leader has received this report."""
+    """The last reservations that an earlier leader has published. The peer passes them on until the present leader has
+    received them."""
     has_forgotten: bool = False
-    """True if the peer has restarted and has received no ``holdings`` since, so that ``earlier`` proves nothing."""
+    """True if the peer has restarted, and has received no reservations since. An earlier leader may then have reserved
+    areas that the field ``earlier`` lacks."""

@@ -18,13 +18,14 @@ class Authority(msgspec.Struct, frozen=True, kw_only=True):
     leader: Name
     """The leader that gave the order."""
     sequence: Count
-    """Increases with every order of an epoch, repetitions included."""
+    """Increases with every order of a leader's term, repetitions included."""
 
 
 class Term(msgspec.Struct, frozen=True, kw_only=True):
     """One leader's term of office. No two leaders share an epoch."""
 
     epoch: Count
+    """The number of the leader's term."""
     leader: Name
     incarnation: Count
     """Incarnation of the leader's process. A leader that restarts has to be elected again."""
@@ -34,34 +35,37 @@ class LastHeard(msgspec.Struct, frozen=True, kw_only=True):
     """The latest nonce (``mark``) that the leader has received from a peer."""
 
     peer: Name
+    """The peer's name."""
     mark: Correlation
-    """The ``mark`` in that peer's ``vote``."""
+    """The nonce that the peer has sent in its latest ``vote``."""
     age_s: Seconds = 0.0
-    """How long before sending this message the leader received the mark."""
+    """How long before sending this message the leader received the peer's nonce."""
 
 
 class Warrant(msgspec.Struct, frozen=True, kw_only=True):
-    """A fencing token. It tells each receiver how long it may obey an order, by the receiver's own clock.
+    """A fencing token, which tells each receiver how long it may obey an order of the leader.
 
-    The receiver finds its own mark in ``marks``, and looks up when it sent that mark. From that time on, it obeys for
-    0.9 times the sum of ``lease_s`` and the mark's ``age_s``. If no mark is from its current incarnation, it does not
-    obey at all. Because time counts from the receiver's own mark, a delay in the network cannot extend an order.
+    In ``marks``, the leader returns the latest nonce that each peer has sent to it. A peer obeys for 0.9 × (``lease_s``
+    + its nonce's ``age_s``), counted by its own clock from when it sent the nonce. So a delay in the network cannot
+    extend an order. A peer ignores the order if it finds no nonce that it has sent since its last restart.
     """
 
     lease_s: Seconds
     """The time left of the leader lease when the order was sent, by the leader's clock and less its safety margin."""
     marks: Annotated[tuple[LastHeard, ...], msgspec.Meta(max_length=64)]
+    """The latest nonce that the leader has received from each peer."""
 
 
 class VoteRequest(MessageBody, frozen=True, kw_only=True, tag="vote_request"):
-    """Asks the voters to grant or renew the leader lease for an epoch. Leaders and candidates send it in rounds."""
+    """Asks the base station and the robots to elect the sender as leader, or to renew its time-limited lease."""
 
     traffic = Traffic(
         Urgency.LEADING, Audience.VOTERS, "candidates, and the leader",
-        "eight times per lease; the leader sends four if all voters reply, and sixteen if too few do", is_periodic=True,
+        "4 to 16 times within the duration of a leader's lease", is_periodic=True,
     )  # fmt: skip
 
     epoch: Count
+    """The number of the term for which the sender wants to lead."""
     correlation: Correlation
     """Identifies this round."""
     warrant: Warrant | None = None
@@ -77,18 +81,18 @@ class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     """An operator's order. It stays in force until it is taken back."""
 
     what: Literal["hold", "go", "leave", "meet", "go_on", "close", "open", "prefer", "mayday", "free"]
-    """``hold``: stop and stay. ``go``: the robot drives to ``place`` and stays there. ``leave``: the robot leaves the
-    team, for example for repair; it stops, and the team plans without it and raises no alarm about it. ``meet``: the
-    team builds its chain to ``place`` and waits there for the person, then follows the person as usual. ``go_on``: take
-    back the last order. ``close``: the team treats ``area`` as a wall. ``open``: the team takes all corrections out of
-    the map that block a part of ``area``; if there are none, it treats the floor plan's walls in ``area`` as floor.
-    ``close`` and ``open`` change the map, and are not listed among the instructions. Four orders are for a person of a
-    crew, whom ``agent`` names. ``prefer``: if the robots are too few, the team keeps contact with this person first.
-    ``mayday``: this person ranks even above those with ``prefer``; the team gives this order by itself when the person
-    calls for help. ``leave``: the person has left, and the team neither follows nor searches. ``go_on``: take back
-    ``prefer``, ``mayday`` and ``leave``. ``free``, for a silent robot that steers itself: the robot leaves the team and
-    has been carried away, so others may drive where it was. The order becomes a ``leave`` when a message from the robot
-    arrives again."""
+    """The kind of order. ``hold``: the robot or the team stops, and stays where it is. ``go``: the robot drives to
+    ``place`` and stays there. ``leave``: the robot leaves the team, for example for repair; it stops, and the team
+    plans without it and raises no alarm about it. ``meet``: the team builds its chain to ``place`` and waits there for
+    the person, then follows the person as usual. ``go_on``: take back the last order. ``close``: the team treats
+    ``area`` as a wall. ``open``: the team removes the detected obstacles and closed areas that overlap ``area`` from
+    its map; if there are none, it treats the floor plan's walls in ``area`` as floor. If the team follows several
+    persons, the next four orders apply to the person whom ``agent`` names. ``prefer``: if the robots are too few, the
+    team keeps contact with this person first. ``mayday``: this person ranks even above those with ``prefer``; the team
+    gives this order by itself when the person calls for help. ``leave``: the person has left, and the team neither
+    follows nor searches. ``go_on``: take back ``prefer``, ``mayday`` and ``leave``. Lastly, ``free`` reports that an
+    unreachable robot has been carried away, so that others may drive in the area that was reserved for it. ``free``
+    turns into ``leave`` when a message from the robot arrives again."""
     robot: Name | None = None
     """The robot that the order is for; null: the whole team."""
     place: Point | None = None
@@ -106,12 +110,18 @@ class Instructed(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Vote(MessageBody, frozen=True, kw_only=True, tag="vote"):
-    """The reply to a ``vote_request``. Peers without a vote reply too, because the leader needs their ``mark``."""
+    """A peer's reply to a ``vote_request`` in the leader election.
+
+    A person's peer has no vote, but replies too, because each reply carries a nonce that the leader needs to prove that
+    its orders are recent.
+    """
 
     traffic = Traffic(Urgency.LEADING, Audience.ADDRESSEE, "every peer, to the requester", "for each vote request")
 
     candidate: Name
+    """The peer that has asked for the vote."""
     correlation: Correlation
+    """The id of the request that this message answers."""
     granted: bool
     """Whether the voter grants the lease. If so, it grants none to another peer for the length of one lease. In reply
     to a pre-vote: whether it would grant the lease."""

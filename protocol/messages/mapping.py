@@ -17,10 +17,11 @@ AreaKind: TypeAlias = Literal["obstacle", "thin", "blocked", "closed", "floor", 
 """What an area is. ``obstacle``: scanners have seen an object or a shut door; it stops robots and sight. ``thin``: they
 have seen something as thin as the leg of a table; it stops only robots. ``blocked``: a robot without a scanner could
 not drive on; it stops only robots. ``closed``: an operator has closed it to robots and sight. ``floor``: scanners have
-seen floor where the floor plan has a wall or unexplored space; in a wall it is free only for sight. ``opened``: an
-operator has made it free space for robots and sight. ``doubted``: the floor plan's walls in it do not bound the
-feasible set any more. ``seen_through``: it surrounds ``floor`` in a wall, and asks an operator whether robots may drive
-there; it has at most 64 vertices, and changes no floor."""
+seen floor where the floor plan has a wall or unexplored space; where the floor plan has a wall, lines of sight may
+cross the area, but robots may not. ``opened``: an operator has made it free space for robots and sight. ``doubted``:
+the floor plan's walls in it may not exist, so the estimate of the person's position ignores them. ``seen_through``: it
+marks a wall of the floor plan that scans show to be absent, so that an operator can open it to robots; the mark has at
+most 64 vertices, and does not change the free space."""
 
 AreaRing: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=2000)]
 """The vertices of a polygon, in order. The first vertex is not repeated at the end."""
@@ -33,21 +34,24 @@ class MapArea(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """An area in which the building differs from its floor plan."""
 
     kind: AreaKind
+    """How the area differs from the floor plan."""
     outline: AreaRing
+    """The area's outer boundary."""
     holes: Annotated[tuple[AreaRing, ...], msgspec.Meta(max_length=200)] = ()
+    """The boundaries of the holes in the area."""
     walls: Annotated[tuple[Count, ...], msgspec.Meta(max_length=4000)] = ()
     """For ``floor``: the edges along which scanners have seen a wall. Edge n begins at vertex n, counted through
     ``outline`` and then ``holes``. The other edges border on other floor, or on unexplored space."""
     since_s: Seconds = 0.0
-    """For ``blocked``, ``doubted`` and ``seen_through``: the mission time from which it holds."""
+    """The mission time at which an area of the kind ``blocked``, ``doubted`` or ``seen_through`` came into effect."""
 
 
 class MapCorrections(MessageBody, frozen=True, kw_only=True, tag="map_corrections"):
-    """All that the team has found to differ from ``map``.
+    """All differences that the team has found between the building and the floor plan in the message ``map``.
 
-    The free space is that of ``map``, together with the areas of the kinds ``floor`` and ``opened``, less those that
-    stop sight. Robots drive in the floor plan's walls only within ``opened``. If two peers publish this message, use
-    the one with the higher revision.
+    To get the corrected free space, add the areas of the kinds ``floor`` and ``opened`` to the floor plan's, and
+    subtract those of the kinds ``obstacle`` and ``closed``. Where the floor plan shows a wall, robots drive only if an
+    operator has opened the area. If two peers publish this message, use the one with the higher revision.
     """
 
     traffic = Traffic(
@@ -56,22 +60,26 @@ class MapCorrections(MessageBody, frozen=True, kw_only=True, tag="map_correction
     )  # fmt: skip
 
     revision: MapRevision = (0, 0)
+    """The revision of the map that results from this message."""
     areas: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
+    """The areas in which the building differs from its floor plan."""
 
 
 class MapPatch(MessageBody, frozen=True, kw_only=True, tag="map_patch"):
-    """The changes from one revision of the map to a later one. A peer applies it only to the revision ``base``.
+    """The changes from one revision of the team's map to a later one.
 
-    A peer whose ``state`` names an earlier revision gets a patch with the base [0, 0], which holds all areas.
+    A peer that has missed a revision gets all changes since the uncorrected floor plan.
     """
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "the leader; any voter that has a later revision",
+        Urgency.REPORTS, Audience.VOTERS, "the leader; any peer that has a later revision",
         "at most once a second, and when a peer lacks it",
     )  # fmt: skip
 
     base: MapRevision
+    """The only revision to which the patch may be applied; [0, 0] is the uncorrected floor plan."""
     revision: MapRevision
+    """The revision of the map that results from this message."""
     removed: Annotated[tuple[Count, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
     """Indices into the areas of ``base``."""
     added: Annotated[tuple[MapArea, ...], msgspec.Meta(max_length=MOST_AREAS)] = ()
@@ -82,6 +90,7 @@ class ScannedTile(msgspec.Struct, frozen=True, kw_only=True):
     """What a robot has scanned of a square of 32 by 32 cells of 0.05 m."""
 
     column: TileNumber
+    """The tile's column in the grid of tiles that covers the map frame."""
     row: TileNumber
     """The tile begins at x = 1.6 m times ``column``, and y = 1.6 m times ``row``. In a building, tiles use the peers'
     internal coordinates, in which x is greater by 1009 m for each layer."""
@@ -90,7 +99,7 @@ class ScannedTile(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MapObservation(MessageBody, frozen=True, kw_only=True, omit_defaults=True, tag="map_observation"):
-    """Where a robot's sensors contradict the map. The robot repeats it until a revision of the map agrees."""
+    """Reports where a robot's sensors contradict the map. The robot repeats the report until the map is corrected."""
 
     traffic = Traffic(
         Urgency.REPORTS, Audience.VOTERS, "robots", "while their sensors contradict the map, at most 2.5 times a second"
@@ -99,5 +108,6 @@ class MapObservation(MessageBody, frozen=True, kw_only=True, omit_defaults=True,
     revision: MapRevision
     """The revision of the map that the sensors contradict."""
     tiles: Annotated[tuple[ScannedTile, ...], msgspec.Meta(max_length=MOST_TILES)] = ()
+    """The squares of the robot's occupancy grid that contradict the map."""
     blocked: tuple[Point, Vector] | None = None
     """Where a robot without a scanner was stopped, and the velocity at which it wanted to drive on."""

@@ -41,7 +41,9 @@ class Heartbeat(MessageBody, frozen=True, kw_only=True, tag="heartbeat"):
     )  # fmt: skip
 
     role: RoleName
+    """Whether the sender is the base station, a robot or a person."""
     mode: Mode
+    """What the sender is doing."""
 
 
 class FlightCleared(msgspec.Struct, frozen=True, kw_only=True):
@@ -54,19 +56,19 @@ class FlightCleared(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """What a robot that steers itself is doing, and why it is not faster."""
+    """What a robot's local planner is doing, and what limits the robot's speed."""
 
     activity: Literal["resting", "driving", "waiting", "blocked", "stuck"]
     """``resting``: the robot wants to stand still. ``driving``: it moves. ``waiting``: a limit keeps it from moving.
     ``blocked``: it has made no progress for some seconds. ``stuck``: its wheels were told to drive, and it has hardly
     moved."""
     limit: Annotated[str, msgspec.Meta(max_length=32)] = ""
-    """The limit that allows the lowest speed, if that is below the robot's desired speed: ``lease``, ``operator``,
-    ``walls``, ``scan``, ``person``, ``ground`` (its reserved area ends), ``unseen`` (scanner rays have failed to show
-    the floor), or ``stairs`` (it stays off a flight of stairs on which a person may be). Empty if no limit slows the
-    robot."""
+    """The limit that allows the lowest speed, if that is below the robot's desired speed: ``lease`` (it has no valid
+    order of a leader), ``operator``, ``walls``, ``scan``, ``person``, ``ground`` (its reserved area ends), ``unseen``
+    (scanner rays have failed to show the floor), or ``stairs`` (it stays off a flight of stairs on which a person may
+    be). Empty if no limit slows the robot."""
     waits_for: Name | None = None
-    """The person or teammate who causes ``limit``; null if there is none."""
+    """The person or teammate for whom the robot slows down or waits; null if there is none."""
     passer_by: bool = False
     """True if ``limit`` is ``scan``, and the robot gives way to somebody who moves in its scans."""
     in_door: bool = False
@@ -77,15 +79,15 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     """Where the robot wants to be after 0.3 s, 0.6 s and so on; empty if it wants to stay. The robot is not bound to
     these positions."""
     clears: FlightCleared | None = None
-    """Null unless the robot leaves a narrow flight of stairs to let a person pass, or has left it. Robots in its way
-    then leave too."""
+    """Set if the robot leaves a narrow flight of stairs, or has left it, to let a person pass. Robots that block its
+    path then leave the stairs too."""
     stalled: bool = False
     """True if the robot has made no progress for 7 s or more, although it is neither staying to keep a link nor waiting
     for anybody."""
 
 
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):
-    """State of a robot or the base station. It is sent at ``control_hz``, and when the field ``progress`` changes."""
+    """The position and the activity of a robot or the base station."""
 
     traffic = Traffic(
         Urgency.DRIVING, Audience.CLOSE, "base station, robots", "at `control_hz`, and with every change of progress",
@@ -93,28 +95,30 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     )  # fmt: skip
 
     position: Point
+    """The sender's position."""
     velocity: Vector
+    """The sender's velocity."""
     mode: Mode
+    """What the sender is doing."""
     target: Point | None = None
-    """The position that the robot is driving to. For an escort, it is the person's predicted position or that of the
-    escort ahead, and the robot stops short of it."""
+    """The position that the robot is driving to. If the robot follows a person, this is the predicted position of the
+    person or of the robot ahead, and the robot stops short of it."""
     path: tuple[Point, ...] = ()
-    """The remaining path from ``position`` to ``target``. For a robot that steers itself, it is the shortest path, of
-    at most 40 points, and the robot may leave it: ``driving.intention`` says where the robot really wants to drive."""
+    """The remaining path from ``position`` to ``target``. By default, it is the shortest path, of at most 40 points,
+    and the robot's local planner may deviate from it. ``driving.intention`` has the local planner's trajectory."""
     behind: tuple[Point, ...] | None = None
     """The path that the robot has travelled, latest position first. Without a leader, the robot may retreat along it.
     Included about once a second, and null otherwise."""
     obeying: Authority | None = None
     """The latest order of the leader that the sender has received."""
     progress: Progress | None = None
-    """The robot's progress in the stages of the team's joint motion that it has accepted; null if it has accepted none.
-    A robot that steers itself has no stages, so this is always null: ``obeying`` and ``driving`` say what it does."""
+    """How far the robot has come in the motion that the leader has planned for all robots. Null before the robot has
+    accepted such a motion, and unless the scenario sets ``planning.motion`` to ``"stages"``."""
     refusing: Text = ""
-    """Why the robot refuses the motion in the current order. It then continues its previous motion, as far as that was
-    released. Empty if the robot accepts the motion, or has not checked it yet. Always empty for a robot that steers
-    itself: ``driving.limit`` says why such a robot has stopped."""
+    """Why the robot refuses the motion that the leader has planned, and continues the previous one. Empty if it does
+    not refuse, and unless the scenario sets ``planning.motion`` to ``"stages"``."""
     heading_rad: float | None = None
-    """Counter-clockwise from the x axis; null if the robot reports no heading."""
+    """The robot's heading, counter-clockwise from the x axis; null if the robot reports none."""
     lost: bool = False
     """True if the robot is not localised, and has stopped. ``position`` is its last known position. Treat the robot as
     out of contact since then."""
@@ -123,23 +127,25 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     map_revision: MapRevision = (0, 0)
     """The latest revision of the map that the sender has."""
     person_at: Point | None = None
-    """Where the robot's last scan shows a body at the range that it has measured to the person. It is a guess, and
-    does not narrow the feasible set. Null if there is no such body, or several."""
+    """The robot's guess of the person's position: an object in its last laser scan whose distance matches the radio
+    range to the person. Null if no object matches, or several do. The guess does not narrow the region in
+    ``estimate``."""
     driving: DrivingReport | None = None
-    """What the robot is doing, and what limits its speed. Null for the base station, and for a robot that drives in
-    stages."""
+    """What the robot is doing, and what limits its speed. Null for the base station, and if the scenario sets
+    ``planning.motion`` to ``"stages"``."""
     ground: GroundReport | None = None
-    """The sender's reserved area, and its request for more. Null in a team that drives in stages."""
+    """The floor area that is reserved for the sender to prevent collisions, and its request for more. Null if the
+    scenario sets ``planning.motion`` to ``"stages"``."""
     brakes_m_s2: Extent | None = None
     """The reduced deceleration that the robot assumes, because it has braked worse than its scenario says; else
     null."""
     sightings: Annotated[tuple[Sighting, ...], msgspec.Meta(max_length=64)] = ()
-    """What the robot's scanner shows in the last reserved areas of unreachable teammates. Empty if the robot has
-    scanned no such area, or if the team drives only under an elected leader."""
+    """What the robot's scanner shows in the areas where unreachable teammates were last allowed to drive. Empty if the
+    robot has scanned no such area, or if the team drives only under an elected leader."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
-    """State and route of a person who announces them. It is sent at ``control_hz``."""
+    """The position and the intended route of a person who publishes them to the team."""
 
     traffic = Traffic(
         Urgency.DRIVING, Audience.VOTERS, "a person who announces a route", "at `control_hz`", others_s=1.0,
@@ -147,9 +153,13 @@ class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
     )  # fmt: skip
 
     position: Point
+    """The person's position."""
     velocity: Vector
+    """The person's velocity."""
     mode: Mode
+    """What the person is doing."""
     goal: Point | None = None
+    """The position to which the person walks; null if they have no goal."""
     path: tuple[Point, ...] = ()
     """The remaining route from ``position`` to ``goal``."""
 
@@ -163,9 +173,11 @@ class Goal(MessageBody, frozen=True, kw_only=True, tag="goal"):
     )  # fmt: skip
 
     goal: Point
+    """The position to which the person is to walk."""
     correlation: Correlation
+    """The id of this request, which the reply repeats."""
     agent: Name | None = None
-    """The person of a crew who is to go; null: the mission's first person."""
+    """The name of the person who is to walk; null stands for the scenario's first person."""
 
 
 class GoalReply(MessageBody, frozen=True, kw_only=True, tag="goal_reply"):
@@ -174,31 +186,33 @@ class GoalReply(MessageBody, frozen=True, kw_only=True, tag="goal_reply"):
     traffic = Traffic(Urgency.LEADING, Audience.EVERYBODY, "a person", "for each goal")
 
     correlation: Correlation
+    """The id of the request that this message answers."""
     accepted: bool
+    """Whether the person has accepted the goal."""
     reason: Text = ""
     """Why the goal was refused."""
 
 
 class Progress(msgspec.Struct, frozen=True, kw_only=True):
-    """A robot's progress in the team's motion."""
+    """How far a robot has come in the leader's motion plan, which all robots drive in synchronised stages."""
 
     epoch: Count
-    """Epoch of the order that the robot has accepted."""
+    """The number of the term of the leader whose motion plan the robot has accepted."""
     plan: Count
     """Number of the motion plan that the robot has accepted."""
     revision: Count
-    """Revision that the robot has accepted. It knows the stages of this revision only."""
+    """The revision of the motion plan that the robot has accepted."""
     finished: Count
     """The robot has finished all stages with a number below this one."""
     retreat: Count | None = None
     """Set if the robot has begun to retreat because the team has no leader. The robot is not past the beginning of this
     stage, and will not drive forward in this plan again. Otherwise null."""
     stays_at: Point | None = None
-    """Always null. In stored runs: the position at which a robot that was held up handed back its released stages."""
+    """Always null. The field exists so that recordings of older versions can be read."""
 
 
 class MemberWay(msgspec.Struct, frozen=True, kw_only=True):
-    """The path of one member of a motion, divided into stages."""
+    """The path of one team member. It is divided into stages, which the robots drive in step with each other."""
 
     member: Name
     """A robot, the base station or the person."""
@@ -213,34 +227,32 @@ class MemberWay(msgspec.Struct, frozen=True, kw_only=True):
     indices run from 0 to the last waypoint, and never decrease. In a stage that begins and ends at the same waypoint,
     the member waits."""
     scheduled: bool = True
-    """Whether the member and the other scheduled members wait for each other. An unscheduled member may be anywhere on
-    its path at any time. A robot that steers itself is never scheduled, and may also leave its path."""
+    """Whether the member drives its path in step with the other robots. If not, it may be anywhere on its path at any
+    time. By default, no robot is scheduled, and a robot may also leave its path."""
 
 
 class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
-    """The paths of all members, divided into stages.
+    """The paths that the leader has planned for all team members.
 
-    In a team whose robots steer themselves, this only shows the paths that the leader expects. Each path is one
-    unscheduled stage, ``plan`` and ``revision`` are 0, ``released`` is -1, and ``connection`` is ``none``. The paths
-    change from order to order, no robot reads them, and they certify nothing. The following rules apply to motion in
-    stages.
+    By default, each robot plans its own motion, and these paths only show what the leader expects. ``plan`` and
+    ``revision`` are then 0, ``released`` is -1, and ``connection`` is ``none``.
 
-    A robot begins stage n + 2 only after all scheduled members have finished stage n. It may begin earlier if it stays
-    clear of the members that lag behind, and the network stays connected meanwhile.
-
-    Stages are numbered from 0 in each plan. A message contains the stages from ``first_stage`` on. A new plan follows
-    an order to hold. Within a plan, a revision changes only stages that have not been released.
+    If the scenario sets ``planning.motion`` to ``"stages"``, the robots drive these paths in synchronised steps, the
+    stages, which count from 0. A robot begins stage n + 2 only after all scheduled robots have finished stage n, unless
+    it can go ahead without risking a collision or the network's connection. The leader may revise only the stages that
+    it has not yet allowed the robots to begin, and stops all robots before it starts a new plan.
     """
 
     plan: Count
-    """Number of the motion plan in this epoch. It increases each time that motion starts anew after a hold."""
+    """The number of the motion plan in the leader's term. It increases when the leader stops all robots to plan
+    anew."""
     revision: Count
     """Increases within a motion plan with every change of its stages."""
     first_stage: Count
     """Number of the first stage in this message. All members have finished the stages before."""
     released: Annotated[int, msgspec.Meta(ge=-1, le=2**53 - 1)]
     """Number of the last stage that robots may begin; ``first_stage`` - 1 if no stage of this message is released. It
-    never decreases. Always -1 for robots that steer themselves, which drive without any release."""
+    never decreases. It is always -1 unless the scenario sets ``planning.motion`` to ``"stages"``."""
     ways: Annotated[tuple[MemberWay, ...], msgspec.Meta(min_length=1, max_length=64)]
     """The path of each member. All paths have the same number of stages."""
     connection: Connection
@@ -248,33 +260,36 @@ class OrderedMotion(msgspec.Struct, frozen=True, kw_only=True):
     joined: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """The members that stay connected if ``connection`` is ``joined``."""
     takes_back: bool = False
-    """Always false. In stored runs: whether a robot that was held up could hand back its released stages."""
+    """Always false. The field exists so that recordings of older versions can be read."""
     map_revision: MapRevision = (0, 0)
     """The revision of the map on which the paths are planned."""
 
 
 class Placement(msgspec.Struct, frozen=True, kw_only=True):
-    """The goal position of one robot. A robot that steers itself follows its entry in ``tasks``, which may be newer."""
+    """The planned position of one robot. By default, the robot drives by ``deployment.tasks``, which may be newer."""
 
     robot: Name
+    """The robot's name."""
     position: Point
+    """The robot's planned position."""
     cell: Count | None = None
-    """Index of the cell in the map's decomposition; null for a spare, and if the planner uses points instead of
-    cells."""
+    """The index of the convex cell of the map in which the relay stands. Null for a robot that is no relay, and if the
+    planner uses points instead of cells."""
     spare: bool = False
     """True if the chain does not need this robot at present."""
 
 
 class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """What a robot that steers itself is to do."""
+    """The leader's task for one robot: to drive to a goal, or to follow a person."""
 
     robot: Name
+    """The robot's name."""
     goal: Point
-    """Where the robot is to go. An escort goes there only while it does not know where its person is."""
+    """The robot's goal. A robot that follows a person drives there only while it does not know where the person is."""
     escorts: Name | None = None
     """The person whom the robot is to stay with; null: it drives to its goal."""
     behind: Count = 0
-    """The number of escorts between this one and the person."""
+    """For a robot that follows a person: how many other robots drive between it and the person."""
     insists: bool = False
     """True if the robot is to reach its goal even if links break, as after an operator's ``go``."""
     ignores_links: bool = False
@@ -285,30 +300,32 @@ class Router(msgspec.Struct, frozen=True, kw_only=True):
     """A fixed relay that is not a robot, and publishes no messages of its own."""
 
     name: Name
+    """The router's name."""
     position: Point
+    """The router's position."""
 
 
 class ChainReason(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """What a chain was planned for, how much of that its end sees, and how the chain was found.
+    """Why the leader has chosen a chain of relays.
 
-    The end of the chain is the last relay, or the base station if there is no relay. The end should see the person's
-    current position, and usually also the positions that the person may reach within the next few metres.
+    The last relay, or the base station if there is no relay, should have a line of sight to the person. Usually it
+    should also see the positions that the person may reach within the next few metres.
     """
 
     agent: Point | None = None
-    """The person's position, or the centre of the feasible set; null before the first range."""
+    """The person's announced or estimated position; null before the first range measurement."""
     estimate_m2: float | None = None
-    """Area of the feasible set; null for a person who announces a route."""
+    """The area of the region in which the person may be; null for a person who announces a route."""
     ahead_m: Extent = 0.0
     """How far ahead of the person the chain was planned: along the announced route, along the path to ``way_end``, or
     in every direction."""
     way_end: Point | None = None
     """End of the predicted path that the chain was planned for; null: it was not planned for a single path."""
     whole: bool = True
-    """Whether the end of the chain sees all positions of the person up to ``ahead_m``. If not, it sees the end of the
-    announced route, or a part of the feasible set."""
+    """Whether the last relay sees all positions that the person may reach within ``ahead_m``. If not, it sees the end
+    of the announced route, or a part of the region in which the person may be."""
     seen: Share = 1.0
-    """The fraction of the relevant positions that the end of the chain sees."""
+    """The fraction of the person's possible positions that the last relay sees."""
     off_map: bool = False
     """True if the person was outside the map, where no chain leads."""
     meets: bool = False
@@ -319,23 +336,24 @@ class ChainReason(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     bidder: Name | None = None
     """The peer that offered the chain in an auction; null: the leader found it."""
     added: tuple[Name, Name] | None = None
-    """The link that the bidder added to the tree; null if it kept the tree."""
+    """The link that the winning bid of an auction has added to the team's links; null if it changed none."""
     removed: tuple[Name, Name] | None = None
-    """The link that the bidder removed from the tree; null if it kept the tree."""
+    """The link that the winning bid of an auction has removed from the team's links; null if it changed none."""
     exchanged: tuple[Name, ...] = ()
     """Robots that swapped goals to avoid overtaking each other."""
 
 
 class Branch(msgspec.Struct, frozen=True, kw_only=True):
-    """What the leader's plan does for one person of a crew."""
+    """What the leader plans for one of several persons."""
 
     agent: Name
+    """The person's name."""
     state: Literal["kept", "at_risk", "given_up", "sought"]
     """``kept``: robots follow the person. ``at_risk``: robots follow the person, but will be too few if everybody walks
     on as expected. ``given_up``: the robots are too few, and serve persons of higher priority. ``sought``: robots
     search for the person."""
     robots: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
-    """The robots that serve this person, as relays or as spares. A robot between the base station and a fork of the
+    """The robots that serve this person, as relays or in reserve. A robot between the base station and a fork of the
     tree serves several persons."""
     relays_needed: Count = 0
     """Minimum number of relays for this person alone; also 0 if no chain can reach the person."""
@@ -348,18 +366,20 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     """
 
     placements: tuple[Placement, ...]
-    """Relays from the base station outward, then spares. For robots that steer themselves, this is the last plan whose
-    links are confirmed. An escort among them stays with its person, and not at this position."""
+    """The planned positions of the relays, from the base station outward, and then of the other robots. By default, the
+    list changes only when the robots have confirmed the new links. A robot that follows a person stays with the person
+    instead."""
     edges: tuple[tuple[Name, Name], ...]
     """Links of the chain, from the base station via relays and routers to the person. The last link is missing if there
-    are too few robots. For a crew they form a tree, and each link comes after the one that leads to its first end."""
+    are too few robots. With several persons the links form a tree, and each link comes after the one that leads to its
+    first end."""
     cost: float
     """The sum of the planner's weights of the chain's links (thesis eq. 25–26); 0 without a chain."""
     total_cost_m: float | None = None
     """The cost that the leader minimised, in metres: the relays' driving plus the cost of the links; null without a
     chain."""
     lower_bound_m: float | None = None
-    """Lower bound on the cost of every chain whose end sees as many of the person's positions as ``why`` states. It
+    """A lower bound on the cost of any chain that covers the person's possible positions as well as this one does. It
     equals ``total_cost_m`` if this chain is proven optimal."""
     relays_needed: Count
     """Minimum number of relays that connects the base station to the person; also 0 if no chain can reach the
@@ -369,10 +389,11 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     routers: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()
     """The routers in the chain, from the base station outward."""
     second: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
-    """Spares that form a backup chain to the person, from the base station outward. The two chains share no relay."""
+    """The robots that form a backup chain to the person, from the base station outward. The two chains share no
+    relay."""
     branches: Annotated[tuple[Branch, ...], msgspec.Meta(max_length=8)] = ()
-    """One entry for each person of a crew who is in the building, the highest priority first; empty without a crew.
-    While nobody is inside, it has the person whom the team waits for."""
+    """If the team follows several persons, one entry for each who is in the building, the highest priority first;
+    otherwise empty. While nobody is inside, the list has the person whom the team waits for."""
 
     @property
     def relays(self) -> tuple[Placement, ...]:
@@ -436,16 +457,17 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     )  # fmt: skip
 
     authority: Authority
+    """The leader that has sent this message, its term, and the message's number in that term."""
     warrant: Warrant
     """Tells each receiver whether, and for how long, to obey the order."""
     decision: Count
     """Number of the decision. Repetitions have the same number, and a higher ``authority.sequence``. The next leader
     continues the count."""
     reason: Text
-    """``why`` in words: why this decision replaced the previous one."""
+    """Why this decision of the leader has replaced the previous one, in words."""
     motion: OrderedMotion | None = None
-    """The paths to the goals; null: all robots stand still. Robots that steer themselves follow ``tasks``, and this
-    field shows only what the leader expects of them. No robot moves because of ``placements`` alone."""
+    """The paths to the robots' goals; null if all robots are to stand still. By default, robots plan their own paths
+    from ``tasks``, and this field shows only what the leader expects of them."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
     """The operator's orders that are in force. The leader's plan respects them."""
     nodes: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()
@@ -453,9 +475,8 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     drops: Router | None = None
     """A router that a robot is to drop now, at its current position. The router's name begins with the robot's name."""
     tasks: Annotated[tuple[RobotTask, ...], msgspec.Meta(max_length=64)] = ()
-    """The tasks of robots that steer themselves. An earlier robot in the list has the right of way. The tasks apply at
-    once, while ``placements`` and ``edges`` change only when the new links are confirmed. A robot without a task stands
-    still. Empty if the team drives in stages."""
+    """The goal of each robot, which applies at once. An earlier robot in the list has the right of way, and a robot
+    without a task stands still. Empty if the scenario sets ``planning.motion`` to ``"stages"``."""
     gap: Gap | None = None
-    """The gap that the tasks are to close; null if there is none. Meanwhile ``placements`` and ``edges`` do not
-    change."""
+    """The break in the chain that the robots are sent to repair; null if there is none. During the repair,
+    ``placements`` and ``edges`` do not change."""

@@ -20,10 +20,10 @@ MOST_SIGNED_BYTES: Final = 8192
 """Longest payload of an ``order`` in a team with keys, and longest seal."""
 
 OrderIds: TypeAlias = Annotated[tuple[Correlation, ...], msgspec.Meta(max_length=MOST_ENDED)]
-"""Orders, each by its ``correlation``."""
+"""The ids of some operator's orders. An order's id is its field ``correlation``."""
 
 Voters: TypeAlias = Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
-"""Some of the base station and the robots, in the order of the roster."""
+"""Some of the base station and the robots, in the order in which ``mission.json`` lists them."""
 
 OrderArea: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=64)]
 """The vertices of a polygon that an order closes or opens."""
@@ -44,24 +44,25 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     )  # fmt: skip
 
     correlation: Correlation
+    """The order's id, which the operator chooses. It is the same in all repetitions."""
     area: OrderArea | None = None
-    """The vertices of a polygon, for ``close`` and ``open``."""
+    """The vertices of the polygon that a ``close`` order blocks in the map, or that an ``open`` order clears."""
     keeps_walls: bool = False
-    """For ``open``: the floor plan's walls in the area stay, also if nothing else blocks it."""
+    """With true, an ``open`` order never removes the floor plan's own walls from its area."""
     only_seen: bool = False
-    """For ``open``: it opens only the floor plan's walls that scanners see through. Obstacles, closed areas and other
-    walls stay. This answers an area of the kind ``seen_through`` in ``map_corrections``."""
+    """With true, an ``open`` order removes only those walls of the floor plan that laser scans show to be absent.
+    Obstacles, closed areas and other walls stay. ``map_corrections`` marks such walls as ``seen_through``."""
     ends: OrderIds = ()
-    """For ``go_on`` and ``open``: the orders to end, as ``chain`` lists them in ``orders``. If it is empty, the voter
-    that takes the order chooses the orders to end, from those that it knows."""
+    """The ids of the earlier orders that a ``go_on`` or ``open`` order cancels. The message ``chain`` lists the ids in
+    ``orders``. If you give none, the receiving peer chooses among the orders that it knows."""
     run: Annotated[str, msgspec.Meta(max_length=64)] | None = None
     """The run that the order is for: ``team``, a hyphen, and ``epoch_unix_s`` with six decimals, both from
     ``mission.json``. Any other run refuses the order. Null: the run during which it is sent."""
     given_s: Annotated[float, msgspec.Meta(ge=0.0, le=1e11)] | None = None
-    """When the operator gave the order, in seconds since 1970; the same in all repetitions. Null: a voter takes the
+    """When the operator gave the order, in seconds since 1970; the same in all repetitions. With null, a peer takes the
     time of the first repetition that it receives."""
     progress: bool = False
-    """True: the team also replies before it has accepted the order, to say who has confirmed so far."""
+    """With true, the team also sends interim replies, which list the peers that have confirmed the order so far."""
 
 
 class UnreadableOrder(OperatorOrder, frozen=True, kw_only=True, tag="order"):
@@ -76,36 +77,39 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
     The leader accepts an order once a majority of the team knows it, so that the order survives a change of leader.
     From then on, ``deployment`` lists the order in ``instructions``, and ``state`` shows what each robot does.
 
-    An order is refused if ``accepted`` is false and ``reason`` is not empty. Only an order with ``progress`` gets
-    replies that neither accept nor refuse it. Each partition of a split team replies for itself.
+    An order is refused if ``accepted`` is false and ``reason`` is not empty. If the order sets ``progress``, the team
+    also sends interim replies, which neither accept nor refuse it. Each partition of a split team replies for itself.
     """
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.EVERYBODY, "the leader; without one, any voter",
+        Urgency.LEADING, Audience.EVERYBODY, "the leader; without one, the base station or any robot",
         "for each order, and with each further confirmation",
     )  # fmt: skip
 
     correlation: Correlation
+    """The id of the order that this message answers."""
     accepted: bool
+    """Whether the leader has accepted the order."""
     reason: Text = ""
     """Why the order was refused."""
     confirmed: Voters = ()
-    """The voters that have the order on disk, and obey it."""
+    """The peers that have stored the order on disk, and obey it."""
     unconfirmed: Voters = ()
-    """The other voters, except robots that an operator has taken off the floor with ``free``."""
+    """The peers that have not confirmed the order, except robots that an operator has reported as carried away."""
 
 
 class OrderInForce(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """An operator's order that is in force, or a closed area that no revision of the map has yet."""
+    """An operator's order that is in force. An order to close an area is listed until the team's map includes it."""
 
     order: Instruction
+    """What the operator has ordered."""
     ids: OrderIds
-    """The ids of the orders that this entry comes from. A ``go_on`` or an ``open`` that names them in ``ends`` ends
-    exactly this entry."""
+    """The ids of the orders behind this entry. To cancel them, send ``go_on`` or ``open`` with these ids in
+    ``ends``."""
     unconfirmed: Voters = ()
-    """The voters that are not known to have the order."""
+    """The peers that have not confirmed the order."""
     area: OrderArea | None = None
-    """The polygon, for ``close``."""
+    """The polygon that a ``close`` order blocks."""
 
 
 class OrderProof(msgspec.Struct, frozen=True, kw_only=True):
@@ -139,7 +143,10 @@ class LedgerEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
 
 
 class LedgerReport(MessageBody, frozen=True, kw_only=True, omit_defaults=True, tag="ledger"):
-    """Replicates the operator's orders among the voters. Voters that have the same orders send only ``digest``."""
+    """Replicates the operator's orders among the base station and the robots.
+
+    While all of them have the same orders, they exchange only a checksum.
+    """
 
     traffic = Traffic(
         Urgency.EMERGENCY, Audience.VOTERS, "base station, robots",

@@ -38,12 +38,13 @@ class RangeRequest(MessageBody, frozen=True, kw_only=True, tag="range_request"):
     position: Point
     """The sender's position. The radio replies only if it has line of sight to this position, and is within reach."""
     correlation: Correlation
+    """The id of this request, which the reply repeats."""
     agent: Name = "agent"
     """The person whose radio is asked."""
 
 
 class RangeReply(MessageBody, frozen=True, kw_only=True, tag="range_reply"):
-    """The reply to a ``range_request``: the distance at the time of the reply."""
+    """The reply to a ``range_request``: the simulated distance between the requesting peer and the person."""
 
     traffic = Traffic(
         Urgency.LEADING, Audience.ADDRESSEE, "a person, to the requester",
@@ -53,16 +54,18 @@ class RangeReply(MessageBody, frozen=True, kw_only=True, tag="range_reply"):
     asker: Name
     """The peer that sent the request."""
     correlation: Correlation
-    """Copied from the request."""
+    """The id of the request that this message answers."""
     range_m: Extent
+    """The measured distance."""
     bound_m: Extent
     """The true distance lies in [range_m - bound_m, range_m + bound_m]."""
 
 
 class Slant(msgspec.Struct, frozen=True, kw_only=True):
-    """A distance in space between a radio and a person's tag."""
+    """A 3D distance between a radio and a person's tag."""
 
     range_m: Extent
+    """The measured distance."""
     rise_m: Annotated[float, msgspec.Meta(ge=-200, le=200)]
     """How much higher the tag is than the radio, while the person stands."""
 
@@ -73,14 +76,19 @@ class TagRange(msgspec.Struct, frozen=True, kw_only=True):
     radio: Name
     """The peer whose radio is at the other end."""
     range_m: Extent
+    """The measured distance."""
     bound_m: Extent
-    """The range is too short by at most this. Walls and the wearer's body can make it much too long."""
+    """The most by which the range can read too short. Walls and the wearer's body can make it read much too long."""
     slant: Slant | None = None
-    """The measured distance in space, if ``range_m`` is made from one."""
+    """The measured 3D distance, if ``range_m`` is its projection onto the floor."""
 
 
 class TagRanges(MessageBody, frozen=True, kw_only=True, tag="tag_ranges"):
-    """With ``ranging.at_tag``: the newest ranges of a person's tag. Each peer republishes its own in ``ranges``."""
+    """The newest distances that a person's ranging tag has measured to the team's radios.
+
+    The message is sent only if the scenario sets ``ranging.at_tag``. Each peer takes the distance to its own radio, and
+    publishes it in ``ranges``.
+    """
 
     traffic = Traffic(
         Urgency.RANGING, Audience.VOTERS, "a person", "at `ranging.rate_hz`, if the tag measures the ranges"
@@ -89,10 +97,11 @@ class TagRanges(MessageBody, frozen=True, kw_only=True, tag="tag_ranges"):
     time_s: float
     """Mission time at which the ranges and their bounds hold, by the sender's clock."""
     ranges: Annotated[tuple[TagRange, ...], msgspec.Meta(min_length=1, max_length=MOST_TAG_RANGES)]
+    """The range measurements."""
 
 
 class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
-    """The radios that a person's tag is to range, with ``ranging.radios_at_once``."""
+    """Tells a person's tag to which radios it should measure ranges, if it cannot measure to all at once."""
 
     traffic = Traffic(
         Urgency.RANGING, Audience.PERSON, "the leader or an acting leader",
@@ -100,7 +109,7 @@ class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
     )  # fmt: skip
 
     epoch: Count
-    """Epoch of the leader that has chosen the radios."""
+    """The number of the term of the leader that has chosen the radios."""
     radios: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=MOST_TAG_RANGES)]
     """The names of the peers that carry these radios, the most important first."""
     valid_for_s: Seconds
@@ -110,7 +119,10 @@ class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
 
 
 class AirPressure(MessageBody, frozen=True, kw_only=True, tag="pressure"):
-    """What the barometer of a person or of the base station reads. The difference gives the person's storey."""
+    """The air pressure at a person or at the base station.
+
+    The team infers the person's storey from the difference between the two pressures.
+    """
 
     traffic = Traffic(
         Urgency.RANGING, Audience.VOTERS, "a person with a barometer, and the base station",
@@ -118,13 +130,15 @@ class AirPressure(MessageBody, frozen=True, kw_only=True, tag="pressure"):
     )  # fmt: skip
 
     pressure_pa: Annotated[float, msgspec.Meta(ge=3e4, le=1.2e5)]
-    """Pascals. The two barometers need not agree: the team finds their difference where it knows the storey."""
+    """The air pressure in pascals. The team calibrates the offset between the person's barometer and the base station's
+    while it knows the person's storey."""
 
 
 class RangeCheck(msgspec.Struct, frozen=True, kw_only=True):
     """A calibration measurement: a range to a team member that stood still at a known position."""
 
     range_m: Extent
+    """The measured distance."""
     distance_m: Extent
     """The true distance."""
     hidden: bool = False
@@ -134,34 +148,36 @@ class RangeCheck(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SharedRange(msgspec.Struct, frozen=True, kw_only=True):
-    """One range, as all peers store it. (owner, start, number) identifies it."""
+    """One measured distance to a person. The fields ``owner``, ``start`` and ``number`` together identify it."""
 
     owner: Name
     """The peer that measured the range."""
     start: Count
-    """Incarnation of the process that measured the range. A restarted process counts from 0 again."""
+    """The ``incarnation`` of the process that measured the range, which increases with each restart."""
     number: Count
-    """That process's own count of its ranges, from 0."""
+    """The sequence number of the measurement. It starts at 0 after each restart of the measuring peer."""
     time_s: float
-    """Mission time by the owner's clock. It never decreases as ``number`` increases."""
+    """The mission time of the measurement, by the measuring peer's clock. It never decreases as ``number``
+    increases."""
     anchor: Point
-    """The owner's position at the time of the measurement."""
+    """The position of the measuring peer at the time of the measurement."""
     range_m: Extent
+    """The measured distance."""
     bound_m: Extent
     """At ``time_s``, the person's true distance from the anchor differs from ``range_m`` by at most this."""
     checks: Annotated[tuple[RangeCheck, ...], msgspec.Meta(max_length=8)] = ()
     """Calibration measurements of the same radio since the owner's previous range. If their errors exceed ``bound_m``,
     the peers correct that radio's ranges."""
     spare: bool = False
-    """True if this range is not used for the feasible set. If four or more peers range the person, the ranges of those
-    that stand still are used in turns."""
+    """True if the estimator of the person's position skips this range. If four or more peers measure ranges, the
+    estimator uses the stationary ones in turns."""
     clear_m: Extent | msgspec.UnsetType = msgspec.UNSET
-    """With ``ranging.tag``: beyond this distance from the anchor, an obstacle that scanners have found may hide the
-    person, so that the range may be too long as through a wall. Left out if the owner knows of no such obstacle."""
+    """The distance from the measuring peer beyond which a scanned obstacle may hide the person, and make the range read
+    too long. Left out if the peer knows of no such obstacle, or if the scenario has no ``ranging.tag``."""
 
 
 class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):
-    """Ranges that other peers may lack: the sender's new ones, and any that are missing from another peer's digest."""
+    """Measured distances to a person: the sender's new measurements, and older ones that another peer lacks."""
 
     traffic = Traffic(
         Urgency.RANGING, Audience.VOTERS, "base station, robots",
@@ -169,6 +185,7 @@ class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):
     )  # fmt: skip
 
     ranges: Annotated[tuple[SharedRange, ...], msgspec.Meta(min_length=1, max_length=64)]
+    """The range measurements."""
     agent: Name = "agent"
     """The person to whom the ranges were measured."""
 
@@ -185,7 +202,7 @@ class HeardRanges(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RangeDigest(MessageBody, frozen=True, kw_only=True, tag="range_digest"):
-    """Lists the ranges that the sender has, so that other peers send the missing ones. Sent once a second."""
+    """Lists the range measurements that the sender has, so that other peers can send it the missing ones."""
 
     traffic = Traffic(
         Urgency.REPORTS, Audience.VOTERS, "base station, robots", "once a second", others_s=1.0, is_periodic=True,
@@ -195,6 +212,7 @@ class RangeDigest(MessageBody, frozen=True, kw_only=True, tag="range_digest"):
     clock_s: float
     """Mission time by the sender's clock. None of its future ranges will have an earlier time stamp."""
     heard: Annotated[tuple[HeardRanges, ...], msgspec.Meta(max_length=256)]
+    """The ranges that the sender has, for each process that measures ranges."""
     agent: Name = "agent"
     """The person to whom the ranges were measured."""
 
@@ -232,6 +250,7 @@ class RadioErrors(msgspec.Struct, frozen=True, kw_only=True):
 
     owner: Name
     errors_m: Errors = ()
+    """Each error is the measured range minus the true distance."""
     span_m: tuple[Signed, Signed] | None = None
     """The interval of errors that the radio's ranges may have; null while they keep the stated bound."""
 
@@ -303,9 +322,9 @@ class OneSidedRegion(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
-    """A snapshot of the feasible set after the oldest ranges, which no peer stores any more.
+    """A snapshot of the estimator of the person's position, for a peer that joins late or was long out of contact.
 
-    It is sent to peers that join late or were out of contact for long.
+    The snapshot takes the place of old range measurements that no peer stores any more.
     """
 
     traffic = Traffic(
@@ -316,13 +335,17 @@ class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
     time_s: float
     """Time of the last range in the feasible set. ``owner``, ``start`` and ``number`` identify that range."""
     owner: Name
+    """The peer that measured the last range in the snapshot."""
     start: Count
+    """The incarnation of the process that measured the last range in the snapshot."""
     number: Count
+    """The number of the last range in the snapshot."""
     heard: Annotated[tuple[HeardRanges, ...], msgspec.Meta(max_length=256)]
     """The ranges that are in the feasible set, or are too old to be added."""
     fingerprint: Count
     """Checksum of all ranges in the feasible set."""
     origin: Point
+    """The position to which ``pieces`` and ``rings`` are relative."""
     pieces: Annotated[tuple[ConvexPiece, ...], msgspec.Meta(min_length=1, max_length=512)]
     """The feasible set is the union of these pieces."""
     rings: Annotated[tuple[Ring, ...], msgspec.Meta(max_length=64)]

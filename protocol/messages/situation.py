@@ -41,8 +41,9 @@ class LikelyRoom(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     chance: Share
     """How likely the person is there. It is 1 only if the person's estimated region touches no other place."""
     storey: Text = ""
-    """The name of its storey; empty for stairs, and on a single floor."""
+    """The name of the room's storey; empty for stairs, and on a single floor."""
     is_flight: bool = False
+    """True for a flight of stairs."""
 
 
 class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
@@ -54,14 +55,14 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     )  # fmt: skip
 
     epoch: Count
-    """The latest leader epoch that the sender knows. If two peers publish this message, use the one with the higher
-    epoch."""
+    """The number of the latest leader's term that the sender knows. If two peers publish an estimate, use the one with
+    the higher number."""
     agent: Name
     """The person's peer name."""
     center: Point | None = None
     """The centre of the region in which the person may be, or the position that the person announces; null: nothing is
-    known yet. With ``ranging.tag`` it is the likeliest position in the region. The person may be anywhere in the
-    region, and so in another room."""
+    known yet. If the scenario sets ``ranging.tag``, it is the likeliest position in the region. The person may be
+    anywhere in the region, and so in another room."""
     area_m2: Extent = 0.0
     """Area of the region in which the person may be; 0 for a person who announces a position."""
     outline: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=1000)] = ()
@@ -89,15 +90,16 @@ class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
     """One link of the planned chain."""
 
     ends: NamedEdge
+    """The names of the link's two ends."""
     sees: bool | None
     """Whether the two ends see each other. Null: unknown, because an end is out of contact, or its position is known
     only as a region. Also false if the peers have measured that the link carries no messages."""
     since_s: Seconds
-    """How long ``sees`` has had this value."""
+    """How long ago the field ``sees`` last changed."""
     holds: bool | None = None
-    """Whether the link holds, by the evidence that ``rests_on`` names; null: unknown. A radio that passes walls can
-    hold a link without line of sight."""
+    """Whether the link works; null if that is unknown. A radio link may work without a line of sight."""
     rests_on: Evidence = "map"
+    """How the team knows whether the link works."""
     delivery: Share | None = None
     """The share of recent messages or ranges that got through; null if nothing is measured."""
 
@@ -106,91 +108,114 @@ class UnheardRobot(msgspec.Struct, frozen=True, kw_only=True):
     """A robot with which the sender has lost contact."""
 
     robot: Name
+    """The robot's name."""
     position: Point | None
     """The robot's last reported position; null: no message from it has ever arrived."""
     is_cut_off: bool = False
-    """True if a gap explains its silence, so that it may still work. Otherwise the robot itself is silent."""
+    """True if the robot is beyond a break in the chain, and so may still work. False if no break explains why its
+    messages have stopped."""
 
 
 class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
-    """Whether one person of a crew is in contact. Fields without a meaning here are as in ``chain``."""
+    """Whether one of several persons is in contact with the base station."""
 
     agent: Name
+    """The person's name."""
     state: Literal["kept", "at_risk", "given_up", "sought", "outside"]
-    """As in a branch of ``deployment``; ``outside``: the person has not come in yet, or has left."""
+    """Whether robots follow this person, with the values of ``Branch.state``. The further value ``outside`` means that
+    the person has not entered the building yet, or has left it."""
     holds: bool | None
+    """Whether working links connect this person to the base station; null if that is unknown."""
     rests_on: Literal["measurements", "map"] = "map"
+    """The evidence for the field ``holds``. With ``map``, at least one link is only predicted from the map, so a shut
+    door or an unmapped shelf may have broken the contact unnoticed."""
     since_s: Seconds
+    """How long ago the state of contact, ``holds``, last changed."""
     links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=63)] = ()
+    """The planned links from the base station to this person."""
     last_place: Point | None = None
+    """The person's position when a radio last measured a range to them, or when they last published their position.
+    Null if neither has happened yet."""
     last_place_s: Seconds | None = None
+    """The age of the person's last known position, ``last_place``."""
     last_within_m: Extent | None = None
+    """An upper bound on the error that ``last_place`` had when it was measured; 0 for a person who publishes their
+    position."""
     text: Text
+    """The state of this person's contact in words."""
     indispensable: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] | None = None
+    """Each robot or router whose loss would now cut this person off. Null if that is unknown, or without contact."""
     is_only_ranged: bool = False
+    """True if the person is in contact, but carries only a ranging tag. The team can then locate the person, but cannot
+    exchange messages with them."""
     route: Annotated[tuple[Name, ...], msgspec.Meta(max_length=128)] = ()
+    """The names of the peers and routers along the best working links from the base station to this person."""
 
 
 class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """Whether the person is in contact with the base station, and which peer leads.
 
-    For a crew, ``holds`` is about all persons in the building, ``links`` is the whole tree, ``last_place`` is that of
-    the person whose contact is worst, and ``persons`` has each of them.
+    If the team follows several persons, ``persons`` has an entry for each of them. ``holds`` then says whether all
+    persons in the building are in contact, ``links`` has the links to all of them, and ``last_place`` is the position
+    of the person whose contact is worst.
     """
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.BASE, "as for `estimate`", "twice a second, and with every change", others_s=1.0,
-        is_periodic=True, stands=True,
+        Urgency.DRIVING, Audience.BASE, "the peer that publishes `estimate`",
+        "twice a second, and with every change", others_s=1.0, is_periodic=True, stands=True,
     )  # fmt: skip
 
     epoch: Count
-    """The latest leader epoch that the sender knows."""
+    """The number of the latest leader's term that the sender knows."""
     leader: Name | None
-    """The elected leader; null: the base station's partition has none. Another partition may have one."""
+    """The elected leader. Null if the peers that the base station can reach have none; peers that are cut off from it
+    may still have one."""
     holds: bool | None
     """Whether working links connect the person to the base station, via the planned links or any other robots.
-    False while the base station is unreachable, and, if peers relay, while no ``probe`` comes back. Null: unknown."""
+    False while the base station is unreachable. If peers relay messages, it is also false while the base station's
+    pings (``probe``) get no reply. Null if the state is unknown."""
     rests_on: Literal["measurements", "map"] = "map"
-    """``map`` if ``holds`` depends on a link that nobody measures. A door or a shelf may then make it wrong."""
+    """The evidence for the field ``holds``. With ``map``, at least one link is only predicted from the map, so a shut
+    door or an unmapped shelf may have broken the contact unnoticed."""
     since_s: Seconds
-    """How long ``holds`` has had this value."""
+    """How long ago the state of contact, ``holds``, last changed."""
     links: Annotated[tuple[ChainLink, ...], msgspec.Meta(max_length=71)]
     """The planned links, from the base station outward. While robots are moving, a planned link may lack line of sight
     although the person is in contact. The link to the person is missing if there are too few robots."""
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
     """The operator's orders that are in force."""
     last_place: Point | None = None
-    """The person's position at the last range or announcement; null: there has been none yet."""
+    """The person's position when a radio last measured a range to them, or when they last published their position.
+    Null if neither has happened yet."""
     last_place_s: Seconds | None = None
-    """The age of ``last_place``."""
+    """The age of the person's last known position, ``last_place``."""
     last_within_m: Extent | None = None
-    """At the last range or announcement, the person was at most this far from ``last_place``; 0 for a person who
-    announces a position."""
+    """An upper bound on the error that ``last_place`` had when it was measured; 0 for a person who publishes their
+    position."""
     text: Text
     """The state of the chain in words."""
     persons: Annotated[tuple[PersonContact, ...], msgspec.Meta(max_length=8)] = ()
-    """Each person of a crew, in the order of the scenario; empty without a crew."""
+    """The contact with each person, in the scenario's order. Empty unless the scenario lists its persons by name."""
     orders: Annotated[tuple[OrderInForce, ...], msgspec.Meta(max_length=64)] = ()
-    """Each entry of ``instructions``, with its ids and the voters that have not confirmed it. The latest closed areas
-    follow, because ``map_corrections`` may still lack them."""
+    """The operator's orders that are in force, each with its ids and the peers that have not confirmed it. The list
+    ends with the areas that an operator has closed lately, which ``map_corrections`` may still lack."""
     acting: Name | None = None
-    """The sender, if it acts as the leader of the base station's partition. ``leader`` is then null."""
+    """The sender's name, if it plans for the peers around the base station because they have no elected leader."""
     gap: Gap | None = None
-    """What the sender does about a gap in the chain. Null while the chain holds, while an operator has stopped the
-    team, and if the sender is neither the leader nor an acting leader."""
+    """Where the chain is broken, and which robots drive to repair it. Null while the chain is intact, while an operator
+    has stopped the team, and if the sender is not the peer that plans."""
     unheard: Annotated[tuple[UnheardRobot, ...], msgspec.Meta(max_length=64)] = ()
     """The robots with which the sender has lost contact, except those that an operator has taken out of the team."""
     indispensable: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] | None = None
-    """The robots and routers that the chain cannot do without at the present positions, from the base station outward.
-    Without any one of them, no links would join the base station and a person who is in contact. Null: unknown,
-    or nobody is in contact."""
+    """The single points of failure: each robot or router whose loss would now cut a person off, from the base station
+    outward. Null if that is unknown, or if no person is in contact."""
     is_only_ranged: bool = False
-    """True if the chain holds to a person who carries only a ranging tag, and no device. The last link then carries
-    ranges, but no messages."""
+    """True if the person is in contact, but carries only a ranging tag. The team can then locate the person, but cannot
+    exchange messages with them."""
     route: Annotated[tuple[Name, ...], msgspec.Meta(max_length=128)] = ()
-    """The names from the base station to the person, over the best links that hold, whether or not they are planned.
-    Measured links are preferred to those that only the map predicts. Empty without contact, and if a probe comes back
-    over links that the team does not know. For a crew it is empty, and each of ``persons`` has its own."""
+    """The names of the peers and routers along the best working links from the base station to the person, planned or
+    not. Empty without contact, or if the team does not know which links carry the messages. With several persons it is
+    empty, and each entry of ``persons`` has its own route."""
 
     @property
     def routes(self) -> tuple[tuple[str, ...], ...]:
@@ -216,7 +241,7 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``at_limit`` or ``mayday``. Later versions
     may add more."""
     who: Name | None = None
-    """The robot, the person of a crew, or the barometer's peer that has the problem; null: it concerns the team."""
+    """The robot, person or base station that has the problem; null if the problem concerns the whole team."""
     text: Text
     """What is wrong. Numbers in it may change while the alarm lasts."""
     remedy: Text
@@ -229,19 +254,23 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):
-    """All current alarms. Announce an alarm when it first appears here, and not again while it stays."""
+    """All current alarms.
+
+    Every message repeats the active alarms, so notify your user of an alarm only when it first appears.
+    """
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.BASE, "as for `estimate`", "twice a second", others_s=1.0, is_periodic=True,
+        Urgency.REPORTS, Audience.BASE, "the peer that publishes `estimate`", "twice a second", others_s=1.0,
+        is_periodic=True,
         stands=True,
     )  # fmt: skip
 
     epoch: Count
-    """The latest leader epoch that the sender knows."""
+    """The number of the latest leader's term that the sender knows."""
     alarms: Annotated[tuple[Alarm, ...], msgspec.Meta(max_length=128)]
-    """The active alarms: maydays, and then the others, each the newest first."""
+    """The active alarms. Calls for help come before all others, and within both groups the newest comes first."""
     over: Annotated[tuple[Alarm, ...], msgspec.Meta(max_length=128)] = ()
-    """Alarms that have ended within the last ten seconds, the newest first. Maydays are not listed."""
+    """Alarms that have ended within the last ten seconds, the newest first. Calls for help are not listed."""
 
 
 class MapRoom(msgspec.Struct, frozen=True, kw_only=True):
@@ -251,12 +280,14 @@ class MapRoom(msgspec.Struct, frozen=True, kw_only=True):
     """The room's name. It comes from a user or a map file, so show it as plain text. Several rooms may have the same
     name."""
     outline: Outline
+    """The room's boundary."""
 
 
 class MapStorey(msgspec.Struct, frozen=True, kw_only=True):
     """A storey of a building."""
 
     name: Text
+    """The storey's name."""
     elevation_m: Coordinate
     """The height of its floor above a level that all storeys share."""
 
@@ -267,13 +298,15 @@ class MapFlight(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     path: Annotated[tuple[Point, ...], msgspec.Meta(min_length=2, max_length=6)]
     """The centre line of the stairs, from the lowest step over any turns to the highest, in the flight's own layer."""
     foot: Count
-    """The layer of the lower storey."""
+    """The index of the storey at the lower end."""
     head: Count
-    """The layer of the upper storey."""
+    """The index of the storey at the upper end."""
     width_m: Extent
+    """The width of the stairs or the ramp."""
     landings_m: Annotated[tuple[tuple[Extent, Extent], ...], msgspec.Meta(max_length=8)] = ()
     """Where each level stretch begins and ends, along the path. The rest rises evenly."""
     is_ramp: bool = False
+    """True for a ramp, and false for stairs."""
 
 
 class MapLift(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -282,8 +315,9 @@ class MapLift(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     outline: Outline
     """The cabin with its doorway, on the first of its storeys. It has the same x and y on the others."""
     storeys: Annotated[tuple[Count, ...], msgspec.Meta(min_length=1, max_length=10)]
-    """The layers of the storeys at which the lift stops."""
+    """The indices of the storeys at which the lift stops."""
     kind: Literal["lift", "escalator", "spiral stairs", "closed stairs"] = "lift"
+    """The kind of connection between the storeys."""
 
 
 class MapBuilding(msgspec.Struct, frozen=True, kw_only=True):
@@ -295,29 +329,37 @@ class MapBuilding(msgspec.Struct, frozen=True, kw_only=True):
     storeys: Annotated[tuple[MapStorey, ...], msgspec.Meta(min_length=1, max_length=10)]
     """The storeys in the order of their layers, which need not be that of their elevations."""
     flights: Annotated[tuple[MapFlight, ...], msgspec.Meta(max_length=40)] = ()
+    """The flights of stairs and the ramps."""
     lifts: Annotated[tuple[MapLift, ...], msgspec.Meta(max_length=1000)] = ()
+    """The lifts, and the other connections between storeys that only persons take."""
     middle_x_m: Coordinate = 0.0
     """The middle of the building along x."""
 
 
 class MapLayer(msgspec.Struct, frozen=True, kw_only=True):
-    """The floor of a storey or a flight of stairs. Fields without a meaning here are as in ``map``.
+    """The map of one storey, or of one flight of stairs.
 
-    A flight is an obstacle on both its storeys. The floors of a flight and of a storey overlap by 1 m on either side
-    of the step at which they meet.
+    In the maps of the two storeys that it joins, a flight appears as an obstacle. The flight's own map overlaps each
+    storey's map by 1 m on either side of the step at which they meet.
     """
 
     layer: Count
+    """The number of the storey or the flight of stairs."""
     outer: Outline
+    """The outer wall."""
     holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
+    """The walls and other obstacles within the outer wall."""
     unexplored: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
+    """Regions next to the free space that no robot has scanned."""
     unexplored_holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
+    """Known floor and walls that lie within the regions of ``unexplored``."""
 
 
 class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     """The map of the mission, simplified for drawing.
 
-    In a building, ``outer`` to ``unexplored_holes`` are the floor of layer 0, and ``rooms`` are those of all storeys.
+    In a building, ``outer``, ``holes``, ``unexplored`` and ``unexplored_holes`` describe the storey that is listed
+    first, and ``rooms`` covers all storeys.
     """
 
     traffic = Traffic(
@@ -325,6 +367,7 @@ class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     )
 
     name: Text
+    """The map's name."""
     outer: Outline
     """The outer wall."""
     holes: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=10000)] = ()
@@ -336,6 +379,6 @@ class MapReport(MessageBody, frozen=True, kw_only=True, tag="map"):
     rooms: Annotated[tuple[MapRoom, ...], msgspec.Meta(max_length=2000)] = ()
     """The rooms that have names. Where rooms overlap, the smallest one counts."""
     building: MapBuilding | None = None
-    """Null: the map is a single floor."""
+    """The storeys, stairs and lifts; null if the map is a single floor."""
     layers: Annotated[tuple[MapLayer, ...], msgspec.Meta(max_length=49)] = ()
-    """The floors of a building's other layers."""
+    """The maps of a building's flights of stairs, and of all its storeys but the one that is listed first."""

@@ -28,49 +28,56 @@ class MemberTree(msgspec.Struct, frozen=True, kw_only=True):
     """The links of a team: a spanning tree of its members."""
 
     number: TreeNumber
+    """The tree's version. Later trees have higher numbers."""
     members: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=64)]
+    """The names of the tree's nodes."""
     edges: Annotated[tuple[NamedEdge, ...], msgspec.Meta(max_length=63)]
+    """The tree's links, each as a pair of names."""
     reason: Text
     """Why this tree replaced the previous one."""
 
 
 class Milestone(msgspec.Struct, frozen=True, kw_only=True):
-    """The beginning of a stage of the team's motion."""
+    """The beginning of a stage, which is one synchronised step of the motion that the leader plans for all robots."""
 
     epoch: Count
+    """The number of the leader's term."""
     plan: Count
+    """The number of the motion plan in the leader's term."""
     revision: Count
+    """The revision of the motion plan."""
     stage: Count
+    """The number of the stage in the motion plan."""
 
 
 class NewLink(msgspec.Struct, frozen=True, kw_only=True):
     """A link of a proposed tree that the previous tree lacks."""
 
     ends: NamedEdge
+    """The names of the link's two ends."""
     since: Milestone | None = None
     """The stage of the motion from which the two ends see each other; null: they see each other now."""
 
 
 class TreeProposal(msgspec.Struct, frozen=True, kw_only=True):
-    """The next tree.
-
-    It comes into force when the leader announces that both ends of every new link have confirmed it.
-    """
+    """A proposed tree of links. The leader puts it into force once both ends of every new link have confirmed it."""
 
     tree: MemberTree
+    """The proposed tree of links."""
     links: Annotated[tuple[NewLink, ...], msgspec.Meta(max_length=63)]
-    """The new links; in an epoch's first tree all links are new."""
+    """The links that the proposal adds. In a new leader's first proposal, all links count as new."""
     released: Annotated[tuple[NamedEdge, ...], msgspec.Meta(max_length=63)]
     """Links of the previous tree that this one lacks."""
     method: TreeMethod
+    """How the leader has found the proposed tree."""
     round: Count
     """How often the proposal was sent before. The leader abandons it after a few rounds."""
 
 
 class Topology(MessageBody, frozen=True, kw_only=True, tag="topology"):
-    """The tree of links that is in force, and at most one proposal to change it.
+    """The tree of links that the team has agreed to keep, and at most one proposal to change it.
 
-    The leader repeats this message. While a proposal is open, members keep the links of the tree in force.
+    The robots keep the links of the agreed tree until the proposed tree is confirmed.
     """
 
     traffic = Traffic(
@@ -79,11 +86,13 @@ class Topology(MessageBody, frozen=True, kw_only=True, tag="topology"):
     )  # fmt: skip
 
     authority: Authority
+    """The leader that has sent this message, its term, and the message's number in that term."""
     warrant: Warrant
+    """Tells each receiver whether, and for how long, to obey this message."""
     committed: MemberTree | None = None
-    """The tree in force; null: there has been none yet."""
+    """The tree of links that the team has agreed to keep; null before the first agreement."""
     proposal: TreeProposal | None = None
-    """The open proposal; null once it is in force or has been abandoned."""
+    """The tree of links that the leader proposes next; null once the proposal is agreed or abandoned."""
 
 
 class LinkView(msgspec.Struct, frozen=True, kw_only=True):
@@ -92,14 +101,15 @@ class LinkView(msgspec.Struct, frozen=True, kw_only=True):
     peer: Name
     """The other end."""
     verdict: LinkVerdict
+    """Whether this end ``sees`` the other now, ``will`` see it after the planned motion, or ``refuses`` the link."""
     reason: Text = ""
     """Why the end refuses."""
 
 
 class Confirmation(MessageBody, frozen=True, kw_only=True, tag="confirmation"):
-    """A peer's reply to the leader's ``topology``.
+    """Tells the leader whether the sender can keep the new links that the leader has proposed in ``topology``.
 
-    It is repeated, and omits new links that the peer has not checked yet.
+    The sender publishes this message periodically, and leaves out the links that it has not checked yet.
     """
 
     traffic = Traffic(
@@ -109,7 +119,7 @@ class Confirmation(MessageBody, frozen=True, kw_only=True, tag="confirmation"):
     )  # fmt: skip
 
     proposal: TreeNumber | None = None
-    """The proposal that ``views`` refer to."""
+    """The number of the proposed tree that ``views`` refer to: the leader's term, and a count within that term."""
     views: Annotated[tuple[LinkView, ...], msgspec.Meta(max_length=63)] = ()
     """Verdicts on the new links that end at the sender."""
     committed: MemberTree | None = None
@@ -127,10 +137,10 @@ class AuctionAim(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Auction(MessageBody, frozen=True, kw_only=True, tag="auction"):
-    """The leader asks which exchange of one link of the current tree would improve the chain.
+    """The leader asks the robots for offers to improve the chain by replacing one of its links.
 
-    Every robot evaluates all replacements for its own link towards the base station. The last relay also evaluates
-    those for the link to the person. The leader repeats the message until the auction closes.
+    Each robot evaluates the replacements for its own link towards the base station, and the last relay also those for
+    the link to the person. The robots reply with ``bid``.
     """
 
     traffic = Traffic(
@@ -139,7 +149,9 @@ class Auction(MessageBody, frozen=True, kw_only=True, tag="auction"):
     )  # fmt: skip
 
     authority: Authority
+    """The leader that has sent this message, its term, and the message's number in that term."""
     warrant: Warrant
+    """Tells each receiver whether, and for how long, to obey this message."""
     auction: Count
     """Number of the auction in this epoch."""
     center: Point
@@ -174,11 +186,13 @@ class Offer(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Bid(MessageBody, frozen=True, kw_only=True, tag="bid"):
-    """The reply to an ``auction``. It is repeated whenever the auction is repeated."""
+    """A peer's reply to each ``auction`` message: the best relay chains that it has found by replacing one link."""
 
     traffic = Traffic(Urgency.DRIVING, Audience.VOTERS, "base station, robots", "for each auction", is_periodic=True)
 
     epoch: Count
+    """The number of the leader's term."""
     auction: Count
+    """The number of the auction that this bid answers."""
     offers: Annotated[tuple[Offer, ...], msgspec.Meta(max_length=64)]
     """At most one offer for each aim, and none for an aim for which the bidder has found no chain."""

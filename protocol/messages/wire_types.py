@@ -33,16 +33,16 @@ Point: TypeAlias = Annotated[tuple[Coordinate, Coordinate], InLayers(2)]
 position without a layer is on the storey that is listed first."""
 
 Vector: TypeAlias = tuple[Coordinate, Coordinate]
-"""A velocity in metres per second, or an offset in metres, along x and y of the map frame. It never has a layer."""
+"""A velocity in metres per second, or an offset in metres, along x and y of the map frame. It never names a storey."""
 
 Outline: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=50000)]
 """The vertices of a polygon, in order. The first vertex is not repeated at the end."""
 
 Name: TypeAlias = Annotated[str, msgspec.Meta(pattern=r"^(?!operator$)[a-z][a-z0-9_]{0,31}$(?!\n)")]
-"""Name of a team, peer or operator. It can be used as one chunk of a key."""
+"""Name of a team, peer or operator. It can be used as one segment of a zenoh key."""
 
 Text: TypeAlias = Annotated[str, msgspec.Meta(max_length=500)]
-"""A sentence for people."""
+"""Human-readable text."""
 
 Correlation: TypeAlias = Annotated[str, msgspec.Meta(min_length=1, max_length=64)]
 """An identifier that the sender chooses anew for each request. The reply repeats it."""
@@ -69,8 +69,8 @@ Mode: TypeAlias = Literal["waiting", "moving", "yielding", "arrived", "holding",
 """What a robot or the person is doing. ``waiting``: it has no order yet. ``moving``: it drives or walks. ``yielding``:
 it lets others pass first. ``arrived``: it has reached its goal. ``holding``: it has stopped because it was ordered to,
 or has no order that it can follow. ``retreating``: the team has no leader, and the robot drives back along its path.
-A robot that steers itself is ``yielding`` whenever it has not arrived and makes no progress, and ``driving`` in its
-``state`` says why. An escort is ``arrived`` while it is near enough to its person."""
+By default, a robot reports ``yielding`` whenever it makes no progress towards its goal, and ``state.driving`` says why.
+A robot that follows a person reports ``arrived`` while it is near enough to them."""
 
 NamedEdge: TypeAlias = tuple[Name, Name]
 """A link of a tree between two members, in either order."""
@@ -80,7 +80,7 @@ TreeNumber: TypeAlias = tuple[Count, Count]
 numbers."""
 
 MapRevision: TypeAlias = tuple[Count, Count]
-"""Number of a revision of the map: the epoch of the leader that made it, and a count. Later revisions have higher
+"""Number of a revision of the map: the term of the leader that made it, and a count. Later revisions have higher
 numbers. [0, 0] is the uncorrected floor plan."""
 
 LinkVerdict: TypeAlias = Literal["sees", "will", "refuses"]
@@ -89,7 +89,7 @@ proposed stage on or, if robots steer themselves, at the end of their intentions
 is true."""
 
 Evidence: TypeAlias = Literal["heard", "ranged", "driver", "map"]
-"""What a statement about a link rests on. ``heard``: whether its ends receive each other directly. ``ranged``: whether
+"""How the team knows whether a link works. ``heard``: whether its ends receive each other directly. ``ranged``: whether
 they range each other, with radios that need line of sight. ``driver``: a driver reports its quality. ``map``: nothing
 is measured, and the map says whether there is a line of sight."""
 

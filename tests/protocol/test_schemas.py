@@ -103,11 +103,19 @@ def test_examples_conform_to_the_published_schemas_and_damaged_ones_do_not(kind:
 
 
 @pytest.mark.long
-def test_every_field_that_is_on_the_wire_is_on_the_page() -> None:
-    page = schemas.documents()["README.md"]
-    for struct in (Envelope, *BODIES.values()):
+def test_every_field_that_is_on_the_wire_is_described() -> None:
+    documents = schemas.documents()
+    for kind, struct in {"envelope": Envelope, **BODIES}.items():
+        properties = json.loads(documents[f"{kind}.schema.json"])["$defs"][struct.__name__]["properties"]
         for field in struct.__struct_fields__:
-            assert f"| `{field}` |" in page
+            assert properties[field]["description"]
+            assert kind in schemas.INTERNAL or f"| `{field}` |" in documents["README.md"]
+
+
+@pytest.mark.parametrize("name", ["README.md", "bodies.md"])
+def test_no_cell_of_a_page_is_empty(name: str) -> None:
+    lines = (PUBLISHED / name).read_text(encoding="utf-8").splitlines()
+    assert [line for line in lines if "|  |" in line] == []
 
 
 @pytest.mark.parametrize("name", ["README.md", "bodies.md"])

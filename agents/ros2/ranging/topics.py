@@ -33,7 +33,7 @@ class RangeTable(msgspec.Struct, forbid_unknown_fields=True):
     to: str = ""
     """The person or teammate to whom the topic gives ranges. Default: the person, if there is only one."""
     tags: dict[str, str] | list[str] = {}
-    """For several targets: who carries which tag."""
+    """If the topic has ranges to several tags: which person or teammate carries each tag."""
     tag_field: str = ""
     """The field that names the tag. Default: ``header.frame_id``, or the index in an array of ranges."""
     type: str = "sensor_msgs/Range"

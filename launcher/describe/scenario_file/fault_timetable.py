@@ -72,9 +72,11 @@ class _Fault(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
 class _PeerFault(_Fault, frozen=True, kw_only=True):
     who: Name
-    """A peer's name, or ``"leader"``, ``"relay"`` or ``"escort"`` (docs/faults.md#faults-by-role)."""
+    """The affected team member, by name or by role: ``"leader"``, ``"relay"``, or ``"escort"`` for a robot that follows
+    the person (docs/faults.md#faults-by-role)."""
     person: Name | None = None
-    """In a crew: the person whose relay or escort ``who`` refers to. Default: the first person."""
+    """With several persons, and a role such as ``"relay"`` in ``who``: the person whom the affected robot serves.
+    Default: the first person."""
 
 
 class _LinkFault(_Fault, frozen=True, kw_only=True):
@@ -87,17 +89,17 @@ class _LinkFault(_Fault, frozen=True, kw_only=True):
 
 
 class Kill(_PeerFault, frozen=True, kw_only=True, tag="kill"):
-    """The process is killed. After ``for_s``, a new process starts under its name, at the same position."""
+    """A team member's process is killed. After ``for_s``, a new process starts under its name, at the same position."""
 
     disk: Literal["kept", "lost"] = "kept"
     """With ``"lost"``, the new process has forgotten its votes in the leader election."""
     noticed_after_s: Wait = 0.0
-    """In simulations: the time until zenoh reports the peer as gone. 0 stands for a process that ends. A machine
-    that loses power is noticed late, or never if its peer is back by then."""
+    """In simulations: the time until zenoh reports the peer as gone. Use 0 for a process that crashes, and a longer
+    time for a machine that loses power. If the peer restarts within this time, it is never reported as gone."""
 
 
 class Pause(_PeerFault, frozen=True, kw_only=True, tag="pause"):
-    """The process is suspended, as by SIGSTOP. When it goes on, it gets all waiting messages at once."""
+    """A team member's process is suspended, as by SIGSTOP. When it resumes, it gets all waiting messages at once."""
 
     speaking: bool = False
     """In simulations: the process is suspended just before it publishes a message. The others receive that message
@@ -174,11 +176,11 @@ class Disk(_PeerFault, frozen=True, kw_only=True, tag="disk"):
 
 
 class Stuck(_PeerFault, frozen=True, kw_only=True, tag="stuck"):
-    """The robot does not move, whatever its peer commands."""
+    """The robot does not move, whatever it is commanded to do."""
 
 
 class Slow(_PeerFault, frozen=True, kw_only=True, tag="slow"):
-    """The robot drives more slowly than its peer commands."""
+    """The robot drives more slowly than it is commanded to."""
 
     pace: Annotated[float, Meta(gt=0.0, lt=1.0)] = 0.1
     """The share of the commanded speed that the robot drives."""
@@ -188,7 +190,7 @@ class Clock(_PeerFault, frozen=True, kw_only=True, tag="clock"):
     """In simulations: the peer's clock runs at another rate, and shows another time than the others' clocks."""
 
     rate: Annotated[float, Meta(gt=0.0, le=10.0)] = 1.0
-    """Seconds of this clock per true second. The election tolerates 0.95 to 1.05."""
+    """Seconds of this clock per true second. The leader election tolerates 0.95 to 1.05."""
     offset_s: Annotated[float, Meta(ge=-86400.0, le=86400.0)] = 0.0
     """How far the clock is ahead after a restart of the peer. A clock that is in use does not jump."""
 

@@ -59,7 +59,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     ``"walk.csv#id=7"`` chooses one of several people. The track must begin at ``start``, cross no wall, and be no
     faster than ``speed_m_s``. Sightline repairs gaps and jitter."""
     goals: tuple[Point, ...] = ()
-    """The positions that ``"script"`` visits."""
+    """The positions that the person visits with ``behaviour = "script"``."""
     pause_s: PauseSeconds = 2.0
     """How long the person rests at each goal."""
     start_after_s: PauseSeconds = 3.0
@@ -67,23 +67,24 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     around_corner_share: Annotated[float, Meta(ge=0, le=1)] = 0.5
     """For ``"wander"``: the share of goals that lie just around a corner."""
     announces: bool | None = None
-    """Whether the person publishes position and route. If not, the team relies on ranges. Default: ``true`` for a
-    simulated person, else ``false``."""
+    """Whether the person publishes position and route. If not, the team locates the person by radio ranging. Default:
+    ``true`` for a simulated person, else ``false``."""
     simulated: bool = True
     """With ``false``, the person is real, and drivers or sensors measure the ranges (docs/drivers.md#a-real-person)."""
     device: bool = False
-    """Whether a real person carries a device for advice and data (docs/contact.md#the-persons-device). A simulated
-    person always has one."""
+    """Whether a real person carries a device that exchanges data with the team, and tells them when to wait or turn
+    back (docs/contact.md#the-persons-device). A simulated person always has one."""
     driver: str | None = None
     """The driver of a real person's tag, as ``"package.module:Class"`` (docs/drivers.md#a-tag-that-measures). It
     needs ``device``, and ``ranging.at_tag`` or ``barometer``."""
     options: dict[str, Any] = {}
     """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
-    """A line for the tag, and for each other sensor that the person carries (docs/sensors.md)."""
+    """The ranging tag and the other sensors that the person carries, each as ``sensors.NAME = { ... }``
+    (docs/sensors.md)."""
     heeds: bool = False
-    """Whether the simulated person follows the team's advice. They react 0.7 s late, and give up a goal after 30 s
-    without progress."""
+    """Whether the simulated person waits or turns back when the team tells them to. They react 0.7 s late,
+    and give up a goal after 30 s without progress."""
     barometer: bool = False
     """Whether the person and the base station have barometers, which tell the storey
     (docs/storeys.md#the-persons-storey)."""
@@ -94,25 +95,26 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Whether the simulated person sends voice to the base station all the time (docs/radio.md#airtime). A live run
     ignores this key."""
     tag_height_m: Annotated[float, Meta(gt=0, le=3)] | None = None
-    """The height of the simulated person's tag. With it, the built-in radio measures 3D distances, from 0.3 m
-    above the floor (docs/estimation.md#heights). Default: that of the person's ranging sensor, or 1.7 with
-    ``postures``."""
+    """The height of the simulated person's tag. If it is given, simulated ranges are 3D distances between the tag and
+    antennas 0.3 m above the floor (docs/estimation.md#heights). Default: that of the person's ranging sensor, or 1.7
+    with ``postures``."""
     speed_m_s: Speed = 0.5
-    """The person's top speed. The estimate and the robots' safety distance rely on it. Default: ``0.5``, and **1.5 for
-    a real person**.
+    """The person's top speed. The estimate of the person's position and the robots' safety distance rely on this limit.
+    Default: ``0.5``, and **1.5 for a real person**.
 
     :func:`with_real_speed` sets the default of a real person.
     """
     radius_m: Metres = PERSON_RADIUS_M
     """The person's radius."""
     stays_with: str = ""
-    """In a crew: the name of another person. This person follows them, and has no ``behaviour``."""
+    """The name of another person whom this person follows, instead of having a ``behaviour``."""
     priority: Annotated[int, Meta(ge=-100, le=100)] = 0
-    """In a crew: if the robots are too few, the team keeps contact with the persons who have the higher numbers."""
+    """If the robots are too few for all persons, the team keeps contact with those of higher priority."""
     enters_s: PauseSeconds = 0.0
-    """In a crew: when the person comes in at ``start``."""
+    """With several persons: when this person enters the building at ``start``."""
     leaves_s: PauseSeconds | None = None
-    """In a crew: when the person begins to walk back to ``start``, and leaves there. Default: never."""
+    """With several persons: when this person begins to walk back to ``start``, to leave the building there. Default:
+    never."""
 
     @property
     def is_announcing(self) -> bool:

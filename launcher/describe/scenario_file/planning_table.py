@@ -14,12 +14,13 @@ from launcher.describe.scenario_file.robot_tables import Metres
 class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[planning]`` says how the leader plans, and how the robots move.
 
-    A crew needs the defaults of ``policy``, ``placements``, ``search`` and ``topology``.
+    With several persons, keep the defaults of ``policy``, ``placements``, ``search`` and ``topology``.
     """
 
     placements: Literal["cells", "points"] = "points"
-    """Relays stand on ``"points"``, which are corners and a grid, or in convex ``"cells"``. Cells often need more
-    relays. A map may have at most 6,000 cells. On a corrected map, the planner always uses points."""
+    """The candidate positions for relays: ``"points"`` at the map's corners and on a grid, or the convex ``"cells"``
+    into which the map is divided. Cells often need more relays. A map may have at most 6,000 cells. Once the team has
+    corrected its map, the planner always uses points."""
     spacing_m: Metres | None = None
     """The spacing of the grid of candidate positions for relays. Default: one that suits the map."""
     decomposition: Literal["inflection", "aspect"] = "inflection"
@@ -30,7 +31,7 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     ``model = "path-loss"``, a link costs its expected number of transmissions (ETX). A spare robot then moves into the
     middle of a poor link."""
     redundancy: Annotated[int, Meta(ge=1, le=2)] = 1
-    """With 2, spare robots form a second chain (docs/policies.md#a-second-chain)."""
+    """With 2, the robots that the chain does not need form a backup chain (docs/policies.md#a-second-chain)."""
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
     """How the leader finds chains. The thesis' searches are ``"exact"`` (all trees; slow above 10 robots),
     ``"one-edge"`` (one edge changes, §3.6) and ``"fixed"`` (no edge changes, §3.5.1)."""
@@ -44,13 +45,14 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """With ``"steering"``, each robot steers itself. With ``"stages"``, the leader plans one certified motion for
     all robots (docs/motion.md#the-staged-motion-of-the-thesis)."""
     retreat_after_s: Annotated[float, Meta(ge=5, le=86400)] = 10.0
-    """After this time without a leader or an acting leader, robots drive back
-    (docs/motion.md#robots-without-a-leader). Robots that steer themselves and relay messages wait a tenth as long."""
+    """After this time without orders from any leader, robots drive back to regain contact
+    (docs/motion.md#robots-without-a-leader). With ``motion = "steering"``, in a team whose peers relay messages, the
+    robots wait only a tenth of this time."""
     leave_chain_to_find: bool = True
     """Whether relays may leave the chain to search for a lost person (docs/policies.md#searching-for-the-person)."""
     needs_majority: bool = False
-    """With ``true``, robots drive only under an elected leader, even if all of them have scanners
-    (docs/scenario.md#when-the-team-splits)."""
+    """With ``true``, robots that are cut off from the majority of the team do not go on under a leader of their own,
+    even if all robots have scanners (docs/scenario.md#when-the-team-splits)."""
     period_s: Annotated[float, Meta(ge=0.05, le=86400)] = 0.5
     """The time between two planning cycles of the leader. The default policy skips periods in which nothing has
     changed."""

@@ -40,8 +40,8 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """With ``"ideal"``, every peer reaches every other. With ``"sight"``, two peers reach each other while no wall is
     between them. With ``"path-loss"``, packets are lost by distance, walls and shadowing."""
     links: Literal["sight", "radio"] = USUAL.links
-    """What a link needs: a line of sight, or with ``"radio"`` packets that get through
-    (docs/radio.md#the-link-model)."""
+    """With ``"sight"``, two peers count as linked only if they have a line of sight. With ``"radio"``, they count as
+    linked if enough packets get through, even through walls (docs/radio.md#the-link-model)."""
     frequency_ghz: Gigahertz = USUAL.frequency_ghz
     """The carrier frequency."""
     power_dbm: Power = USUAL.power_dbm
@@ -60,8 +60,8 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """The greatest length of a link, and of a simulated range. With ``"path-loss"``, the radio's own reach limits a
     link, too."""
     learned: LearnedRadio | None = None
-    """A file with what an earlier mission has learned of the building (docs/radio.md#the-team-learns-its-building). It
-    needs ``links = "radio"``.
+    """A file with the signal losses that an earlier mission has learned in this building
+    (docs/radio.md#the-team-learns-its-building). It needs ``links = "radio"``.
 
     The scenario has the file's path, and this field has its content, a :class:`LearnedRadio`.
     """

@@ -46,14 +46,15 @@ class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
 class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[ranging]`` tells the team about its ranging radios.
 
-    Without ``tag``, the team notices and corrects most wrong values (docs/estimation.md#when-the-bound-is-wrong).
+    Unless the key ``tag`` is set, the team notices from its measurements if these values are wrong, and corrects most
+    of them (docs/estimation.md#when-the-bound-is-wrong).
     """
 
     rate_hz: Annotated[float, Meta(ge=0.1, le=20)] = 4.0
     """How often each radio measures its distance to the person."""
     bound_m: Annotated[float, Meta(ge=0, le=100)] = 0.2
-    """An upper bound on the error of a range. With ``tag``, it is the most that a range is too short. Default:
-    ``0.2``, and 0.35 with ``tag``."""
+    """An upper bound on the error of a range. If ``tag`` is set, it bounds only by how much a range reads too short.
+    Default: ``0.2``, and 0.35 with ``tag``."""
     noise_m: Annotated[float, Meta(ge=0, le=100)] | None = None
     """The largest error of simulated ranges. Default: half of ``bound_m``."""
     clock_bound_s: Annotated[float, Meta(ge=0, le=1)] = 0.05
@@ -61,8 +62,8 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     through_walls: bool = False
     """Whether the radios are known to range through walls, so that a range does not prove a line of sight."""
     needs_sight: bool = False
-    """Whether walls are known to stop the radios, which shrinks the region in which the person may be. A team without
-    drivers also assumes this if ``radio.model`` is ``"sight"``."""
+    """Whether walls are known to stop the radios, which shrinks the region in which the person may be. A team of
+    built-in simulated robots also assumes this if ``radio.model`` is ``"sight"``."""
     outliers: Annotated[float, Meta(ge=0, le=0.4)] = 0.05
     """The share of ranges whose error may exceed ``bound_m``. If more ranges do, the team treats the bound as wrong."""
     bias_m: Readings = 0.0

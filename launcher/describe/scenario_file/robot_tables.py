@@ -105,8 +105,8 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[robots]`` describes the robots.
 
-    Give either ``count`` or ``starts``. The pose error and the tracking error add up to a robot's margin
-    (docs/motion.md#narrow-doors). The base station must also stand that far from walls.
+    Give either ``count`` or ``starts``. The pose error and the tracking error add up to the safety margin that a robot
+    keeps from walls (docs/motion.md#narrow-doors). The base station must also stand that far from walls.
     """
 
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
@@ -133,8 +133,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """How far a robot may deviate from its path, besides the pose error. Default: a third of ``pose_error_m`` for
     discs, and 0.1 + ``slip`` for wheels and drivers."""
     door_margin_m: DoorMargin | None = None
-    """The distance that a robot with a scanner keeps from the jambs of a door that is too narrow for its whole margin
-    (docs/motion.md#narrow-doors). Default: none, or 0.1 with a profile and a scanner.
+    """The distance that a robot with a scanner keeps from the jambs of a door that is too narrow for its usual safety
+    margin (docs/motion.md#narrow-doors). Default: none, or 0.1 with a profile and a scanner.
 
     :func:`door_margin` finds the value that counts.
     """
@@ -158,13 +158,13 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """The real scanner whose flaws a simulated one has (docs/simulation.md#models-of-scanners). Default:
     ``"ideal"``."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
-    """How many routers each simulated robot can drop (docs/radio.md#routers)."""
+    """How many radio routers each simulated robot carries, and can drop as fixed relays (docs/radio.md#routers)."""
     driver: str | None = None
     """The driver that moves your robots: ``"ros2"``, ``"zenoh"`` or ``"package.module:Class"`` (docs/drivers.md)."""
     options: dict[str, Any] = {}
     """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
-    """A line for each sensor of a robot (docs/sensors.md)."""
+    """The sensors of each robot, each as ``sensors.NAME = { ... }`` (docs/sensors.md)."""
     latency_s: Latency | None = None
     """The longest time until a robot reacts to a command. Default: 0.14."""
     usual_latency_s: Latency | None = None

@@ -72,14 +72,14 @@ class Base(_Table, frozen=True, kw_only=True):
     position: Point
     """Where the base station stands. Robots and persons do not treat it as an obstacle."""
     suggested: Point | None = None
-    """The position that Sightline suggested. While ``position`` equals it, ``sightline size`` also tries other
-    positions."""
+    """The position that Sightline suggested. As long as you leave ``position`` at this value, ``sightline size`` also
+    tries other positions for the base station."""
     driver: str | None = None
     """The driver of the base station's ranging radio (docs/drivers.md#a-real-person)."""
     options: dict[str, Any] = {}
     """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
-    """A line for each sensor of the base station (docs/sensors.md)."""
+    """The sensors of the base station, each as ``sensors.NAME = { ... }`` (docs/sensors.md)."""
 
     @property
     def is_suggested(self) -> bool:

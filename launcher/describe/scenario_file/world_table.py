@@ -67,7 +67,7 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
 
 
 class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[world.radio]`` describes the true radio, where it differs from what the team believes.
+    """``[world.radio]`` describes the simulated radio, where it differs from what the planner assumes.
 
     It takes the keys of ``[radio]`` that are in GHz, dBm and dB.
     """
@@ -79,7 +79,7 @@ class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     floor_db: Loss | None = None
     shadowing_db: Shadowing | None = None
     gives_signal: bool = True
-    """Whether the radios tell their peers how strong each signal is."""
+    """Whether the simulated radios report the received signal strength (RSSI) to the team."""
 
     @property
     def differences(self) -> dict[str, float]:

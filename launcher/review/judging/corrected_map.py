@@ -29,11 +29,11 @@ ROOM_M2: Final = 2.0
 
 
 def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Path, anchor: Point | None = None) -> None:
-    """Write a floor plan with its corrections. Doubts about walls are not saved.
+    """Write a floor plan with the team's corrections. A wall that the team only suspects to be absent stays.
 
-    The scanners of the next team turn unexplored space into floor. So closed areas are saved as walls, and so are the
-    floor plan's walls that were seen through, unless an operator has opened them. A building is saved with all its
-    storeys, stairs and lifts, but without the corrections on its flights.
+    Areas that an operator has closed are saved as walls, so that a later team does not explore them. A wall of the
+    floor plan that scans show to be absent stays a wall, unless an operator has opened it. A building is saved with all
+    its storeys, stairs and lifts, but without the corrections on the stairs.
 
     Args:
         plan: the map that the team was given.
@@ -44,7 +44,8 @@ def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Pat
             the largest.
 
     Raises:
-        ScenarioFault: the path has another suffix, a building is to be a grid, or the corrections leave no floor.
+        ScenarioFault: the path has another suffix, an occupancy grid is asked for a map with several storeys, or the
+            corrections leave no floor.
         OSError: a file cannot be written.
     """
     if path.suffix.lower() not in {".json", ".yaml", ".yml"}:

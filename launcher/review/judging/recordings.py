@@ -98,10 +98,10 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
 def read_records(
     rrd: Path, kept_of: Callable[[AnyRecord], AnyRecord] = lambda whole: whole
 ) -> list[tuple[float, str, AnyRecord]]:
-    """Read all records: (mission time in seconds, peer, record), by time and then by peer.
+    """Read a run's rerun file as a list of (mission time in seconds, peer, record), sorted by time and peer.
 
-    A file may hold several recordings: processes on other machines may have recorded under another id. ``kept_of``
-    returns what is kept of each record.
+    A file may hold several recordings: processes on other machines may have recorded under another id. The function
+    ``kept_of`` is applied to each record, and can drop the data that you do not need.
 
     Raises:
         RecordingFault: the file is missing, damaged, of another version, or not of a run.

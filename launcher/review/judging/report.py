@@ -108,12 +108,13 @@ class CertifiedShares(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Metrics(msgspec.Struct, frozen=True, kw_only=True):
-    """The figures of a mission, named as in ``sightline simulate --json``. In a crew, they cover all persons inside."""
+    """The results of a mission, named as in ``sightline simulate --json``. They cover all persons in the building."""
 
     duration_s: float
     first_deployment_s: float | None
     whole_run: Shares
-    """Shares of the mission's time, from 0 to 1. ``chain_connected`` is the share in contact."""
+    """Shares of the mission's time, from 0 to 1. ``chain_connected`` is the share in which the person was in contact
+    with the base station."""
     since_first_deployment: Shares | None
     """The shares of time as in ``whole_run``, counted from when the robots got their first goals."""
     found_s: float | None = None
@@ -136,6 +137,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     distance_m: dict[str, float]
     """Metres driven by each robot."""
     total_distance_m: float
+    """Metres driven by all robots together."""
     agent_distance_m: float | None
     """None: unknown, because the person is real."""
     driven_per_agent_metre: float | None

@@ -63,7 +63,7 @@ def send_goal(
         building: in whose plane the goal is; None for a single floor, or for the storey that is listed first.
 
     Raises:
-        KeyFault: the team has credentials, and none here is for the launcher.
+        KeyFault: the team accepts only signed messages, and this machine lacks the launcher's credentials.
         ScenarioFault: there is no such simulated person, the team does not run, or the person does not answer
             within :data:`ANSWER_WITHIN_S`.
     """
@@ -93,9 +93,10 @@ def send_order(
     building: Building | None = None,
     progress: Callable[[OrderReply], None] = lambda _: None,
 ) -> OrderReply:
-    """Give the team an order, repeatedly until all voters have confirmed it, it is refused, or some seconds are over.
+    """Send an order until the base station and all robots have confirmed it, it is refused, or some seconds pass.
 
-    The result adds up all replies. If no leader has accepted the order, it still binds the voters in ``confirmed``.
+    The result merges all replies. The peers in its field ``confirmed`` obey the order even if no leader has accepted
+    it.
 
     Args:
         mission: the mission that the team runs, from ``read_mission``.
@@ -107,7 +108,7 @@ def send_order(
         progress: is called with the confirmations so far, if they take a while.
 
     Raises:
-        KeyFault: the team has credentials, and none here is for the launcher.
+        KeyFault: the team accepts only signed messages, and this machine lacks the launcher's credentials.
         ScenarioFault: the order does not fit its schema, the team does not run, or no peer answers.
     """
     fields = {

@@ -29,8 +29,8 @@ class DrawnStairs(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 
     ends: tuple[StairsEnd, StairsEnd]
     """The middles of the first and the last step, each with the name of its storey. Each end needs 0.8 m of floor in
-    front of it. A flight that is shorter than 2.2 m, or that turns within 0.7 m of an end, is extended into that
-    floor."""
+    front of it. A flight that is shorter than 2.2 m, or that turns within 0.7 m of an end, is lengthened in the map,
+    and takes up some of the floor in front of it."""
     turns: Annotated[tuple[Corner, ...], Meta(max_length=MOST_TURNS)] = ()
     """The positions at which the middle line bends, from the first end to the second."""
     width_m: Annotated[float, Meta(ge=0.5, le=10.0)] = FLIGHT_WIDTH_M
