@@ -13,11 +13,12 @@ import sys
 import time
 import warnings
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from importlib import resources
 from itertools import chain, groupby
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import msgspec
 from rerun.chunk import LazyChunkStream, RrdReader, StoreEntry
@@ -28,8 +29,11 @@ from agents.peer.recording.recorder_layout import TIMELINE
 from agents.records import AnyRecord
 from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.review.judging.recorded_setting import SETTING, Setting
+from launcher.review.judging.recording_slices import slice_recording
 from launcher.review.trace.packed_list import pack, unpack
 
+_AT_ONCE_BYTES = 16_000_000
+"""Rerun compacts so much in one go, and needs a few times as much memory."""
 _MERGING_S = 600.0
 _VIEWER_START_S = 30.0
 _VIEWER_DRAW_S = 15.0
@@ -65,34 +69,49 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
     if not pieces:
         raise RecordingFault(f"{run_folder}: no recording in it ({RECORDINGS}/*.rrd); did its processes ever start?")
     merged = merged or RunFolder(run_folder).recording
-    partial = merged.with_name(f".{merged.name}")
-    command = [_rerun(), "rrd", "optimize", "--continue-on-error", *map(str, pieces), "-o", str(partial)]
     try:
-        done = subprocess.run(
-            command,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            errors="replace",
-            timeout=_MERGING_S,
-            env={**os.environ, "RUST_LOG": "error", "NO_COLOR": "1"},
-        )
-        if done.returncode != 0 or not partial.is_file():
-            problem = (done.stderr.strip().splitlines() or ["no reason given"])[-1]
-            raise RecordingFault(
-                f"{run_folder}: rerun could not merge its recordings, which are kept: {problem}; "
-                f"fix that, then run `sightline review {run_folder}`"
-            )
-        if not RrdReader(partial).recordings():
-            raise RecordingFault(f"{run_folder / RECORDINGS}: none of its {len(pieces)} files can be read")
-        partial.replace(merged)
+        with TemporaryDirectory(prefix=".merging-", dir=merged.parent) as place:
+            partial = Path(place) / "all.rrd"
+            _compact(pieces, partial)
+            if not RrdReader(partial).recordings():
+                raise RecordingFault(f"{run_folder / RECORDINGS}: none of its {len(pieces)} files can be read")
+            partial.replace(merged)
     except subprocess.TimeoutExpired as problem:
         raise RecordingFault(f"{run_folder}: merging its recordings took more than {_MERGING_S:.0f} s") from problem
     except OSError as problem:
-        raise RecordingFault(f"{run_folder}: rerun could not merge its recordings: {problem}") from problem
-    finally:
-        partial.unlink(missing_ok=True)
+        raise RecordingFault(
+            f"{run_folder}: rerun could not merge its recordings, which are kept: {problem}; "
+            f"fix that, then run `sightline review {run_folder}`"
+        ) from problem
     return merged
+
+
+def _compact(pieces: Sequence[Path], whole: Path) -> None:
+    """Write one compact file. Long recordings are compacted in slices, which are left in its folder."""
+    if sum(piece.stat().st_size for piece in pieces) <= _AT_ONCE_BYTES:
+        _rewrite("optimize", pieces, whole)
+        return
+    raw, slices = whole.with_name("raw.rrd"), list[Path]()
+    for content in chain.from_iterable(slice_recording(piece, _AT_ONCE_BYTES) for piece in pieces):
+        raw.write_bytes(content)
+        slices.append(whole.with_name(f"{len(slices)}.rrd"))
+        _rewrite("optimize", [raw], slices[-1])
+    _rewrite("filter", slices, whole)  # copies chunk by chunk, whereas `merge` loads them all
+
+
+def _rewrite(verb: str, files: Sequence[Path], written: Path) -> None:
+    """Run a command of ``rerun rrd``. Raise OSError with its last line if it fails."""
+    done = subprocess.run(
+        [_rerun(), "rrd", verb, "--continue-on-error", *map(str, files), "-o", str(written)],
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        errors="replace",
+        timeout=_MERGING_S,
+        env={**os.environ, "RUST_LOG": "error", "NO_COLOR": "1"},
+    )
+    if done.returncode != 0 or not written.is_file():
+        raise OSError((done.stderr.strip().splitlines() or ["no reason given"])[-1])
 
 
 def read_records(

@@ -9,6 +9,7 @@ import signal
 import subprocess
 import sys
 import textwrap
+from collections import Counter
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -24,6 +25,7 @@ from agents.records import AnyRecord, Connectivity, Decision, Ordered, Track
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging import recordings
 from launcher.review.judging.conclusion import conclude_run, review_run
+from launcher.review.judging.recording_slices import slice_recording
 from launcher.review.judging.recordings import RecordingFault, merge, open_viewer, read_records
 from launcher.review.judging.report import MissionTrace
 from protocol.messages import MemberWay, OrderedMotion
@@ -201,6 +203,29 @@ def test_a_file_that_ends_in_the_middle_costs_only_its_end(run_folder: Path, tmp
     assert [entry for entry in found if entry[1] != "agent"] == [entry for entry in whole if entry[1] != "agent"]
     agent = [entry for entry in found if entry[1] == "agent"]
     assert agent == [entry for entry in whole if entry[1] == "agent"][: len(agent)], f"seed {seed}"
+
+
+def rows_by_entity(rrd):
+    reader, rows = RrdReader(rrd), Counter()
+    for store in (*reader.recordings(), *reader.blueprints()):
+        for chunk in reader.store(store=store).stream():  # this needs the file's index
+            rows[store.recording_id, chunk.entity_path] += 0 if chunk.is_static else chunk.num_rows
+    return dict(rows)
+
+
+def test_long_recordings_are_merged_in_slices_with_the_same_result(run_folder, tmp_path, monkeypatch):
+    pieces = shutil.copytree(run_folder / "recordings", tmp_path / "recordings")
+    killed = pieces / "agent.0.rrd"
+    killed.write_bytes(killed.read_bytes()[: killed.stat().st_size // 2])
+    (pieces / "robot_8.0.rrd").touch()
+    (pieces / "robot_9.0.rrd").write_bytes(b"not a recording" * 100)
+    at_once = merge(tmp_path, tmp_path / "at_once.rrd")
+    monkeypatch.setattr(recordings, "_AT_ONCE_BYTES", 20_000)
+    assert len(list(slice_recording(pieces / "base.0.rrd", 20_000))) > 2
+    in_slices = merge(tmp_path)
+    assert read_records(in_slices) == read_records(at_once)
+    assert rows_by_entity(in_slices) == rows_by_entity(at_once)
+    assert not list(tmp_path.glob(".*"))
 
 
 @pytest.mark.long

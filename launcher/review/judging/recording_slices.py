@@ -1,0 +1,47 @@
+"""Cuts a rerun file into shorter ones without decoding it, because rerun loads all that it compacts.
+
+A file has a header and then messages, each of which begins with its kind and its length (rerun's ``re_log_encoding``).
+The messages before the first chunk name the recording. A layout lasts from a later such message to its activation.
+"""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Iterator
+from pathlib import Path
+from typing import BinaryIO, Final
+
+_HEADER_BYTES: Final = 12
+_MESSAGE_HEAD: Final = struct.Struct("<QQ")
+_STORE, _CHUNK, _ACTIVATION = 1, 2, 3
+"""The kinds of messages before a file's index."""
+
+
+def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
+    """Yield the contents of files of about ``slice_bytes``, which together hold all whole messages of a peer's file.
+
+    Raises:
+        OSError: the file cannot be read.
+    """
+    with rrd.open("rb") as file:
+        opening, content, in_layout = bytearray(file.read(_HEADER_BYTES)), bytearray(), False
+        for kind, message in _read_messages(file, rrd.stat().st_size):
+            if kind == _STORE and not content:
+                opening += message
+                continue
+            if len(content) >= slice_bytes and not in_layout:
+                yield opening + content
+                content.clear()
+            content += message
+            if kind != _CHUNK:
+                in_layout = kind == _STORE
+        yield opening + content
+
+
+def _read_messages(file: BinaryIO, size_bytes: int) -> Iterator[tuple[int, bytes]]:
+    """The kind and the bytes of each message, up to the index or to where the writer was killed."""
+    while len(head := file.read(_MESSAGE_HEAD.size)) == _MESSAGE_HEAD.size:
+        kind, length_bytes = _MESSAGE_HEAD.unpack(head)
+        if kind not in (_STORE, _CHUNK, _ACTIVATION) or file.tell() + length_bytes > size_bytes:
+            return
+        yield kind, head + file.read(length_bytes)
