@@ -32,10 +32,11 @@ if points := [
     [*map(float, numbers[:2]), *map(int, numbers[2:])] for word in words if len(numbers := word.split(",")) > 1
 ]:
     order |= {"area": points} if what in ("close", "open") else {"place": points[0]}
-envelope = {"schema": 1, "sender": "visitor", "incarnation": began_ms, "sent_at_s": time.time(), "body": order}
+envelope = {"schema": 1, "sender": "visitor", "sent_at_s": time.time(), "body": order}
 with zenoh.open(config) as session:
     session.declare_subscriber(f"{mission['team']}/v1/*/order_reply", replies.put)
     for sequence in range(40):  # again and again until the leader replies; there may be none at the moment
+        envelope["incarnation"] = int(time.time() * 1000)  # or a later program of this name would silence this one
         session.put(f"{mission['team']}/v1/operator/visitor/order", json.dumps({**envelope, "sequence": sequence}))
         time.sleep(0.25)
         while not replies.empty():

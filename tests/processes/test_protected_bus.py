@@ -10,6 +10,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -27,7 +28,7 @@ from launcher.run.hosts.guest_book import GuestBook
 from launcher.run.hosts.host_messages import HostReport, HostWord, PeerThere, meeting_key
 from launcher.run.hosts.meeting import Meeting
 from launcher.run.hosts.places import spread
-from launcher.run.live.operator import send_goal
+from launcher.run.live.operator import send_goal, send_order
 from protocol.buses.bus import BusEvent, PeerAppeared, Received, Refused
 from protocol.buses.questions import QuestionBus
 from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
@@ -35,7 +36,8 @@ from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import LAUNCHER
 from protocol.credentials.identity import Identity
 from protocol.credentials.key_folder import KeyFolder
-from protocol.messages import Envelope, Goal, GoalReply, OperatorOrder, OrderReply, decode, encode, kind_of
+from protocol.messages import Envelope, Goal, GoalReply, Instruction, OperatorOrder, OrderReply, decode, encode, kind_of
+from protocol.relaying.memory import SeenParcels
 from tests.missions import make_mission
 from tests.places import ROOT
 
@@ -201,6 +203,35 @@ def test_a_protected_team_hears_operators_and_an_example_that_knows_nothing_of_k
     words = ["with_keys.py", ours.path, "visitor", "give_order.py", tmp_path / "mission.json", "hold"]
     said = subprocess.run([sys.executable, *words], cwd=ROOT / "examples", capture_output=True, timeout=50, check=False)
     assert said.stdout == b"yes\n", said
+
+
+def test_an_order_gets_through_although_a_later_one_has_the_same_credentials(stack, tmp_path):
+    ours, (endpoint,) = keys_in(tmp_path / "ours", "base", LAUNCHER), free_endpoints(1)
+    mission = make_mission((1.0, 1.0), (2.0, 1.0), [], keys=str(ours.path), team=TEAM)
+    mission = structs.replace(mission, roster=tuple(structs.replace(one, endpoint=endpoint) for one in mission.roster))
+    seen, heard = SeenParcels(), set()
+
+    def answer(event):
+        """Drop what is stale, as a peer does. Reply only once both orders have come."""
+        asked = decode(event.payload)
+        if not seen.is_new(asked.sender, asked.incarnation, asked.sequence):
+            return
+        heard.add(asked.body.what)
+        if len(heard) == 2:
+            reply = OrderReply(correlation=asked.body.correlation, accepted=True)
+            envelope = Envelope(sender="base", incarnation=0, sequence=0, sent_at_s=time.time(), body=reply)
+            bus.publish(f"{TEAM}/v1/base/order_reply", encode(envelope))
+
+    bus = ZenohBus.open(
+        TEAM, "base", endpoint, [endpoint], lambda event: isinstance(event, Received) and answer(event),
+        identity=identity_of(mission, "base", time.time),
+    )  # fmt: skip
+    stack.callback(bus.close)
+    with ThreadPoolExecutor() as pool:
+        earlier = pool.submit(send_order, mission, Instruction(what="hold"))
+        wait_for(lambda: heard, "the first order")
+        assert send_order(mission, Instruction(what="leave", robot="robot1")).accepted
+        assert earlier.result().accepted
 
 
 def test_nobody_joins_for_another_host_or_with_a_revoked_key(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 import secrets
 import time
 from collections.abc import Callable, Collection, Generator, Sequence
@@ -155,7 +156,6 @@ def _ask(
         )
     identity = identity_of(mission, LAUNCHER, clock)
     name = f"{kind_of(request)}_{secrets.token_hex(4)}" if identity is None else identity.name
-    incarnation = int(1e3 * clock())
     key = Address(mission.team, name, kind_of(request), operator=True).key
     inbox: Inbox[None] = Inbox()
     # It dials every peer, so that a stop gets through wherever it can. To hear only the replies keeps the radio free.
@@ -164,11 +164,14 @@ def _ask(
     try:
         begun_s, factor = time.monotonic(), mission.real_time_factor
         for sequence in count():
+            # Programs with the same credentials share a name, and peers drop all but the latest incarnation of a name.
+            # So each repetition is a new incarnation, and a random pause keeps two programs from sending in step.
+            now_s = clock()
             envelope = Envelope(
-                sender=name, incarnation=incarnation, sequence=sequence, sent_at_s=clock(), body=request
+                sender=name, incarnation=int(1e3 * now_s), sequence=sequence, sent_at_s=now_s, body=request
             )
             bus.publish(key, encode(envelope, None if building is None else building.middle_x_m))
-            again_s = time.monotonic() + REPEAT_S
+            again_s = time.monotonic() + REPEAT_S * random.uniform(0.9, 1.1)
             while (left_s := again_s - time.monotonic()) > 0:
                 for event in inbox.wait(left_s):
                     reply = _reply(event, expected, speakers) if isinstance(event, Received) else None
