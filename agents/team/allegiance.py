@@ -6,6 +6,7 @@ A leader asks :meth:`Allegiance.warrant` for the warrant that each order bears. 
 
 from __future__ import annotations
 
+import math
 from collections import deque
 from collections.abc import Callable, Iterable
 from typing import Final, Literal
@@ -42,6 +43,12 @@ INSTRUCTIONS: Final = 0
 
 WRITE_AGAIN_S: Final = 1.0
 """Instructions whose write has failed are written again after this time."""
+
+BRIEF_LAPSE_S: Final = 0.5
+"""A peer may be without a lease for so long before it warns. A robot that turns a corner needs a new route."""
+
+RARE_LAPSE_S: Final = 10.0
+"""A lease that expires again within this time is worth a warning at once."""
 
 
 class Allegiance:
@@ -97,6 +104,8 @@ class Allegiance:
         self._election_s = self._membership_s = now_s
         self._recorded = TermChange(incarnation=incarnation, standing="", leads=None, obeys=None)
         """The last record of whom this peer obeys, and whether it leads."""
+        self._lapsed_s, self._warns_s = -math.inf, math.inf
+        """When this peer's lease last expired, and when it warns unless it obeys a leader again."""
         self._effects: list[Effect] = []
 
     @property
@@ -189,6 +198,9 @@ class Allegiance:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Pass an event on to election and membership if it concerns them or they are due; return what they want."""
+        if now_s >= self._warns_s:
+            self._warns_s = math.inf
+            self._log("warning", f"no leader lease for more than {BRIEF_LAPSE_S:g} s")
         word: core.PeerSaid | Written | None = None
         if isinstance(event, Heard):
             envelope = event.envelope
@@ -216,7 +228,7 @@ class Allegiance:
             if self.term is None:  # the work of leading must not count against a leader whose lease lapses
                 self.election.load = self._load()
             ended_s = self.election.lease_until_s, self.obeyed_until_s
-            self._vote(self.election.handle(word or TICK, now_s))
+            self._vote(self.election.handle(word or TICK, now_s), now_s)
             self._note_terms(*ended_s, now_s)
         if self.instructed is not self._stored and not self._writing and now_s >= self._write_s:
             self._effects.append(self._persist(self._file, INSTRUCTIONS))
@@ -225,7 +237,7 @@ class Allegiance:
         effects, self._effects = self._effects, []
         return effects
 
-    def _vote(self, effects: Iterable[ElectionEffect]) -> None:
+    def _vote(self, effects: Iterable[ElectionEffect], now_s: float) -> None:
         for effect in effects:
             match effect:
                 case Say(body):
@@ -242,9 +254,11 @@ class Allegiance:
                 case LeadsNoMore(reason):
                     self._log("warning", f"stepped down as leader: {reason}")
                 case Obeys(term):
+                    self._warns_s = math.inf
                     self._log("info", f"following leader {term.leader} in epoch {term.epoch}")
                 case ObeysNobody(reason):
-                    self._log("warning", reason)
+                    self._log("warning" if now_s < self._lapsed_s + RARE_LAPSE_S else "info", reason)
+                    self._lapsed_s, self._warns_s = now_s, now_s + BRIEF_LAPSE_S
 
     def _persist(self, content: bytes, token: int) -> Persist:
         """Write the voter's file with the instructions known now."""

@@ -115,11 +115,29 @@ def test_a_voter_obeys_whom_it_has_promised_and_says_so_once() -> None:
     assert (world.changes[-1].obeys, world.changes[-1].leads, world.changes[-1].standing) == (BASE, None, "following")
     world.live_until(LEASE_S)
     assert world.part.obeyed(world.now_s) is None
-    assert ("warning", "leader lease expired (last leader: base)") in world.logs
+    assert ("info", "leader lease expired (last leader: base)") in world.logs
     assert world.changes[-1].obeys is None
     assert [text for _, text in world.logs if "leader lease expired" in text] == [
         "leader lease expired (last leader: base)"
     ]
+
+
+@pytest.mark.parametrize(
+    ("lapses_s", "warnings"),
+    [
+        ([0.4], []),
+        ([0.6], ["no leader lease for more than 0.5 s"]),
+        ([0.1, 0.1], ["leader lease expired (last leader: base)"]),
+    ],
+)
+def test_an_expired_lease_is_a_warning_if_that_lasts_or_recurs(lapses_s, warnings):
+    world = World()
+    world.follow()
+    for lapse_s in lapses_s:
+        world.live_until(world.part.obeyed_until_s + lapse_s)
+        world.follow()
+    world.live_until(world.now_s + 0.6)
+    assert [text for level, text in world.logs if level == "warning" and "lease" in text] == warnings
 
 
 def test_the_record_says_when_obedience_ended_however_late_this_peer_looks() -> None:
