@@ -7,6 +7,7 @@ skips a period if the persons have hardly moved and are ranged by the same peers
 from __future__ import annotations
 
 import math
+from collections import deque
 from typing import Final
 
 from agents.rhythm import EARLY_S, Rhythm
@@ -28,6 +29,9 @@ QUICK_S: Final = 0.1
 
 SLOWEST_S: Final = 0.6
 """The greatest allowance: one long search says little of the next plan."""
+
+OVERRUNS, RECENT_PLANS = 3, 10
+"""A host is too slow if so many of the recent plans cost a period. A single one, such as a term's first, may do so."""
 
 
 def allow_for_s(planning_s: float) -> float:
@@ -55,6 +59,7 @@ class PlanTimer:
         self._rhythm = Rhythm(period_s, period_s * math.floor(now_s / period_s))
         self._planned_s = -math.inf
         self._glance: Glance | None = None
+        self._overran: deque[bool] = deque(maxlen=RECENT_PLANS)
         self.slow_s = 0.0
         """By how much the last plan took too long."""
         self.rests_until_s = now_s
@@ -91,9 +96,10 @@ class PlanTimer:
         self._glance, self._planned_s = glance, now_s
 
     def note_result(self, planning_s: float, now_s: float) -> str:
-        """A plan has taken so long; returns a sentence if that makes the leader plan less often, else nothing."""
+        """A plan has taken so long; returns a sentence if the leader keeps missing its period, else nothing."""
         self.slow_s = allow_for_s(planning_s)
         self.rests_until_s = now_s + 2.0 * self.slow_s
-        if planning_s + 2.0 * self.slow_s <= self._period_s:
+        self._overran.append(planning_s + 2.0 * self.slow_s > self._period_s)
+        if sum(self._overran) < OVERRUNS:
             return ""
         return f"this host is too slow for a plan every {self._period_s:g} s, so robots react later"

@@ -180,9 +180,10 @@ class TermOfOffice(ABC):
         """Make a plan the one that stands."""
         before, self._plan = self._plan, plan
         if plan.serves != (before is None or before.serves):
-            self._log(
-                "info" if plan.serves or is_on_its_way(plan) else "warning", describe_plan(plan, self._requests.rooms)
-            )
+            # A search that gives up no relay costs nothing, and the person's silence has an alarm of its own.
+            only_searches = plan.why is not None and plan.why.searches and (before is None or not before.relays)
+            is_routine = plan.serves or is_on_its_way(plan) or only_searches
+            self._log("info" if is_routine else "warning", describe_plan(plan, self._requests.rooms))
         decides = is_decision(plan, before)
         self._order = renew(self._order, plan, decides=decides, rooms=self._requests.rooms)
         if decides:

@@ -59,3 +59,10 @@ def test_an_agent_that_stays_unheard_is_warned_of():
     mission = make_mission((0.5, 0.5), (24.5, 16.5), [(5.0, 0.5)], radio=SIGHT)
     logs = simulate(structs.replace(mission, control_hz=2.0), STAIRS, duration_s=12.0).logs
     assert any(line.level == "warning" and "no signal from the person yet" in line.text for _, _, line in logs)
+
+
+@pytest.mark.long
+def test_the_search_at_the_start_is_no_warning():
+    mission = make_mission((0.5, 0.5), (24.5, 16.5), [(5.0, 0.5)], radio=SIGHT, announces=False)
+    logs = simulate(structs.replace(mission, control_hz=2.0), STAIRS, duration_s=12.0).logs
+    assert [line.level for _, _, line in logs if "out of sight" in line.text] == ["info"]
