@@ -48,7 +48,7 @@ def read_memory_mb(pid: int) -> tuple[float, float]:
 def name_process(process: psutil.Process) -> str:
     """A peer is named after the recording that it writes, and any other process after its program."""
     written = (Path(file.path) for file in process.open_files() if file.mode != "r")
-    return next((file.stem for file in written if file.match("[!.]*.rrd")), f"{process.name()}[{process.pid}]")
+    return next((file.stem for file in written if file.match("recordings/*.rrd")), f"{process.name()}[{process.pid}]")
 
 
 def watch(title: str, command: list[str], folder: Path, every_s: float) -> bool:
