@@ -16,7 +16,8 @@ cannot trust its radio's silence      to walk at it from anywhere in the set, al
 A worn tag answers through walls, and may be silent in sight. So the robot minds both parts of its set at once. In
 sight, the person is no nearer than its own ranges allow, less the most that the tag reads too long there. Out of sight,
 the person comes round the corners, past which the robot may creep. It creeps into the part in sight only if it hears
-nothing, and the person is lost.
+nothing, and the person is lost. With a scanner, it then minds every body that it sees, but only the hiding places at
+which its track expects the person.
 
 A scanner that has shown the person before rules out the floor that the local grid shows free.
 
@@ -244,14 +245,22 @@ class RangedHazards(HazardFinder):
             return ranged, *hidden
         is_lost = self._is_lost(region, now_s) if self._is_asked else self._estimate.is_out_of_sight(now_s)
         creeps = case.is_silent and not self._estimate.sees(now_s) and is_lost
+        if creeps and case.has_scans and now_s <= self._estimate.newest_s + FOLLOWED_S:
+            places = places if (expected := self._narrow(case, scans, only_expected=True)) is None else expected
         places = near.position + AROUND if is_inside else places
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
 
-    def _narrow(self, case: _Case, scans: ScanView | None) -> Floats | None:
-        """Where the last scan leaves the person in sight, on any level: (k, 2). None if it proves nothing."""
+    def _narrow(self, case: _Case, scans: ScanView | None, *, only_expected: bool = False) -> Floats | None:
+        """Where the last scan leaves the person in sight, on any level: (k, 2). None if it proves nothing.
+
+        Lost echoes leave hiding places all around. ``only_expected`` keeps those at which the track expects the person.
+        """
         if scans is None or (bodies := self._scanned.find_bodies(scans, case.region, case.age_s, case.now_s)) is None:
             return None
-        return np.vstack([bodies, self._find_unshown(case, scans)])
+        unshown = self._find_unshown(case, scans)
+        if only_expected:
+            unshown = unshown[self._is_expected_at(unshown, case.near, case.now_s, EXPECTED_M)]
+        return np.vstack([bodies, unshown])
 
     def _find_unshown(self, case: _Case, scans: ScanView) -> Floats:
         outline = self._outline(case.region)

@@ -7,6 +7,7 @@ from unittest.mock import Mock
 import numpy as np
 import pytest
 import shapely
+from msgspec import structs
 
 import maps
 from agents.hardware.scanned import Scanned
@@ -23,6 +24,7 @@ from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
 from launcher.describe.scenario_file.preparation import prepare
 from planning.environment import Environment
+from planning.environment.ray_cast import cast_rays
 from planning.paths.corner_paths import list_corners
 from planning.paths.geodesic import GeodesicMap
 from tests.agents.scene.views import feed, make_view
@@ -135,6 +137,33 @@ def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_wa
     speeds_m_s = np.arange(0.1, 1.55, 0.1).tolist()
     kept = (one for one in speeds_m_s if not permitted(scene_of(one, near.position, persons=hazards), one)[2])
     assert least_m_s - 1e-9 <= max(kept) <= most_m_s + 1e-9
+
+
+@pytest.mark.parametrize(
+    ("track_m", "lost_s", "discs", "is_slowed"),
+    [
+        pytest.param(14.0, 5.0, (), False, id="expected far away"),
+        pytest.param(3.0, 5.0, (), True, id="expected nearby"),
+        pytest.param(14.0, 25.0, (), True, id="lost for too long to tell"),
+        pytest.param(14.0, 5.0, [(1.3, -0.5, 0.2)], True, id="a body is in sight"),
+    ],
+)
+def test_lost_echoes_slow_a_robot_only_where_it_expects_a_lost_tag(track_m, lost_s, discs, is_slowed):
+    room, told = Environment([(-2, -3), (16, -3), (16, 3), (-2, 3)]), brief(MISSION)
+    estimate = Mock(SharedEstimate, own_ranges=(), newest_s=0.0, own_range=lambda: None, sees=lambda _: False)
+    estimate.is_out_of_sight.return_value = True
+    estimate.where = lambda _: (WalkedRegion(lambda: room.polygon), lost_s)
+    track = ParticleTrack(lost_s, np.tile((track_m, 0.0), (400, 1)), np.zeros((400, 2)))
+    robot, ranging = told.team.robots["robot1"], structs.replace(told.ranging, tag="helmet")
+    finder = RangedHazards(robot, told.team.first_person, ranging, estimate, None, track=lambda: track)
+    finder._scanned._is_visible = True
+    view, ranges_m = make_view(), cast_rays((0.0, 0.0), 0.0, 360, 8.0, room.walls, discs)
+    ranges_m[20:45] = math.nan
+    walls = np.column_stack([room.walls.reshape(-1, 4), np.zeros(4)])
+    feed(view, Scanned((0.0, 0.0), np.radians(np.arange(360.0)), ranges_m), lost_s, walls)
+    near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), (0.0, 0.0))
+    hazards = finder.find(near, BODY, lost_s, view).hazards
+    assert (permitted(scene_of(1.5, persons=hazards), 1.5)[0] < 1.5) == is_slowed
 
 
 def test_the_walk_to_a_corner_goes_round_walls_and_is_never_overstated():
