@@ -31,7 +31,7 @@ SUSPECT_S: Final = 1.0
 """A ray that has shown nothing for so long may miss a leg, too. A shorter silence is mostly due to a dark surface."""
 
 OUTAGE_DEG: Final = 27
-"""Rays that show nothing over so wide a sector are suspect at once."""
+"""Rays that show nothing over so wide a sector are an *outage*: they may miss a leg from their first scan on."""
 
 
 class RayWatch:
@@ -78,12 +78,12 @@ class RayWatch:
             return np.zeros(len(scan.ranges_m), np.bool_)
         return self.is_dead[in_degrees(scan.bearings_rad)]
 
-    def find_silent(self, scan: Scanned, shows: Bools, time_s: float) -> Bools:
-        """Which rays (r,) of a scan have shown no floor for too long or too widely, given which (r,) show some now."""
+    def measure_silence(self, scan: Scanned, shows: Bools, time_s: float) -> tuple[Floats, Bools]:
+        """For how long (r,) each ray has shown no floor, and which lie in an outage, given which show some now."""
         degrees = in_degrees(scan.angles_rad if scan.bearings_rad is None else scan.bearings_rad)
         self._shown_s[degrees[shows]] = time_s
         is_out = grey_opening(self._shown_s < time_s, (OUTAGE_DEG,), mode="wrap")
-        return np.asarray((is_out | (self._shown_s < time_s - SUSPECT_S))[degrees])
+        return time_s - self._shown_s[degrees], np.asarray(is_out[degrees])
 
     def _find_own(self, scan: Scanned, degrees: Ints, heading_rad: float, now_s: float) -> Bools:
         self.is_own &= now_s <= self._near_s + FLICKERS_S

@@ -11,9 +11,10 @@ from agents.briefing import MATCHED_M, RobotTraits
 from agents.hardware.ray_watch import SUSPECT_S, RayWatch
 from agents.hardware.scanned import Scanned
 from agents.scanner_limits import BUILT_IN_SCANNER
+from agents.scene.body import WALKS_M_S
 from agents.scene.passers_by import WALKED_M, Mover, TeamBodies, find_teammates, follow
-from planning.arrays import Bools, Floats
-from planning.local_grid.blank_rays import explain_blanks, find_cover
+from planning.arrays import Bools, Floats, Ints
+from planning.local_grid.blank_rays import BODY_M, explain_blanks, find_cover
 from planning.local_grid.grid import LocalGrid
 from planning.mapping.moved_hits import find_near
 from planning.segments import find_clear, gaps_to_capsules
@@ -106,6 +107,7 @@ class ScanMemory:
         free_m = np.fmin(self._measure_free_m(scan, walls), np.nan if floor_m is None else floor_m)
         shown_m, tells = np.minimum(np.fmax(free_m, 0.0), self._followed_m + WALKED_M), free_m > 0.0
         self.grid.add_rays(scan.starts, scan.angles_rad, shown_m, np.isfinite(scan.ranges_m), time_s)
+        silent_s, is_out = self.rays.measure_silence(scan, tells, time_s)
 
         # Hits on no wall and no teammate may be movers.
         away_m, stays = np.hypot(*(hits - origin).T), np.ones(len(hits), np.bool_)
@@ -115,19 +117,19 @@ class ScanMemory:
         walkers = [one.expected(time_s) for one in self.movers if one.has_walked]
         stays[rows] = ~find_teammates(hits[rows], origin, team, walkers)
         rows = rows[stays[rows]]
-        self._follow_movers(scan, hits[rows], mapped[rows], team, np.isnan(free_m), time_s)
+        self._follow_movers(scan, hits[rows], mapped[rows], team, np.isnan(free_m), is_out, time_s)
 
         # All but teammates and walkers enter the grid.
         for walker in (one for one in self.movers if one.has_walked and not one.stands):
             stays &= ~find_near(hits, walker.hits, SCATTER_M)
         self.grid.add_hits(origin, hits[stays], time_s)
 
-        is_dead, is_silent = self.rays.find_dead(scan), self.rays.find_silent(scan, tells, time_s)
+        is_dead = self.rays.find_dead(scan)
         self.latest = Sweep(
             time_s, origin, hits, mapped, known, loose=hits[rows],
             things=self._remember(hits[stays & ~mapped & ~known & (away_m < NEAR_M)], hits, time_s),
             telling_rad=scan.angles_rad[tells], live_rad=scan.angles_rad[~is_dead], has_dead=bool(is_dead.any()),
-            cover=find_cover(origin, scan.angles_rad, is_silent, near, self._followed_m) - origin,
+            cover=self._find_cover(scan, silent_s, is_out, near, time_s) - origin,
         )  # fmt: skip
 
     def follow_into(self, position: Point) -> None:
@@ -136,18 +138,36 @@ class ScanMemory:
             self._move(self.latest, np.subtract(self.space.project(origin, position), origin))
 
     def _follow_movers(
-        self, scan: Scanned, loose: Floats, mapped: Bools, team: TeamBodies, fails: Bools, time_s: float
+        self, scan: Scanned, loose: Floats, mapped: Bools, team: TeamBodies, fails: Bools, is_out: Bools, time_s: float
     ) -> None:
-        """A new walker's trace leaves the grid. One whom failed rays (r,) hide is kept until those are suspect."""
+        """A new walker's trace leaves the grid. One whom failed rays (r,) hide is kept until those are suspect.
+
+        A mover that has not moved yet is mostly dark furniture, so it is kept only in an outage (r,).
+        """
         had_walked = {one: one.has_walked for one in self.movers}
         self.movers = follow(self.movers, scan.origin, loose, self.grid.read(loose, time_s), mapped, team, time_s)
-        for one in (one for one in had_walked if one.has_walked or not one.stands):
+        for one in had_walked:
             if one.has_walked and not had_walked[one]:
                 self.grid.forget_hits(0.5 * np.add(one.first, one.centre), WALKED_M, one.found_s)
             elif one not in self.movers and time_s <= one.seen_s + SUSPECT_S + SWEEP_S:
-                dx, dy = np.subtract(one.expected(time_s), scan.origin)
-                if fails[np.cos(scan.angles_rad - math.atan2(dy, dx)).argmax()]:
+                hides = fails if one.has_walked or not one.stands else is_out
+                if hides[_find_rays(scan, np.array([one.expected(time_s)]))[0]]:
                     self.movers.append(one)
+
+    def _find_cover(self, scan: Scanned, silent_s: Floats, is_out: Bools, walls: Floats, time_s: float) -> Floats:
+        """Where (c, 2) failed rays may hide a walker who is no mover: anywhere along those that are suspect.
+
+        The floor of a younger outage has just been seen, so a walker has to come onto it from a hiding place. The
+        floor before a dark piece of wall borders on none.
+        """
+        cover = find_cover(scan.origin, scan.angles_rad, silent_s > SUSPECT_S, walls, self._followed_m)
+        if not (is_young := is_out & (silent_s <= SUSPECT_S)).any():
+            return cover
+        hidden = self.grid.find_hiding_places(scan.origin, self._followed_m + 2.0 * WALKED_M, time_s - SUSPECT_S)
+        hidden = hidden[find_clear(hidden, walls, BODY_M)]
+        floor = find_cover(scan.origin, scan.angles_rad, is_out, walls, self._followed_m)
+        walked_m = BODY_M + WALKS_M_S * silent_s[is_young].max()
+        return np.vstack([cover, floor[find_near(floor, hidden[is_out[_find_rays(scan, hidden)]], walked_m)]])
 
     def _date(self, scan: Scanned, now_s: float) -> float:
         """When the last ray of a scan was measured. Notes how much older its first ray may be."""
@@ -199,3 +219,8 @@ class ScanMemory:
         self.grid.shift(by)
         for mover in self.movers:
             mover.shift(by)
+
+
+def _find_rays(scan: Scanned, points: Floats) -> Ints:
+    """The ray (p,) that is aimed nearest to each of some points (p, 2)."""
+    return np.asarray(((points - scan.origin) @ [np.cos(scan.angles_rad), np.sin(scan.angles_rad)]).argmax(axis=1))

@@ -81,7 +81,7 @@ def test_a_wall_at_which_the_robot_turns_is_not_its_own_body():
     ("middle_deg", "width_deg", "scans", "expected_m_s"),
     [
         pytest.param(70, 40, 7, UNSEEN_M_S, id="beside the path"),
-        pytest.param(70, 40, 1, UNSEEN_M_S, id="a wide sector at once"),
+        pytest.param(70, 40, 1, 1.5, id="over floor that has just been seen empty"),
         pytest.param(70, 24, 7, UNSEEN_M_S, id="a narrower one after a second"),
         pytest.param(70, 24, 3, 1.5, id="briefly, as on a dark surface"),
         pytest.param(70, 4, 7, 1.5, id="too narrow"),
@@ -92,6 +92,13 @@ def test_a_robot_crawls_where_a_walker_may_step_out_of_failed_rays(middle_deg, w
     heading_rad = math.radians(middle_deg)
     failed = scan_of(ROOM, heading_rad, width_deg)
     assert fastest_m_s(watch([scan_of(ROOM, heading_rad), *[failed] * scans])) == expected_m_s
+
+
+def test_a_robot_crawls_at_once_if_a_wide_sector_fails_over_a_hiding_place():
+    cupboard, heading_rad = [(1.2, 1.2, 0.35)], math.radians(50)
+    seen = [scan_of(ROOM, heading_rad, discs=cupboard)] * 8
+    assert fastest_m_s(watch(seen)) == 1.5
+    assert fastest_m_s(watch([*seen, scan_of(ROOM, heading_rad, 40, discs=cupboard)])) < 1.5
 
 
 def test_a_walker_is_kept_until_the_rays_that_hide_them_are_suspect():
