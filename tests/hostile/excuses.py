@@ -83,9 +83,9 @@ class Touch:
         """Which exception for passers-by and things was the cause; empty if none was."""
 
         @cache
-        def is_hidden(tick: int) -> bool:
+        def is_hidden(tick: int, needed: float = 0.5) -> bool:
             places = tuple(self.own_track[tick]), tuple(self.track[tick])
-            return tick < 0 or not view.shows(*places, radius_m, tick * TICK_S)
+            return tick < 0 or view.measure_shown(*places, radius_m, tick * TICK_S) < needed
 
         scans_s = [one for one in self.played.scans_s[self.row] if _ticks(one[1]) <= self.last_chance]
         crawls = self._keeps_to(min(CRAWL_M_S, 0.5 * self.robot.build.robot_speed_m_s))
@@ -98,7 +98,9 @@ class Touch:
         was_hidden = any(map(is_hidden, swept))
         if was_hidden and any(map(is_hidden, range(promised, self.tick))):
             return "seen late"
-        shown = next(one for one in range(swept[-1], -2, -1) if is_hidden(one) or self._has_failed(one, radius_m)) + 1
+        # One leg is enough to be taken for furniture.
+        earlier = range(swept[-1], -2, -1)
+        shown = next(one for one in earlier if is_hidden(one, 0.25) or self._has_failed(one, radius_m)) + 1
         if self._was_furniture(shown, max(promised, swept.start)):
             return "was furniture"
         is_late = swept[-1] < self.last_chance - _ticks(PERIOD_S)

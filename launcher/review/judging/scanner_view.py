@@ -49,9 +49,13 @@ class ScannerView:
 
     def shows(self, origin: Point, centre: Point, radius_m: float, time_s: float) -> bool:
         """Whether a scanner at ``origin`` sees more than half the width of a disc; metres in the plane. O(walls)."""
+        return self.measure_shown(origin, centre, radius_m, time_s) > 0.5
+
+    def measure_shown(self, origin: Point, centre: Point, radius_m: float, time_s: float) -> float:
+        """The share of a disc's width that a scanner at ``origin`` sees, from 0 to 1."""
         arm = self._arm(origin, centre)
         if not 0.0 < (away_m := float(np.hypot(*arm))) <= self.reach_m:
-            return False
+            return 0.0
         lines = arm + np.outer(_ACROSS * radius_m / away_m, (-arm[1], arm[0]))
         is_hidden, walls = np.zeros(len(lines), np.bool_), self.walls(time_s)
         if self.field_deg < 360.0 and self.heading is not None and (heading_rad := self.heading(time_s)) is not None:
@@ -63,7 +67,7 @@ class ScannerView:
         for body in self.bodies:
             if (place := body.place(time_s)) is not None:
                 is_hidden |= _pass_within(lines, self._arm(origin, place), body.radius_m)
-        return bool(is_hidden.mean() < 0.5)
+        return 1.0 - float(is_hidden.mean())
 
     def _arm(self, origin: Point, place: Point) -> Floats:
         """The vector (2,) from a scanner to a body. It is hundreds of metres long if the two cannot meet."""
