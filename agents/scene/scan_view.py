@@ -39,6 +39,7 @@ class ScanReading(NamedTuple):
     things: Floats = NO_CAPSULES
     unseen: Floats = NOWHERE
     blind: Floats = NOWHERE
+    fringes: Floats = NO_CAPSULES
 
 
 class ScanView(ScanMemory):
@@ -70,7 +71,8 @@ class ScanView(ScanMemory):
             blind = find_blind(sweep, body) if sweep.has_dead and body.takes == "velocities" else NOWHERE
             gaps = sample_gaps(sweep.origin, sweep.telling_rad, body.wall_m, _reach_m(body) + body.radius_m)
             unseen = gaps[self.grid.read(gaps, sweep.time_s).free_s < sweep.time_s - RECENT_S]
-            self._read = sweep, walls, ScanReading(moved, slack_m, hits, things, unseen, blind)
+            fringes = _list_discs(sweep, things[:, :2], np.full(len(things), _fringe_m(body)), body)
+            self._read = sweep, walls, ScanReading(moved, slack_m, hits, things, unseen, blind, fringes)
         return self._read[2]
 
     def scene(self, reading: ScanReading, persons: Collection[Mover], now_s: float) -> ScanScene | None:
@@ -84,8 +86,9 @@ class ScanView(ScanMemory):
             covered = Hazard(None, places, self.touch_m() * each, -WALKS_M_S * each, age_s, WALKS_M_S)
         due_s = sweep.time_s + DRIVER_S + max(SWEEP_S, 1.0 / (self._robot.scanner_limits or BUILT_IN_SCANNER).rate_hz)
         return ScanScene(
-            now_s - sweep.time_s, reading.hits, hazards, reading.unseen, reading.blind, covered, now_s > due_s
-        )
+            now_s - sweep.time_s, reading.hits, hazards, reading.unseen, reading.blind, covered, now_s > due_s,
+            reading.fringes,
+        )  # fmt: skip
 
     def passers_by(self, persons: Collection[Mover], now_s: float) -> list[Mover]:
         """The movers that have the right of way, but for these persons."""
@@ -116,15 +119,24 @@ def _reach_m(body: Body) -> float:
     return body.stopping_m(body.top_m_s) + body.top_m_s * SILENT_S
 
 
+def _fringe_m(body: SteeredBody) -> float:
+    """From a hit to the centre of a robot that cannot touch it, even if it strays and its pose jumps."""
+    return body.radius_m + 0.5 * SCATTER_M + body.pose_error_m + 0.5 * body.tracking_m
+
+
 def _list_obstacles(sweep: Sweep, body: SteeredBody) -> Floats:
     """Discs (n, 5) around the recent hits, which the robot's centre has to stay out of."""
     # Noise brings hits nearer than the wall is. The limit of the walls keeps the margin from those of the map.
-    # A thing has only this margin. The robot strays, and the error of its pose may have changed since the scan.
-    unsure_m = 0.5 * SCATTER_M + body.pose_error_m + 0.5 * body.tracking_m
-    thing_m = min(body.radius_m + unsure_m, body.wall_m - 0.5 * SCATTER_M)
+    # A thing gets no greater margin than a wall, or it would block paths that the planner allows.
+    thing_m = min(_fringe_m(body), body.wall_m - 0.5 * SCATTER_M)
     points = np.vstack([sweep.hits, sweep.things[sweep.things[:, 2] < sweep.time_s, :2]])
     radii_m = np.full(len(points), thing_m)
     radii_m[np.flatnonzero(sweep.mapped)] = min(body.radius_m, body.door_m - SCATTER_M)
+    return _list_discs(sweep, points, radii_m, body)
+
+
+def _list_discs(sweep: Sweep, points: Floats, radii_m: Floats, body: Body) -> Floats:
+    """Those (n, 5) of the discs around some points (p, 2) that a body may reach on one scan."""
     return np.asarray(
         np.column_stack([points, points, radii_m])[np.hypot(*(points - sweep.origin).T) < _reach_m(body) + radii_m]
     )

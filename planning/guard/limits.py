@@ -68,6 +68,9 @@ def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         return
     if len(seen.hits):
         yield Permit(keep_clear(tracks.places, tracks.speeds_m_s, seen.hits, scene.motion.astray_m, 0.0, 0.0))
+    if len(seen.fringes):
+        is_clear = keep_clear(tracks.places, tracks.speeds_m_s, seen.fringes, 0.0, 0.0, 0.0)
+        yield Permit(is_clear | (np.abs(tracks.told_m_s) <= CRAWL_M_S))
     for hazard in seen.passers_by:
         yield Permit(yield_to(hazard, tracks), hazard)
 

@@ -71,6 +71,8 @@ class ScanScene(NamedTuple):
     """A passer-by whom failed rays may hide."""
     is_overdue: bool = False
     """Whether the next scan should have come by now."""
+    fringes: Floats = NO_CAPSULES
+    """(f, 5): wider discs around unmapped obstacles, which allow for a jump of the pose. The robot crawls in them."""
 
 
 class FlightEntry(NamedTuple):

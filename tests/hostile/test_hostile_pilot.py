@@ -126,10 +126,15 @@ def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant)
         pytest.param(2000667, id="a passer-by turns round beside a cart"),
         pytest.param(2200313, id="a wide sector fails over a passer-by who has only just been found"),
         pytest.param(2100213, id="a passer-by comes through a sector that has only just failed"),
+        pytest.param(2400380, id="the pose jumps between two scans beside a thing"),
     ],
 )
-def test_a_scan_does_not_mislead_a_robot_about_a_walker(seed):
+def test_a_scan_does_not_mislead_a_robot(seed):
     assert not judge(play(draw_scene(seed))).breaches
+
+
+def test_a_half_hidden_passer_by_who_stands_counts_as_furniture_for_the_judge_too():
+    assert [one.excuse for one in judge(play(draw_scene(2401984))).findings] == ["was furniture"]
 
 
 def test_a_scene_is_the_same_each_time():
