@@ -29,13 +29,19 @@ def _find(pattern: str) -> list[Path]:
 
 
 ROWS = {
-    "turtlebots": Row("2 TurtleBot 4 by radio; the person heeds", _find("turtlebots_floor*")),
-    "jackals": Row("2 Jackals by radio; the person heeds", _find("jackals_*")),
-    "turtlebots-sight": Row("3 TurtleBot 4 by sight; the person heeds", _find("turtlebots_by_sight_*")),
-    "large": Row("4 Jackals by radio on 2,000 m²", _find("large*")),
-    "large-death": Row("4 Jackals by radio on 2,000 m²; a relay dies", _find("large*"), has_death=True),
-    "office": Row("6 to 9 small, fast robots by sight", TOURS, (4000,)),
-    "office-death": Row("6 to 9 small, fast robots by sight; a relay dies", TOURS, (4000,), has_death=True),
+    "turtlebots": Row(
+        "2 TurtleBot 4, radio links; the person waits or turns back when told", _find("turtlebots_floor*")
+    ),
+    "jackals": Row("2 Jackals, radio links; the person waits or turns back when told", _find("jackals_*")),
+    "turtlebots-sight": Row(
+        "3 TurtleBot 4, line-of-sight links; the person waits or turns back when told", _find("turtlebots_by_sight_*")
+    ),
+    "large": Row("4 Jackals on 2,000 m², radio links", _find("large*")),
+    "large-death": Row("4 Jackals on 2,000 m², radio links; one relay robot fails", _find("large*"), has_death=True),
+    "office": Row("6 to 9 small, fast robots, line-of-sight links", TOURS, (4000,)),
+    "office-death": Row(
+        "6 to 9 small, fast robots, line-of-sight links; one relay robot fails", TOURS, (4000,), has_death=True
+    ),
 }
 
 

@@ -10,8 +10,9 @@ from tests.yardstick.kept import Result
 from tests.yardstick.rows import ROWS
 
 TITLES = (
-    "team", "tours", "in contact, %", "worst tour, %", "longest break, s", "progress, m/min",
-    "goals reached; given up", "no relays, %", "breadcrumbs, %",
+    "team and conditions", "simulated walks", "time in contact, %", "contact in the worst walk, %",
+    "longest loss of contact, s", "person's progress towards goals, m/min", "person's goals: reached; given up",
+    "contact with the base station alone, %", "contact with dropped radios instead of robots, %",
 )  # fmt: skip
 
 MEAN_FALLS, ROW_FALLS = 0.01, 0.03

@@ -32,7 +32,8 @@ def test_the_tours_need_only_the_repository_and_half_of_their_floors_are_furnish
     floors = set()
     for file, title in {file: row.title for row in ROWS.values() for file in row.files}.items():
         scenario, _ = read_with_map(file)
-        assert scenario.robots.scanner and not scenario.agent.announces and scenario.agent.heeds == ("heeds" in title)
+        assert scenario.robots.scanner and not scenario.agent.announces
+        assert scenario.agent.heeds == ("when told" in title)
         floors.add(Path(file.parent, scenario.map).resolve())
     assert all(floor.is_relative_to(ROOT) for floor in floors)
     assert 2 * sum(floor.stem.endswith("_as_it_is") for floor in floors) == len(floors)
