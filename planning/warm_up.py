@@ -361,6 +361,7 @@ def map_scans() -> None:
     local.add_hits((0.0, 0.0), sample_gaps((0.0, 0.0), each, 0.1, 0.2), 0.0)
     local.read(local.find_hiding_places((0.0, 0.0), 1.0, 0.0), 0.0)
     moved_hits.find_near(points, points, 0.1)
+    moved_hits.find_runs(points, 0.1)
     moved_hits.group(points, 0.1)
 
 

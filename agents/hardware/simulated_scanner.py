@@ -101,11 +101,12 @@ class SimulatedScanner:
         turned_rad = math.remainder(heading_rad - self._heading_rad, math.tau) * np.arange(1, count + 1) / count
         rays = len(self._rays) + np.arange(count) + np.rint((self._heading_rad + turned_rad) / _STEP_RAD).astype(int)
         first_rad = self._chance.uniform(0.0, _STEP_RAD)
-        ranges_m = self._cast(place, first_rad, now_s)[rays % RAYS]
-        times_s = now_s - period_s / RAYS * np.arange(count, 0, -1)
-        shared = np.full((count, 5), (*pose(), *place, turned_rad[-1] / (now_s - self._looked_s)))
-        measured = np.column_stack([shared, first_rad + _STEP_RAD * rays, ranges_m, times_s])
-        self._looked_s, self._heading_rad, self._rays = now_s, heading_rad, np.vstack([self._rays, measured])
+        sweep = np.empty((len(self._rays) + count, 8))
+        sweep[:-count], new = self._rays, sweep[-count:]
+        new[:, 6] = self._cast(place, first_rad, now_s)[rays % RAYS]
+        new[:, :5] = *pose(), *place, turned_rad[-1] / (now_s - self._looked_s)
+        new[:, 5], new[:, 7] = first_rad + _STEP_RAD * rays, now_s - period_s / RAYS * np.arange(count, 0, -1)
+        self._looked_s, self._heading_rad, self._rays = now_s, heading_rad, sweep
         if len(self._rays) >= RAYS:
             due_s = now_s if self._flaws is None else now_s + self._flaws.late_s
             self._ended.append((due_s, self._rays[: round(RAYS * limits.field_deg / 360.0)]))

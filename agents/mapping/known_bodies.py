@@ -21,8 +21,8 @@ from agents.sensing.lying_watch import BODY_M
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.team.latest_reports import LatestReports
 from estimation.measurements.range_log import TimedRange
-from planning.arrays import Bools, Floats, Ints
-from planning.mapping.moved_hits import find_near
+from planning.arrays import Bools, Floats
+from planning.mapping.moved_hits import find_near, find_runs
 from planning.mapping.scan_grid import REACH_M
 from planning.segments import find_clear
 from planning.unfolding import Unfolding
@@ -143,7 +143,7 @@ class KnownBodies:
         own, person = min(fresh, key=lambda one: one[0].range_m)
         if own.range_m > FARTHEST_M:
             return None
-        (runs, widths_m), radius_m = _runs(hits), person.radius_m
+        (runs, widths_m), radius_m = find_runs(hits, STEP_M), person.radius_m
         counts = np.bincount(runs)
         arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
         # The hits on a disc lie, on average, so far before its centre.
@@ -167,7 +167,7 @@ def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequen
     """
     if not on_open_floor.any():
         return on_open_floor
-    runs, widths_m = _runs(hits)
+    runs, widths_m = find_runs(hits, STEP_M)
     walks = (widths_m <= LEGS_M)[runs] & (np.hypot(*(hits - origin).T) > FOLLOWED_M - WALKED_M)
     for mover in movers:
         if not mover.stands or (mover.has_walked and mover.seen_s < mover.moved_s + PAUSE_S):
@@ -188,7 +188,7 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
     beyond_m = np.hypot(*(hits - centre).T) - (radius_m + walked_m + person.radius_m + 0.1)
     if located.may_lie(now_s):  # mapped as an obstacle, the body would push the set off the person
         return np.asarray(beyond_m <= BODY_M)
-    runs, widths_m = _runs(hits)
+    runs, widths_m = find_runs(hits, STEP_M)
     strides_m = max(0.5 * STRIDE_M - person.radius_m, 0.0) * (widths_m <= LEGS_M)[runs]  # legs swing out of the disc
     near: Bools = beyond_m <= strides_m
     if (own := _fresh_range(located, now_s)) is not None:
@@ -205,10 +205,3 @@ def _fresh_range(located: LocatedPerson, now_s: float) -> TimedRange | None:
 def _slack_m(person: Person, own: TimedRange, now_s: float) -> float:
     """By how much the person's distance from the anchor of a range may differ from it by now."""
     return float(np.max(own.bound_m)) + person.speed_m_s * (now_s - own.time_s)
-
-
-def _runs(hits: Floats) -> tuple[Ints, Floats]:
-    """For each of some hits (m ≥ 1, 2) the number of its unbroken run, and the width of each run, metres."""
-    begins = np.append(True, np.hypot(*np.diff(hits, axis=0).T) > STEP_M)
-    first = np.flatnonzero(begins)
-    return np.cumsum(begins) - 1, np.hypot(*(np.maximum.reduceat(hits, first) - np.minimum.reduceat(hits, first)).T)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
@@ -18,6 +20,25 @@ def find_near(points: Floats, others: Floats, within_m: float) -> Bools:
                 is_near[p] = True
                 break
     return is_near
+
+
+@kernel
+def find_runs(points: Floats, gap_m: float) -> tuple[Ints, Floats]:
+    """Split points (p, 2) wherever the step to the next one is longer than a gap. O(p).
+
+    Returns:
+        The number (p,) of each point's run, and the diagonal (r,) of the box around each run.
+    """
+    runs, widths_m, run = np.empty(len(points), np.int64), np.empty(len(points)), 0
+    x0, y0, x1, y1 = math.inf, math.inf, -math.inf, -math.inf
+    for p in range(len(points)):
+        x, y, runs[p] = points[p, 0], points[p, 1], run
+        x0, y0, x1, y1 = min(x0, x), min(y0, y), max(x1, x), max(y1, y)
+        if p + 1 == len(points) or math.hypot(points[p + 1, 0] - x, points[p + 1, 1] - y) > gap_m:
+            widths_m[run] = math.hypot(x1 - x0, y1 - y0)
+            x0, y0, x1, y1 = math.inf, math.inf, -math.inf, -math.inf
+            run += 1
+    return runs, widths_m[:run]
 
 
 @kernel

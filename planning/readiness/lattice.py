@@ -58,6 +58,7 @@ class Lattice:
         self._last: tuple[dict[tuple[float, float], int], Bools] = {}, np.empty((0, 0), dtype=np.bool_)
         """The row of each point of the last plan, and which of them see each other: most are the same in the next."""
         self._around = cache_method(self._find_around, KEPT_POSITIONS)
+        self._patch = cache_method(self._lay_patch, KEPT_POSITIONS)
 
     def around(self, position: tuple[float, float]) -> Neighbourhood:
         """The neighbourhood of a robot at a position, metres. Read only.
@@ -110,10 +111,15 @@ class Lattice:
 
     def _grid_near(self, position: Floats) -> Floats:
         """The points (g, 2) of the grid in free space within reach of a position, except those beside a placement."""
+        grid = self._patch(tuple(np.round(position).tolist()))
+        return np.asarray(grid[np.hypot(*(grid - position).T) <= self._reach_m])
+
+    def _lay_patch(self, middle: tuple[float, float]) -> Floats:
+        """Those points (g, 2) for all positions that round to the same whole metres, and some more."""
+        centre, half_m = np.array(middle), self._reach_m + 0.5
         pitch = np.array([self._spacing_m, HEXAGON * self._spacing_m])
-        low, high = (np.round((position + side * self._reach_m - self._origin) / pitch) + side for side in (-1, 1))
+        low, high = (np.round((centre + side * half_m - self._origin) / pitch) + side for side in (-1, 1))
         row, column = np.mgrid[low[1] : high[1] + 1, low[0] : high[0] + 1].reshape(2, -1)
         grid: Floats = self._origin + pitch * np.column_stack([column + (row % 2 - 0.5) / 2, row])
-        grid = grid[np.hypot(*(grid - position).T) <= self._reach_m]
         grid = grid[self._graph.free.contains(grid)]
         return np.asarray(grid[self._placements.query(grid)[0] >= GRID_SHARE * self._spacing_m])
