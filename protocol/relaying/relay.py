@@ -26,6 +26,7 @@ from protocol.credentials.holders import TOO_OLD
 from protocol.credentials.seal import join_seal, split_seal
 from protocol.messages.traffic import Urgency
 from protocol.relaying.audiences import Audiences, Said
+from protocol.relaying.flooding import RECENT_S, Flooding
 from protocol.relaying.frames import LinkKeys
 from protocol.relaying.glossary import Arrived
 from protocol.relaying.link import Link
@@ -55,9 +56,6 @@ share its channel, and each frame costs airtime however short it is."""
 
 DETOUR: Final = 8
 """A parcel may take so many hops more than the team has peers. It goes round in a circle only while routes change."""
-
-RECENT_S: Final = 1.5
-"""A neighbour may have missed the reports of so long a time before a link has changed."""
 
 MAP_AGAIN_S: Final = 5.0
 """Least time between two sendings of the map."""
@@ -127,8 +125,9 @@ class Relay:
         self._audiences = Audiences(members, routes, self._close)
         self._unpack = unpack or partial(open_packed, self._packer)
         self._seen, self._own = SeenParcels(), bytes((members.own,))
-        self._reports: dict[int, tuple[Parcel, float]] = {}
-        """The latest report of each peer on its neighbours, and when these have last changed."""
+        self._flooding, self._floods_s = Flooding(routes), math.inf
+        """The others' reports, and when to send those that a pause holds back."""
+        self._owes_report = False
         self._deployment: Parcel | None = None
         """The latest that another peer has sent."""
         self._gap_s, self._map_s = GATHER_S, -math.inf
@@ -184,10 +183,12 @@ class Relay:
         around = self.neighbourhood
         if now_s >= self._beat_s:
             self._beat(now_s)
+        if now_s >= self._floods_s:
+            self._flood(now_s)
         for name, why in around.refusals:
             self.news.append(Refused(keys.Address(self.members.team, name, keys.HOP, to=self.members.name).key, why))
         datagrams, around.greetings, around.refusals = around.greetings, [], []
-        self.next_s = self._beat_s
+        self.next_s = min(self._beat_s, self._floods_s)
         for neighbour, link in around.links.items():
             if now_s >= link.due_s:
                 self._check(neighbour, link, now_s)
@@ -222,14 +223,14 @@ class Relay:
             return
         self.reporting.costs, self._gap_s = now, min(GATHER_S * sum(map(bool, now)), LONGEST_S)
         self.routes.find(now)
-        if self.routes.shares != shares or any(
+        self._owes_report |= self.routes.shares != shares or any(
             shares.get(one) and DOUBTED in (old, new) and old != new
             for one, (old, new) in enumerate(zip(before, now, strict=True))
-        ):
-            self._report(now_s)
+        )
         for neighbour, cost in enumerate(now):
-            if cost and not before[neighbour]:  # one that had no route lacks all reports of this part
-                self._catch_up(1 << neighbour, now_s - RECENT_S if reached >> neighbour & 1 else -math.inf, now_s)
+            if cost and not before[neighbour]:
+                self._flooding.meet(neighbour, now_s, had_route=bool(reached >> neighbour & 1))
+        self._flood(now_s)
         self._follow_routes(reached, now_s)
 
     def _follow_routes(self, before: Peers, now_s: float) -> None:
@@ -263,18 +264,24 @@ class Relay:
         """Tell the others this peer's links."""
         handling = handling_of(keys.Address(self.members.team, self.members.name, NEIGHBOURS).key)
         assert handling is not None
+        self._owes_report = False
         if (parcel := self._wrap(handling, self.reporting.report(now_s))) is not None:
-            self._spread(parcel, 0, now_s, may_wait=may_wait)
+            self._spread(parcel, self.reporting.linked, now_s, may_wait=may_wait)
 
-    def _spread(self, report: Parcel, having: Peers, now_s: float, *, may_wait: bool) -> None:
-        for neighbour in numbers_in(self.reporting.linked & ~having):
+    def _flood(self, now_s: float, *, may_wait: bool = False) -> None:
+        """Send the reports that are owed, at once or when a pause ends."""
+        if now_s < (resumes_s := self._flooding.resumes_s):
+            self._floods_s, self.next_s = resumes_s, min(self.next_s, resumes_s)
+            return
+        has_paused, self._floods_s = self._floods_s < math.inf, math.inf
+        if self._owes_report:
+            self._report(now_s)
+        for report, neighbours in self._flooding.take(self.reporting.linked, has_paused=has_paused):
+            self._spread(report, neighbours, now_s, may_wait=may_wait and not has_paused)
+
+    def _spread(self, report: Parcel, neighbours: Peers, now_s: float, *, may_wait: bool) -> None:
+        for neighbour in numbers_in(neighbours):
             self._put(neighbour, Consignment(report, 0, now_s), now_s, may_wait=may_wait)
-
-    def _catch_up(self, neighbours: Peers, since_s: float, now_s: float) -> None:
-        """Give some neighbours the reports that have changed since a time."""
-        for peer, (report, changed_s) in self._reports.items() if neighbours else ():
-            if changed_s > since_s and self.routes.reached >> peer & 1:
-                self._spread(report, ~neighbours | 1 << peer, now_s, may_wait=False)
 
     def _take_report(self, parcel: Parcel, payload: bytes, origin: int, sender: int, now_s: float) -> None:
         routes, before = self.routes, self.routes.reports.get(origin)
@@ -283,11 +290,12 @@ class Relay:
         covered = routes.covered(origin)
         routes.take(origin, report)
         is_known = before is not None and (before.costs, before.wants) == (report.costs, report.wants)
-        self._reports[origin] = parcel, self._reports[origin][1] if is_known else now_s
+        self._flooding.keep(origin, parcel, sender, now_s, is_known=is_known)
         if self.members.voters >> self.members.own & 1:
-            self._spread(parcel, routes.covered(sender) | 1 << origin, now_s, may_wait=is_known)
+            self._flooding.owe(origin, ~routes.covered(sender))
             if self.reporting.linked >> origin & 1:  # this peer has relied on it to tell those whom it has lost
-                self._catch_up(covered & ~routes.covered(origin) & self.reporting.linked, now_s - RECENT_S, now_s)
+                self._flooding.catch_up(covered & ~routes.covered(origin), now_s - RECENT_S)
+            self._flood(now_s, may_wait=is_known)
         if before is None or before.costs != report.costs:
             reached = routes.reached
             routes.find(self.reporting.costs)

@@ -293,6 +293,15 @@ def test_an_idle_team_sends_little(size, links, most_per_s):
     assert (len(team.sent) - before) / 3.0 < size * most_per_s
 
 
+@pytest.mark.parametrize("size", [6, 10, 14])
+def test_a_crowd_that_starts_together_needs_few_frames_on_each_link_to_know_all_links(size):
+    team = RelayTeam(size, hall, bit_s=2e7)
+    team.run(0.5)
+    for relay in team.relays.values():
+        assert [report.costs.count(0) for report in relay.routes.reports.values()] == (size - 1) * [1]
+    assert len(team.sent) / (size * (size - 1)) < 10
+
+
 def test_a_way_that_has_become_longer_is_not_taken_for_a_queue_for_long():
     team = settled(2)
     team.repeat(0.05, team.carry, "agent", "base", "bulk", 1000)

@@ -1,0 +1,83 @@
+"""Decides which neighbours get which peer's report of its links, and when.
+
+A report is passed on at once, and to no neighbour twice. When a crowd meets, as a team does at its start, each new link
+outdates two reports, and nobody knows yet who hears whom. Passing all of them on would fill the channel. So a peer that
+gains several links together pauses briefly. By then, most neighbours have the latest reports from their origins.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Final
+
+from protocol.relaying.members import Peers
+from protocol.relaying.parcels import Parcel
+from protocol.relaying.routes import Routes
+
+RECENT_S: Final = 1.5
+"""A neighbour may have missed the reports of so long a time before a link has changed."""
+
+CROWD, PAUSE_S = 3, 0.06
+"""A peer that gains so many links within this time pauses for as long. A peer in a chain gains only two."""
+
+
+@dataclass(slots=True)
+class _Kept:
+    """The latest report of one peer."""
+
+    parcel: Parcel
+    changed_s: float
+    """When that peer's reports have last differed."""
+    having: Peers
+    """The neighbours that have sent this report, or to which a link is bringing it."""
+
+
+class Flooding:
+    """The others' reports at one peer. Times are seconds on its own clock."""
+
+    def __init__(self, routes: Routes) -> None:
+        self.resumes_s = -math.inf
+        """When the latest pause ends."""
+        self._routes = routes
+        self._kept: dict[int, _Kept] = {}
+        self._owed: dict[int, Peers] = {}
+        """Origin → the neighbours that may lack its report."""
+        self._gained_s = deque([-math.inf], maxlen=CROWD)
+
+    def keep(self, origin: int, parcel: Parcel, sender: int, now_s: float, *, is_known: bool) -> None:
+        """Keep a peer's latest report. With ``is_known``, it says the same as the one before."""
+        self._kept[origin] = _Kept(parcel, self._kept[origin].changed_s if is_known else now_s, 1 << sender)
+
+    def owe(self, origin: int, neighbours: Peers) -> None:
+        """Note that some neighbours may lack a peer's report."""
+        self._owed[origin] = self._owed.get(origin, 0) | neighbours
+
+    def catch_up(self, neighbours: Peers, since_s: float) -> None:
+        """Note that some neighbours may lack the reports that have changed since a time."""
+        for origin, kept in self._kept.items() if neighbours else ():
+            if kept.changed_s > since_s and self._routes.reached >> origin & 1:
+                self.owe(origin, neighbours)
+
+    def meet(self, neighbour: int, now_s: float, *, had_route: bool) -> None:
+        """Note a new link. A neighbour that had no route lacks all reports of this part of the team."""
+        for kept in self._kept.values():
+            kept.having &= ~(1 << neighbour)
+        self.catch_up(1 << neighbour, now_s - RECENT_S if had_route else -math.inf)
+        self._gained_s.append(now_s)
+        if self.resumes_s <= now_s < self._gained_s[0] + PAUSE_S:
+            self.resumes_s = now_s + PAUSE_S
+
+    def take(self, linked: Peers, *, has_paused: bool) -> Iterator[tuple[Parcel, Peers]]:
+        """The reports that are owed, each with those of the linked peers that are to get it.
+
+        After a pause, the origin's own neighbours are left out. At other times its links may just be failing.
+        """
+        owed, self._owed = self._owed, {}
+        for origin, neighbours in owed.items():
+            kept = self._kept[origin]
+            to = neighbours & linked & ~kept.having & ~(self._routes.covered(origin) if has_paused else 1 << origin)
+            kept.having |= to
+            yield kept.parcel, to
