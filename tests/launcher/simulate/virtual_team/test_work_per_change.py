@@ -44,6 +44,8 @@ def stand(monkeypatch, radio, loss=0.0, motion="steering"):
     def note_heard(mind, event, now_s):
         if isinstance(event, Heard) and now_s > SINCE_S and mind is team.peers["robot1"].role:
             among[event.address.speaker, event.address.kind].append(now_s)
+            if event.address.kind == "state" and any(event.envelope.body.velocity):
+                among[event.address.speaker, "driving"].append(now_s)
         return handle(mind, event, now_s)
 
     def watch(event):
@@ -65,7 +67,8 @@ def test_peers_hear_a_standing_robot_twice_a_second_and_programs_ten_times(monke
     among, outside, plans = stand(monkeypatch, radio, motion=motion)
     for speaker in ("base", "robot2", "robot3"):
         heard_s = among[speaker, "state"]
-        assert 19 <= len(heard_s) <= 30
+        driving = len(among[speaker, "driving"])  # a robot may still correct its position
+        assert 19 <= len(heard_s) - driving <= 30 and driving <= 10
         assert max(after - before for before, after in pairwise(heard_s)) < 0.5 + LONGEST_S  # it waits for a frame
         assert len(outside[speaker, "state"]) >= 99
         assert len(outside[speaker, "confirmation"]) >= 9
