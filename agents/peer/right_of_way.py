@@ -7,19 +7,17 @@ because the lock knows none. A second process would need copies of all tables, a
 Python can interrupt only its main thread, by a signal's handler. So computations run there, and the handler waits
 until the urgent work is done. A compiled function is not interrupted, which does no harm if it has released the lock.
 
-A computation is not paused while it may hold a lock that urgent work needs. It then runs on until the next urgent work
-begins. Sightline's own locks are taken only outside computations.
+A computation is not paused in library code that holds a lock which all threads share. If urgent work waits for any
+other lock, the computation goes on until the next urgent work begins.
 """
 
 from __future__ import annotations
 
 import signal
-import sys
 import time
 from _thread import interrupt_main
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from functools import cached_property
 from queue import Empty, SimpleQueue
 from threading import get_ident
 from types import FrameType
@@ -28,12 +26,13 @@ from typing import Final
 PAUSE: Final = signal.Signals.SIGRTMIN
 """Only the interpreter sees this signal, so it interrupts no system call."""
 
-LONGEST_PAUSE_S: Final = 0.2
+LONGEST_PAUSE_S: Final = 0.5
 TURN_S: Final = 0.05
 """After the longest pause, the computation runs for so long: a peer that is always behind needs plans, too."""
 
-BLOCKED_S: Final = 0.2
-"""Urgent work that has lasted so long pauses nothing. It may be waiting for a lock that the computation holds."""
+BLOCKED_S: Final = 0.02
+"""Urgent work that has used no processor time for so long pauses nothing. It may be waiting for a lock that the
+computation holds. Its duration says nothing, because a slow computer needs the pause most."""
 
 _LOCKING_MODULES: Final = (
     "importlib._bootstrap",
@@ -49,8 +48,6 @@ def _may_hold_lock(frame: FrameType | None) -> bool:
     while frame is not None:
         if frame.f_globals.get("__name__") in _LOCKING_MODULES:
             return True
-        if sys.version_info < (3, 12) and frame.f_code is cached_property.__get__.__code__:
-            return True  # all instances share the property's lock
         frame = frame.f_back
     return False
 
@@ -59,14 +56,16 @@ class RightOfWay:
     """A context for urgent work. Several threads may be inside it, each once."""
 
     def __init__(self) -> None:
-        self._urgent: dict[int, float] = {}
-        """Thread → when it entered."""
+        self._urgent: dict[int, int] = {}
+        """Thread → the clock of its processor time."""
+        self._blocked: set[tuple[int, int]] = set()
+        """Each clock that has stood still, with its nanoseconds."""
         self._left: SimpleQueue[None] = SimpleQueue()
         self._computes = self._is_paused = False
         self._runs_until_s = 0.0
 
     def __enter__(self) -> None:
-        self._urgent[get_ident()] = time.monotonic()
+        self._urgent[get_ident()] = time.pthread_getcpuclockid(get_ident())
         if self._computes:
             interrupt_main(PAUSE)
 
@@ -86,8 +85,14 @@ class RightOfWay:
         finally:
             self._computes = False
 
-    def _is_wanted(self) -> bool:
-        return any(time.monotonic() < since_s + BLOCKED_S for since_s in self._urgent.copy().values())
+    def _read_working(self) -> set[tuple[int, int]]:
+        """The clock and its nanoseconds of each urgent thread that is not blocked."""
+        readings = set()
+        for clock in self._urgent.copy().values():
+            with suppress(OSError):  # the thread has just ended
+                readings.add((clock, time.clock_gettime_ns(clock)))
+        self._blocked &= readings
+        return readings - self._blocked
 
     def _pause(self, _: int, frame: FrameType | None) -> None:
         # The signal may arrive after the computation, while its result is delivered under the inbox's lock.
@@ -97,9 +102,14 @@ class RightOfWay:
             return
         try:
             self._is_paused = True
-            while self._is_wanted() and (left_s := begun_s + LONGEST_PAUSE_S - time.monotonic()) > 0.0:
-                with suppress(Empty):
-                    self._left.get(timeout=left_s)
+            before, looks_s = self._read_working(), begun_s + BLOCKED_S
+            while (working := self._read_working()) and (now_s := time.monotonic()) < begun_s + LONGEST_PAUSE_S:
+                if now_s >= looks_s:
+                    self._blocked |= working & before
+                    before, looks_s = working, now_s + BLOCKED_S
+                else:
+                    with suppress(Empty):
+                        self._left.get(timeout=looks_s - now_s)
             if time.monotonic() >= begun_s + LONGEST_PAUSE_S:
                 self._runs_until_s = time.monotonic() + TURN_S
         finally:

@@ -2,12 +2,12 @@
 
 import logging
 import signal
-import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
 from importlib import import_module
+from itertools import count
 
 from numba.core.compiler_lock import global_compiler_lock
 
@@ -39,7 +39,35 @@ def test_a_computation_stands_still_during_urgent_work_and_goes_on_after_it(monk
     assert max(urgent.result()) <= 1
 
 
-def test_urgent_work_gets_a_lock_that_the_paused_computation_holds():
+def test_tables_wait_for_long_urgent_work_for_as_long_as_that_gets_on(monkeypatch):
+    monkeypatch.setattr(right_of_way, "LONGEST_PAUSE_S", 1e3)
+    nanoseconds = count()  # a clock that never stands still, however busy this host is
+    monkeypatch.setattr(time, "clock_gettime_ns", lambda _: next(nanoseconds))
+    way, steps = RightOfWay(), 0
+
+    def work():
+        while not steps:
+            time.sleep(0.001)
+        with way:
+            before = steps
+            time.sleep(0.3)
+            return steps - before
+
+    class Tables:
+        @cached_property
+        def lazy(self):
+            nonlocal steps
+            while not urgent.done():
+                steps += 1
+            return urgent.result()
+
+    with ThreadPoolExecutor() as pool, way.yielding():
+        urgent = pool.submit(work)
+        assert Tables().lazy <= 1
+
+
+def test_urgent_work_gets_a_lock_that_the_paused_computation_holds(monkeypatch):
+    monkeypatch.setattr(right_of_way, "LONGEST_PAUSE_S", 1e3)
     way, lock, asks = RightOfWay(), threading.Lock(), threading.Event()
 
     def work():
@@ -55,7 +83,7 @@ def test_urgent_work_gets_a_lock_that_the_paused_computation_holds():
 
 def test_nothing_is_paused_where_it_may_hold_a_shared_lock(monkeypatch, tmp_path):
     way, pauses = RightOfWay(), []
-    monkeypatch.setattr(way, "_is_wanted", lambda: pauses.append(True))
+    monkeypatch.setattr(way, "_read_working", lambda: pauses.append(True))
 
     def interrupt(*_):
         signal.raise_signal(right_of_way.PAUSE)
@@ -65,15 +93,11 @@ def test_nothing_is_paused_where_it_may_hold_a_shared_lock(monkeypatch, tmp_path
         function(*arguments)
         return bool(pauses)
 
-    class Tables:
-        lazy = cached_property(interrupt)
-
     handler = logging.Handler()
     handler.emit = interrupt
     (tmp_path / "interrupted.py").write_text(f"import signal; signal.raise_signal({right_of_way.PAUSE:d})")
     monkeypatch.syspath_prepend(tmp_path)
     with way.yielding():
-        assert is_paused(lambda: Tables().lazy) == (sys.version_info >= (3, 12))
         assert not is_paused(handler.handle, logging.makeLogRecord({}))
         assert not is_paused(import_module, "interrupted")
         assert not is_paused(global_compiler_lock(interrupt))
