@@ -7,6 +7,7 @@ import numpy as np
 import pytest
 from typer.testing import CliRunner
 
+from agents.policies import Posts
 from agents.simulated.person.postures import TRAILS_M
 from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare
@@ -22,18 +23,39 @@ PAGE = (ROOT / "docs" / "lab.md").read_text(encoding="utf-8")
 MAP = "image: map.pgm\nresolution: 0.1\norigin: [0, 10, 0]\nnegate: 0\noccupied_thresh: 0.65\nfree_thresh: 0.25\n"
 
 
-def test_the_person_falls_a_metre_from_a_robot_stays_in_the_set_and_is_not_touched():
-    ready = prepare(find_scenario("lab"), lambda _: None)
+def play_soundly(file):
+    ready = prepare(file, lambda _: None)
     trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=21.0)
-    metrics, places = measure(trace, ready.environment), {trail.peer: trail.position_at for trail in trace.trails}
-    (fall,) = ready.mission.manners.postures
-    lies_s = fall.at_s + TRAILS_M / ready.mission.agent_speed_m_s + 0.1
-    assert places["agent"](lies_s) == pytest.approx(places["agent"](trace.duration_s))
-    assert 0.8 < math.dist(places["agent"](lies_s), places["robot1"](lies_s)) < 1.2
-    assert fall.at_s < min(at_s for at_s, _, line in trace.logs if "has a low tag" in line.text) < lies_s
+    metrics = measure(trace, ready.environment)
     assert (metrics.estimate.contained, metrics.agent_contacts, metrics.robot_drove) == (1.0, (), ())
     assert (ready.warnings, metrics.failures) == ((), ())
     assert not [line.text for _, _, line in trace.logs if line.level in ("warning", "error")]
+    return ready.mission, trace, metrics
+
+
+def test_the_person_stays_in_contact_and_in_the_set_and_is_not_touched():
+    assert not play_soundly(find_scenario("lab"))[2].chain_breaks
+
+
+class InTheCorridor:
+    """Sends robot1 to where the person will fall. The default policy may choose a post elsewhere."""
+
+    def __init__(self, site):
+        pass
+
+    def plan(self, situation):
+        return Posts({}, {**situation.robots, "robot1": (7.25, 14.6)})
+
+
+def test_a_robot_notices_a_fall_a_metre_away(tmp_path):
+    file, policy = tmp_path / "lab.toml", f'[planning]\npolicy = "{__name__}:InTheCorridor"\n'
+    file.write_text(find_scenario("lab").read_text(encoding="utf-8") + policy)
+    mission, trace, _ = play_soundly(file)
+    places, (fall,) = {trail.peer: trail.position_at for trail in trace.trails}, mission.manners.postures
+    lies_s = fall.at_s + TRAILS_M / mission.agent_speed_m_s + 0.1
+    assert places["agent"](lies_s) == pytest.approx(places["agent"](trace.duration_s))
+    assert 0.8 < math.dist(places["agent"](lies_s), places["robot1"](lies_s)) < 1.2
+    assert fall.at_s < min(at_s for at_s, _, line in trace.logs if "has a low tag" in line.text) < lies_s
 
 
 def real_scenario():
