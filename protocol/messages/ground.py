@@ -19,7 +19,7 @@ Capsules: TypeAlias = Annotated[tuple[Capsule, ...], msgspec.Meta(max_length=64)
 
 
 class Holding(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The leader's summary of the area that is reserved for one robot."""
+    """The area that the leader has reserved for one robot. Other robots keep out of it, so that they cannot collide."""
 
     robot: Name
     """The robot's name."""

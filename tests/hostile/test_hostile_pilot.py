@@ -127,6 +127,7 @@ def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant)
         pytest.param(2200313, id="a wide sector fails over a passer-by who has only just been found"),
         pytest.param(2100213, id="a passer-by comes through a sector that has only just failed"),
         pytest.param(2400380, id="the pose jumps between two scans beside a thing"),
+        pytest.param(2400932, id="a passer-by shuffles, and counts as a thing"),
     ],
 )
 def test_a_scan_does_not_mislead_a_robot(seed):
