@@ -155,8 +155,9 @@ class PathFollower:
         self._pass(position)
 
     def _find_path(self, position: Point, target: Point) -> NDArray[np.float64]:
-        """A body that walks along the edge of its free space may be beyond it by a rounding error."""
-        for dx, dy in ((0.0, 0.0), *product((-ROUNDING_M, ROUNDING_M), repeat=2)):
+        """A body that walks along the edge of its free space may be beyond it: by rounding, or by a cut corner."""
+        nudges = (one for by_m in (ROUNDING_M, ARRIVED_M) for one in product((-by_m, by_m), repeat=2))
+        for dx, dy in ((0.0, 0.0), *nudges):
             with suppress(ValueError):
                 return self._routes.path((position[0] + dx, position[1] + dy), target)
         return self._routes.path(position, target)

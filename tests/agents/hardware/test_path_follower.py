@@ -137,7 +137,8 @@ def test_a_body_that_stands_a_little_before_the_end_has_passed_all_that_is_near(
     assert passed((0.0, 0.0), [(1.0, 0.0), (1.2, 0.0)], (0.96, 0.0), 0.1) == 0
 
 
-def test_a_body_that_rounding_has_put_beyond_the_edge_finds_its_path():
+@pytest.mark.parametrize("beyond_m", [1e-14, 6e-5, 9e-4])
+def test_a_body_that_rounding_or_a_cut_corner_has_put_beyond_the_edge_finds_its_path(beyond_m):
     follower = PathFollower(GeodesicMap(Environment([(0, 0), (4, 0), (4, 4), (0, 4)])), 1.0)
-    follower.go((4.0 + 1e-14, 2.0), (1.0, 2.0))
+    follower.go((4.0 + beyond_m, 2.0), (1.0, 2.0))
     assert follower.steer((4.0, 2.0)).velocity == pytest.approx((-1.0, 0.0))
