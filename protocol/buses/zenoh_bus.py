@@ -124,6 +124,8 @@ class ZenohBus:
         self._identity = identity
         self._operator, self._takes_echoes = operator, echoes
         self._open = True
+        self._waiting: list[threading.Thread] = []
+        """The threads that wait inside zenoh until their source is undeclared."""
         self._declared: list[Any] = []
         self._sources: list[tuple[Take, Callable[[Any], None]]] = [(self._next_answer, self._hear_answer)]
         """Sources of arrivals, each with its handler."""
@@ -305,9 +307,7 @@ class ZenohBus:
             subscriber = session.declare_subscriber(expression, _ring(), allowed_origin=remote)
             if keys.route(expression)[0] == keys.HOP:
                 self._declared.append(subscriber)
-                threading.Thread(
-                    target=self._read_frames, args=(subscriber,), name="zenoh bus frames", daemon=True
-                ).start()
+                self._wait_on(subscriber, self._read_frames, "zenoh bus frames")
             else:
                 self._listen(subscriber, self._hear)
         if peer:
@@ -315,12 +315,17 @@ class ZenohBus:
             queries = session.declare_queryable(answers, _ring(), allowed_origin=remote)
             self._declared.append(queries)
             # In a thread of its own: an answer uses its query's congestion control, and so may block on a stuck asker.
-            threading.Thread(target=self._answer_all, args=(queries,), name="zenoh bus answers", daemon=True).start()
+            self._wait_on(queries, self._answer_all, "zenoh bus answers")
         liveliness = session.liveliness()
         self._listen(liveliness.declare_subscriber(keys.tokens(self.team), _ring(), history=True), self._notice)
         if peer:
             alive = keys.Address(self.team, self.name, keys.ALIVE).key
             self._declared.append(liveliness.declare_token(alive))
+
+    def _wait_on(self, declared: Any, serve: Callable[[Any], None], name: str) -> None:
+        thread = threading.Thread(target=serve, args=(declared,), name=name, daemon=True)
+        thread.start()
+        self._waiting.append(thread)
 
     def _listen(self, declared: Any, handle: Callable[[Any], None]) -> None:
         self._declared.append(declared)
@@ -342,6 +347,8 @@ class ZenohBus:
         for declared in reversed(self._declared):  # the token first
             declared.undeclare()
         self._session.close()
+        for thread in self._waiting:  # one that returns from zenoh while the interpreter ends would abort the process
+            thread.join()
         self._left.set()
 
     def _read(self) -> None:
