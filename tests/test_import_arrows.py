@@ -87,7 +87,8 @@ MAY_USE = {
     "agents/policies": "agents agents/sensing agents/team agents/tracking planning/environment"
     " planning/links planning/paths planning/placements planning/radio planning/readiness"
     " planning/trees planning/world protocol/messages",
-    "agents/scene": "agents agents/hardware agents/sensing planning/environment planning/guard planning/mapping"
+    "agents/scene": "agents agents/hardware agents/sensing agents/tracking"
+    " planning/environment planning/guard planning/mapping"
     " planning/local_grid planning/paths planning/world protocol/messages",
     "agents/steering": "agents agents/hardware agents/scene agents/team agents/tracking"
     " planning/environment planning/guard planning/links planning/paths planning/steering planning/world"

@@ -20,7 +20,7 @@ from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.lying_watch import BODY_M
-from planning.arrays import Bools, Floats
+from planning.arrays import Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
@@ -34,12 +34,6 @@ LOST_M: Final = 2.5
 
 CREEP_M: Final = 0.2
 """A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
-
-EXPECTED_M, LEAVES_M_S = 6.0, 0.3
-"""A person who is nearer to a corner, and does not leave it at this speed, may come round it at any moment."""
-
-EXPECTED_SHARE: Final = 0.25
-"""A person is expected at a corner if that is so likely."""
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
 """From a corner to the points that stand for the edge of its shadow."""
@@ -126,7 +120,8 @@ class HazardFinder(ABC):
         arms = corners - near.position
         onward = arms / np.maximum(np.hypot(*arms.T), 1e-9)[:, None]
         edges = (corners + SHADOW_M[:, None, None] * onward).reshape(-1, 2)
-        return self._walking(edges, age_s, gaps_m(edges, hidden))
+        behind_m = np.linalg.norm(edges[:, None] - hidden, axis=2).min(axis=1, initial=math.inf)
+        return self._walking(edges, age_s, behind_m)
 
 
 def _lying(upright: Hazard, position: Point) -> Hazard:
@@ -142,19 +137,3 @@ def _lying(upright: Hazard, position: Point) -> Hazard:
         beside_m = math.hypot(1.0, ASIDE) * lengths_m[is_within] + PITCH_M
         places, touch_m = np.vstack([places, near + aside, near - aside]), np.concatenate([touch_m, beside_m, beside_m])
     return Hazard(upright.who, places, touch_m, np.zeros(len(places)), 0.0, 0.0, upright.creep_m_s)
-
-
-def is_expected_at(corners: Floats, places: Floats, velocities: Floats, within_m: float = EXPECTED_M) -> Bools:
-    """At which corners (c, 2) to expect a lost person, given equally likely positions and velocities (n, 2).
-
-    So a robot is wary at the door of a room that the person has entered, and hurries after one who walks on.
-    """
-    arms = places - corners[:, None]
-    lengths_m = np.hypot(arms[..., 0], arms[..., 1])
-    lingers = (lengths_m < within_m) & ((arms * velocities).sum(axis=2) <= LEAVES_M_S * lengths_m)
-    return np.asarray(lingers.sum(axis=1) >= EXPECTED_SHARE * len(places))
-
-
-def gaps_m(points: Floats, others: Floats) -> Floats:
-    """The distance (n,) of each point (n, 2) from the nearest of some others (m, 2); infinite without any."""
-    return np.asarray(np.linalg.norm(points[:, None] - others, axis=2).min(axis=1, initial=math.inf))

@@ -103,6 +103,10 @@ class Mover:
         (x, y), (u, v), passed_s = self.centre, self.velocity, time_s - self.seen_s
         return x + u * passed_s, y + v * passed_s
 
+    def is_leaving(self, position: Point) -> bool:
+        """Whether it walks away from a position."""
+        return bool(np.subtract(self.centre, position) @ self.velocity > 0.0)
+
     def is_one_person(self, radius_m: float) -> bool:
         """Whether its hits can all lie on one body of a radius, or on two legs."""
         if width_m(self.hits) <= 2.0 * radius_m + SMEAR_M:

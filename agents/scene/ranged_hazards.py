@@ -15,9 +15,9 @@ cannot trust its radio's silence      to walk at it from anywhere in the set, al
 
 A worn tag answers through walls, and may be silent in sight. So the robot minds both parts of its set at once. In
 sight, the person is no nearer than its own ranges allow, less the most that the tag reads too long there. Out of sight,
-the person comes round the corners, past which the robot may creep. It creeps into the part in sight only if it hears
-nothing, and the person is lost. With a scanner, it then minds every body that it sees, but only the hiding places at
-which its track expects the person.
+the person comes round the corners, past which the robot may creep. While it ranges the tag nearby, it minds all of
+these corners, whatever its track says. It creeps into the part in sight only if it hears nothing, and the person is
+lost. With a scanner, it then minds every body that it sees, but only the hiding places that its track suggests.
 
 A scanner that has shown the person before rules out the floor that the local grid shows free.
 
@@ -29,23 +29,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable
-from typing import Final, NamedTuple, Protocol
+from typing import Final, NamedTuple
 
 import numpy as np
 import shapely
 
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_be_ranged_on
-from agents.scene.hazards import (
-    AROUND,
-    CREEP_M,
-    EXPECTED_M,
-    LOST_M,
-    PITCH_M,
-    HazardFinder,
-    PersonHazards,
-    is_expected_at,
-)
+from agents.scene.hazards import AROUND, CREEP_M, LOST_M, PITCH_M, HazardFinder, PersonHazards
 from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.scanned_person import ScannedPerson
@@ -53,11 +44,12 @@ from agents.scene.vicinity import Vicinity
 from agents.sensing.height import HeightWatch
 from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
-from agents.sensing.silent_radio import NEAR_M
+from agents.sensing.silent_radio import NEAR_M, SilentRadio
 from agents.sensing.walked_region import WalkedRegion
+from agents.tracking.expectation import EXPECTED_M, ask_track
+from agents.tracking.track import ParticleTrack
 from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
-from planning.building_limits import STAIRS_M_S
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
 from protocol.messages import Point
@@ -77,11 +69,8 @@ LEFT_S: Final = 2.5
 GONE_S: Final = 3.0
 """A person whom a robot has not seen for so long may stand right behind any corner."""
 
-TRACK_S, FOLLOWED_S = 1.0, 20.0
-"""A track does not tell where to expect a lost person if it is older, or if nobody has ranged them for longer."""
-
-PARTICLE_STEP: Final = 8
-"""One of so many particles is asked."""
+FOLLOWED_S: Final = 20.0
+"""A track does not tell where to expect a person whom nobody has ranged for longer."""
 
 UNANSWERED: Final = (4.0, 12.0)
 """Nobody is near a radio that has had no answer for so many periods: without a worn tag, and with one."""
@@ -91,29 +80,6 @@ ABOVE_M: Final = 1.5
 
 LEVEL: Final = 0.7
 """On the steepest stairs, this share of a range is level."""
-
-
-class PersonRadio(Protocol):
-    """Tells whether the person's silence means anything."""
-
-    def has_failed(self, position: Point, now_s: float) -> bool:
-        """Whether the radio fell silent in sight of the team, so that silence proves nothing."""
-
-
-class Particles(Protocol):
-    """A person's track."""
-
-    @property
-    def time_s(self) -> float:
-        """Its mission time."""
-
-    @property
-    def places(self) -> Floats:
-        """(n, 2): equally likely positions, metres in the map frame. A single one is only the middle of the set."""
-
-    @property
-    def velocities(self) -> Floats:
-        """(n, 2), m/s."""
 
 
 class _Case(NamedTuple):
@@ -151,9 +117,9 @@ class RangedHazards(HazardFinder):
         person: Person,
         ranging: Ranging,
         estimate: SharedEstimate,
-        radio: PersonRadio | None,
+        radio: SilentRadio | None,
         height: HeightWatch | None = None,
-        track: Callable[[], Particles | None] = lambda: None,
+        track: Callable[[], ParticleTrack | None] = lambda: None,
     ) -> None:
         super().__init__(robot, person, ranging)
         self._track = track
@@ -164,7 +130,7 @@ class RangedHazards(HazardFinder):
         self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
         self._outlined: tuple[WalkedRegion, Floats] | None = None
         self._ranged_s = self._left_s = -math.inf
-        """The time of this robot's last range, and the same if the person was walking away then."""
+        """The time of this robot's last range, and of its last sight of the person if they were walking away then."""
 
     def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
         position, known = near.position, self._estimate.where(now_s)
@@ -175,7 +141,8 @@ class RangedHazards(HazardFinder):
             return PersonHazards(
                 self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
             )
-        self._note_leaving(position, now_s)
+        if not self._has_tag:  # the error of a tag's range changes by more than a person walks
+            self._note_leaving(position, now_s)
         region, age_s = known[0], now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
         scans = scans if is_level or not self._lies else None  # a tilted scanner looks over somebody who lies
@@ -184,6 +151,8 @@ class RangedHazards(HazardFinder):
         case = _Case(near, body, region, age_s, reach_m, is_level, beyond, is_silent, has_scans, now_s)
         at_stairs = None if is_level else beyond
         if scans is not None and (mover := self._scanned.identify(scans, region, age_s, now_s, at_stairs)) is not None:
+            if self._has_tag:
+                self._left_s = mover.seen_s if mover.is_leaving(position) else -math.inf
             shown = self._scanned.hazards_of(mover, scans, position, now_s)
             return PersonHazards(shown if is_level else (*shown, *self._if_mistaken(case, mover, scans)), mover)
         if not (len(beyond) or region.is_near(reach_m, position)) or self._is_on_other_storey(position, now_s):
@@ -237,16 +206,15 @@ class RangedHazards(HazardFinder):
         near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
         seen = near.sees(outline)
         hidden = () if seen.all() else self._hidden(case, outline[~seen])
-        left = self._narrow(case, scans)
+        is_lost = self._is_lost(region, now_s) if self._is_asked else self._estimate.is_out_of_sight(now_s)
+        creeps = case.is_silent and not self._estimate.sees(now_s) and is_lost
+        is_followed = creeps and case.has_scans and now_s <= self._estimate.newest_s + FOLLOWED_S
+        left = self._narrow(case, scans, only_expected=is_followed)
         beyond = case.beyond if left is None else case.beyond[:0]
         is_inside = left is None and bool(shapely.contains_xy(region.shape, *near.position))
         places = outline[seen] if left is None else left
         if (ranged := self._ranged(case, np.vstack([places, beyond]), is_inside=is_inside)) is not None:
             return ranged, *hidden
-        is_lost = self._is_lost(region, now_s) if self._is_asked else self._estimate.is_out_of_sight(now_s)
-        creeps = case.is_silent and not self._estimate.sees(now_s) and is_lost
-        if creeps and case.has_scans and now_s <= self._estimate.newest_s + FOLLOWED_S:
-            places = places if (expected := self._narrow(case, scans, only_expected=True)) is None else expected
         places = near.position + AROUND if is_inside else places
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
 
@@ -259,7 +227,7 @@ class RangedHazards(HazardFinder):
             return None
         unshown = self._find_unshown(case, scans)
         if only_expected:
-            unshown = unshown[self._is_expected_at(unshown, case.near, case.now_s, EXPECTED_M)]
+            unshown = unshown[self._is_expected_at(unshown, case)]
         return np.vstack([bodies, unshown])
 
     def _find_unshown(self, case: _Case, scans: ScanView) -> Floats:
@@ -269,6 +237,10 @@ class RangedHazards(HazardFinder):
     def _has_fresh_range(self, now_s: float) -> bool:
         own = self._estimate.own_ranges
         return bool(own) and now_s <= own[-1].time_s + MISSED * self._period_s
+
+    def _has_ranged_nearby(self, now_s: float) -> bool:
+        since_s = now_s - SPARSE * self._period_s
+        return any(one.time_s > since_s and one.range_m < EXPECTED_M for one in self._estimate.own_ranges)
 
     def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard | None:
         """The hazard of points (n, 2) in sight at the time of this robot's last range; None unless that is fresh.
@@ -314,14 +286,16 @@ class RangedHazards(HazardFinder):
         corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
-        if case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
+        if self._has_tag and self._has_ranged_nearby(case.now_s):  # the track may have them in the wrong room
+            rows = is_expected = np.ones(len(corners), np.bool_)
+        elif case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
             rows, is_expected = np.ones(len(corners), np.bool_), np.zeros(len(corners), np.bool_)
         else:
-            is_expected = self._is_expected_at(corners, case.near, case.now_s, EXPECTED_M)
+            is_expected = self._is_expected_at(corners, case)
             # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
             rows = is_expected | (not case.has_scans)
             if case.has_scans:  # it crawls only for somebody who can be at the corner before it stands
-                is_expected &= self._is_expected_at(corners, case.near, case.now_s, case.reach_m)
+                is_expected &= self._is_expected_at(corners, case, case.reach_m)
         nearest_m = behind_m[rows] - self._speed_m_s * case.age_s
         elsewhere = self._standing(corners[~rows], behind_m[~rows], self._creep_m_s)
         return elsewhere, *self._creeping(corners[rows], nearest_m, case.body, case.now_s, is_expected[rows])
@@ -338,15 +312,9 @@ class RangedHazards(HazardFinder):
         stops_s = self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s)
         return walking, self._standing(corners, behind_m - self._speed_m_s * stops_s * is_expected, CREEP_M / stops_s)
 
-    def _is_expected_at(self, corners: Floats, near: Vicinity, now_s: float, within_m: float) -> Bools:
-        """At which corners (c, 2) the track expects the person; at all of them if it cannot tell."""
-        track = self._track()
-        if track is None or len(track.places) == 1 or now_s > track.time_s + TRACK_S:
-            return np.ones(len(corners), np.bool_)
-        places = track.places[::PARTICLE_STEP]
-        if (around := near.unfolding) is not None and not near.is_level(EXPECTED_M):
-            places = around.soon_met(places, EXPECTED_M, min(STAIRS_M_S / self._speed_m_s, 1.0))
-        return is_expected_at(corners, places, track.velocities[::PARTICLE_STEP], within_m)
+    def _is_expected_at(self, places: Floats, case: _Case, within_m: float = EXPECTED_M) -> Bools:
+        stairs = None if case.near.is_level(EXPECTED_M) else case.near.unfolding
+        return ask_track(self._track(), places, within_m, stairs, self._speed_m_s, case.now_s)
 
     def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
         """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""

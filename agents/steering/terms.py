@@ -12,9 +12,9 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.scene.body import SteeredBody
-from agents.scene.hazards import is_expected_at
 from agents.steering.course import Course
 from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
+from agents.tracking.expectation import is_expected_at
 from planning.arrays import Floats, Ints
 from planning.guard.limits import CRAWL_M_S
 from planning.guard.stopping import STANDS_M_S

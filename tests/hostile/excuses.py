@@ -9,7 +9,7 @@ excuse                    at that time
 came from behind          the person was at a place that the robot drove away from until the touch
 stopped dead              the person walked away and stopped at once, and so got where 6 m/s² would not have taken them
 came back round a corner  the person was hidden, had walked away out of sight within 2.5 s, and came back
-hidden, and it crept      the person was hidden, and the robot was no faster than 0.8 m/s
+hidden, and it crept      the person was hidden, and the robot was no faster than 0.8 m/s; with a worn tag, 0.5 m/s
 seen late                 a passer-by or thing was hidden, and also within the stopping time plus two sweeps
 was furniture             a passer-by had stood for long, and set off within the stopping time plus two sweeps
 no ray could see          failed rays or late scans hid a passer-by or thing, and the robot crawled
@@ -34,7 +34,7 @@ from tests.hostile.playing import Played
 RANGING_S: Final = 0.25
 PERSON_M_S2: Final = 6.0
 LEFT_S: Final = 2.5
-CREEP_M_S, CRAWL_M_S = 0.8, 0.3
+CREEP_M_S, PAST_TAG_M_S, CRAWL_M_S = 0.8, 0.5, 0.3
 STAYS_S, LINGERS_S, WALKED_M = 0.75, 10.0, 0.5
 """The figures of the manual's exceptions."""
 
@@ -77,7 +77,7 @@ class Touch:
         for one in range(max(ticks.start - _ticks(LEFT_S), 1), self.tick):
             if sees[one - 1] and not sees[one] and self._walks_away(one) and not self._walks_away(self.tick):
                 return "came back round a corner"
-        return "hidden, and it crept" * self._keeps_to(CREEP_M_S)
+        return "hidden, and it crept" * self._keeps_to(PAST_TAG_M_S if scene.tag else CREEP_M_S, self.last_chance)
 
     def excuse_scanned(self, view: ScannerView, radius_m: float) -> str:
         """Which exception for passers-by and things was the cause; empty if none was."""
@@ -116,9 +116,9 @@ class Touch:
         in_time = (one for one in range(len(shares)) if one + brakes_s * shares[one] / TICK_S <= self.tick)
         return max(max(in_time) - unaware, 0)
 
-    def _keeps_to(self, speed_m_s: float) -> bool:
-        """Whether the robot is no faster at the touch, but for the slip of its wheels."""
-        return bool(abs(self.steps[-1]) / TICK_S <= speed_m_s * (1.0 + self.robot.build.slip) + 1e-6)
+    def _keeps_to(self, speed_m_s: float, since: int = -1) -> bool:
+        """Whether the robot is no faster at the touch, or from a tick on, but for the slip of its wheels."""
+        return bool(np.abs(self.steps[since:]).max() / TICK_S <= speed_m_s * (1.0 + self.robot.build.slip) + 1e-6)
 
     def _is_behind(self, tick: int) -> bool:
         first = max(tick, self.last_chance)

@@ -11,6 +11,8 @@ from types import SimpleNamespace
 from typing import Final
 from unittest.mock import patch
 
+import numpy as np
+
 from agents.briefing import Briefing
 from agents.mapping.map_tables import Atlas
 from agents.peer.person_senses import PersonSenses
@@ -21,6 +23,7 @@ from agents.steering.held_ground import HeldGround
 from agents.team.direction import Directive
 from agents.team.latest_reports import LatestReports
 from agents.team.silences import Silences
+from agents.tracking.track import ParticleTrack
 from protocol.messages import AnyBody, RobotTask, State, Term
 from tests.hostile.floors import Floor
 
@@ -85,7 +88,13 @@ class RobotMind:
                 observe=lambda *_: None, measure=lambda links, _: links,
             )  # fmt: skip
         self._surveyor._added_s = math.inf  # nobody revises the map, so no scan has to enter the grid
+        self._tracker, self._hazards = senses.tracker, watched.hazards
         self._parts = [reports, held, *([self.ranger] if self.ranger else []), senses.source]
+
+    def mislead(self) -> None:
+        """The robot has seen the person before, and its track, which never grows old, expects them far away."""
+        self._hazards._scanned._is_visible = True
+        self._tracker.track = ParticleTrack(math.inf, np.full((16, 2), 100.0), np.zeros((16, 2)))
 
     def handle(self, event: Event, now_s: float) -> list[AnyBody]:
         """Take a scan, a message or the time. Returns the messages for the other robots."""

@@ -77,6 +77,11 @@ def _with_no_doubt_at_stairs(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(RangedHazards, "_if_mistaken", lambda *_: ())
 
 
+def _with_trust_in_the_track(patch: pytest.MonkeyPatch) -> None:
+    """A robot minds only the corners at which its track expects a tag, even if it ranges that tag nearby."""
+    patch.setattr(RangedHazards, "_has_ranged_nearby", lambda *_: False)
+
+
 def _with_ground_by_layers(patch: pytest.MonkeyPatch) -> None:
     """The book compares grounds only across one gate, so it never compares those on two flights."""
 
@@ -142,6 +147,7 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "fast_on_late_scans": partial(_unseen_without, is_overdue=False),
     "strip_of_landing": _with_a_strip_of_the_landing,
     "no_doubt_at_stairs": _with_no_doubt_at_stairs,
+    "trusts_track": _with_trust_in_the_track,
     "ground_by_layers": _with_ground_by_layers,
     "jump_over_gate": _with_gates_crossed_only_slowly,
     "bump_erases_speed": _with_a_bump_that_erases_the_speed,

@@ -108,6 +108,8 @@ class _Play:
                 term,
                 has_person=scene.person is not None,
             )
+            if scene.is_track_wrong:
+                mind.mislead()
             layer = OwnLayer(floor.plan, robot.start, climbs=robot.build.climb_m_s is not None)
             peer = _Peer(robot, body, mind, self.chance.randrange(self.period), layer if robot.has_driver else None)
             if robot.build.scanner:

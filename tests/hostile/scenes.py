@@ -34,8 +34,8 @@ WALKER_M: Final = 0.2
 STAGED: Final = 0.25
 """The share of the scenes that are staged."""
 
-FIRST_SPLIT, FIRST_FAULTY = 1_000_000, 2_000_000
-"""From these seeds on, the scenes are those of a split team, and those of a robot whose scans are faulty."""
+FIRST_SPLIT, FIRST_FAULTY, FIRST_TAGGED = 1_000_000, 2_000_000, 3_000_000
+"""From these seeds on, the scenes are those of a split team, of faulty scans, and of a worn tag behind a corner."""
 
 SCANNERS: Final = (
     *[None] * 3,
@@ -115,6 +115,8 @@ class HostileScene:
     is_split: bool = False
     heard_from_s: float = 0.0
     """Whether each robot gets its ground from a book of its own, and from when on the robots hear each other."""
+    is_track_wrong: bool = False
+    """Whether the robots' tracks expect the person far away. Otherwise the robots have no tracks."""
 
     @property
     def floor(self) -> Floor:
@@ -141,6 +143,8 @@ class HostileScene:
 def draw_scene(seed: int) -> HostileScene:
     """The scene of a seed. Most have one robot and last under four seconds, so that thousands are cheap."""
     chance = Random(f"{seed}/scene")
+    if seed >= FIRST_TAGGED:
+        return _draw_tagged_scene(seed, chance)
     if seed >= FIRST_FAULTY:
         return _draw_faulty_scene(seed, chance)
     if seed >= FIRST_SPLIT:
@@ -201,6 +205,23 @@ def _draw_faulty_scene(seed: int, chance: Random) -> HostileScene:
         seed=seed, floor_name=staging.floor_name, robots=(robot,), walkers=tuple(_cast(chance, staging)[1]),
         duration_s=staging.duration_s, control_hz=10.0, loss=0.0, delay_s=0.02, is_relayed=False,
         tag=chance.choice((None, "helmet")) if staging.known == "ranged" else None,
+    )  # fmt: skip
+
+
+def _draw_tagged_scene(seed: int, chance: Random) -> HostileScene:
+    """A robot cuts a corner, round which comes a person whom it ranges through the wall."""
+    kind, build, late_s = _draw_build(chance, scanner=chance.random() < 0.8, climbs=False)
+    robot = Robot(
+        name="robot1", start=(chance.uniform(6.3, 7.3), 0.9), goal=(4.0, chance.uniform(1.1, 1.5)), insists_s=4.0,
+        kind=kind, build=build, late_s=late_s, has_driver=bool(late_s),
+    )  # fmt: skip
+    person = Walker(
+        start=(4.5, chance.uniform(2.2, 4.0)), goal=(chance.uniform(4.6, 7.0), 1.1), known="ranged", gain_m_s2=5.9,
+        speed_m_s=chance.choice((1.3, 1.5)), stands_s=chance.uniform(0.5, 2.2),
+    )  # fmt: skip
+    return HostileScene(
+        seed=seed, floor_name="corridors", robots=(robot,), walkers=(person,), duration_s=4.0, control_hz=10.0,
+        loss=0.0, delay_s=0.02, is_relayed=False, tag=chance.choice(("helmet", "body")), is_track_wrong=True,
     )  # fmt: skip
 
 

@@ -32,6 +32,7 @@ FOUND_OUT = {
     "fast_on_late_scans": ("passer-by", (2000229, 2000128, 2001797)),
     "strip_of_landing": ("person", (20471, 25355, 13892, 10334)),
     "no_doubt_at_stairs": ("person", range(20)),
+    "trusts_track": ("person", (3000049, 3000146)),
     "ground_by_layers": ("teammate", (209, 123, 277)),
     "jump_over_gate": ("pace", (404, 1164, 845)),
     "bump_erases_speed": ("wall", (30188, 16598, 14296)),

@@ -166,6 +166,28 @@ def test_lost_echoes_slow_a_robot_only_where_it_expects_a_lost_tag(track_m, lost
     assert (permitted(scene_of(1.5, persons=hazards), 1.5)[0] < 1.5) == is_slowed
 
 
+@pytest.mark.parametrize("has_scans", [True, False])
+@pytest.mark.parametrize("ranges_m", [(2.5, 2.5, 2.5), (2.4, 3.0, 3.6)])
+def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_ranges_and_track_suggest(
+    ranges_m, has_scans
+):
+    room, told = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), brief(MISSION)
+    ranging = structs.replace(told.ranging, tag="body")
+    radios = AgentSight(room, room, ranging=ranging).stated
+    own = [TimedRange("robot1.0", k, 0.25 * k, (2.9 + 0.2 * k, 0.42), one, 0.35) for k, one in enumerate(ranges_m)]
+    estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    behind = shapely.Polygon([(4.0, 1.02), (4.5, 4.0), (4.0, 4.0)])
+    estimate.newest_s, estimate.where = 0.5, lambda _: (WalkedRegion(lambda: behind), 0.5)
+    track = ParticleTrack(0.5, np.tile((4.2, 4.0), (400, 1)), np.tile((0.0, 1.3), (400, 1)))
+    finder = RangedHazards(
+        told.team.robots["robot1"], told.team.first_person, ranging, estimate, None, track=lambda: track
+    )
+    scans = SimpleNamespace(latest=SimpleNamespace(time_s=0.5), movers=[])
+    near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), (3.3, 0.42))
+    hazards = finder.find(near, BODY, 0.5, scans if has_scans else None).hazards
+    assert [permitted(scene_of(one, near.position, persons=hazards), one)[2] for one in (0.2, 0.5)] == ["", "person"]
+
+
 def test_the_walk_to_a_corner_goes_round_walls_and_is_never_overstated():
     floor, chance = Environment.load(maps.path("office")), np.random.default_rng(0)
     near, paths = Vicinity(SimpleNamespace(possible=floor, corners=list_corners(floor)), (0.0, 0.0)), GeodesicMap(floor)

@@ -1,0 +1,57 @@
+"""At which corners a track expects a hidden person. A robot chooses its speed by that, and no guarantee rests on it."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+
+from agents.tracking.track import ParticleTrack
+from planning.arrays import Bools, Floats
+from planning.building_limits import STAIRS_M_S
+from planning.unfolding import Unfolding
+
+EXPECTED_M, LEAVES_M_S = 6.0, 0.3
+"""A person who is nearer to a corner, and does not leave it at this speed, may come round it at any moment."""
+
+EXPECTED_SHARE: Final = 0.25
+"""A person is expected at a corner if that is so likely."""
+
+TRACK_S: Final = 1.0
+"""An older track does not tell where to expect the person."""
+
+PARTICLE_STEP: Final = 8
+"""One of so many particles is asked."""
+
+
+def is_expected_at(corners: Floats, places: Floats, velocities: Floats, within_m: float = EXPECTED_M) -> Bools:
+    """At which corners (c, 2) to expect a lost person, given equally likely positions and velocities (n, 2).
+
+    So a robot is wary at the door of a room that the person has entered, and hurries after one who walks on.
+    """
+    arms = places - corners[:, None]
+    lengths_m = np.hypot(arms[..., 0], arms[..., 1])
+    lingers = (lengths_m < within_m) & ((arms * velocities).sum(axis=2) <= LEAVES_M_S * lengths_m)
+    return np.asarray(lingers.sum(axis=1) >= EXPECTED_SHARE * len(places))
+
+
+def ask_track(
+    track: ParticleTrack | None, corners: Floats, within_m: float, stairs: Unfolding | None, speed_m_s: float,
+    now_s: float,
+) -> Bools:  # fmt: skip
+    """At which corners (c, 2) a track expects the person; at all of them if it cannot tell. Metres, map frame.
+
+    Args:
+        track: the latest one, if there is any.
+        corners: on the robot's level.
+        within_m: a particle counts if it is so near to a corner.
+        stairs: the building around the robot; None if no stairs are near.
+        speed_m_s: the person's top speed.
+        now_s: the mission time.
+    """
+    if track is None or len(track.places) == 1 or now_s > track.time_s + TRACK_S:
+        return np.ones(len(corners), np.bool_)
+    places = track.places[::PARTICLE_STEP]
+    if stairs is not None:
+        places = stairs.soon_met(places, EXPECTED_M, min(STAIRS_M_S / speed_m_s, 1.0))
+    return is_expected_at(corners, places, track.velocities[::PARTICLE_STEP], within_m)
