@@ -56,6 +56,9 @@ PAUSE_S: Final = 2.0
 SILENT_S: Final = 2.0
 """A worn tag may miss its answers for so long in full sight. Its wearer must not enter the map meanwhile."""
 
+KIT_STARTS_S: Final = 10.0
+"""A ranging kit may need so long for its first range."""
+
 FRESH_S: Final = 0.35
 FARTHEST_M: Final = 7.0
 """An older or longer range finds nobody."""
@@ -126,6 +129,14 @@ class KnownBodies:
         In a building, ``around`` is the scanner's view of it: a person who has just stepped on a flight is seen, too.
         """
         return np.asarray(np.any([_on_person(one, hits, now_s, around) for one in self._persons], axis=0))
+
+    def on_unranged(self, hits: Floats, now_s: float) -> Bools:
+        """Which hits (m, 2), in the order of their rays, may be on a person whose tag is still starting: (m,) bool."""
+        unranged = (one.wears_tag and one.source.where(now_s) is None for one in self._persons)
+        if now_s > KIT_STARTS_S or not len(hits) or not any(unranged):
+            return np.zeros(len(hits), dtype=np.bool_)
+        runs, widths_m = find_runs(hits, STEP_M)
+        return np.asarray((widths_m <= LEGS_M)[runs])
 
     def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
         """The person's centre; None unless exactly one body is at the range that this robot has just measured.

@@ -157,7 +157,8 @@ class Surveyor:
         if now_s < self._added_s + apart_s or (building is not None and find_tilt(building, scan.origin) is not None):
             return  # the ranges of a tilted scanner are too long for the map
         self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
-        marks[marks] = ~(known | on_walkers(scan.origin, scan.hits, kinds.on_open_floor, self._view.movers))
+        on_bodies = known | (kinds.on_open_floor & self._bodies.on_unranged(scan.hits, now_s))
+        marks[marks] = ~(on_bodies | on_walkers(scan.origin, scan.hits, kinds.on_open_floor, self._view.movers))
         grid.add(scan.starts, scan.angles_rad, ranges_m, marks, hides_failures=scan.hides_failures)
         if now_s >= self._told_s + TELL_S:
             self._told_s = now_s

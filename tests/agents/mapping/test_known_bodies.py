@@ -7,10 +7,12 @@ import pytest
 
 from agents.driver import DiscDriver
 from agents.hardware.scanned import Scanned
-from agents.mapping.known_bodies import LocatedPerson, _on_person
+from agents.mapping.known_bodies import KIT_STARTS_S, KnownBodies, LocatedPerson, _on_person
+from agents.mission import brief
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from tests.agents.mapping.mapped_team import MappedTeam
+from tests.planning.guard.scenes import MISSION
 
 HALL = Environment([(0, 0), (9, 0), (9, 8), (0, 8)])
 
@@ -40,3 +42,12 @@ def test_a_leg_in_full_stride_is_on_the_person_and_a_cupboard_as_near_is_not():
     located = LocatedPerson(SimpleNamespace(radius_m=0.17, speed_m_s=1.3), source, lambda: None)
     hits = np.vstack([np.linspace((0.38, 0.0), (0.48, 0.0), 3), np.linspace((-0.5, 0.4), (0.5, 0.4), 20)])
     assert _on_person(located, hits, 1.0, None).tolist() == [True] * 3 + [False] * 20
+
+
+@pytest.mark.parametrize(("now_s", "is_spared"), [(1.0, True), (KIT_STARTS_S + 1.0, False)])
+def test_legs_stay_out_of_the_map_while_the_ranging_kit_starts(now_s, is_spared):
+    told, source = brief(MISSION), SimpleNamespace(where=lambda _: None)
+    located = LocatedPerson(told.team.first_person, source, lambda: None, wears_tag=True)
+    bodies = KnownBodies(told.team, told.rates, told.radio, "robot1", None, [located])
+    hits = np.vstack([np.linspace((2.0, -0.2), (2.0, 0.2), 5), np.linspace((-0.5, 2.0), (0.5, 2.0), 20)])
+    assert bodies.on_unranged(hits, now_s).tolist() == [is_spared] * 5 + [False] * 20
