@@ -11,7 +11,7 @@ import threading
 import time
 from itertools import count
 from random import Random
-from statistics import median
+from statistics import median_high
 from typing import Final
 
 from agents.mission import Mission
@@ -24,7 +24,7 @@ GAUGED_S: Final = 5.0
 """A measurement takes so long."""
 
 PERIOD_S, BURST_EVERY, BURST = 0.05, 40, 8
-"""Time between two short datagrams, the number of these between two bursts, and the length of a burst."""
+"""Time between two short datagrams, the number of these in a round with one burst, and the length of a burst."""
 
 _HEAD: Final = struct.Struct(">BII")
 """The sender's number, that of the datagram, and that of its burst or 0."""
@@ -72,19 +72,27 @@ class LinkGauge:
 
     def _send(self) -> None:
         own, numbers = self._names.index(self._name), {other: count() for other in self._others}
-        turns = {other: Random(f"{self._name}/{other}").randrange(BURST_EVERY) for other in self._others}
         for turn in count(1):
             if self._ends.wait(PERIOD_S * max(len(self._others) / 4, 1.0)):  # a large team would fill the channel
                 return
             for other in self._others:
-                burst = turn if turn % BURST_EVERY == turns[other] else 0
+                burst = turn if is_burst(self._name, other, turn) else 0
                 for _ in range(BURST if burst else 1):
                     head = _HEAD.pack(own, next(numbers[other]), burst)
                     self._datagrams.send(other, head.ljust(CONTENT_BYTES if burst else 0))
 
 
+def is_burst(speaker: str, hearer: str, turn: int) -> bool:
+    """Whether a link's turn is a burst. Each round draws anew, so two bursts that have met do not meet again."""
+    number, place = divmod(turn - 1, BURST_EVERY)
+    return place == Random(f"{speaker}/{hearer}/{number}").randrange(BURST_EVERY)
+
+
 def rate_of(arrivals: list[tuple[float, int, int]]) -> float | None:
-    """The median rate of the bursts among datagrams (time, number, burst), bit/s; None if too little of each came."""
+    """The median rate of the bursts among datagrams (time, number, burst), bit/s; None if too little of each came.
+
+    Of two bursts the faster counts: all hosts measure at once, and a burst that meets another shows half of the rate.
+    """
     bursts: dict[int, list[float]] = {}
     for at_s, _, burst in arrivals:
         bursts.setdefault(burst, []).append(at_s)
@@ -93,4 +101,4 @@ def rate_of(arrivals: list[tuple[float, int, int]]) -> float | None:
         for burst, times_s in bursts.items()
         if burst and len(times_s) >= BURST // 2 and max(times_s) > min(times_s)
     ]
-    return median(rates) if rates else None
+    return median_high(rates) if rates else None

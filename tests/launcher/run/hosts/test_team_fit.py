@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from itertools import permutations
+from itertools import combinations, permutations
 
 import pytest
 
 from launcher.describe.scenario_file.network_table import Network
 from launcher.run.hosts.host_messages import GaugedLink
-from launcher.run.hosts.link_gauge import rate_of
+from launcher.run.hosts.link_gauge import BURST_EVERY, is_burst, rate_of
 from launcher.run.hosts.places import spread
 from launcher.run.hosts.team_fit import judge_links
 from tests.missions import make_mission
@@ -69,3 +69,16 @@ def test_the_rate_is_the_median_of_the_bursts():
     arrivals = [(burst + gap_s * step, 0, burst) for burst, gap_s in gaps_s.items() for step in range(10)]
     assert rate_of(arrivals) == pytest.approx(8 * 1322 / 0.002)
     assert rate_of(arrivals[:3]) is None
+
+
+def test_a_burst_that_has_met_another_does_not_lower_the_rate():
+    arrivals = [(burst + gap_s * step, 0, burst) for burst, gap_s in {1: 0.002, 2: 0.007}.items() for step in range(8)]
+    assert rate_of(arrivals) == pytest.approx(8 * 1322 / 0.002)
+
+
+def test_bursts_that_meet_in_one_round_seldom_meet_in_the_next():
+    turns = range(1, 2 * BURST_EVERY + 1)
+    bursts = [[turn for turn in turns if is_burst(*link, turn)] for link in permutations("abcdefgh", 2)]
+    assert {len(one) for one in bursts} == {2}
+    again = [one[1] == other[1] for one, other in combinations(bursts, 2) if one[0] == other[0]]
+    assert sum(again) < 0.1 * len(again)
