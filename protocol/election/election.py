@@ -117,6 +117,8 @@ class Election:
         self._waiting_since_s = self._patience_s = self._candidate_until_s = self._next_round_s = math.inf
         self._slower = 1
         """Factor of the times between attempts, in a large team that has tried in vain."""
+        self._candidacy_s = CANDIDACY_S
+        """Doubles with each candidacy that runs out, or slow peers would never get their votes in."""
         self._effects: list[ElectionEffect] = []
 
     def handle(self, event: ElectionEvent, now_s: float) -> list[ElectionEffect]:
@@ -171,7 +173,7 @@ class Election:
             self._say_vote(term.leader, request.correlation, free and voter.may_promise(term, now_s), now_s)
             return
         if request.warrant is not None:
-            self._leader_heard_s, self._slower = now_s, 1
+            self._leader_heard_s, self._slower, self._candidacy_s = now_s, 1, CANDIDACY_S
         self._make_way(term.leader, request.warrant is not None, now_s)
         free = self.standing in (Standing.WAITING, Standing.CANVASSING, Standing.FOLLOWING)
         granted = free and voter.renew(term, now_s)
@@ -236,7 +238,7 @@ class Election:
         elif ballot.is_cast_by(self._name) and now_s < ballot.held_until_s:
             self.term = ballot.term
             self.lease_until_s = max(self.lease_until_s, ballot.held_until_s)
-            self._next_round_s, self._slower = now_s, 1
+            self._next_round_s, self._slower, self._candidacy_s = now_s, 1, CANDIDACY_S
             self._effects.append(Leads(ballot.term))
             self._go(ElectionOccurrence.ELECTED, now_s)
 
@@ -280,6 +282,7 @@ class Election:
             self._go(ElectionOccurrence.PROMISE_ENDED, now_s)
         elif self.standing is Standing.CANDIDATE and now_s >= self._candidate_until_s:
             self._withdraw(now_s)
+            self._candidacy_s = min(2.0 * self._candidacy_s, LONGEST_CANDIDACY_S)
             self._go(ElectionOccurrence.NOT_ELECTED, now_s)
         elif self.standing is Standing.LEADING and now_s >= self.lease_until_s:
             self._end_term("no majority renewed the leader lease")
@@ -308,7 +311,8 @@ class Election:
     def _use_canvass(self, now_s: float) -> None:
         """Become a candidate if enough voters would promise their votes and this peer's own is still free."""
         if self._canvass is not None and self._canvass.wants_only(self._name, now_s) and self._voter.is_free(now_s):
-            self._candidate_until_s = now_s + min(CANDIDACY_S * self._slower, LONGEST_CANDIDACY_S)
+            lasts_s = self._candidacy_s * self._slower * (1.0 + (self.load or 0.0))
+            self._candidate_until_s = now_s + min(lasts_s, LONGEST_CANDIDACY_S)
             self._next_round_s = now_s
             self._open_ballot()
             self._go(ElectionOccurrence.ENCOURAGED, now_s)

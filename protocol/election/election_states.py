@@ -40,7 +40,7 @@ class ElectionOccurrence(Enum):
     ENCOURAGED = "pre-vote won"
     ELECTED = "elected by a majority"
     OUTRANKED = "heard a leader or a higher-ranked candidate"
-    NOT_ELECTED = "no majority within half a lease"
+    NOT_ELECTED = "no majority in time"
     LEASE_ENDED = "lease expired"
     WRITE_FAILED = "disk write failed"
 

@@ -23,7 +23,7 @@ CANDIDACY_S: Final = LEASE_S / 2
 """A candidate that has not won within this time releases the promises that it has, so that others may try."""
 
 LONGEST_CANDIDACY_S: Final = 2.0 * LEASE_S
-"""The same in a large team that has tried in vain: its peers or disks may be too slow for less."""
+"""The same in a team that has tried in vain: its peers or disks may be too slow for less."""
 
 WAITING_S: Final = ((0.02 * LEASE_S, 0.04 * LEASE_S), (0.05 * LEASE_S, 0.25 * LEASE_S))
 """Least and greatest waiting time before a candidacy: of the voter listed first, and of the others. The time is drawn
