@@ -379,6 +379,7 @@ class VoterBuilder:
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
             gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform, self.probes,
             self.calls.alarms, lambda: {person: one.at_limit_s for person, one in advisors.items()},
+            lambda: any(estimate.is_short for estimate in self.estimates.values()),
         )  # fmt: skip
         advisors: dict[str, Advisor] = {
             person: Advisor(

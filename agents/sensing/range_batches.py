@@ -35,6 +35,9 @@ SHORT_S: Final = 4.0
 REST_S: Final = 0.4
 """Time between two batches on such a host."""
 
+STEP_S: Final = 0.5
+"""There the snapshot grows ahead of time, in such steps, so that its readers share one outline."""
+
 FRESH_PERIODS: Final = 2.5
 """For so long after the last range, readers widen its region themselves. Later it is widened here, along the walls."""
 
@@ -107,7 +110,8 @@ class RangeBatches:
         """A copy of the snapshot, grown by what the person can have walked until a time."""
         state = deepcopy(self.snapshot)
         if self.time_s > -math.inf:
-            state.predict(self._speed_m_s * abs(time_s - self.time_s))
+            passed_s = abs(time_s - self.time_s)
+            state.predict(self._speed_m_s * (STEP_S * math.ceil(passed_s / STEP_S) if self.is_short else passed_s))
         if self.is_short:
             state.hurry()
         return state

@@ -203,17 +203,19 @@ class SharedEstimate:
         if self._digest.due(now_s) or now_s >= self._asks_s:
             yield from self._sum_up(now_s)
         yield from self._answer(now_s)
-        is_recent = self.recorded and now_s < self.recorded.time_s + SELDOM_S
-        is_spared = is_recent and (self._batches.is_short or self.stands_by(now_s))
         if (
             self._recording.due(now_s)
-            and not is_spared
+            and not self._is_spared(now_s)
             and self.is_wanted(now_s)
             and (target := self.target(now_s)) is not None
         ):
             self.recorded = target
             yield Record(self._describe(target, now_s))
             yield from self._report_radios()
+
+    def _is_spared(self, now_s: float) -> bool:
+        is_recent = self.recorded is not None and now_s < self.recorded.time_s + SELDOM_S
+        return is_recent and (self.is_short or self.stands_by(now_s))
 
     def _look_at_walls(self) -> None:
         """If the map has come to doubt walls, read the ranges from then on without them. The set begins again."""
@@ -249,7 +251,7 @@ class SharedEstimate:
         self._said_s = max(now_s, self._said_s)
         spare = self._turns.is_spare(anchor, self.seen_by(now_s), self.radios, now_s)
         checks, self._checks = ((), self._checks) if spare else (self._checks, ())
-        clear_m = math.inf if spare else self._find_clear_m(anchor, range_m - bound_m, now_s)
+        clear_m = math.inf if spare else self._find_clear_m(anchor, range_m, bound_m, now_s)
         own = self._ranges.record(self._said_s, anchor, range_m, bound_m, checks, spare=spare, clear_m=clear_m)
         self._own.append(own)
         self._ages_s.append(age_s)
@@ -258,12 +260,16 @@ class SharedEstimate:
         said = (own,) if self._is_relayed and self._is_calm(now_s) else self._own
         return (Publish(Ranges(ranges=tuple(map(range_to_wire, said)), agent=self.agent)),)
 
-    def _find_clear_m(self, anchor: Point, shortest_m: float, now_s: float) -> float:
+    def _find_clear_m(self, anchor: Point, range_m: float, bound_m: float, now_s: float) -> float:
         """How far the view of the person is clear of things. Only a worn tag is known to answer through them."""
-        if self._ranging.tag is None or not len(things := self._things()):
+        if self._ranging.tag is None:
+            return math.inf
+        if self._own and range_m > self._own[-1].range_m + self._ranging.longer_m:
+            return 0.0  # something has just come between, and a set that loses a walker may not catch up with them
+        if not len(things := self._things()):
             return math.inf
         region, since_s = self.where(now_s) or (None, now_s)
-        least_m, walked_m = shortest_m - self._ranging.longer_m, self._speed_m_s * (now_s - since_s)
+        least_m, walked_m = range_m - bound_m - self._ranging.longer_m, self._speed_m_s * (now_s - since_s)
         return find_clear_m(things, anchor, self._sights[-1].pose_error_m, least_m, region, walked_m)
 
     @property
@@ -279,6 +285,15 @@ class SharedEstimate:
         """Where the person may be, as far as this peer knows; None before the first range."""
         sketch = self.state_at(now_s).sketch
         return None if sketch is None else replace(sketch, time_s=now_s, newest_s=self.newest_s)
+
+    def recent_target(self, now_s: float) -> TargetSet | None:
+        """As :meth:`target`, but a peer that stands by or is short of processor time takes the recorded set."""
+        return self.recorded if self._is_spared(now_s) else self.target(now_s)
+
+    @property
+    def is_short(self) -> bool:
+        """Whether this peer is short of processor time (:mod:`agents.sensing.range_batches`)."""
+        return self._batches.is_short
 
     def latest(self, now_s: float, over_s: float = LATEST_S) -> LatestRanges:
         """The ranges of the last moments, or of up to :data:`KEPT_S` seconds."""

@@ -94,6 +94,8 @@ def describe(region: shapely.Geometry) -> TargetSet:
 def _without_slivers(region: shapely.Geometry) -> shapely.Geometry:
     """The region without parts that are small beside the largest; the bound of a range reaches through thin walls."""
     parts = shapely.get_parts(region)
+    if len(parts) == 1:
+        return region
     areas_m2 = shapely.area(parts)
     return shapely.union_all(parts[areas_m2 >= SLIVER * areas_m2.max()])
 
@@ -102,11 +104,11 @@ def _spread(points: Floats, most: int) -> Floats:
     """At most ``most`` of the points: the first, then repeatedly the one farthest from those taken."""
     if len(points) <= most:
         return points
-    taken = [0]
-    away = np.hypot(*(points - points[0]).T)
+    taken, (x, y) = [0], points.T
+    away = np.full(len(points), math.inf)
     while len(taken) < most:
-        taken.append(int(np.argmax(away)))
-        away = np.minimum(away, np.hypot(*(points - points[taken[-1]]).T))
+        np.minimum(away, np.hypot(x - x[taken[-1]], y - y[taken[-1]]), out=away)
+        taken.append(int(away.argmax()))
     return points[taken]
 
 
@@ -127,4 +129,4 @@ def _lay_grid(region: shapely.Geometry, pitch: float) -> Floats:
 
 
 def _points(places: Floats) -> tuple[Point, ...]:
-    return tuple((x, y) for x, y in places.tolist())
+    return tuple(zip(*places.T.tolist(), strict=True))

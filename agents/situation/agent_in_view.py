@@ -153,7 +153,7 @@ class RangedInView:
         """By the peer's latest ranges, if walls stop its radio; otherwise by links to the whole region."""
         if (measured := self.measured_by(peer, now_s)) is not None:
             return measured
-        target = self._estimate.target(now_s)
+        target = self._estimate.recent_target(now_s)
         if target is None:
             return None
         seen: Bools = np.asarray(self._links().direct(place, target.samples))

@@ -64,6 +64,9 @@ SPEAK_S: Final = 0.5
 """Time between two reports, if nothing changes. The shared estimate is recorded at the same moments, so that its region
 is made only once."""
 
+SELDOM_S: Final = 1.0
+"""Time between two estimates of a peer that is short of processor time."""
+
 LISTEN_S: Final = 2.0
 """Time after which a peer that does not publish reports notes the person's position."""
 
@@ -128,6 +131,7 @@ class SituationReports:
         probes: tell from whom probes come back; None: the team sends none.
         maydays: returns the alarms of the open calls for help at a time.
         at_limit_s: returns when this peer last told each person that they are at the team's limit.
+        is_short: says whether this peer is short of processor time.
     """
 
     hears = frozenset[str]()
@@ -153,6 +157,7 @@ class SituationReports:
         probes: Probes | None = None,
         maydays: Callable[[float], Sequence[Alarm]] = lambda _: (),
         at_limit_s: Callable[[], Mapping[str, float]] = dict,
+        is_short: Callable[[], bool] = lambda: False,
     ) -> None:
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
         self._environment = tables().nominal_links.sight
@@ -162,7 +167,7 @@ class SituationReports:
         self._base, self._robots = team.base, tuple(team.robots)
         self._team_links, self._probes, self._changes = team_links, probes, 0
         self._link_watch, self._inform, self._gaps, self._maydays = link_watch, inform, gaps, maydays
-        self._at_limit_s = at_limit_s
+        self._at_limit_s, self._is_short, self._locating = at_limit_s, is_short, Rhythm(SELDOM_S, 0.0)
         self._watches = {
             name: PersonWatch(
                 team,
@@ -222,7 +227,8 @@ class SituationReports:
             return effects
         led = self._allegiance.leads(now_s)
         speaks = led or self._gaps.acts_for_base or self._is_alone(now_s)
-        regions = {watch: watch.locate(now_s) for watch in self._inside} if speaks or self._listening.due(now_s) else {}
+        locates = (not self._is_short() or self._locating.due(now_s)) if speaks else self._listening.due(now_s)
+        regions = {watch: watch.locate(now_s) for watch in self._inside} if locates else {}
         epoch = 0 if self._allegiance.followed is None else self._allegiance.followed.epoch
         contacts = {watch.name: watch.report_contact(now_s) for watch in self._inside}
         gap = None if all(watch.chain.holds for watch in self._inside) else self._gaps.gap(now_s)

@@ -48,6 +48,9 @@ BESIDE_M: Final = 0.2
 FRESH_S: Final = 0.2
 """A track of this age is good enough for the reported position."""
 
+SHORT_SLACK_S: Final = 0.4
+"""A peer that is short of processor time makes do with a track that is so much older."""
+
 COMPARED: Final = 100
 """About so many particles are compared to find the middle one."""
 
@@ -220,14 +223,14 @@ class RangedTracker:
 
     def fresh_track(self, time_s: float) -> ParticleTrack | None:
         """The filter's track at a recent time, or a later one; None before the first range."""
-        if self.track is None or self._standby is not None or self.track.time_s < time_s:
+        if self.track is None or self._standby is not None or self.track.time_s < time_s - self._slack_s:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         return self.track
 
     def likely_positions(self, region: TargetSet) -> Floats | None:
         """Some of the particles that lie in the present set: (n, 2), metres. None while no filter follows it."""
         time_s = region.time_s
-        if self.track is None or self._standby is not None or self.track.time_s < time_s - FRESH_S:
+        if self.track is None or self._standby is not None or self.track.time_s < time_s - FRESH_S - self._slack_s:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         shape = self._estimate.state_at(time_s).region
         if self.track is None or self._standby is not None or shape is None:
@@ -243,6 +246,10 @@ class RangedTracker:
             return region.center if self._height is None else self._nearest_allowed(self._height, region)
         x, y = places[np.linalg.norm(places[:, None] - places, axis=2).sum(axis=1).argmin()].tolist()
         return x, y
+
+    @property
+    def _slack_s(self) -> float:
+        return SHORT_SLACK_S if self._estimate.is_short else 0.0
 
     def _nearest_allowed(self, height: HeightWatch, region: TargetSet) -> Point:
         """The sample of a set in a building that agrees with the barometers, and is nearest to the track."""

@@ -173,7 +173,8 @@ class SharedRange(msgspec.Struct, frozen=True, kw_only=True):
     estimator uses the stationary ones in turns."""
     clear_m: Extent | msgspec.UnsetType = msgspec.UNSET
     """The distance from the measuring peer beyond which a scanned obstacle may hide the person, and make the range read
-    too long. Left out if the peer knows of no such obstacle, or if the scenario has no ``ranging.tag``."""
+    too long. It is 0 if the range has jumped, so that an unknown obstacle is likely. Left out if the peer knows of no
+    such obstacle, or if the scenario has no ``ranging.tag``."""
 
 
 class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):

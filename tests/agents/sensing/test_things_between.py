@@ -8,14 +8,17 @@ import pytest
 import shapely
 
 from agents.briefing import Ranging
-from agents.mission import RangingModel, SimulatedFaults
+from agents.mission import RangingModel, SimulatedFaults, brief
+from agents.role import Woken
 from agents.sensing.range_message import Vetting, range_to_wire
+from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.things_between import find_clear_m
 from estimation.measurements.range_log import TimedRange
 from planning.environment import Environment
 from protocol.messages import SharedRange
 from tests.agents.mapping.mapped_team import MappedTeam, box
+from tests.planning.guard.scenes import MISSION
 
 HALL = Environment([(0, 0), (12, 0), (12, 8), (0, 8)])
 TAG = Ranging(bound_m=0.35, tag="helmet")
@@ -68,3 +71,17 @@ def test_a_team_keeps_a_person_behind_a_cupboard_in_equal_sets():
     figures = team.figures.estimate
     assert (figures.outside_until_s or 0.0) < 3.0, "the scanners need a moment to find the cupboard"
     assert figures.equal == 1.0
+
+
+@pytest.mark.parametrize(("tag", "outlier_m"), [("helmet", 1.5), ("helmet", 4.0), ("body", 2.5), ("body", 4.0)])
+def test_one_range_that_jumps_does_not_push_the_set_into_the_next_room(tag, outlier_m):
+    rooms = Environment([(0, 0), (20, 0), (20, 8), (0, 8)], [[(0.1, 2), (19.9, 2), (19.9, 2.2), (0.1, 2.2)]])
+    ranging, team = Ranging(bound_m=0.35, tag=tag), brief(MISSION).team
+    sight = AgentSight(rooms, rooms.inflated(0.02), ranging=ranging)
+    estimate = SharedEstimate(team, team.first_person, ranging, "robot1", 0, lambda: sight, seed=0)
+    for step in range(12):
+        now_s = 0.25 * step
+        robot = 1.0 + team.first_person.speed_m_s * now_s, 1.0
+        estimate.measured(robot, 4.0 + outlier_m * (step == 5), 0.35, now_s)
+        list(estimate.handle(Woken(robot), now_s))
+        assert shapely.intersects_xy(estimate.state_at(now_s).region, robot[0] + 4.0, 1.0)
