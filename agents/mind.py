@@ -61,7 +61,7 @@ class Mind:
         """
         failure: Exception | None = None
         failed: tuple[Part, ...] = ()
-        for part in self._hearers.get(event.address.kind, ()) if isinstance(event, Heard) else self.parts:
+        for part in self._hearers.get(event.address.kind, ()) if isinstance(event, Heard) else self._takers(event):
             try:
                 effects = part.handle(event, now_s)
                 if effects:
@@ -76,3 +76,7 @@ class Mind:
         yield WakeAt(wake_s if wake_s > now_s else now_s)
         if failure is not None:
             raise failure
+
+    def _takers(self, event: Event) -> Iterable[Part]:  # noqa: ARG002 - a live peer's mind tells events apart
+        """The parts that get an event which is no message."""
+        return self.parts

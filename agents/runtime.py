@@ -105,6 +105,7 @@ def import_all() -> None:
         "agents.peer.peer_loop",
         "agents.peer.recording.recorder",
         "agents.peer.shell",
+        "agents.peer.sliced_mind",
         "agents.peer.user_data",
         "agents.peer.worker",
         "protocol.buses.inbox",
@@ -135,6 +136,7 @@ def live(
     """
     from agents.hardware.checked_driver import CheckedDriver
     from agents.hardware.simulated_battery import SimulatedBattery
+    from agents.mind import Mind
     from agents.peer.composition import Casting
     from agents.peer.live_relay import LiveRelay
     from agents.peer.load import LoadGauge
@@ -143,6 +145,7 @@ def live(
     from agents.peer.peer_loop import LaterRecords, PeerLoop
     from agents.peer.right_of_way import RightOfWay
     from agents.peer.shell import PeerShell
+    from agents.peer.sliced_mind import SlicedMind
     from agents.peer.team_identity import identity_of
     from agents.peer.user_data import carry_data
     from agents.peer.voter_file import VoterFile
@@ -177,6 +180,7 @@ def live(
         name, incarnation=incarnation, promise=promise, instructed=voter_file.instructed, now_s=now(),
         witness=None if identity is None else identity.witness, equipment=equipment, load=load.share,
     )  # fmt: skip
+    role = SlicedMind(role.parts, now) if isinstance(role, Mind) else role
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
 
@@ -224,7 +228,7 @@ def live(
     def wake() -> None:
         if bodies is not None:
             driver.pace = bodies.pace(name)
-        shell.wake()
+        shell.wake(scans=not (isinstance(role, SlicedMind) and role.is_interrupted))
         if bodies is not None:
             bodies.put(name, driver.place)
             if battery is not None:

@@ -120,11 +120,14 @@ class PeerLoop:
             else:
                 (relaying if isinstance(relaying, RelayingBus) else shell).take(event)
         self._relay()  # before the mind thinks: others wait for its answers
+        if self._records.are_overdue(now()):
+            self._records.write()
+            return  # votes wait for either the records or a wake-up, but not for both
         if (woke_s := now()) >= shell.wake_at_s:
             self._gauge.woke(min(asked_s, shell.wake_at_s), woke_s)
             self._wake()
             self._relay()
-        if (now_s := now()) < self._due_s() or self._records.are_overdue(now_s):
+        if now() < self._due_s():
             self._records.write()
 
     def _due_s(self) -> float:

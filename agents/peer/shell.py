@@ -261,8 +261,8 @@ class PeerShell:
         """Tell the role that a person's call for help has reached this peer."""
         self._tell(Called(person), self._now())
 
-    def wake(self) -> None:
-        """Bring the body up to date and wake the role."""
+    def wake(self, *, scans: bool = True) -> None:
+        """Bring the body up to date and wake the role. Without ``scans``, a new scan stays with the driver."""
         now_s = self._now()
         self.wake_at_s = math.inf
         woken, ranges = self._look(now_s), self._driver.ranges()
@@ -272,7 +272,7 @@ class PeerShell:
                 self._record(now_s, mishap)
         for ranged in ranges:
             self._tell(ranged, now_s)
-        if self._sensing is not None and (scan := self._sensing.scan()) is not None:
+        if scans and self._sensing is not None and (scan := self._sensing.scan()) is not None:
             self._tell(scan, now_s)
         self._tell(woken, now_s)
         if self.wake_at_s == math.inf:

@@ -12,13 +12,14 @@ from typing import Final
 
 from agents.scene.body import LASTS_PERIODS
 
-DURATIONS: Final = (LASTS_PERIODS, 2.0, 3.0)
+DURATIONS: Final = (LASTS_PERIODS, 2.0, 3.0, 5.0)
 """A command lasts one of these numbers of control periods. A longer gap is a stall, through which no robot drives."""
 
 LATE_GAPS, REMEMBERED_S = 3, 10.0
 """A duration is too short if so many gaps within this time have come near to it."""
 
-NEAR: Final = 0.9
+NEAR: Final = (0.9, 0.7, 0.7, 1.0)
+"""A gap comes near to each duration if it exceeds this share of it. The gaps of an overloaded computer vary widely."""
 
 
 class LatenessWatch:
@@ -32,9 +33,9 @@ class LatenessWatch:
     def note(self, now_s: float) -> float:
         """Take the beginning of a period. Returns for how many periods its command should last."""
         gap, self._last_s = (now_s - self._last_s) / self._period_s, now_s
-        if NEAR * DURATIONS[0] < gap <= DURATIONS[-1]:
+        if NEAR[0] * DURATIONS[0] < gap <= DURATIONS[-1]:
             self._late.append((now_s, gap))
         while self._late and self._late[0][0] < now_s - REMEMBERED_S:
             self._late.popleft()
-        enough = (one for one in DURATIONS if sum(gap > NEAR * one for _, gap in self._late) < LATE_GAPS)
-        return next(enough, DURATIONS[-1])
+        pairs = zip(DURATIONS, NEAR, strict=True)
+        return next(one for one, near in pairs if sum(gap > near * one for _, gap in self._late) < LATE_GAPS)

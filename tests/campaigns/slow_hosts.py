@@ -15,7 +15,7 @@ import os
 import sys
 import tempfile
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 from agents.peer.shell import PeerShell
@@ -23,7 +23,7 @@ from agents.role import Drive
 from launcher import cli
 from launcher.run.hosts.kit.processor import CGROUPS, survey_processor
 from protocol.election import LEASE_S
-from tests.figures.live_runs import started
+from tests.figures.live_runs import LiveRun, started
 from tests.figures.trees import environment_of
 from tests.places import ROOT
 
@@ -33,7 +33,7 @@ PERIOD_US = 10_000
 WEIGHT = 3
 """Beside other programs of this host, which a robot's computer would not have to run."""
 
-PAUSED_S, PAUSE_S = 4.0, 2.0
+PAUSED_S, PAUSE_S = 4.0, 3.0
 TAKEOVER = f'[[faults]]\nkind = "pause"\nwho = "base"\nat_s = {PAUSED_S}\nfor_s = {PAUSE_S}\n'
 SPARE = "seconds left of the last command: "
 
@@ -74,17 +74,33 @@ def control_group(name: str, share: float) -> Iterator[Path]:
         group.rmdir()
 
 
+def await_peers(run: LiveRun) -> dict[str, int]:
+    """The process id of each peer, as soon as all have one."""
+    for tenths in range(20):
+        run.sleep_until(0.1 * tenths)
+        with suppress(RuntimeError):
+            return run.peers()
+    return run.peers()
+
+
 def run_team(scenario: str, share: float, folder: Path) -> tuple[dict, list[float]]:
-    """The figures of a run, and the seconds that were left of each command."""
+    """The figures of a run, and the seconds that were left of each command of a robot."""
     (folder / "takeover.toml").write_text(TAKEOVER)
     command = [sys.executable, "-c", "from tests.campaigns.slow_hosts import launch; launch()", "run", scenario]
     with ExitStack() as groups, started([*command, "--chaos", "takeover.toml"], folder, environment_of(ROOT)) as run:
-        run.sleep_until(1.0)
-        for name, process in run.peers().items():
+        for name, process in sorted(await_peers(run).items(), key=lambda peer: peer[0] == "base"):
+            run.sleep_until(1.0 * (name == "base"))  # it has to lead first, and draws the map meanwhile
             groups.enter_context(control_group(name, share)).write_text(str(process))
         metrics = run.metrics()
-    lines = [line for log in run.folder.glob("logs/*.log") for line in log.read_text().splitlines()]
+    lines = [line for log in run.folder.glob("logs/robot*.log") for line in log.read_text().splitlines()]
     return metrics, [float(line.removeprefix(SPARE)) for line in lines if line.startswith(SPARE)]
+
+
+def count_lapses(folder: Path) -> int:
+    """How often the lease of a leader that was not paused has run out at a follower."""
+    logs = folder.glob("runs/latest/logs/*.log")
+    lapses = [line for log in logs for line in log.read_text().splitlines() if "leader lease expired" in line]
+    return sum(float(line.split()[0]) < PAUSED_S or "leader: base" not in line for line in lapses)
 
 
 def main() -> int:
@@ -105,14 +121,14 @@ def main() -> int:
     ended = [one for one in terms if one["until_s"] < metrics["duration_s"] - LEASE_S]
     lost = sum(one["leader"] != "base" or not PAUSED_S < one["until_s"] < PAUSED_S + PAUSE_S for one in ended)
     print("Leaders   " + ", ".join(f"{one['leader']} {one['from_s']:.1f} to {one['until_s']:.1f} s" for one in terms))
-    print(f"Leases    {lost} lost")
+    print(f"Leases    {lost} lost by a leader; followers were briefly without one {count_lapses(folder)} times")
     print(
         f"Commands  {late} of {len(spare_s)} late; the least margin was {1e3 * min(spare_s, default=math.nan):.0f} ms"
     )
     if plans := metrics["planning"]:
-        print(f"Planning  median {1e3 * plans['median_s']:.0f} ms, at most {1e3 * plans['max_s']:.0f} ms")
+        print(f"Planning  {plans['count']} plans; median {plans['median_s']:.2f} s, at most {plans['max_s']:.2f} s")
     print(f"Failures  {'; '.join(metrics['failures']) or 'none'}\nRun       {folder / 'runs/latest'}")
-    is_staged = spare_s and terms and terms[-1]["leader"] != "base"
+    is_staged = spare_s and plans and terms and terms[-1]["leader"] != "base"
     return 0 if is_staged and not (lost or late or metrics["failures"]) else 1
 
 

@@ -36,7 +36,7 @@ def test_records_are_written_after_the_work_that_made_them():
 
 def test_on_a_host_that_is_behind_they_wait_but_not_for_long():
     host = Host(0.15)
-    host.run(8)
+    host.run(10)  # two of these turns only write
     assert host.done[:4] == ["woke"] * 4
     waited_s = [done for done in host.done if done != "woke"]
     assert len(waited_s) == 8 and max(waited_s) <= RECORDS_WAIT_S + 0.15

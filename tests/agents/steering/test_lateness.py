@@ -5,7 +5,7 @@ import pytest
 
 from agents.scene.body import LASTS_PERIODS
 from agents.steering import driver_seat
-from agents.steering.lateness import LatenessWatch
+from agents.steering.lateness import DURATIONS, LatenessWatch
 from tests.hostile.judge import judge
 from tests.hostile.playing import play
 from tests.hostile.scenes import draw_scene
@@ -16,7 +16,7 @@ def durations(gaps_s):
     return np.array([watch.note(now_s) for now_s in np.cumsum(gaps_s)])
 
 
-@pytest.mark.parametrize("longest_s", [0.17, 0.28])
+@pytest.mark.parametrize("longest_s", [0.17, 0.28, 0.45])
 def test_commands_soon_outlast_the_gaps_and_get_short_again(longest_s):
     gaps_s = np.append(np.random.default_rng(0).uniform(0.08, longest_s, 200), np.full(110, 0.1))
     lasts = durations(gaps_s)
@@ -30,5 +30,5 @@ def test_a_hiccup_and_stalls_change_nothing():
 
 @pytest.mark.long
 def test_a_hostile_pilot_touches_nothing_with_the_longest_commands(monkeypatch):
-    monkeypatch.setattr(driver_seat.LatenessWatch, "note", lambda *_: 3.0)
+    monkeypatch.setattr(driver_seat.LatenessWatch, "note", lambda *_: DURATIONS[-1])
     assert not [breach for seed in range(30) for breach in judge(play(draw_scene(seed))).breaches]

@@ -1,0 +1,53 @@
+"""The mind of a live peer. It interrupts a long wake-up, so that votes do not wait for the whole of it.
+
+On a slow computer, the estimate, the steering, the leading and the reports together take a third of a lease. A vote
+would wait for that at both ends. The next wake-up comes at once, with a new time and pose, and goes on with the rest.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import Final
+
+from agents.leading.leadership import Leadership
+from agents.mind import Mind, Part
+from agents.role import Effect, Event, WakeAt, Woken
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.steering.steered_robot import SteeredRobot
+
+SLICE_S: Final = 0.03
+"""A wake-up is interrupted once it has lasted so long."""
+
+COSTLY: Final = (SharedEstimate, SteeredRobot, Leadership)
+"""It is interrupted only after these parts. Others hand readings to their neighbours, which must not grow old."""
+
+
+class SlicedMind(Mind):
+    """Takes the parts of its base, and a clock that returns the mission time in seconds."""
+
+    def __init__(self, parts: Sequence[Part], now: Callable[[], float]) -> None:
+        super().__init__(parts)
+        self._now, self._done, self._has_started = now, 0, False
+
+    @property
+    def is_interrupted(self) -> bool:
+        """Whether some parts still wait for their turn in a wake-up."""
+        return self._done > 0
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """As :meth:`Mind.handle`."""
+        for effect in super().handle(event, now_s):
+            yield WakeAt(now_s) if self._done and type(effect) is WakeAt else effect
+
+    def _takers(self, event: Event) -> Iterable[Part]:
+        return self._take_slice() if isinstance(event, Woken) else self.parts
+
+    def _take_slice(self) -> Iterator[Part]:
+        until_s = self._now() + SLICE_S if self._has_started else math.inf  # each part's first event is a wake-up
+        first, self._done, self._has_started = self._done, 0, True
+        for done, part in enumerate(self.parts[first:], first + 1):
+            yield part
+            if isinstance(part, COSTLY) and self._now() > until_s:
+                self._done = done
+                return
