@@ -194,7 +194,8 @@ export class OperatorConsole {
     const before = this.mission;
     if (before?.team !== mission.team || before.epoch_unix_s !== mission.epoch_unix_s) {
       this.history = new History();
-      this.questions.reset();
+      // All simulations start at the same time, so that time identifies only a live run.
+      this.questions.begin(source === "live" ? `${mission.team}/${mission.epoch_unix_s}` : null);
       this.storeys.resume();
       this.latest = null;
     }

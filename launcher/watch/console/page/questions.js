@@ -10,11 +10,15 @@ import { keep } from "./lists.js";
 /** A place that was left closed includes all within this distance, and all that it grows into. */
 const AROUND_M = 1;
 
+const KEY = "sightline-left-closed";
+
 /** @typedef {[Point, Point]} Box its least and its greatest corner */
 
 export class Questions {
   /** @type {MapArea[]} the places that the operator of this page has left closed */
   #declined = [];
+  /** @type {string | null} */
+  #run = null;
 
   /**
    * @param {HTMLElement} section
@@ -27,9 +31,13 @@ export class Questions {
     this.point = point;
   }
 
-  /** Ask about every place again. */
-  reset() {
-    this.#declined = [];
+  /**
+   * Ask about every place, except those that were left closed in this browser during the same run.
+   * @param {string | null} run tells it from all other runs; null: the answers last only as long as the page
+   */
+  begin(run) {
+    this.#run = run;
+    this.#declined = run ? recall(run) : [];
   }
 
   /** @param {MapArea[]} areas of the map in force @param {Rooms} rooms */
@@ -62,6 +70,7 @@ export class Questions {
     no.textContent = "Leave closed";
     no.onclick = () => {
       this.#declined.push(area);
+      if (this.#run) remember(this.#run, area);
       this.point(null);
     };
     entry.onpointerenter = yes.onfocus = no.onfocus = () => this.point(box);
@@ -78,6 +87,25 @@ export class Questions {
       if (overlaps && area.since_s === declined.since_s) return true; // a place keeps its time as it grows
       return [0, 1].every((axis) => low[axis] >= least[axis] - AROUND_M && high[axis] <= most[axis] + AROUND_M);
     });
+  }
+}
+
+/** The places that were left closed in a run. @param {string} run @returns {MapArea[]} */
+function recall(run) {
+  try {
+    const stored = JSON.parse(localStorage.getItem(KEY) ?? "null");
+    return stored?.run === run ? stored.areas : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Add a place to those of a run, and forget any other run. @param {string} run @param {MapArea} area */
+function remember(run, area) {
+  try {
+    localStorage.setItem(KEY, JSON.stringify({ run, areas: [...recall(run), area] }));
+  } catch {
+    // A browser may refuse storage. The next page then asks again.
   }
 }
 

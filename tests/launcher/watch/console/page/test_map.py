@@ -7,12 +7,13 @@ from pathlib import Path
 from typing import Literal
 
 import pytest
+from msgspec import structs
 from playwright.sync_api import Page, expect
 
 from agents.records import AnyRecord, Told, Track
 from agents.situation.map_report import describe_map
 from launcher.watch.console.expected_reach import ExpectedReach
-from launcher.watch.console.frames import Ask, ConsoleFrame, Play, RevisionFrame
+from launcher.watch.console.frames import Ask, ConsoleFrame, Play, RevisionFrame, describe_mission
 from launcher.watch.console.original_plan import plan_frames
 from launcher.watch.console.player import Player
 from launcher.watch.console.recorded_messages import make_reel
@@ -115,13 +116,16 @@ class Asking(Killable):
     """A running team whose scanners see through two walls."""
 
     AREAS = box("seen_through", 2, 1, 3, 1.5), box("seen_through", 6, 2, 9, 4)
+    mission = MISSION
 
     def greeting(self) -> list[ConsoleFrame]:
-        return [*super().greeting(), RevisionFrame(time_s=0.0, removed=(), added=self.AREAS)]
+        first, *others = super().greeting()
+        first = structs.replace(first, mission=describe_mission(self.mission))
+        return [first, *others, RevisionFrame(time_s=0.0, removed=(), added=self.AREAS)]
 
 
 @pytest.mark.long
-def test_the_operator_is_asked_about_each_place_that_scanners_see_through(page: Page, tmp_path: Path) -> None:
+def test_the_operator_is_asked_once_about_each_place_that_scanners_see_through(page: Page, tmp_path: Path) -> None:
     team = Asking()
     with serving(team, tmp_path / "address") as door:
         page.goto(door.address)
@@ -129,10 +133,16 @@ def test_the_operator_is_asked_about_each_place_that_scanners_see_through(page: 
         expect(questions.locator("span")).to_have_text(["1.0 \u00d7 0.5 m at 2.5, 1.3", "3.0 \u00d7 2.0 m at 7.5, 3.0"])
         questions.last.get_by_role("button", name="Leave closed").click()
         expect(questions).to_have_count(1)
+        page.reload()
+        expect(questions.locator("span")).to_have_text(["1.0 \u00d7 0.5 m at 2.5, 1.3"])
         questions.get_by_role("button", name="Open").click()
         expect(page.get_by_role("alertdialog")).to_contain_text("neither glass nor a drop")
         page.get_by_role("button", name="Open it").click()
         expect(page.locator("#notes li")).to_contain_text("Confirmed")
+
+        team.mission = structs.replace(MISSION, epoch_unix_s=MISSION.epoch_unix_s + 60.0)
+        page.reload()
+        expect(questions, "the next run asks again").to_have_count(2)
     (ask,) = team.asked
     assert ask.order is not None and (ask.order.what, ask.area, ask.only_seen) == ("open", team.AREAS[0].outline, True)
 
