@@ -6,6 +6,7 @@ the one body that stands at the range just measured is the person, and that plac
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 
@@ -57,7 +58,7 @@ SILENT_S: Final = 2.0
 """A worn tag may miss its answers for so long in full sight. Its wearer must not enter the map meanwhile."""
 
 KIT_STARTS_S: Final = 10.0
-"""A ranging kit may need so long for its first range."""
+"""A ranging kit may give its first range so long after the first scan."""
 
 FRESH_S: Final = 0.35
 FARTHEST_M: Final = 7.0
@@ -102,6 +103,7 @@ class KnownBodies:
         self.names = [*self._starts]
         self.radii_m = np.array([team.robots[robot].radius_m for robot in self._starts])
         """(t,) each: of the bodies within the discs of :meth:`teammates`."""
+        self._begun_s = math.inf
         self._fixed = [(x, y, x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
 
     def teammates(self, now_s: float) -> Floats:
@@ -133,7 +135,8 @@ class KnownBodies:
     def on_unranged(self, hits: Floats, now_s: float) -> Bools:
         """Which hits (m, 2), in the order of their rays, may be on a person whose tag is still starting: (m,) bool."""
         unranged = (one.wears_tag and one.source.where(now_s) is None for one in self._persons)
-        if now_s > KIT_STARTS_S or not len(hits) or not any(unranged):
+        self._begun_s = min(self._begun_s, now_s)
+        if now_s > self._begun_s + KIT_STARTS_S or not len(hits) or not any(unranged):
             return np.zeros(len(hits), dtype=np.bool_)
         runs, widths_m = find_runs(hits, STEP_M)
         return np.asarray((widths_m <= LEGS_M)[runs])

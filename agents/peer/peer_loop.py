@@ -94,6 +94,8 @@ class PeerLoop:
         self._wait_s = wait_s or (lambda span_s: span_s / factor)
         self._shell, self._relaying, self._inbox, self._records = shell, relaying, inbox, records
         self._now, self._wake, self._gauge = now, wake, LatenessGauge(records.record)
+        self._put_off_s: float | None = None
+        """When the wake-up was due that the last turn has put off for the records."""
 
     def turn(self, poll: Callable[[], None], longest_s: float, ends: Callable[[], bool]) -> None:
         """Sleep until something is due, but ``longest_s`` at most; then ``poll`` the bus, and do what is due."""
@@ -108,6 +110,7 @@ class PeerLoop:
     def _work(self, events: list[BusEvent | JobDone | Written | Called], ends: Callable[[], bool]) -> None:
         shell, relaying, now = self._shell, self._relaying, self._now
         asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
+        put_off_s, self._put_off_s = self._put_off_s, None
         for event in events:
             if ends():
                 return
@@ -120,7 +123,10 @@ class PeerLoop:
             else:
                 (relaying if isinstance(relaying, RelayingBus) else shell).take(event)
         self._relay()  # before the mind thinks: others wait for its answers
-        if self._records.are_overdue(now()):
+        if put_off_s is not None:
+            asked_s = put_off_s
+        elif self._records.are_overdue(now()):
+            self._put_off_s = asked_s
             self._records.write()
             return  # votes wait for either the records or a wake-up, but not for both
         if (woke_s := now()) >= shell.wake_at_s:

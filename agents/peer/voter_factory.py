@@ -140,6 +140,7 @@ class VoterBuilder:
         self.attendance = Attendance(team.persons, sources, heard_s, self.instructions)
         for person, estimate in self.estimates.items():
             estimate.is_wanted = partial(self.attendance.may_be_near, person)
+            estimate.follows = self.is_following_robot
             if self.steers and name != team.base and factory.atlas.roadmap.world.free.building is None:
                 estimate.stands_by = self.is_led_by_base
         self.meter = LinkMeter(team, briefing.ranging, name, self.needs_sight)
@@ -230,6 +231,11 @@ class VoterBuilder:
     def is_led_by_base(self, now_s: float) -> bool:
         """Whether this peer obeys the base station."""
         return (term := self.allegiance.obeyed(now_s)) is not None and term.leader == self.briefing.team.base
+
+    def is_following_robot(self, now_s: float) -> bool:
+        """Whether this peer is a robot, and obeys another peer."""
+        term = self.allegiance.obeyed(now_s)
+        return term is not None and self.allegiance.name not in (term.leader, self.briefing.team.base)
 
     def position_of(self, other: str) -> Point | None:
         """Where a robot is, which may be this one; None if it is absent or lost."""

@@ -141,8 +141,7 @@ class RangedHazards(HazardFinder):
             return PersonHazards(
                 self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
             )
-        if not self._has_tag:  # the error of a tag's range changes by more than a person walks
-            self._note_leaving(position, now_s)
+        self._note_leaving(position, now_s)
         region, age_s = known[0], now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
         scans = scans if is_level or not self._lies else None  # a tilted scanner looks over somebody who lies
@@ -335,7 +334,8 @@ class RangedHazards(HazardFinder):
         if own and own[-1].time_s != self._ranged_s:
             self._ranged_s, receding = own[-1].time_s, self._estimate.receding(position, now_s)
             if receding is not None and receding.gap.least_m > 0.0:
-                self._left_s = self._ranged_s if receding.away_m_s > 0.0 else -math.inf
+                left_s = self._left_s if self._has_tag else self._ranged_s  # walls make a tag's ranges grow, too
+                self._left_s = left_s if receding.away_m_s > 0.0 else -math.inf
 
     def _is_silent(self, position: Point, now_s: float) -> bool:
         """Whether this robot would range the person if it saw them."""

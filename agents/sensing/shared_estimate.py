@@ -152,6 +152,8 @@ class SharedEstimate:
         """Says whether the set is recorded at a time. That of a person who has left would only grow."""
         self.stands_by: Callable[[float], bool] = lambda _: False
         """Says at a time whether other peers plan with the set and report it. The guard reads the present set."""
+        self.follows: Callable[[float], bool] = lambda _: False
+        """Says at a time whether this peer is a robot that obeys another peer."""
         self.position_in: Callable[[TargetSet], Point] = lambda target: target.center
         """Returns the position that is reported with the present set. A tracker may know a likelier one."""
         self.storeys_of: Callable[[Sequence[Sequence[Point]], Point, float], tuple[str, ...]] = lambda *_: ()
@@ -287,8 +289,8 @@ class SharedEstimate:
         return None if sketch is None else replace(sketch, time_s=now_s, newest_s=self.newest_s)
 
     def recent_target(self, now_s: float) -> TargetSet | None:
-        """As :meth:`target`, but a peer that stands by or is short of processor time takes the recorded set."""
-        return self.recorded if self._is_spared(now_s) else self.target(now_s)
+        """As :meth:`target`, but a follower, whose findings nobody is told, may take the recorded set."""
+        return self.recorded if self._is_spared(now_s) and self.follows(now_s) else self.target(now_s)
 
     @property
     def is_short(self) -> bool:

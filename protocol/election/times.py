@@ -20,7 +20,8 @@ URGENT_ROUND_S: Final = LEASE_S / 16
 """Period of a leader's rounds once half of its lease has passed without enough answers."""
 
 CANDIDACY_S: Final = LEASE_S / 2
-"""A candidate that has not won within this time releases the promises that it has, so that others may try."""
+"""A candidate that has not won within this time releases the promises that it has, so that others may try. A busy
+one has up to twice as long."""
 
 LONGEST_CANDIDACY_S: Final = 2.0 * LEASE_S
 """The same in a team that has tried in vain: its peers or disks may be too slow for less."""

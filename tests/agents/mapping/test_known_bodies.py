@@ -50,4 +50,5 @@ def test_legs_stay_out_of_the_map_while_the_ranging_kit_starts(now_s, is_spared)
     located = LocatedPerson(told.team.first_person, source, lambda: None, wears_tag=True)
     bodies = KnownBodies(told.team, told.rates, told.radio, "robot1", None, [located])
     hits = np.vstack([np.linspace((2.0, -0.2), (2.0, 0.2), 5), np.linspace((-0.5, 2.0), (0.5, 2.0), 20)])
-    assert bodies.on_unranged(hits, now_s).tolist() == [is_spared] * 5 + [False] * 20
+    bodies.on_unranged(hits, 60.0)
+    assert bodies.on_unranged(hits, 60.0 + now_s).tolist() == [is_spared] * 5 + [False] * 20

@@ -40,3 +40,10 @@ def test_on_a_host_that_is_behind_they_wait_but_not_for_long():
     assert host.done[:4] == ["woke"] * 4
     waited_s = [done for done in host.done if done != "woke"]
     assert len(waited_s) == 8 and max(waited_s) <= RECORDS_WAIT_S + 0.15
+
+
+def test_records_that_are_always_overdue_put_off_only_every_other_wake_up():
+    host = Host(0.15)
+    host.records.are_overdue = lambda _: True
+    host.run(10)
+    assert host.done.count("woke") == 5
