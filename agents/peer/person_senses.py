@@ -160,7 +160,7 @@ class PersonSenses:
             silent = SilentRadio(
                 ranging, radio, self._name, lambda: self._tables().hidden[person.name], source,
                 self._reports.heard_at, is_led, self._tables().world.free.building,
-                None if self.height is None else self.height.trusted_bounds_m,
+                None if self.height is None else self.height.trusted_bounds_m, self._reports.reported_s,
             )  # fmt: skip
             tracker = self.tracker
             assert isinstance(tracker, RangedTracker)

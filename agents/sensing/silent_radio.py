@@ -11,6 +11,9 @@ put the person at the far end of the flight.
 A robot that nobody hears may be cut off because its own radio sends nothing. So its silence proves nothing either while
 others range the person: it goes by their ranges.
 
+Ranges also end when the peers that measured them are cut off, as an escort is that hurries through a door. That says
+nothing of the person's radio, and the robots behind have to drive on to close the gap.
+
 A wall that no map has, such as a closed door, looks the same. So this is believed for some time only.
 """
 
@@ -34,6 +37,9 @@ from protocol.messages import Point
 
 FAILED_S: Final = 30.0
 """For how long a radio that fell silent in sight is taken to have failed."""
+
+GONE_S: Final = 1.0
+"""A peer that is still linked has reported within this time after its last range."""
 
 HIDDEN_M2: Final = 0.01
 """A hidden area of this size explains the silence, m². A person who walks round a corner is in the first part of their
@@ -59,6 +65,7 @@ class SilentRadio:
         is_heard: says whether the team hears this robot at a time.
         building: None on a single floor.
         heights_m: returns the lowest and the highest elevation that the barometers allow at a time; None without any.
+        reported_s: returns when another peer has last reported.
     """
 
     def __init__(
@@ -72,7 +79,9 @@ class SilentRadio:
         is_heard: Callable[[float], bool] = lambda _: True,
         building: Building | None = None,
         heights_m: Callable[[float], tuple[float, float]] | None = None,
+        reported_s: Callable[[str], float] = lambda _: math.inf,
     ) -> None:
+        self._reported_s = reported_s
         self._is_heard, self._building, self._heights_m = is_heard, building, heights_m
         self._name, self._estimate, self._place_of = name, estimate, place_of
         self._reach_m = radio.planned_reach_m
@@ -100,7 +109,15 @@ class SilentRadio:
         if self._judged != (newest_s, self._hidden()):  # another revision of the map may explain the silence
             self._judged = newest_s, self._hidden()
             self._failed = self._judge(position, newest_s, now_s)
-        return self._failed and not self._has_passed_turn(now_s)
+        return self._failed and not self._has_passed_turn(now_s) and not self._lacks_witness(newest_s, now_s)
+
+    def _lacks_witness(self, newest_s: float, now_s: float) -> bool:
+        """Whether all who ranged the person have themselves fallen silent before they can have asked in vain twice."""
+        if now_s <= newest_s + GONE_S or not self._is_heard(now_s):
+            return False
+        witnesses = self._estimate.seen_by(newest_s)
+        is_gone = [name != self._name and self._reported_s(name) < newest_s + self._unseen_s for name in witnesses]
+        return bool(is_gone) and all(is_gone)
 
     def _judge(self, position: Point, newest_s: float, now_s: float) -> bool:
         if self._has_tag:

@@ -51,6 +51,21 @@ def test_in_the_open_the_radio_has_failed(simulated: bool) -> None:
     assert not radio.has_failed(BASE, 3.1 + FAILED_S)
 
 
+@pytest.mark.parametrize(
+    ("reported_s", "is_heard", "failed"),
+    [
+        pytest.param(3.1, True, False, id="the witness is cut off"),
+        pytest.param(3.7, True, True, id="it has asked in vain before that"),
+        pytest.param(3.1, False, True, id="this robot's own radio may be at fault"),
+    ],
+)
+def test_the_silence_of_a_witness_is_not_that_of_the_person(reported_s, is_heard, failed) -> None:
+    _, radio = ranged_at((6.0, 2.0))
+    radio._reported_s, radio._is_heard = lambda _: reported_s, lambda _: is_heard
+    assert radio.has_failed(BASE, 3.6), "its next report may yet come"
+    assert radio.has_failed(BASE, 4.5) == failed
+
+
 def test_an_answer_ends_it() -> None:
     estimate, radio = ranged_at((6.0, 2.0))
     assert radio.has_failed(BASE, 4.0)
@@ -86,6 +101,7 @@ def test_barometers_explain_a_silence_only_on_turning_stairs_and_while_they_show
     anchor, told = (7.5, 1.7), brief(make_mission(0, tag="helmet"))
     estimate = SimpleNamespace(
         newest_s=0.0,
+        seen_by=lambda _: {"robot1"},
         latest=lambda *_: SimpleNamespace(ranges=[SimpleNamespace(anchor=anchor, range_m=3.5)]),
         target=lambda _: at(7.7, 5.0, layer),
         position_in=lambda target: target,
