@@ -134,12 +134,11 @@ class KnownBodies:
 
     def on_unranged(self, hits: Floats, now_s: float) -> Bools:
         """Which hits (m, 2), in the order of their rays, may be on a person whose tag is still starting: (m,) bool."""
-        unranged = (one.wears_tag and one.source.where(now_s) is None for one in self._persons)
-        self._begun_s = min(self._begun_s, now_s)
-        if now_s > self._begun_s + KIT_STARTS_S or not len(hits) or not any(unranged):
+        if not len(hits) or not any(one.wears_tag and one.source.where(now_s) is None for one in self._persons):
             return np.zeros(len(hits), dtype=np.bool_)
+        self._begun_s = min(self._begun_s, now_s)
         runs, widths_m = find_runs(hits, STEP_M)
-        return np.asarray((widths_m <= LEGS_M)[runs])
+        return np.asarray((widths_m <= LEGS_M)[runs] & (now_s <= self._begun_s + KIT_STARTS_S))
 
     def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
         """The person's centre; None unless exactly one body is at the range that this robot has just measured.
