@@ -15,9 +15,9 @@ cannot trust its radio's silence      to walk at it from anywhere in the set, al
 
 A worn tag answers through walls, and may be silent in sight. So the robot minds both parts of its set at once. In
 sight, the person is no nearer than its own ranges allow, less the most that the tag reads too long there. Out of sight,
-the person comes round the corners, past which the robot may creep. While it ranges the tag nearby, it minds all of
-these corners, whatever its track says. It creeps into the part in sight only if it hears nothing, and the person is
-lost. With a scanner, it then minds every body that it sees, but only the hiding places that its track suggests.
+the person comes round the corners, past which the robot may creep. While it ranges the tag nearby on a level floor,
+it crawls past all of them. It creeps into the part in sight only if it hears nothing, and the person is lost.
+With a scanner, it then minds every body that it sees, but only the hiding places that its track suggests.
 
 A scanner that has shown the person before rules out the floor that the local grid shows free.
 
@@ -285,7 +285,7 @@ class RangedHazards(HazardFinder):
         corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
-        if self._has_tag and self._has_ranged_nearby(case.now_s):  # the track may have them in the wrong room
+        if self._has_tag and case.is_level and self._has_ranged_nearby(case.now_s):  # the track may be wrong
             rows = is_expected = np.ones(len(corners), np.bool_)
         elif case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
             rows, is_expected = np.ones(len(corners), np.bool_), np.zeros(len(corners), np.bool_)
