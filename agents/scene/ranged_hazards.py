@@ -273,7 +273,9 @@ class RangedHazards(HazardFinder):
                 read_least(one, estimate.radios) for one in own if one.time_s > now_s - SPARSE * self._period_s
             )
             least_m = np.maximum(least_m, level * min(lately_m, NEAR_M))
-        places = anchor + arms * (np.maximum(least_m, PITCH_M) / lengths_m)[:, None]
+        # Places at the anchor would all lie behind a robot whose pose has moved on. Nobody is nearer than a touch.
+        closest_m = min(PITCH_M + math.dist(anchor, position), self._touch_m - self._pose_error_m)
+        places = anchor + arms * (np.maximum(least_m, closest_m) / lengths_m)[:, None]
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._walking(places, now_s - last.time_s, self._pose_error_m, away_m_s=away_m_s)
 

@@ -188,6 +188,15 @@ def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_rang
     assert [permitted(scene_of(one, near.position, persons=hazards), one)[2] for one in (0.2, 0.5)] == ["", "person"]
 
 
+@pytest.mark.parametrize("jump_m", [0.0, 0.12, 0.25])
+def test_a_jump_of_the_pose_does_not_take_a_robot_past_a_person_who_may_be_on_any_side(jump_m):
+    radios, own = LearnedBounds(1.2), [TimedRange("robot1.0", 0, 0.0, (0.0, 0.0), 0.6, 1.2)]
+    estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: None)
+    estimate.where = lambda _: (WalkedRegion(lambda: shapely.Point(0, 0).buffer(1.8)), 0.0)
+    hazards = hazards_of(hazard_finder(MISSION, estimate), OPEN, (jump_m, 0.0), MISSION, 0.1)
+    assert permitted(scene_of(0.0, (jump_m, 0.0), persons=hazards))[::2] == (0.0, "person")
+
+
 def test_the_walk_to_a_corner_goes_round_walls_and_is_never_overstated():
     floor, chance = Environment.load(maps.path("office")), np.random.default_rng(0)
     near, paths = Vicinity(SimpleNamespace(possible=floor, corners=list_corners(floor)), (0.0, 0.0)), GeodesicMap(floor)
