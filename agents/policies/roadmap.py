@@ -31,7 +31,9 @@ from planning.placements.placement_graph import PlacementGraph
 from planning.placements.placement_points import HEXAGON, choose_spacing
 from planning.placements.router_links import link_over_routers
 from planning.trees.deployment import NO_CHAIN
+from planning.world.door_mouths import DoorMouths
 from planning.world.world import World
+from protocol.messages import Point
 
 PLACEMENTS_PER_LINK: Final = 4.0
 """Where links are short, placements are so close together that this many lie along the longest link."""
@@ -90,7 +92,22 @@ class Roadmap:
         """
         if self.placement_kind == "cells":
             return self.deployments.graph
-        return self._compiled.point_placements(self.spacing_m)
+        graph = self._compiled.point_placements(self.spacing_m)
+        is_in_mouth = self.mouths.contain(graph.positions)
+        if not is_in_mouth.any() or is_in_mouth.all():
+            return graph
+        return self._compiled.placements_at(self.mouths.place_outside(graph.positions, graph.free, graph.environment))
+
+    @cached_property
+    def mouths(self) -> DoorMouths:
+        """Where no robot may park. The points of :attr:`graph` lie outside them."""
+        return DoorMouths(self.world.likely, self._robots.radius_m, self._robots.margin_m)
+
+    def park(self, robot: str, position: Point) -> Point:
+        """Where a robot stands that is to wait at a position: there, or just outside the mouth of a door. Metres."""
+        graph = self.fleet[robot].graph
+        x, y = self.mouths.move_out(np.array([position]), graph.free, graph.environment)[0].tolist()
+        return x, y
 
     @cached_property
     def fleet(self) -> Fleet:

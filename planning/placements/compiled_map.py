@@ -193,6 +193,12 @@ class CompiledMap:
             no_cells, sight, lambda: _KeptTable(self.geodesics, positions, self._fetch),
         )  # fmt: skip
 
+    def placements_at(self, positions: Floats) -> PlacementGraph:
+        """The placements at some positions (N, 2) of :attr:`free`, metres, and their links."""
+        visible = self.environment.visibility_matrix(positions)
+        graph = PlacementGraph.at_points(self.environment, self.free, self.radius_m, positions, visible)
+        return replace(graph, known_table=lambda: _KeptTable(self.geodesics, positions, self._fetch))
+
     @cached_property
     def _paths(self) -> Arrays:
         def compute() -> Arrays:

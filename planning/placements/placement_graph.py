@@ -174,6 +174,13 @@ class PlacementGraph:
         points, visible = choose_points(
             environment, free, choose_spacing(environment, free) if spacing_m is None else spacing_m
         )
+        return cls.at_points(environment, free, radius_m, points, visible)
+
+    @classmethod
+    def at_points(
+        cls, environment: Environment, free: Environment, radius_m: float, points: Floats, visible: Bools
+    ) -> PlacementGraph:
+        """The placements at some points (N, 2) of ``free``, metres, given which of them see each other, (N, N)."""
         distances = np.hypot(*(points[:, None] - points).transpose(2, 0, 1))
         # A single placement has no link that could set the scale.
         sight = PointSight(environment, free, points, float(distances[visible].max()) or 1.0)

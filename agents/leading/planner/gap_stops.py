@@ -29,7 +29,7 @@ HELD_UP_S: Final = 10.0
 """A robot that does not get on counts as so much slower, so that another takes its post."""
 
 RELAY_S2, DOOR_S2 = 1.0, 9.0
-"""One more robot in a chain costs so many square seconds, and a post in a door so many more."""
+"""One more robot in a chain costs so many square seconds, and a post in a wide door so many more."""
 
 THERE_M: Final = 0.3
 """A robot that is so near to its post has taken it."""
@@ -194,6 +194,7 @@ class GapStops:
         drives_s = lengths_m / kind.speed_m_s + SETS_OFF_S
         drives_s += HELD_UP_S * (robot in self._request.held_up)
         drives_s[self._rows[position]] = 0.0
+        drives_s[self._roadmap.mouths.contain(self._stops)] = math.inf
         return drives_s
 
 

@@ -293,7 +293,7 @@ class _Mender:
             if before is not None and (file := files.get(before.escorts)):
                 file.append(RobotTask(robot=name, goal=file[0].goal, escorts=before.escorts, behind=len(file)))
             else:
-                spares.append(RobotTask(robot=name, goal=self._robots[name]))
+                spares.append(RobotTask(robot=name, goal=self._roadmap.park(name, self._robots[name])))
         homeward = [
             RobotTask(robot=name, goal=at) for name, at in self._request.homeward.items() if name in self._robots
         ]

@@ -29,7 +29,7 @@ from scipy.spatial.distance import cdist
 
 from agents.policies.covering.demand import Demand, find_demand
 from agents.policies.covering.leash import hold_on_leash
-from agents.policies.covering.tables import CoverTables, choose_posts, find_in_mouth, find_in_the_way
+from agents.policies.covering.tables import CoverTables, choose_posts, find_in_the_way
 from agents.policies.covering.tree import read_tree
 from agents.policies.detours import find_detours
 from agents.policies.fleet import KEEPS_UP
@@ -83,7 +83,7 @@ AWAY: Final = 0.002
 """The cost of each metre from the person. So a robot that covers nothing yet moves up."""
 
 IN_DOOR, AT_CORNER, CORNER_M = 0.15, 0.02, 0.4
-"""The cost of a post in a door, and of one that leaves less than this room at a corner, where shortest paths pass."""
+"""The cost of a post in line with a door, and of one that leaves less than this room at a corner, where paths pass."""
 
 AVOIDED_S, AVOIDED_M = 40.0, 1.5
 """Plans avoid a link that has failed, or a post that cannot be reached, for so long and within this distance."""
@@ -207,7 +207,7 @@ class Covering:
         ):
             then = good_team if then is None else then
         if then is not None:
-            goals = posts = {name: then.get(name, at) for name, at in robots.items()}
+            goals = posts = {name: self._roadmap.park(name, then.get(name, at)) for name, at in robots.items()}
         gets_on = goals == posts or any(math.dist(goals[name], at) > THERE_M for name, at in robots.items())
         if is_stalled := not gets_on and now_s > before.moved_s + STALLS_S:
             barred |= {post: now_s for name, post in posts.items() if goals[name] != post}
@@ -231,7 +231,7 @@ class Covering:
     def _choose(self, situation: Situation, tables: CoverTables, memory: CoverMemory) -> dict[str, Point]:
         """The stops are the base station, the robots' positions, their posts so far, and the posts of the floor."""
         request, robots, count = situation.plan_request, situation.robots, len(situation.robots)
-        kept = (memory.posts.get(name, at) for name, at in robots.items())
+        kept = (self._roadmap.park(name, memory.posts.get(name, at)) for name, at in robots.items())
         own = np.array([self._team.base_position, *robots.values(), *kept])
         stops = np.vstack([own, self._roadmap.graph.positions[self._rows]])
         crew = [self._list_needs(one, memory.demands[one.name], tables, own, stops) for one in request.targets]
@@ -274,7 +274,7 @@ class Covering:
             is_beyond = onward_s[1 + row] + onward_s <= drives_s[row] + AVOIDED_M / self._team.speed_of(name)
             is_beyond[: 1 + count] = False
             costs[:, is_beyond] = math.inf
-        return dict(robots)
+        return {name: self._roadmap.park(name, at) for name, at in robots.items()}
 
     def _list_needs(self, person: Target, demand: Demand, tables: CoverTables, own: Floats, stops: Floats) -> _Needs:
         """The needs of one person: cover ahead, cover where they are, and ranges. ``own`` are the first stops."""
@@ -307,7 +307,7 @@ class Covering:
         away_m = np.hypot(*self._roadmap.graph.free.space.offsets(demand.middle, stops).T)
         corners_m = cdist(stops, self._roadmap.world.likely.reflex_vertices).min(axis=1, initial=math.inf)
         costs = AWAY * away_m + AT_CORNER * (corners_m < self._team.envelope.clear_radius_m + CORNER_M)
-        costs += IN_DOOR * find_in_mouth(self._roadmap, stops)  # twice as bad as the rest of the lane
+        costs[self._roadmap.mouths.contain(stops)] = math.inf
         return np.asarray(costs + IN_DOOR * find_in_the_way(self._roadmap, stops))
 
     def _link(

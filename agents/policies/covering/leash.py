@@ -59,9 +59,7 @@ def hold_on_leash(
     weakest_db, covers = _weakest_db(margins_db, len(names)), [tables.cover(here, one) for one in persons]
     least_db = min(GOOD_DB, weakest_db - SLACK_DB)
     for row, name in enumerate(posts, 1):
-        kind = roadmap.fleet[name]
-        paths, along_m = kind.graph.geodesics, np.linspace(0.0, AHEAD_M + AHEAD_S * kind.speed_m_s, STEPS + 1)
-        ahead = walk(paths.path(paths.nearest(here[row]), paths.nearest(posts[name])), along_m)
+        ahead, along_m = _look_ahead(roadmap, name, here[row], posts[name])
         expected_db = tables.margins_db(ahead, here)
         lost_db = np.maximum(expected_db[0] - expected_db, 0.0)
         credit_db = np.maximum(surprises_db[row], 0.0) * (lost_db <= WALL_DB) * np.exp(-along_m / SHADOW_M)[:, None]
@@ -72,15 +70,30 @@ def hold_on_leash(
             kept = np.maximum(np.delete(cover, row, axis=0).max(axis=0), tables.cover(ahead, person)).mean(axis=1)
             is_barred |= kept < cover.max(axis=0).mean() - LOST_COVER
         trial_db = margins_db.copy()
-        for step in range(1, STEPS + 1):
+        for step in range(1, len(ahead)):
             trial_db[row] = trial_db[:, row] = ahead_db[step]
             if is_barred[step] or _weakest_db(trial_db, len(names)) < least_db:
-                goals[name] = float(ahead[step - 1, 0]), float(ahead[step - 1, 1])
+                goals[name] = _find_wait(roadmap, name, ahead[:step])
                 break
             # The robots that follow must not count on a link that this one is about to give up.
             if _weakest_db(worse_db := np.minimum(margins_db, trial_db), len(names)) >= least_db:
                 margins_db = worse_db
     return goals
+
+
+def _look_ahead(roadmap: Roadmap, robot: str, start: Floats, post: Point) -> tuple[Floats, Floats]:
+    """The steps (n, 2) of a path that are judged, and the metres (n,) to them. A door is judged whole."""
+    kind = roadmap.fleet[robot]
+    paths, along_m = kind.graph.geodesics, np.arange(4 * STEPS) * (AHEAD_M + AHEAD_S * kind.speed_m_s) / STEPS
+    ahead = walk(paths.path(paths.nearest(start), paths.nearest(post)), along_m)
+    count = STEPS + 1 + int(roadmap.mouths.contain(ahead[STEPS:]).argmin())
+    return ahead[:count], along_m[:count]
+
+
+def _find_wait(roadmap: Roadmap, robot: str, permitted: Floats) -> Point:
+    """The last of the permitted steps (n, 2) of a robot's path that bars no door, or else the nearest way out."""
+    x, y = permitted[np.flatnonzero(~roadmap.mouths.contain(permitted)).max(initial=0)].tolist()
+    return roadmap.park(robot, (x, y))
 
 
 def _weakest_db(margins_db: Floats, members: int) -> float:

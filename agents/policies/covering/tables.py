@@ -48,11 +48,6 @@ def find_in_the_way(roadmap: Roadmap, places: Floats) -> Bools:
     return np.asarray(~is_clear | roadmap.graph.free.space.are_on_steps(places))
 
 
-def find_in_mouth(roadmap: Roadmap, places: Floats) -> Bools:
-    """At which of some places (n, 2) a robot would leave a person no way round it and through a door."""
-    return ~find_clear(np.array(places), find_doors(roadmap.world.likely).mouths(roadmap.team.envelope.radius_m), 0.0)
-
-
 def choose_posts(roadmap: Roadmap) -> Ints:
     """The rows of those placements that serve as posts: no two close together, and those in doors only where needed."""
     graph = roadmap.graph

@@ -20,6 +20,7 @@ from planning.placements.wider_placements import WiderPlacements
 from planning.readiness.lateness import square_times
 from planning.readiness.lattice import KEPT_POSITIONS, Lattice, Neighbourhood
 from planning.readiness.moves import drive, measure_hold_ups
+from planning.world.door_mouths import DoorMouths
 from protocol.messages import Point
 
 ROWS: Final = 3.75
@@ -103,6 +104,7 @@ class MoveModel:
         braking_s: longest time that a robot needs to stand.
         waits_m: how near to the person one of the largest robots has to wait for them.
         fleet: the kind of each robot; None: all are as these arguments say.
+        mouths: where no robot may park.
     """
 
     def __init__(
@@ -115,8 +117,9 @@ class MoveModel:
         braking_s: float,
         waits_m: float,
         fleet: Fleet | None = None,
+        mouths: DoorMouths,
     ) -> None:
-        self.graph, self.base, self.waits_m = graph, base, waits_m
+        self.graph, self.base, self.waits_m, self.mouths = graph, base, waits_m, mouths
         self.speed_m_s, self.apart_m, self.braking_s = speed_m_s, apart_m, braking_s
         self.move_s = float(np.clip(FORESIGHT_COSTS.move_m / speed_m_s, *FORESIGHT_COSTS.move_s))
         self.step_s = self.move_s / FORESIGHT_COSTS.moments

@@ -67,6 +67,7 @@ class SceneMaker:
             braking_s=self._team.envelope.braking_s,
             waits_m=_keeps_off_m(self._team, briefing.rates, briefing.ranging),
             fleet=site.roadmap.fleet,
+            mouths=site.roadmap.mouths,
         )
         self._itinerary_maker = cache_method(self._build_itinerary_maker, KEPT_MODELS)
         self._link_memory = lru_cache(KEPT_MODELS)(partial(LinkMemory, self.model.graph.positions))

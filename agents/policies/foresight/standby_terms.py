@@ -7,7 +7,7 @@ from typing import Final
 import numpy as np
 
 from agents.policies.foresight.constants import FORESIGHT_COSTS
-from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.cost_term import FORBIDDEN, CostTerm
 from agents.policies.foresight.moves import RobotMoves
 from agents.policies.foresight.scene import MoveScene
 from planning.arrays import Bools, Floats
@@ -16,6 +16,9 @@ from planning.world.doorways import find_doors
 
 BESIDE_M: Final = 1.5
 """A spare that is so near to a relay can take its place at once."""
+
+THROUGH: Final = 0.7
+"""A robot gets its next goal before it has driven this share of a move."""
 
 
 class Standby(CostTerm):
@@ -58,8 +61,10 @@ class InDoor(CostTerm):
         self._gaps = find_doors(scene.network.target_links.sight).gaps(scene.model.apart_m)
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """The same for every such goal."""
-        return np.where(find_clear(robot.goals, self._gaps, 0.0), 0.0, FORESIGHT_COSTS.in_door)
+        """Parking at a narrow door is forbidden. A goal that lies most of a move away is only driven through."""
+        model = self.scene.model
+        parks = model.mouths.contain(robot.goals) & (robot.lengths_m < THROUGH * model.move_s * robot.kind.speed_m_s)
+        return np.where(parks, FORBIDDEN, FORESIGHT_COSTS.in_door * ~find_clear(robot.goals, self._gaps, 0.0))
 
 
 def _find_bridges(scene: MoveScene) -> list[Bools]:

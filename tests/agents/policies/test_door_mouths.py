@@ -1,0 +1,79 @@
+"""No planner parks a robot where it bars a narrow door. Shapely judges whether the person still gets through."""
+
+from dataclasses import replace
+from functools import cache
+
+import numpy as np
+import pytest
+import shapely
+
+from agents.leading.planner.gap_stops import GapStops
+from agents.peer.composition import Casting
+from agents.policies.covering.leash import hold_on_leash
+from agents.policies.covering.tables import CoverTables
+from agents.team.link_margins import Margins
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import find_scenario
+from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
+from planning.trees.deployment import NO_CHAIN
+from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.missions import make_mission
+from tests.plan_requests import make_request
+
+SHAPE = shapely.union_all([shapely.box(0, 0, 10, 2), shapely.box(4.6, 1, 5.4, 3), shapely.box(1, 2.2, 9, 6)])
+FLOOR = Environment(SHAPE.exterior.coords[:-1])
+BASE, PERSON, IN_DOOR, RADIUS_M = (1.0, 1.0), (8.5, 4.5), (5.0, 2.0), 0.25
+BY_RADIO = RadioModel(model="path-loss", links="radio", wall_db=60.0)
+
+
+@cache
+def team_of(**settings):
+    return Casting(make_mission(BASE, PERSON, [IN_DOOR, (3.0, 1.0)], robot_radius_m=RADIUS_M, **settings), FLOOR)
+
+
+def bars(position):
+    walkable = SHAPE.difference(shapely.Point(position).buffer(RADIUS_M)).buffer(-0.25)
+    return not any(part.bounds[1] < 1.0 and part.bounds[3] > 4.0 for part in shapely.get_parts(walkable))
+
+
+def test_no_placement_bars_the_door():
+    roadmap = team_of().roadmap
+    assert bars(IN_DOOR) and not any(map(bars, roadmap.graph.positions))
+
+
+def test_chains_still_reach_every_room_of_the_office():
+    roadmap = prepare(find_scenario("office"), lambda _: None).casting.roadmap
+    assert NO_CHAIN not in roadmap.relays_needed(roadmap.destinations.places)
+
+
+@pytest.mark.parametrize("settings", [{}, {"radio": BY_RADIO, "robot_speed_m_s": 0.3}], ids=["fast", "slow"])
+def test_a_relay_leaves_the_door_although_it_has_both_links_there(settings):
+    team, places, result = team_of(**settings), {"robot1": IN_DOOR, "robot2": (3.0, 1.0)}, None
+    for step in range(4):
+        before = {} if result is None else {"previous": result.plan, "memory": result.memory}
+        request = make_request(team, stand(BASE, **places), [PERSON], time_s=2.0 * step, **before)
+        result = team.team_planner().plan(request)
+        places = {one.robot: one.position for one in result.plan.placements}
+    assert not any(map(bars, places.values()))
+    first, second = sorted(places.values(), key=lambda one: one[1])
+    assert any(
+        FLOOR.sees(BASE, first) and FLOOR.sees(first, one) and FLOOR.sees(one, PERSON) for one in (first, second)
+    )
+
+
+@pytest.mark.parametrize("start", [(5.0, 0.6), (5.0, 1.1), IN_DOOR])
+def test_a_robot_that_may_not_drive_beyond_the_door_waits_in_front_of_it(start):
+    team = team_of(radio=BY_RADIO, robot_speed_m_s=0.3)
+    request = make_request(team, stand(BASE, robot1=start), [PERSON])
+    request = replace(request, margins=Margins("base", bad_places={"robot1": (5.0, 3.3)}))
+    tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
+    goal = hold_on_leash(team.roadmap, tables, request, {"robot1": (5.0, 5.0)})["robot1"]
+    assert goal[1] < 2.0 and not bars(goal)
+
+
+def test_a_gap_is_closed_without_a_robot_in_the_door():
+    team, robots = team_of(), {"robot1": IN_DOOR, "robot2": (3.0, 1.0)}
+    request = make_request(team, stand(BASE, **robots), [PERSON])
+    chain = GapStops(team.roadmap, request, [BASE, *robots.values()], [PERSON]).chain([BASE], [PERSON], robots, {})
+    assert chain.is_whole and not any(map(bars, chain.posts.values()))
