@@ -60,6 +60,8 @@ class _Entry:
     began_s: float
     seen_s: float
     """When the concern was last there."""
+    returned_s: float
+    """When the concern came back after its last absence; at first, when it began."""
     raised: bool = False
 
 
@@ -73,10 +75,12 @@ class AlarmBook:
 
     def note(self, concerns: list[Concern], now_s: float) -> tuple[list[Concern], list[Concern]]:
         """Note all concerns of this moment; return those that have become alarms now, and those whose alarm is over."""
-        self._noted_s = now_s
+        before_s, self._noted_s = self._noted_s, now_s
         for concern in concerns:
             subject = concern.cause, concern.who
-            entry = self._entries.setdefault(subject, _Entry(concern, now_s, now_s))
+            entry = self._entries.setdefault(subject, _Entry(concern, now_s, now_s, now_s))
+            if entry.seen_s < before_s:
+                entry.returned_s = now_s
             entry.concern, entry.seen_s = concern, now_s
         present = [self._entries[subject] for subject in dict.fromkeys((one.cause, one.who) for one in concerns)]
         for entry in present:
@@ -113,9 +117,13 @@ class AlarmBook:
 
 
 def _effects_of(silent: _Entry, present: list[_Entry]) -> list[_Entry]:
-    """The concerns that began with a robot's silence, and the later silence of a person whose chain broke then."""
-    since = [one for one in present if one.began_s >= silent.began_s - TOGETHER_S and not one.concern.follows_from]
-    together = [one for one in since if one.began_s <= silent.began_s + TOGETHER_S]
+    """The concerns that began or came back with a robot's silence, and the later silence of a person cut off then."""
+    since = [one for one in present if one.returned_s >= silent.began_s - TOGETHER_S and not one.concern.follows_from]
+    together = [
+        one
+        for one in since
+        if any(abs(time_s - silent.began_s) <= TOGETHER_S for time_s in (one.began_s, one.returned_s))
+    ]
     effects = [one for cause in EFFECTS for one in together if one.concern.cause == cause]
     unheard = {("agent_unheard", one.concern.who) for one in effects if one.concern.cause == "chain_broken"}
     return effects + [one for one in since if (one.concern.cause, one.concern.who) in unheard]

@@ -43,8 +43,9 @@ class PublishedDrawing:
         self._told: dict[str, tuple[float, EstimateReport]] = {}
         """Person → the latest estimate that is drawn, with its time."""
         self._words = dict.fromkeys(self._labels, "Nothing is known yet.")
-        self._chain = -math.inf, 0
-        """The time and the epoch of the latest chain that is drawn."""
+        self._chain = -math.inf, (0, False)
+        """The time and the rank of the latest chain that is drawn: its epoch, and whether the base station led."""
+        self._base = mission.base_station.name
 
     def style(self) -> None:
         """Set the style of the drawings, once."""
@@ -83,10 +84,11 @@ class PublishedDrawing:
 
     def chain(self, time_s: float, report: ChainReport) -> None:
         """Draw whether each person is in contact. Remove the region of a person who is outside."""
-        if time_s < self._chain[0] + RIVALS_S and report.epoch < self._chain[1]:
+        rank = report.epoch, report.leader == self._base
+        if time_s < self._chain[0] + RIVALS_S and rank < self._chain[1]:
             return
         self._age_chain(time_s)
-        self._chain = time_s, report.epoch
+        self._chain = time_s, rank
         self._file.set_time(round(time_s * 1e9))
         outside = {one.agent for one in report.persons if one.state == "outside"}
         for person, label in self._labels.items():

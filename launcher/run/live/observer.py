@@ -177,9 +177,10 @@ class TeamView:
 
     def __post_init__(self) -> None:
         self._known = {entry.name: _Known() for entry in self.mission.roster}
+        self._contact.base = base = self.mission.base_station.name
         self._persons = {
             name: PersonView(
-                name, traits.speed_m_s, announces=traits.announces, building=self.building,
+                name, traits.speed_m_s, base=base, announces=traits.announces, building=self.building,
                 hears_device=not self.mission.is_relayed,
             )
             for name, traits in self.mission.person_traits.items()

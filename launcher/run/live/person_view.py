@@ -57,7 +57,9 @@ class PersonStatus:
 class ContactView:
     """Follows the reports of the chain: of the whole team, or of one person."""
 
-    def __init__(self) -> None:
+    def __init__(self, base: str | None = None) -> None:
+        self.base = base
+        """Name of the base station, if it is known."""
         self.chain: tuple[ChainReport, float] | None = None
         """The latest report, and when it was heard."""
         self._contact: Contact | None = None
@@ -76,9 +78,13 @@ class ContactView:
             self._contact = Contact(chain.holds, max(said_s, before.since_s))
 
     def _is_second_voice(self, chain: ChainReport, now_s: float) -> bool:
-        """Whether a report comes from a side without the leader, which is heard too. News of a break always counts."""
+        """Whether a report comes from a side without the leader, which is heard too.
+
+        News of a break counts, because the leader may be beyond the gap. A base station that leads never is.
+        """
+        leader = self.speaking_leader(now_s)
         is_news = self.chain is not None and bool(self.chain[0].holds) and not chain.holds
-        return chain.leader is None and self.speaking_leader(now_s) is not None and not is_news
+        return chain.leader is None and leader is not None and (leader == self.base or not is_news)
 
     def speaking_leader(self, now_s: float) -> str | None:
         """The leader whose report is the latest, unless its next one is overdue."""
@@ -104,6 +110,7 @@ class PersonView:
     Args:
         name: of the person.
         speed_m_s: their greatest speed.
+        base: name of the base station.
         announces: whether they announce their position, which makes the estimate needless.
         building: None on a single floor.
         hears_device: as for :class:`~launcher.run.live.contact_doubts.ContactDoubts`.
@@ -114,6 +121,7 @@ class PersonView:
         name: str,
         speed_m_s: float,
         *,
+        base: str,
         announces: bool,
         building: Building | None = None,
         hears_device: bool = False,
@@ -122,7 +130,7 @@ class PersonView:
         self.doubts = ContactDoubts(name, hears_device=hears_device)
         self._building = building
         self._name, self._speed_m_s, self._announces = name, speed_m_s, announces
-        self._contact = ContactView()
+        self._contact = ContactView(base)
         self._estimate: tuple[EstimateReport, float] | None = None
 
     def hear(self, report: ChainReport | EstimateReport, now_s: float) -> None:

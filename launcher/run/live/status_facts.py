@@ -8,6 +8,7 @@ from typing import Final
 
 from agents.gap_words import describe_closing
 from agents.mission import Mission
+from agents.situation.concerns import UNPROVEN_S
 from agents.situation.open_calls import alarm_of
 from agents.situation.whereabouts import tell_where
 from agents.wording import describe_place, list_robots, space_of
@@ -15,6 +16,8 @@ from launcher.run.live.observer import PeerStatus, Status
 from launcher.run.live.person_view import STATES, Contact, PersonStatus
 from launcher.wording import counted, in_prose, is_named
 from planning.environment.named_rooms import Room, room_at
+from protocol.messages import Alarm
+from protocol.relaying.reception import HOLDS_S
 
 MOVED_M: Final = 10.0
 """Outside the named rooms, a position is news when it enters another square of this side."""
@@ -70,7 +73,7 @@ def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[R
     if status.relief is not None:
         duties = tuple(robot.duty for robot in status.relief.robots)
         facts.append(Fact(("batteries", None), "Batteries", status.relief.text, duties))
-    return facts + _troubles(status, rooms)
+    return facts + _troubles(status, now_s, rooms)
 
 
 def _tell_contact(contact: Contact | None) -> tuple[str, str]:
@@ -136,19 +139,26 @@ def _leads(status: Status, mission: Mission) -> str:
     return f"no leader ({len(there)} of {len(voters.voters)} voters up; it takes {voters.describe_votes_needed()})"
 
 
-def _troubles(status: Status, rooms: Sequence[Room]) -> list[Fact]:
+def _troubles(status: Status, now_s: float, rooms: Sequence[Room]) -> list[Fact]:
     """What needs attention. An alarm comes some seconds after the first signs, and then adds its remedy to them."""
     found = {subject: Fact(subject, "Attention", text, style="yellow") for subject, text in _first_signs(status, rooms)}
     contacts = {person.name: person.contact for person in status.crew}
     for alarm in status.alarms:
         contact = contacts.get(alarm.who or "", status.contact)
         holds, subject = contact and contact.holds, (alarm.cause, alarm.who)
-        is_outdated = holds is not False if alarm.cause == "chain_broken" else alarm.cause == "out_of_reach" and holds
+        is_outdated = alarm.cause == "out_of_reach" and holds
+        if alarm.cause == "chain_broken":
+            is_outdated = contact is None or holds is not False or _is_of_earlier_break(alarm, now_s - contact.since_s)
         if not (alarm.abated or alarm.follows_from or is_outdated or alarm.cause == "mayday"):
             fact = found.get(subject) or Fact(subject, "Attention", alarm.text, style="yellow")
             has_effects = alarm.cause == "robot_silent" and any(one.follows_from == alarm.who for one in status.alarms)
             found[subject] = replace(fact, text=alarm.text if has_effects else fact.text, remedy=alarm.remedy)
     return list(found.values())
+
+
+def _is_of_earlier_break(alarm: Alarm, broken_s: float) -> bool:
+    """Whether a new break has only revived an alarm. The team needs a moment to find the cause of this one too."""
+    return broken_s < UNPROVEN_S - HOLDS_S < alarm.since_s
 
 
 def _first_signs(status: Status, rooms: Sequence[Room]) -> Iterator[tuple[tuple[str, str | None], str]]:

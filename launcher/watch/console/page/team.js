@@ -167,10 +167,7 @@ export class Team {
     } else if (body.kind === "deployment") {
       if (!this.#deployment || isLater(body, this.#deployment)) this.#deployment = body;
     } else if (body.kind === "chain") {
-      const isNews = this.#chain?.body.holds && !body.holds;
-      if (this.#speaks(body, this.#chain) && (isNews || !this.#isSecondVoice(sender, body))) {
-        this.#chain = { body, time_s, sender };
-      }
+      if (this.#speaks(body, this.#chain)) this.#hearChain(sender, body, time_s);
     } else if (body.kind === "estimate") {
       const news = this.#persons.get(body.agent);
       const counts = news && this.#speaks(body, news.estimate) && !this.#isSecondVoice(sender, body);
@@ -186,6 +183,21 @@ export class Team {
     } else if (body.kind === "alarm") {
       const counts = this.#speaks(body, this.#alarms) && !this.#isSecondVoice(sender, body);
       if (counts) this.#alarms = { body, time_s };
+    }
+  }
+
+  /**
+   * A second voice never deposes the leader. Its news of a break counts if the leader may be beyond the gap.
+   * @param {string} sender
+   * @param {Chain} body
+   * @param {number} time_s
+   */
+  #hearChain(sender, body, time_s) {
+    const last = this.#chain;
+    if (!last || !this.#isSecondVoice(sender, body)) {
+      this.#chain = { body, time_s, sender };
+    } else if (last.body.holds && !body.holds && this.#peers.get(last.sender)?.role !== "base_station") {
+      this.#chain = { ...last, body: { ...body, leader: last.body.leader, acting: null } };
     }
   }
 

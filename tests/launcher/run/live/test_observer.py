@@ -11,6 +11,7 @@ from rich.table import Table
 
 from agents.mission import Mission
 from agents.situation.advice.advice_words import INTERRUPTED
+from agents.situation.alarm_book import AlarmBook, Concern
 from launcher.run.live.observer import REPORT_LASTS_S, SILENT_AFTER_S, UNLINKED_S, TeamView
 from launcher.run.live.status import shown
 from launcher.terminal import print_table
@@ -283,6 +284,33 @@ def test_a_pipe_tells_of_a_dead_relay_once_and_does_not_call_its_effects_over(vi
             view.handle(said("base", report, sequence=step), step)
             show(view.status(step), step)
     assert [line.split("Attention  ")[1] for line in pipe.getvalue().splitlines()[4:]] == ["split", "dead"]
+
+
+@pytest.mark.parametrize("dies", [True, False])
+def test_a_break_just_after_another_is_one_alarm_that_names_its_own_cause(view, mission, dies) -> None:
+    """The chain is broken until 3 s, and again from 4.5 s. A relay that has died is missed a second later."""
+    book, dead = AlarmBook(), Concern("robot_silent", "lost contact", "", "robot1")
+    with shown(mission, Console(file=(pipe := io.StringIO()))) as show:
+        for step in range(20):
+            now_s = 0.5 * step
+            holds, since_s = 3.0 <= now_s < 4.5, min(now_s - at_s for at_s in (0.0, 3.0, 4.5) if at_s <= now_s)
+            broken = Concern("chain_broken", "first" if now_s < 3.0 else "second", "", patience_s=1.35)
+            book.note([broken] * (not holds) + [dead] * (dies and now_s >= 5.5), now_s)
+            bodies = state((1.0, 1.0)), chain(holds, since_s), AlarmReport(epoch=1, alarms=book.lasting(now_s))
+            for number, body in enumerate(bodies):
+                view.handle(said("base", body, sequence=3 * step + number), now_s)
+            show(view.status(now_s), now_s)
+    told = [line.split("Attention  ")[1] for line in pipe.getvalue().splitlines() if "Attention" in line]
+    cause = "robot1 has failed or is out of range; the chain to the person is broken" if dies else "second"
+    assert told == ["first", "no longer reported: first", cause]
+
+
+def test_a_robot_that_is_cut_off_does_not_overrule_a_base_station_that_leads(view) -> None:
+    view.handle(said("base", structs.replace(chain(True, 1.0), leader="base")), 1.0)
+    for step, (now_s, holds) in enumerate([(1.2, True), (1.9, False)]):  # by then, the leader's report is overdue
+        view.handle(said("robot1", structs.replace(chain(False, now_s - 1.2), acting="robot1"), step), now_s)
+        status = view.status(now_s)
+        assert status.contact.holds is status.persons[0].contact.holds is holds
 
 
 def test_a_pipe_gets_all_cells_of_a_wide_table() -> None:

@@ -276,6 +276,27 @@ def test_distances_on_the_page_promise_no_more_than_is_known(page: Page, tmp_pat
         assert page.evaluate(REPORTS) == ["14 m", "17 m", "2.1 m"]
 
 
+TWO_VOICES = """async (leader) => {
+    const { Team } = await import(new URL("team.js", document.baseURI).href);
+    const roster = [{ name: "base", role: "base_station" }, { name: "near" }, { name: "far" }];
+    const team = new Team({ roster, routers: {}, crew: {} });
+    team.contacts.at = () => ({ team: { holds: true, since_s: 0 } });
+    return [[1, leader], [1.2, "far"], [1.5, leader], [1.7, "far"], [2.4, "far"]].map(([time_s, sender]) => {
+        const own = sender === leader ? { leader, holds: true } : { leader: null, acting: sender, holds: false };
+        team.take({ time_s, messages: [{ sender, body: { kind: "chain", epoch: 1, links: [], ...own } }] });
+        return team.moment().chain.acting ?? team.moment().chain.leader;
+    });
+}"""
+
+
+@pytest.mark.long
+def test_the_leader_stays_while_it_is_heard_beside_a_robot_that_is_cut_off(page: Page, tmp_path: Path) -> None:
+    with serving(Broken(), tmp_path / "address") as door:
+        page.goto(door.address)
+        for leader in "base", "near":
+            assert page.evaluate(TWO_VOICES, leader) == [leader] * 4 + ["far"]
+
+
 CROWD = """async () => {
     const { placeSigns } = await import(new URL("map/apart.js", document.baseURI).href);
     const peers = new Map([["base", { name: "base", role: "base_station" }]]);
