@@ -260,11 +260,17 @@ class RerunRecorder:
             colour = TRUE_WALL if self._plan is None or has_plan(self._plan) else faded(TRUE_WALL, 0x10)
             self._static("world/map/true_walls", self._file.space.lines(rings, colors=colour, radii=-1.0, order=-6.0))
 
-    def begin_account(self, mission: Mission) -> tuple[AccountDrawing, PublishedDrawing]:
-        """The drawings with which the review finishes the recording. It calls this once, after :meth:`know`."""
+    def begin_account(
+        self, mission: Mission, floor: Environment | None = None
+    ) -> tuple[AccountDrawing, PublishedDrawing]:
+        """The drawings with which the review finishes the recording. It calls this once, after :meth:`know`.
+
+        Names are laid out for the plan, or for the true ``floor`` if the team has no plan.
+        """
         published = PublishedDrawing(self._file, mission)
         published.style()
-        return AccountDrawing(self._file, mission), published
+        shown = self._plan if self._plan is not None and has_plan(self._plan) else floor
+        return AccountDrawing(self._file, mission, shown), published
 
     def record(self, time_s: float, peer: str, record: AnyRecord) -> None:
         """Write a record and draw it."""
@@ -413,14 +419,14 @@ class RerunRecorder:
         self._static(f"{home}/trail", space.lines(colors=faded(colour, 0x70), radii=-1.0))
         self._static(f"{home}/path", space.lines(colors=colour, radii=-0.5))
         self._static(f"{home}/target", space.discs(colors=faded(colour, 0xA0), line_radii=-0.5))
-        self._static(f"{home}/body", space.points(show_labels=True, order=30.0), space.arrows(radii=-1.0))
+        self._static(f"{home}/body", space.points(order=30.0), space.arrows(radii=-1.0))
         if has_footprint := peer in self._footprints:
             self._static(f"{home}/footprint", space.lines(colors=colour, radii=-0.75))
         # What is static could neither change with the peer's condition, nor leave with a person.
         label = self._label(peer) if track.role == "tracked_agent" else peer
         self._log(
             f"{home}/body",
-            space.points(colors=colour, radii=-4.0, labels=label),
+            space.points(colors=colour, radii=-4.0, labels=label, show_labels=True),
             space.discs([track.radius_m], colors=faded(colour, 0x30) if has_footprint else colour, line_radii=-0.75),
             space.arrows(colors=colour),
         )

@@ -2,23 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+import math
+from collections.abc import Iterable, Mapping, Sequence
 from textwrap import wrap
 from typing import Final, Literal, NamedTuple, TypeAlias
 
+import numpy as np
 import rerun as rr
 
 from agents.mission import Mission
+from agents.peer.recording.name_layout import NameLayout
 from agents.peer.recording.recorder_columns import as_markdown
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import CHAIN, EVENTS, LIMIT, TASK, TEAM, VERDICT
+from agents.peer.recording.recorder_map import MOST_LABELS
 from agents.peer.recording.recorder_style import CUT_OFF, DOWN, IN_SIGHT, LEVELS, MAYDAY, colours_of, style_lane
+from agents.peer.recording.storey_marks import frame_bounds
+from planning.environment import Environment
+from planning.environment.room_labels import find_spaces
 from protocol.messages import Point
 
 Condition: TypeAlias = Literal["linked", "cut off", "down"]
 """Whether links truly join a peer to the base station; ``down``: its process records nothing."""
 
 CONDITIONS: Final = {"linked": IN_SIGHT, "cut off": CUT_OFF, "down": DOWN}
+
+NAMES: Final = "world/names"
 
 LINE_LENGTH: Final = 185
 """The viewer shows one line of each row, and cuts it at the edge of its view."""
@@ -34,18 +43,30 @@ class MissionEvent(NamedTuple):
     """One or more lines."""
 
 
+class _Name(NamedTuple):
+    position: Point
+    text: str
+    colour: int
+
+
 class AccountDrawing:
     """Draws the account of a mission. Times are mission time in seconds, and positions are points of the plane.
 
     Args:
         file: of the recording.
         mission: has the peers.
+        floor: the map that is drawn; None: unknown, so names stay at their dots.
     """
 
-    def __init__(self, file: RecordingFile, mission: Mission) -> None:
+    def __init__(self, file: RecordingFile, mission: Mission, floor: Environment | None) -> None:
         self._file, self._mission, self._colours = file, mission, colours_of(mission)
         self._chains: Sequence[Sequence[Point]] = ()
-        self._maydays = 0
+        self._layout = None if floor is None else _lay_out_names(floor)
+        self._maydays: list[tuple[float, float, _Name]] = []
+        """When each call began and ended, and its name."""
+        self._looks: dict[str, tuple[str, int]] = {}
+        """Peer → the text and the colour of its name."""
+        self._names: list[_Name] = []
 
     def verdict(self, lines: Iterable[tuple[str, str]]) -> None:
         """Write the verdict: headings with their texts."""
@@ -62,11 +83,15 @@ class AccountDrawing:
 
     def mayday(self, at_s: float, until_s: float | None, position: Point, room: str) -> None:
         """Mark the true position of a call for help with the name of its room, until it has ended."""
-        file, entity = self._file, f"world/maydays/{self._maydays}"
-        self._maydays += 1
+        file, entity = self._file, f"world/maydays/{len(self._maydays)}"
+        name = _Name(position, f"MAYDAY {room}", MAYDAY)
+        self._maydays.append((at_s, math.inf if until_s is None else until_s, name))
         file.set_time(round(at_s * 1e9))
-        place, label = file.space.point(position), f"\n\nMAYDAY {room}"  # below the names of the peers there
-        file.log(entity, file.space.points([place], colors=MAYDAY, radii=-8.0, labels=label, order=26.0))
+        places = [file.space.point(position)]
+        file.log(
+            entity,
+            file.space.points(places, colors=MAYDAY, radii=-8.0, labels=name.text, show_labels=False, order=26.0),
+        )
         if until_s is not None:
             file.set_time(round(until_s * 1e9))
             file.log(entity, rr.Clear(recursive=False))
@@ -78,19 +103,36 @@ class AccountDrawing:
             self._file.gather(round(time_s * 1e9), CHAIN, space.line_columns, space.ways(chains))
             self._file.flush(now=False)
 
+    def names(self, time_s: float, positions: Mapping[str, Point]) -> None:
+        """Write the names of the open maydays, and of peers that have a condition. A line joins each to its dot."""
+        names = [name for from_s, until_s, name in self._maydays if from_s <= time_s < until_s]
+        names += (_Name(position, *self._looks[peer]) for peer, position in positions.items())
+        if names == self._names:
+            return
+        file, space, now_ns = self._file, self._file.space, round(time_s * 1e9)
+        texts, colours = [name.text for name in names], np.array([name.colour for name in names], dtype=np.uint32)
+        if texts != [name.text for name in self._names]:
+            file.set_time(now_ns)
+            file.log(NAMES, space.points(labels=texts, colors=colours, radii=0.0, show_labels=True))
+            file.log(f"{NAMES}/lines", space.lines(colors=colours, radii=-0.3))
+        self._names, dots = names, [space.point(name.position) for name in names]
+        places = dots if self._layout is None else self._layout.place(list(zip(dots, texts, strict=True)))
+        file.gather(now_ns, NAMES, space.point_columns, places)
+        file.gather(now_ns, f"{NAMES}/lines", space.line_columns, list(zip(dots, places, strict=True)))
+
     def condition(self, time_s: float, peer: str, condition: Condition) -> None:
         """Give a peer's dot and name the look of its new condition. A peer that is down wants nothing any more."""
         file, mission, home = self._file, self._mission, f"world/peers/{peer}"
         file.set_time(round(time_s * 1e9))
         is_person = peer in mission.person_traits
         label = "person" if is_person and not mission.crew else peer
-        if condition == "linked":
-            look = file.space.points(colors=self._colours[peer], radii=-4.0, labels=label)
-        elif condition == "cut off" and is_person:
-            look = file.space.points(colors=self._colours[peer], radii=-4.0, labels=f"{label} (no contact)")
-        else:
-            look = file.space.points(colors=CONDITIONS[condition], radii=-6.0, labels=f"{label} ({condition})")
-        file.log(f"{home}/body", look)
+        colour, radius = self._colours[peer], -4.0
+        if condition == "cut off" and is_person:
+            label += " (no contact)"
+        elif condition != "linked":
+            label, colour, radius = f"{label} ({condition})", CONDITIONS[condition], -6.0
+        self._looks[peer] = label, colour
+        file.log(f"{home}/body", file.space.points(colors=colour, radii=radius, labels=label, show_labels=False))
         if not is_person:
             style_lane(file, f"{TEAM}/{peer}", CONDITIONS)
             file.enter(f"{TEAM}/{peer}", condition)
@@ -100,3 +142,10 @@ class AccountDrawing:
             steers = mission.motion == "steering" and mission.entry(peer).role == "robot"
             for lane in ("mode", LIMIT, TASK) if steers else ("mode",):
                 file.log(f"{lane}/{peer}", rr.StateChange(state="down"))
+
+
+def _lay_out_names(floor: Environment) -> NameLayout:
+    if (building := floor.building) is not None:
+        return NameLayout(frame_bounds(floor, building), [storey.elevation_m for storey in building.storeys], ())
+    rooms = [(space.position, space.name) for space in find_spaces(floor.rooms, floor.polygon)]
+    return NameLayout(floor.bounds, (), rooms if len(rooms) <= MOST_LABELS else ())

@@ -252,7 +252,12 @@ def _seen_from_above(bounds: Bounds) -> rrb.VisualBounds2D:
 
 
 def _seen_from_aside(bounds: Bounds, elevations_m: Sequence[float]) -> rrb.EyeControls3D:
-    """The initial eye: it faces the longer side of the building, from where all of it is in view."""
+    position, target = place_eye(bounds, elevations_m)
+    return rrb.EyeControls3D(kind="Orbital", position=position, look_target=target, eye_up=(0.0, 0.0, 1.0))
+
+
+def place_eye(bounds: Bounds, elevations_m: Sequence[float]) -> tuple[Sequence[float], Sequence[float]]:
+    """Position and target of the initial eye, metres. It faces the building's longer side, and sees all of it."""
     x_min, y_min, x_max, y_max = bounds
     short_m, long_m = sorted((x_max - x_min, y_max - y_min))
     low_m, high_m = min(elevations_m), max(elevations_m)
@@ -261,4 +266,4 @@ def _seen_from_aside(bounds: Bounds, elevations_m: Sequence[float]) -> rrb.EyeCo
     towards_rad = EYE_TURN_RAD - 0.5 * math.pi * (x_max - x_min >= y_max - y_min)
     level_m, up_m = away_m * math.cos(EYE_RAD), away_m * math.sin(EYE_RAD)
     position = x + level_m * math.cos(towards_rad), y + level_m * math.sin(towards_rad), z + up_m
-    return rrb.EyeControls3D(kind="Orbital", position=position, look_target=(x, y, z), eye_up=(0.0, 0.0, 1.0))
+    return position, (x, y, z)

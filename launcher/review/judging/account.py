@@ -38,7 +38,7 @@ def record_account(
     """Add the account of a measured mission to a recorder that knows the mission and its map."""
     record_verdicts(trace, environment, recorder)
     record_hops(trace, recorder)
-    account, published = recorder.begin_account(mission)
+    account, published = recorder.begin_account(mission, environment)
     account.verdict(tell_verdict({mission.seed: metrics}))
     for event in list_events(trace, environment, metrics):
         account.event(event)
@@ -54,6 +54,7 @@ def record_account(
             if shown.get(peer) != condition:
                 account.condition(time_s, peer, condition)
         shown = conditions
+        account.names(time_s, {one.peer: one.position_at(time_s) for one in trace.trails if one.peer in conditions})
 
     for time_s, report in heapq.merge(trace.chains, trace.told_estimates, key=lambda told: told[0]):
         if isinstance(report, ChainReport):

@@ -124,3 +124,14 @@ def test_upstairs_by_radio_the_person_is_linked_but_not_visible_and_the_publishe
     ((at_s, call),) = events(file, "mayday")
     assert at_s == 4.2 and "In truth, the person was in Attic, at (10.0, 6.0) m on storey first." in call
     assert np.allclose(rows(file, "/world/maydays/0", "Points3D:positions")[0][1], [(10.0, 6.0, 3.3)])
+
+
+def test_the_names_of_a_crowd_and_of_its_mayday_stand_a_line_apart(tmp_path):
+    records = [*walks(base=BASE, agent=BEND, robot1=BEND), *walks(3.0, robot2=BEND)]
+    records.append((4.2, "agent", MaydaySent(sender="agent", text="My leg")))
+    file, _ = finish(tmp_path, make_mission(BASE, BEND, [BEND, BEND]), CORNER, records)
+    labels, places = (rows(file, "/world/names", f"Points2D:{one}")[-1][1] for one in ("labels", "positions"))
+    crowd = {label.strip(): y for label, (x, y) in zip(labels, places, strict=True) if x == BEND[0]}
+    assert crowd.keys() == {"MAYDAY", "person", "robot1", "robot2 (down)"}
+    assert min(np.diff(sorted(crowd.values()))) > 0.4, "20 pixels, where 10 m fill 500"
+    assert rows(file, "/world/peers/robot1/body", "Points2D:show_labels")[-1][1] == [False]

@@ -51,6 +51,19 @@ export function drawRoomNames(context, spaces, view, colours) {
   return taken.map(([x, y, w, h]) => [x - w, y - h, x + w, y + h]);
 }
 
+/**
+ * Fades what has been drawn over the names, so that lines seem to pass behind them.
+ * @param {CanvasRenderingContext2D} context of the canvas above the floor
+ * @param {Box[]} names
+ */
+export function uncoverNames(context, names) {
+  context.save();
+  context.globalCompositeOperation = "destination-out";
+  context.fillStyle = "rgb(0 0 0 / 85%)";
+  for (const [left, top, right, bottom] of names) context.fillRect(left, top, right - left, bottom - top);
+  context.restore();
+}
+
 /** A name in two lines, broken at the space that is nearest to its middle. @param {string} name */
 function halves(name) {
   const off = (/** @type {number} */ index) => Math.abs(2 * index - name.length);

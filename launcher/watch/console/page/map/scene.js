@@ -16,6 +16,7 @@ import { drawGround, drawIntention } from "./intentions.js";
 import { drawLabels } from "./labels.js";
 import { drawBase, drawCharge, drawLink, drawPerson, drawRobot, drawRouter, drawTarget, drawTether } from "./marks.js";
 import { hatching } from "./palette.js";
+import { uncoverNames } from "./room_names.js";
 
 /** @import {GapMark} from "./gap_marks.js" */
 /** @import {Box, Label} from "./labels.js" */
@@ -61,10 +62,6 @@ export function drawScene(context, view, colours, moment, extras) {
   const shown = (/** @type {Point | null} */ point) => (point && view.shows(point) ? view.toScreen(point) : null);
   const screen = (/** @type {string} */ name) => shown(position(name));
   const chosen = inside.find(({ name }) => name === extras.selected);
-  for (const person of inside) {
-    const share = person === chosen || !moment.isCrew ? 1 : chosen ? FADED : 0.6;
-    if (person.estimate) drawRegion(context, view, colours, person.estimate, share, isSpread(person));
-  }
   const spread = new Set(inside.filter(isSpread).map(({ name }) => name));
   const trails = extras.trails.map(({ name, points }) => ({
     name,
@@ -75,7 +72,15 @@ export function drawScene(context, view, colours, moment, extras) {
     drawWay(context, view, colours, peer, extras.place(peer.name));
     drawSteering(context, view, colours, peer, extras.place(peer.name));
   }
+  if (!moment.chain?.holds) uncoverNames(context, extras.roomNames); // a broken link matters more than a name
   const notes = drawChain(context, view, colours, moment, position, chosen);
+  if (moment.chain?.holds) uncoverNames(context, extras.roomNames);
+  context.globalCompositeOperation = "destination-over"; // regions lie below the lines, and stay whole
+  for (const person of inside) {
+    const share = person === chosen || !moment.isCrew ? 1 : chosen ? FADED : 0.6;
+    if (person.estimate) drawRegion(context, view, colours, person.estimate, share, isSpread(person));
+  }
+  context.globalCompositeOperation = "source-over";
   notes.unshift(...inside.flatMap((person) => (screen(person.name) ? [] : noteRegion(view, colours, person))));
   for (const [name, router] of moment.routers) {
     const at = shown(router);

@@ -1,0 +1,86 @@
+"""Finds places for the names on a recording's map, so that no name covers another or a dot. Pure.
+
+The viewer writes a label below its point, and never moves it aside. So a name gets a point of its own, some lines above
+or below its dot. The places suit the view with which a recording opens, in a window of 1600 by 900 pixels or more.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from itertools import count
+from typing import Final, TypeAlias
+
+import numpy as np
+
+from agents.peer.recording.drawn_space import Place
+from agents.peer.recording.recorder_layout import Bounds, place_eye
+
+VIEW_PX: Final = 900.0, 500.0
+"""Width and height of the map in such a window."""
+
+FIELD_RAD: Final = math.radians(55.0)
+"""The viewer's vertical field of view."""
+
+LINE_PX, LETTER_PX, DOT_PX = 24.0, 7.0, 4.0
+"""Height of a label, mean width of a letter, and radius of a dot."""
+
+Box: TypeAlias = tuple[float, float, float, float]
+"""Left, top, right and bottom, pixels."""
+
+
+class NameLayout:
+    """Places the names of one moment after another.
+
+    Args:
+        bounds: of the map, metres.
+        elevations_m: of the storeys; empty for a single floor, which is seen from above.
+        fixed: place and text of the labels that do not move.
+    """
+
+    def __init__(self, bounds: Bounds, elevations_m: Sequence[float], fixed: Iterable[tuple[Place, str]]) -> None:
+        self._pixel_m = max((bounds[2] - bounds[0]) / VIEW_PX[0], (bounds[3] - bounds[1]) / VIEW_PX[1])
+        self._eye, self._axes = np.zeros(2), np.array([(1.0, 0.0), (0.0, -1.0)])
+        """The axes point right and down on the screen, and in a building ahead."""
+        if elevations_m:
+            self._eye, target = np.array(place_eye(bounds, elevations_m))
+            ahead = target - self._eye
+            right = np.cross(ahead, (0.0, 0.0, 1.0))
+            self._axes = np.array([axis / np.linalg.norm(axis) for axis in (right, np.cross(ahead, right), ahead)])
+        self._fixed = [_box_below(*self._project(place)[:2], text) for place, text in fixed]
+        self._drops_px: dict[str, float] = {}
+
+    def place(self, names: Sequence[tuple[Place, str]]) -> list[Place]:
+        """The point for each name, given its dot and its text. The first names get the nearest places."""
+        seen = [self._project(dot) for dot, _ in names]
+        taken = [*self._fixed, *((x - DOT_PX, y - DOT_PX, x + DOT_PX, y + DOT_PX) for x, y, _ in seen)]
+        places = []
+        for (dot, text), (x, y, pixel_m) in zip(names, seen, strict=True):
+            drops_px = _list_drops_px(self._drops_px.get(text, DOT_PX))
+            drop_px = next(one for one in drops_px if _is_clear(_box_below(x, y + one, text), taken))
+            self._drops_px[text] = drop_px
+            taken.append(_box_below(x, y + drop_px, text))
+            places.append(tuple((dot + drop_px * pixel_m * self._axes[1]).tolist()))
+        return places
+
+    def _project(self, place: Place) -> tuple[float, float, float]:
+        """Where a place is on the screen in pixels, and the metres of a pixel there."""
+        right_m, down_m, *ahead_m = (self._axes @ (place - self._eye)).tolist()
+        pixel_m = 2.0 * ahead_m[0] * math.tan(0.5 * FIELD_RAD) / VIEW_PX[1] if ahead_m else self._pixel_m
+        return right_m / pixel_m, down_m / pixel_m, pixel_m
+
+
+def _list_drops_px(before_px: float) -> Iterable[float]:
+    """How far below its dot a name may begin, the best first. The last choice comes early, so names seldom jump."""
+    yield from (DOT_PX, before_px)
+    for away_px in count(DOT_PX, 0.5 * LINE_PX):
+        yield from (away_px, -away_px - LINE_PX)
+
+
+def _box_below(x: float, y: float, text: str) -> Box:
+    half_px = 0.5 * LETTER_PX * (len(text) + 2)
+    return x - half_px, y, x + half_px, y + LINE_PX
+
+
+def _is_clear(box: Box, taken: Iterable[Box]) -> bool:
+    return not any(box[0] < one[2] and one[0] < box[2] and box[1] < one[3] and one[1] < box[3] for one in taken)
