@@ -70,6 +70,7 @@ def find_doors(floor: Environment) -> Doors:
     sides_m = lengths_m[after]
     sides_m[after] = np.maximum(sides_m[after], lengths_m)
     ends = floor.is_reflex & floor.is_reflex[after] & (lengths_m <= np.minimum(THICKEST_M, sides_m / LEAST_WALL))
+    ends &= ~floor.space.are_on_steps(walls[:, 0])  # the wall between the two halves of a dog-leg ends likewise
     rows = []
     for wall in np.flatnonzero(ends).tolist():
         jamb, outward = walls[wall].mean(axis=0), along[wall, ::-1] * (-1.0, 1.0) / lengths_m[wall]

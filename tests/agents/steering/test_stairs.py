@@ -13,10 +13,12 @@ from agents.steering.ground_accounts import GroundNeed
 from agents.steering.ground_book import GroundBook
 from agents.steering.stairs import Stairs, is_in_the_way, localise, nearest_goal
 from planning.building import Building, Flight, Storey
-from planning.map_files.storeys.drawn_building import DrawnBuilding
+from planning.environment import Environment
+from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
 from planning.map_files.storeys.stacking import stack
 from planning.paths.geodesic import GeodesicMap
 from planning.plane import into_layer_of
+from planning.world.doorways import find_doors
 from protocol.election.roster import Roster
 from protocol.messages import Authority, GroundReport
 from tests.agents.steering.ground_model import overlap_m
@@ -126,6 +128,14 @@ def test_when_a_ranged_person_bars_a_straight_flight(region, heights_m, position
 
 
 DOG_LEG = replace(HOUSE, flights=(Flight(((8, 2), (8, 5.3), (6.6, 5.3), (6.6, 2)), 0, 1, 1.2, ((2.7, 5.3),)),))
+
+
+def test_the_bend_of_a_dog_leg_is_no_door():
+    hall = Environment([(0, 0), (10, 0), (10, 8), (0, 8)])
+    stairs = DrawnStairs(ends=((8.0, 2.0, "ground"), (6.9, 2.0, "first")), turns=((8.0, 4.5), (6.9, 4.5)), width_m=0.9)
+    storeys = DrawnStorey("ground", 0.0, hall), DrawnStorey("first", 3.5, hall)
+    floor = stack(DrawnBuilding("house", storeys, (stairs,), ()))
+    assert not floor.space.are_on_steps(find_doors(floor).middles).any()
 
 
 def test_silence_frees_the_first_steps_of_a_flight_that_turns_since_they_are_in_sight():
