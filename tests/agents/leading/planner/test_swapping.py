@@ -9,6 +9,7 @@ import pytest
 from agents.leading.planner.unblocking import hand_over_posts, swap_posts
 from agents.policies.fleet import RobotKind
 from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.placements.compiled_map import CompiledMap
@@ -24,7 +25,8 @@ class Overtake:
         pass
 
     def plan(self, situation):
-        return Posts(relays={"robot1": (6.0, 0.75), "robot2": (11.0, 0.75)})
+        posts = {"robot1": (6.0, 0.75), "robot3": (8.5, 0.75), "robot2": (11.0, 0.75)}
+        return Posts(relays={name: post for name, post in posts.items() if name in situation.robots})
 """
 
 
@@ -69,19 +71,31 @@ def test_nobody_is_sent_past_a_dead_relay():
     assert goals_of((2, 15), blocked=dead) == [2]
 
 
-@pytest.mark.long
-def test_both_posts_are_taken_although_a_policy_keeps_sending_one_jackal_past_the_other(tmp_path):
+def play(tmp_path, starts_x, duration_s, faults=""):
+    """The x at which each Jackal ends, when the policy sends robot1 to 6 m and robot2 to 11 m."""
     (tmp_path / "floor.json").write_text(json.dumps({"outer": corridor(1.5), "holes": []}))
     (tmp_path / "overtake.py").write_text(POLICY)
-    (file := tmp_path / "corridor.toml").write_text("""
+    (file := tmp_path / "corridor.toml").write_text(f"""
 map = "floor.json"
-duration_s = 10
-base = { position = [0.6, 0.75] }
-agent = { start = [16.0, 0.75], behaviour = "script", goals = [[16.0, 0.75]], start_after_s = 60 }
-planning = { policy = "overtake:Overtake" }
-robots = { profile = "jackal", scanner = true, starts = [[6.0, 0.75], [2.0, 0.75]] }
-""")
+duration_s = {duration_s}
+base = {{ position = [0.6, 0.75] }}
+agent = {{ start = [16.0, 0.75], behaviour = "script", goals = [[16.0, 0.75]], start_after_s = 60 }}
+planning = {{ policy = "overtake:Overtake" }}
+robots = {{ profile = "jackal", scanner = true, starts = {[[x, 0.75] for x in starts_x]} }}
+{faults}""")
     ready = prepare(file, lambda _: None)
     trace = simulate(ready.mission, ready.environment, casting=ready.casting)
+    assert not measure(trace, ready.environment).failures
     ends = {one.peer: one.positions[-1, 0] for one in trace.trails}
-    assert (ends["robot1"], ends["robot2"]) == pytest.approx((11.0, 6.0), abs=0.3)
+    return [ends[f"robot{number}"] for number in range(1, 1 + len(starts_x))]
+
+
+@pytest.mark.long
+def test_both_posts_are_taken_although_a_policy_keeps_sending_one_jackal_past_the_other(tmp_path):
+    assert play(tmp_path, (6.0, 2.0), 10) == pytest.approx([11.0, 6.0], abs=0.3)
+
+
+@pytest.mark.long
+def test_each_jackal_takes_the_post_on_its_own_side_of_a_dead_relay(tmp_path):
+    dies = 'faults = [{ kind = "kill", who = "robot3", at_s = 1.0 }]'
+    assert play(tmp_path, (13.0, 2.0, 8.5), 10, dies) == pytest.approx([11.0, 6.0, 8.5], abs=0.3)
