@@ -26,7 +26,7 @@ from agents.steering.deference import defers
 from agents.steering.flank import find_flank
 from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import in_mouth_m
-from agents.steering.terms import PERSON, PROGRESS_MOMENTS, TERM_NAMES, Rollouts, add_up, price
+from agents.steering.terms import PERSON, PROGRESS_MOMENTS, TERM_NAMES, VERY_NEAR_M, Rollouts, add_up, price
 from planning.arrays import Floats
 from planning.guard import limits
 from planning.guard.body import Dynamics
@@ -95,6 +95,9 @@ RESTS_S: Final = 0.3
 
 SEARCH_S, ALERT_M = 0.25, 2.5
 """A robot follows its wish for so long without a new search, unless somebody is so near."""
+
+BEARINGS: Final = 4
+"""So many places of a hazard stand for all of them, from the leftmost to the rightmost."""
 
 _DUE: Final = None, -math.inf
 _FAR_STEPS: Final = round(LONG_CLAIM_S / STEP_S)
@@ -205,10 +208,11 @@ class Pilot:
         if self._is_hemmed_in:
             _end_refused(snapshot, tracks, commands, crashes)
         haste = max(haste, INSISTENCE if task.insists or bay else PURSUIT if _pursues(snapshot) else 1.0)
-        rollouts = Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste, turned_rad_s)
+        is_settled = goal == self._followed[0]
+        rollouts = Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste, turned_rad_s, is_settled)
         costs = price(rollouts, len(self._kept), OPTIONS)
         totals = add_up(costs.values())
-        totals[0] -= SETTLED if self._stays and goal == self._followed[0] else STEADY
+        totals[0] -= SETTLED if self._stays and is_settled else STEADY
         rows = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
         left_m = max(length(course.path) - float(enough_m[0]) - THERE_M * bool(task.escorts), 0.0)
         wished = dict.fromkeys(TERM_NAMES, 0.0) | {name: cost.item(rows[0]) for name, cost in costs.items()}
@@ -292,6 +296,8 @@ class Pilot:
     def _roll_out(self, snapshot: Snapshot, course: Course, aims: Floats) -> tuple[Floats, Floats, Floats]:
         body, state, scene, dynamics = self.body, snapshot.state, snapshot.scene, _dynamics(snapshot, self.body)
         persons = np.array([one.likely for one in (*snapshot.forecasts.values(), *snapshot.passers_by)])
+        if snapshot.clearing is not None:
+            persons = _list_nearest_hazards(snapshot, body)
         room = room_of(body, is_at_door=True) if scene.door_slack_m else course.room
         return roll_out(
             state,
@@ -335,6 +341,22 @@ def _end_refused(snapshot: Snapshot, tracks: Floats, commands: Floats, crashes: 
         permitted &= True if permit.speeds is None else permit.speeds
     is_refused = ~permitted.reshape(-1, len(commands), SPEEDS).all(axis=0).any(axis=1)
     tracks[is_refused], crashes[is_refused] = tracks[0, 0], (STANDS_M_S, 0.0)
+
+
+def _list_nearest_hazards(snapshot: Snapshot, body: SteeredBody) -> Floats:
+    """The places that the guard makes a robot drive away from, as the persons (p, STEPS, 8) of its rollouts.
+
+    With a person close behind in a bend, only a few headings lead away. A forecast is too coarse to show which.
+    """
+    scene, rows = snapshot.scene, []
+    for one in (*scene.persons, *(() if scene.scan is None else scene.scan.passers_by)):
+        arms = (one.places - snapshot.position) @ (1.0, 1.0j)
+        if not one.creep_m_s and len(near := np.flatnonzero(np.abs(arms) < VERY_NEAR_M)):
+            near = near[np.angle(arms[near] * arms[near].mean().conjugate()).argsort()]
+            near = np.unique(near[np.linspace(0, len(near) - 1, BEARINGS).astype(int)])
+            unaware_s = body.unaware_s + one.age_s
+            rows += [(*one.places[row], 0.0, 0.0, one.touch_m[row], unaware_s, one.top_m_s, 0.0) for row in near]
+    return np.repeat(np.reshape(rows, (-1, 1, 8)), STEPS, axis=1)
 
 
 def _dynamics(snapshot: Snapshot, body: SteeredBody) -> Dynamics:

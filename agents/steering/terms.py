@@ -13,6 +13,7 @@ import numpy as np
 
 from agents.scene.body import SteeredBody
 from agents.steering.course import Course
+from agents.steering.door_yielding import STOPS_M
 from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
 from agents.tracking.expectation import is_expected_at
 from planning.arrays import Floats, Ints
@@ -34,7 +35,7 @@ from planning.steering.costs import (
 )
 from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S
 from planning.steering.routes import Room
-from planning.world.doorways import is_in_door
+from planning.world.doorways import PASSES_M, is_in_door
 
 PROGRESS_S: Final = 2.25
 """The cost of each second that the robot still has to drive."""
@@ -85,6 +86,10 @@ AT_DOOR_M: Final = 2.5
 LEAVES, LEAVES_STEPS = 0.3, 10
 """A person who is so near to a door may want to pass, unless they leave the robot at this share of their speed during
 so many steps."""
+
+CAUGHT, LEAVES_DOOR_S = 20.0, 1.4
+"""The cost of each metre that a robot could not back out of a door. It needs this time to notice that the person has
+turned round, and to get from the door's middle out of its mouth."""
 
 VERY_NEAR_M, SETS_OFF_STEPS, REFUSED = 0.7, 2, 1.0
 """The cost of not driving away, within so many steps, from a place so near where somebody may be."""
@@ -139,6 +144,8 @@ class Rollouts(NamedTuple):
     """The factor of the cost of progress; above 1 for a robot that insists, or has long been held back."""
     turned_rad_s: float
     """The greatest rate of the robot's last turn, which fades with time; above 0 to the left."""
+    is_settled: bool = False
+    """Whether the robot escorts somebody who has stayed at one place for some seconds."""
 
 
 def progress(rollouts: Rollouts) -> Floats:
@@ -235,9 +242,11 @@ def near_person(rollouts: Rollouts) -> Floats | None:
     A robot that clears a flight keeps to its middle. Beside the person, it could no longer drive away from them.
     """
     snapshot = rollouts.snapshot
-    if snapshot.clearing is not None and snapshot.floor.possible.space.is_on_stairs(snapshot.position):
-        return None
-    return _price_nearness(rollouts, snapshot.forecasts.values(), PERSON)
+    return None if _is_leaving_flight(snapshot) else _price_nearness(rollouts, snapshot.forecasts.values(), PERSON)
+
+
+def _is_leaving_flight(snapshot: Snapshot) -> bool:
+    return snapshot.clearing is not None and snapshot.floor.possible.space.is_on_stairs(snapshot.position)
 
 
 def in_doorway(rollouts: Rollouts) -> Floats | None:
@@ -275,6 +284,36 @@ def parked_in_door(rollouts: Rollouts) -> Floats | None:
     return DOORWAY * measure_depths(rollouts.tracks, doors.mouths(rollouts.body.radius_m)[rows], STAYS_MOMENT)
 
 
+def caught_in_door(rollouts: Rollouts) -> Floats | None:
+    """For an escort that is blind behind: driving too far into a door to back out, while the person can stop it.
+
+    So it follows through only when they are so far ahead that it gets out, even if they turn round at once. It does not
+    wait for a person who turns aside behind the door, because it would lose sight of them.
+    """
+    snapshot, body, doors = rollouts.snapshot, rollouts.body, rollouts.snapshot.floor.doors
+    forecast = snapshot.forecasts.get(snapshot.task.escorts or "")
+    if not body.backs_m_s or forecast is None or forecast.is_lost or rollouts.is_settled or snapshot.yielding:
+        return None
+    away_m = np.hypot(*(doors.middles - snapshot.position).T)
+    if (
+        away_m.min(initial=math.inf) > AT_DOOR_M
+        or doors.widths_m[row := away_m.argmin()] > 2.0 * body.radius_m + PASSES_M
+    ):
+        return None
+    middle, axis = complex(*doors.middles[row]), 1.0j * complex(*doors.across[row])
+    axis *= math.copysign(1.0, ((complex(*forecast.likely[0, :2]) - middle) / axis).real)
+    person, mouth_m = (forecast.likely[:, :2] @ (1.0, 1.0j) - middle) / axis, doors.mouths(body.radius_m).item(row, 4)
+    x, y, headings_rad, speeds_m_s, _ = np.moveaxis(rollouts.tracks[:, :-1], 2, 0)
+    brakes_m = speeds_m_s * (body.period_s + 0.5 * np.abs(speeds_m_s) / body.dynamics.brake_m_s2)
+    stops_m = ((x + 1.0j * y + brakes_m * np.exp(1.0j * headings_rad) - middle) / axis).real
+    if stops_m[0, 0] > 0.5 * mouth_m or abs(person[0].imag) > person[0].real:
+        return None
+    may_return = np.abs(person) < mouth_m + STOPS_M + LEAVES_DOOR_S * forecast.likely.item(0, 6)
+    return np.asarray(
+        rollouts.haste * CAUGHT * (np.maximum(stops_m - (BACKS_M - mouth_m), 0.0) * may_return).max(axis=1)
+    )
+
+
 def behind_door(rollouts: Rollouts) -> Floats | None:
     """Closing up to a teammate that is slow in a door near a person. That teammate may have to back out."""
     snapshot, body = rollouts.snapshot, rollouts.body
@@ -297,12 +336,12 @@ def _leads_through(rollouts: Rollouts, middle: Floats, width_m: float) -> bool:
 
 
 def past_person(rollouts: Rollouts) -> Floats | None:
-    """For a robot on its way to a bay: setting off in a direction that does not lead away from somebody very near.
+    """For a robot that clears a door: setting off in a direction that does not lead away from somebody very near.
 
     The guard would refuse that. So the robot turns on the spot first.
     """
     snapshot, scene = rollouts.snapshot, rollouts.snapshot.scene
-    if snapshot.clearing is None and (snapshot.yielding is None or snapshot.yielding.bay is None):
+    if snapshot.yielding is None or snapshot.yielding.bay is None:
         return None
     hazards = (*scene.persons, *(() if scene.scan is None else scene.scan.passers_by))
     arms = [one.places - snapshot.position for one in hazards if not one.creep_m_s]
@@ -341,7 +380,7 @@ def near_blind_corner(rollouts: Rollouts) -> Floats | None:
     So an escort takes it on a line from which it sees round it in time, and on which the guard need not slow it.
     """
     snapshot, costs = rollouts.snapshot, []
-    for one in snapshot.scene.persons:
+    for one in () if _is_leaving_flight(snapshot) else snapshot.scene.persons:
         if one.creep_m_s:
             # The outline of a set that has grown past the robot is no corner, and would bar its way like a wall.
             rows = np.isin(one.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
@@ -368,6 +407,7 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     near_person,
     in_doorway,
     parked_in_door,
+    caught_in_door,
     behind_door,
     past_person,
     near_passer_by,
@@ -391,10 +431,11 @@ def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]
     """The costs (c,) of all terms that apply, by name.
 
     Lines of sight are dear, so the costs of links come last. They are exact for the first ``exact`` rollouts and for
-    the ``cheapest`` of the others, and may be infinite for the rest.
+    the ``cheapest`` of the others, and may be infinite for the rest. A robot that clears a flight pays none, or it
+    would wait in a bend to keep sight of the person.
     """
     costs = {term.__name__: cost for term in TERMS if (cost := term(rollouts)) is not None}
-    if rollouts.snapshot.task.ignores_links:
+    if rollouts.snapshot.task.ignores_links or _is_leaving_flight(rollouts.snapshot):
         return costs
     so_far = add_up(costs.values())
     so_far[:exact] = -np.inf

@@ -7,6 +7,7 @@ import pytest
 import shapely
 
 from agents.situation.advice.advice_words import STEP_BACK
+from agents.steering import terms
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.review.trace.hold_ups import longest_hold_up_s
@@ -47,9 +48,9 @@ starts = [[3.6, 3.0], [2.2, 3.0]]
     return trace, {one.peer: np.interp(times_s, one.times_s, one.positions @ (1, 1j)) - DOOR for one in trace.trails}
 
 
-def meet_in_door(folder, **scene):
+def meet_in_door(folder, turns_x, **scene):
     """The first scene in which the person turns just when the first robot has to stop between the jambs."""
-    for far_x in (8.5, 8.25, 8.0, 8.75, 7.75, 9.0):
+    for far_x in turns_x:
         trace, tracks = play(folder, far_x, **scene)
         met = np.argmax(np.abs(tracks["agent"] - tracks["robot1"]) < 1.2)
         if -0.4 < tracks["robot1"][met].real < 0.15:
@@ -58,7 +59,7 @@ def meet_in_door(folder, **scene):
 
 
 def test_a_jackal_backs_out_and_its_follower_leaves_it_the_room(tmp_path):
-    trace, tracks = meet_in_door(tmp_path)
+    trace, tracks = meet_in_door(tmp_path, (9.7, 9.8, 9.6, 9.9, 9.5))
     through = np.argmax(tracks["agent"].real < -0.5)
     first, second = tracks["robot1"][:through].real, tracks["robot2"][:through].real
     assert through and 0.3 < first[0] - first[-1] <= 1.0 and second.max() < first[-1] - 0.668
@@ -66,9 +67,22 @@ def test_a_jackal_backs_out_and_its_follower_leaves_it_the_room(tmp_path):
 
 
 def test_the_phone_asks_the_person_to_step_back_for_a_robot_that_cannot_reverse(tmp_path):
-    trace, tracks = meet_in_door(tmp_path, robots="reverses = false", agent="heeds = true", duration_s=20)
+    turns_x = 8.5, 8.25, 8.0, 8.75, 7.75, 9.0
+    trace, tracks = meet_in_door(tmp_path, turns_x, robots="reverses = false", agent="heeds = true", duration_s=20)
     assert STEP_BACK in [one.text for _, one in trace.persons["agent"].advised]
     assert tracks["agent"][-1].real < -1.0
+
+
+def test_a_jackal_does_not_follow_so_closely_that_the_person_can_stop_it_just_beyond_the_door(tmp_path):
+    trace, tracks = play(tmp_path, 8.8, duration_s=10)
+    assert tracks["agent"][-1].real < -1.0 and longest_hold_up_s(trace) <= 3.0
+
+
+def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_is_caught_there_all_the_same(tmp_path, monkeypatch):
+    monkeypatch.setattr(terms, "CAUGHT", 0.0)
+    trace, tracks = play(tmp_path, 8.8, agent="heeds = true", duration_s=18)
+    asked_s = next(at_s for at_s, one in trace.persons["agent"].advised if one.text == STEP_BACK)
+    assert 0.2 < tracks["robot1"][round(10 * asked_s)].real < 0.7 and tracks["agent"][-1].real < -1.0
 
 
 def test_no_robot_parks_in_the_door_although_its_place_behind_the_person_is_there(tmp_path):

@@ -33,7 +33,7 @@ def walking(start, velocity, top_m_s=1.3):
 def passing(aside_m, hazard, **forecasts):
     """The costs of rollouts along the x axis, so far beside a hazard at the origin."""
     floor, scene = SimpleNamespace(corners=np.zeros((1, 3, 2))), scene_of(persons=[hazard])
-    return near_blind_corner(rollouts_along_x(aside_m, floor=floor, scene=scene, forecasts=forecasts))
+    return near_blind_corner(rollouts_along_x(aside_m, floor=floor, scene=scene, forecasts=forecasts, clearing=None))
 
 
 def test_a_robot_gives_a_wide_berth_to_a_corner_that_a_lost_person_may_come_round():

@@ -4,7 +4,9 @@
 
 A room of 5 by 5 m opens on a corridor that is 1.8 m wide. In the scenes ``queue``, three Jackals follow the person out
 of the room. In the scenes ``hold-up``, the person walks out and turns back, or comes from the corridor while two robots
-are on their way out. The profiles take turns. The person ignores the phone. The status is 1 if an aim is missed.
+are on their way out. In every fourth scene the door opens on a hall, and the person turns round straight ahead of it,
+about when the first robot comes through. The profiles take turns.
+The person ignores the phone. The status is 1 if an aim is missed.
 """
 
 from __future__ import annotations
@@ -59,10 +61,12 @@ class DoorScene(NamedTuple):
     duration_s: float
     robots: str
     """Further keys of ``[robots]``."""
+    corridor_m: float = 1.8
+    start_after_s: float = 3.0
 
     @property
     def floor(self) -> shapely.Polygon:
-        boxes = (0, 0, 5, 5), (3.5, 4, 3.5 + self.door_m, 6), (0, 5.2, 30, 7)
+        boxes = (0, 0, 5, 5), (3.5, 4, 3.5 + self.door_m, 6), (0, 5.2, 30, 5.2 + self.corridor_m)
         return shapely.union_all([shapely.box(*box) for box in boxes])
 
 
@@ -84,6 +88,9 @@ def draw_meeting(profile: str, seed: int) -> DoorScene:
     walks_s = (len(walk) - 1) * (far[0] - 2.0) / WALKS_M_S
     duration_s = round(walks_s + 4.0)
     robots = f"starts = [[{x}, {y}], [{x - 0.5}, {y - 1.3}]]"
+    if seed % 4 == 2:
+        walk = (x, 4.6), (x, chance.uniform(7.3, 9.3)), inside
+        return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 0.2, 13.0, robots, 6.0, 1.5)
     return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 1.0, duration_s, robots)
 
 
@@ -108,6 +115,7 @@ start = {json.dumps(scene.walk[0])}
 behaviour = "script"
 goals = {json.dumps(scene.walk[1:])}
 pause_s = {scene.pause_s}
+start_after_s = {scene.start_after_s}
 speed_m_s = {WALKS_M_S}
 announces = false
 [robots]

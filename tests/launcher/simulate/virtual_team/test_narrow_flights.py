@@ -29,19 +29,10 @@ def turn_back(folder, team, seed, duration_s=52.0):
     )[:2]  # fmt: skip
 
 
-class Trapped(AssertionError):
-    """The person has not got down. Any other fault of the mission is not expected."""
-
-
-ON_THE_LANDING = pytest.mark.xfail(raises=Trapped, reason="a robot cannot pass a person who has caught up in the bend")
-
-
-@pytest.mark.parametrize("team", [pytest.param(one, marks=[ON_THE_LANDING] * (one == "dog-leg")) for one in TEAMS])
+@pytest.mark.parametrize("team", TEAMS)
 def test_the_robots_back_down_the_flight_and_the_person_gets_out(tmp_path, team):
     trace, _ = turn_back(tmp_path, team, 0)
     heights_m = {one.peer: one.space.elevations_m(one.positions) for one in trace.trails}
     own_m = heights_m.pop("agent")
-    assert own_m.max() == 3.5
+    assert own_m.max() == 3.5 and own_m[-1] == 0.0
     assert max(map(np.max, heights_m.values())) > 1.5, "a robot was in the way"
-    if own_m[-1] != 0.0:
-        raise Trapped(f"the person ends at a height of {own_m[-1]} m")
