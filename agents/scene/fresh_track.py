@@ -19,6 +19,9 @@ FRESH_S: Final = 10.0
 PITCH_M: Final = 0.05
 """The least distance between two points of the track."""
 
+ROLLS_S: Final = 0.5
+"""The pose of a robot that has stopped may still move on for so long, because it comes late."""
+
 
 class FreshTrack:
     """The last metre that one robot has driven forwards. Backing out uses it up. Metres in the map frame."""
@@ -26,6 +29,8 @@ class FreshTrack:
     def __init__(self) -> None:
         self._points: deque[tuple[Point, float]] = deque()
         """Positions with their times, the latest first."""
+        self._drove_s = -math.inf
+        """When the robot last drove forwards, unless it has reversed since."""
 
     def forget(self) -> None:
         """Begin anew. A robot without a pose may have been moved."""
@@ -34,10 +39,12 @@ class FreshTrack:
     def follow(self, position: Point, speed_m_s: float, now_s: float) -> Floats:
         """Take one control period, and return the track (n, 2), the latest point first. It may be empty."""
         points = self._points
+        if abs(speed_m_s) > STANDS_M_S:
+            self._drove_s = now_s if speed_m_s > 0.0 else -math.inf
         if speed_m_s < -STANDS_M_S:
             while len(points) > 2 and math.dist(position, points[2][0]) < math.dist(points[1][0], points[2][0]):
                 points.popleft()
-        elif speed_m_s > STANDS_M_S:
+        elif now_s <= self._drove_s + ROLLS_S:
             if not points or math.dist(position, points[0][0]) >= PITCH_M:
                 points.appendleft((position, now_s))
             self._points = points = _cut(points, position)

@@ -54,3 +54,10 @@ def test_it_stands_otherwise(case):
 def test_it_does_not_leave_its_track():
     beside = np.array([(0.0, 0.0), (-0.5, 0.5)])
     assert back_up(fresh_track=beside)[0] <= 0.1 * np.sqrt(2.0)
+
+
+def test_the_track_reaches_a_robot_whose_pose_comes_to_rest_later_than_its_wheels():
+    track = FreshTrack()
+    for step in range(-20, 1):
+        fresh = track.follow((0.04 * step, 0.0), 0.4 * (step < -3), 0.1 * step)
+    assert back_up(fresh_track=fresh)[0] > 0.7
