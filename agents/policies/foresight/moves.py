@@ -104,7 +104,7 @@ class MoveModel:
         braking_s: longest time that a robot needs to stand.
         waits_m: how near to the person one of the largest robots has to wait for them.
         fleet: the kind of each robot; None: all are as these arguments say.
-        mouths: where no robot may park.
+        mouths: where no robot may park; None: those of the graph's own map and radius.
     """
 
     def __init__(
@@ -117,9 +117,10 @@ class MoveModel:
         braking_s: float,
         waits_m: float,
         fleet: Fleet | None = None,
-        mouths: DoorMouths,
+        mouths: DoorMouths | None = None,
     ) -> None:
-        self.graph, self.base, self.waits_m, self.mouths = graph, base, waits_m, mouths
+        self.graph, self.base, self.waits_m = graph, base, waits_m
+        self.mouths = mouths or DoorMouths(graph.environment, graph.radius_m, 0.0)
         self.speed_m_s, self.apart_m, self.braking_s = speed_m_s, apart_m, braking_s
         self.move_s = float(np.clip(FORESIGHT_COSTS.move_m / speed_m_s, *FORESIGHT_COSTS.move_s))
         self.step_s = self.move_s / FORESIGHT_COSTS.moments
