@@ -13,6 +13,7 @@ from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import LocalPath, localise, nearest_goal
 from planning.arrays import Floats
 from planning.guard.limits import door_margin
+from planning.guard.outlines import HEADING_ERROR_RAD
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import distance, length, walk, walk_points
@@ -150,7 +151,8 @@ class CourseKeeper:
         paces_m_s = np.full(len(route), body.top_m_s)
         if body.takes != "steps":
             paces_m_s = pace_route(route, clearances, body.dynamics, room)
-        narrowest_m = max(min(ahead_m[:JUST_AHEAD], default=math.inf) + body.radius_m - body.box.side_m, body.door_m)
+        slimmer_m = max((1.0 - HEADING_ERROR_RAD) * body.radius_m - body.box.side_m, 0.0)
+        narrowest_m = max(min(ahead_m[:JUST_AHEAD], default=math.inf) + slimmer_m, body.door_m)
         return Course(whole, route, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
 
 

@@ -33,7 +33,15 @@ from planning.guard.body import Dynamics
 from planning.guard.stopping import SPEEDS, STANDS_M_S, track_velocities
 from planning.paths.polyline import length, walk_points
 from planning.segments import NO_CAPSULES
-from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT, measure_rollout, roll_out, sample_aims
+from planning.steering.rollouts import (
+    STEP_S,
+    STEPS,
+    STEPS_PER_MOMENT,
+    aim_straight,
+    measure_rollout,
+    roll_out,
+    sample_aims,
+)
 from protocol.messages import FlightCleared, Point, RobotTask
 
 TRIES: Final = (100, 50)
@@ -204,6 +212,8 @@ class Pilot:
             return options
         draws = self._chance.random((TRIES[not (snapshot.scene.persons or snapshot.passers_by)], 8))
         aims = sample_aims(snapshot.state, _dynamics(snapshot, body), self._advance_kept(snapshot), course.ways, draws)
+        if self._is_hemmed_in and body.outline is not None:
+            aims = np.vstack([aims, aim_straight(snapshot.state, _dynamics(snapshot, body))])
         tracks, commands, crashes = self._roll_out(snapshot, course, aims)
         if self._is_hemmed_in:
             _end_refused(snapshot, tracks, commands, crashes)

@@ -14,6 +14,7 @@ import numpy as np
 
 from planning.arrays import Floats
 from planning.guard.body import BodyState, Dynamics, advance
+from planning.guard.limits import CRAWL_M_S
 from planning.guard.outlines import speed_within
 from planning.guard.tracks import approach_m
 from planning.kernel import borrowing, callee, kernel
@@ -32,6 +33,9 @@ MOMENT_S: Final = STEP_S * STEPS_PER_MOMENT
 
 ALONG_ROUTE: Final = 100.0
 """In place of a heading: pursue the route."""
+
+RIPPLE_M: Final = (0.002, 0.01)
+"""The room of a disc, and that of a box, seems to vary by so much on the grid while it keeps its distance."""
 
 TURN_SHARE: Final = 0.4
 """A robot turns so fast that it takes out this share of the error of its heading in each period, unless it could
@@ -79,6 +83,17 @@ def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, 
             aims[c, 4] = 0.2 + 1.4 * draw[7]
         aims[c, 1], aims[c, 3] = max(-reverse, min(top, aims[c, 1])), max(-reverse, min(top, aims[c, 3]))
     return aims
+
+
+def aim_straight(state: BodyState, dynamics: Dynamics) -> Floats:
+    """The aims (4, 5) of crawling exactly straight on or back for a while, and then pursuing the route.
+
+    A flank that is within its margin of a jamb may only slide along it, which no random aim does.
+    """
+    speeds_m_s = min(CRAWL_M_S, dynamics.top_m_s), -min(CRAWL_M_S, dynamics.reverse_m_s)
+    return np.array(
+        [(state.heading_rad, one, ALONG_ROUTE, dynamics.top_m_s, for_s) for one in speeds_m_s for for_s in (0.6, 1.5)]
+    )
 
 
 @borrowing
@@ -146,7 +161,8 @@ def roll_out(
     tracks, commands = np.empty((len(aims), STEPS + 1, 5)), np.zeros((len(aims), 3))
     crashes, margin = np.zeros((len(aims), 2)), room.margin
     at_start = measure_room(clearances, state.x_m, state.y_m, state.heading_rad, room)
-    least_m, is_nimble = min(margin.full_m - margin.slack_m, at_start - 0.002), dynamics.brake_m_s2 == math.inf
+    ripple_m = RIPPLE_M[1] if room.box.side_m < room.box.radius_m else RIPPLE_M[0]
+    least_m, is_nimble = min(margin.full_m - margin.slack_m, at_start - ripple_m), dynamics.brake_m_s2 == math.inf
     period_s = max(dynamics.period_s, STEP_S)  # with fewer commands, each has to be gentler
     turn_hz = min(TURN_SHARE / period_s, dynamics.turn_gain_rad_s2 / dynamics.turning_rad_s)
     change_rad_s = dynamics.turn_gain_rad_s2 * period_s

@@ -15,7 +15,7 @@ import numpy as np
 from planning.arrays import Floats
 from planning.footprint import Box
 from planning.guard.body import Dynamics
-from planning.guard.outlines import Margin, speed_within
+from planning.guard.outlines import HEADING_ERROR_RAD, Margin, speed_within
 from planning.kernel import borrowing, kernel
 from planning.steering.window import Grid, interpolate
 
@@ -30,6 +30,10 @@ TURNS, BRAKES = 0.6, 0.4
 
 STRAYS_M: Final = 0.06
 """Those speeds allow for a robot that is so far beside its route."""
+
+FLANK_M: Final = 0.075
+"""A robot's flanks are measured at this spacing at most. A jamb between two points seems farther than the guard finds
+it, and a pilot that counts on that room wedges the robot in the door."""
 
 
 class Room(NamedTuple):
@@ -48,13 +52,15 @@ def measure_room(clearances: Grid, x: float, y: float, heading_rad: float, room:
     if centre_m >= room.margin.full_m or side_m >= radius_m:
         return centre_m
     u, v, gap_m = math.cos(heading_rad), math.sin(heading_rad), centre_m - side_m
+    pieces = math.ceil((front_m + back_m) / FLANK_M)
+    for piece in range(pieces + 1):
+        ahead_m = (front_m + back_m) * piece / pieces - back_m
+        for left_m in (side_m, -side_m):
+            at_x, at_y = x + ahead_m * u - left_m * v, y + ahead_m * v + left_m * u
+            gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, at_x, at_y))
     for end_m in (front_m, -back_m):
-        for ahead_m in (end_m, 0.55 * end_m):
-            for left_m in (side_m, -side_m):
-                at_x, at_y = x + ahead_m * u - left_m * v, y + ahead_m * v + left_m * u
-                gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, at_x, at_y))
         gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, x + end_m * u, y + end_m * v))
-    return max(gap_m + radius_m, centre_m)
+    return max(gap_m + (1.0 - HEADING_ERROR_RAD) * radius_m, centre_m)
 
 
 @kernel

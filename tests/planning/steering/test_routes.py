@@ -6,9 +6,9 @@ import shapely
 
 from planning.footprint import Box
 from planning.guard.body import Dynamics
-from planning.guard.outlines import Margin
+from planning.guard.outlines import Margin, room_of_box
 from planning.paths.polyline import length, walk
-from planning.steering.routes import KNOT_M, Room, pace_route, relax_band
+from planning.steering.routes import KNOT_M, Room, measure_room, pace_route, relax_band
 from planning.steering.window import measure_clearances
 
 JACKAL = Dynamics(2.0, 0.0, 3.0, 3.0, 2.0, 8.0, 0.1)
@@ -38,3 +38,11 @@ def test_a_route_meets_a_door_square_on_at_speeds_that_the_robot_can_keep(door_m
 def test_a_wider_door_is_passed_faster():
     narrowest, ordinary, wide = (plot(one, (0, -0.8), (0, 3))[1].min() for one in (0.64, 0.75, 0.9))
     assert 0.4 == narrowest < ordinary < wide == 2.0
+
+
+def test_the_pilot_finds_the_room_that_the_guard_finds_wherever_a_jamb_is_along_a_long_flank():
+    go2 = Room(Box(0.35, 0.35, 0.155, 0.383), Margin(0.533))
+    grid = measure_clearances(np.array([(0.0, 0.22, 0.0, 1.0, 0.0)]), -1.0, -1.0, 0.06, 34, 0.9), -1.0, -1.0, 0.06
+    for x in np.linspace(-0.35, 0.35, 71):
+        exact_m = room_of_box(go2.box, 1.0, 0.0, -x, 0.22, -x, 1.0)
+        assert measure_room(grid, x, 0.0, 0.0, go2) == pytest.approx(exact_m, abs=0.015)
