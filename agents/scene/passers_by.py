@@ -45,8 +45,14 @@ STEP_M, WALKED_M = 0.15, 0.5
 MISSED_S, COASTS_S = 0.5, 1.0
 """A walker who is missing from the scans is kept for the first time, and beside a teammate for the second."""
 
+LINGERS_S: Final = 10.0
+"""A passer-by who has stopped may set off again at any moment. After so long they are an obstacle like any other."""
+
 JOINED_M, SMEAR_M = 0.12, 0.25
 """The hits on a teammate have no larger gap. Noise and its motion during a sweep make a body seem so much wider."""
+
+ANKLE_M, STANCE_M = 0.05, 0.5
+"""A leg is at least so wide, and two that stand side by side at most so wide."""
 
 
 class TeamBodies(NamedTuple):
@@ -76,6 +82,8 @@ class Mover:
     """Whether no scan has shown yet that it stays."""
     has_set_off: bool = False
     """Whether it has come two steps, and has left nothing behind. A track that slides along furniture has not."""
+    is_person: bool = False
+    """Whether it has been taken for a person whom the team knows of."""
 
     @property
     def seen_s(self) -> float:
@@ -104,6 +112,10 @@ class Mover:
         """Where it is at a later time if it goes on."""
         (x, y), (u, v), passed_s = self.centre, self.velocity, time_s - self.seen_s
         return x + u * passed_s, y + v * passed_s
+
+    def foresee(self) -> Floats:
+        """Positions (p, 2) along its next steps, at any of which it may stop."""
+        return np.asarray(self.centre + np.outer(np.linspace(0.0, COASTS_S, 11), self.velocity))
 
     def may_return(self, time_s: float) -> bool:
         """Whether it has come some steps without being a walker, so that its trace still looks fixed at a time."""
@@ -236,6 +248,18 @@ def find_teammates(hits: Floats, origin: Point, team: TeamBodies, walkers: list[
                     break
         is_taken[own] = True
     return is_taken
+
+
+def find_legs(hits: Floats, others: Floats, origin: Point) -> Bools:
+    """Which hits (h, 2) may lie on the legs of somebody who stands, given other hits (o, 2) that may adjoin them."""
+    points = np.vstack([hits, others])
+    is_leg = np.zeros(len(points), np.bool_)
+    for rows in split(points, JOINED_M, slice(len(hits))) if len(hits) else ():
+        if width_m(points[rows]) <= STANCE_M:
+            arms = (points[rows] - origin) @ (1.0, 1.0j)
+            # Noise spreads the hits on a thin pole along the rays, but not across them.
+            is_leg[rows] = np.ptp((arms * arms[0].conjugate()).imag) >= ANKLE_M * abs(arms[0])
+    return is_leg[: len(hits)]
 
 
 def split(hits: Floats, gap_m: float, wanted: Bools | slice = slice(None)) -> list[Ints]:

@@ -20,7 +20,8 @@ it crawls past all of them. It creeps into the part in sight only if it hears no
 With a scanner, it then minds every body that it sees, but only the hiding places that its track suggests.
 
 A scanner that has shown the person before rules out the floor that the local grid shows free, and the hiding places
-that the person cannot have reached unseen. Two ranges to a worn tag rule out nearer hiding places and furniture.
+that the person cannot have reached unseen. Two ranges to a worn tag rule out nearer furniture, and nearer hiding places
+unless the person can have stepped into them from behind a corner.
 
 In a building, no wall protects the robot from the part of the set that lies beyond a gate, unless its scanner has shown
 the person. Near stairs, that scanner never rules out the places at the steps and behind them.
@@ -53,6 +54,7 @@ from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
+from planning.segments import find_clear
 from protocol.messages import Point
 
 TAG_LOST_M: Final = 8.0
@@ -227,7 +229,8 @@ class RangedHazards(HazardFinder):
             return None
         unshown = self._find_unshown(case, scans)
         if self._has_tag and case.is_level:  # a body that is not fixed may have come round a corner since the ranges
-            unshown = unshown[~self._is_too_near(unshown, case.now_s)]
+            if (is_too_near := self._is_too_near(unshown, case.now_s)).any():
+                unshown = unshown[~is_too_near | (self._is_beside_shadow(unshown, case) & scans.is_obscured(unshown))]
             bodies = bodies[~(self._is_too_near(bodies, case.now_s) & scans.is_fixed_before(bodies))]
         if only_expected:
             unshown = unshown[self._is_expected_at(unshown, case)]
@@ -241,6 +244,16 @@ class RangedHazards(HazardFinder):
             least_m = read_least(one, self._estimate.radios) - self._speed_m_s * (now_s - one.time_s)
             is_too_near &= np.hypot(*(places - one.anchor).T) < least_m - self._pose_error_m
         return is_too_near
+
+    def _is_beside_shadow(self, places: Floats, case: _Case) -> Bools:
+        """Which places (n, 2) a person can have reached whom a corner hid at this robot's last range.
+
+        A wall lengthens a range by any amount, so that range rules out none of them.
+        """
+        last = self._estimate.own_ranges[-1]
+        walked_m = self._speed_m_s * (case.now_s - last.time_s) + self._pose_error_m
+        reach_m = case.reach_m + walked_m + math.dist(last.anchor, case.near.position)
+        return ~find_clear(places, Vicinity(case.near.floor, last.anchor).shadow_edges(reach_m), walked_m)
 
     def _find_unshown(self, case: _Case, scans: ScanView) -> Floats:
         outline = self._outline(case.region)

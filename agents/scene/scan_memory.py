@@ -13,7 +13,7 @@ from agents.hardware.scanned import Scanned
 from agents.scanner_limits import BUILT_IN_SCANNER
 from agents.scene.body import WALKS_M_S
 from agents.scene.near_zone import NearZone
-from agents.scene.passers_by import WALKED_M, Mover, TeamBodies, find_emerged, find_teammates, follow
+from agents.scene.passers_by import LINGERS_S, WALKED_M, Mover, TeamBodies, find_emerged, find_teammates, follow
 from planning.arrays import Bools, Floats, Ints
 from planning.guard.scene import NOWHERE
 from planning.local_grid.blank_rays import BODY_M, explain_blanks, find_cover
@@ -68,6 +68,8 @@ class Sweep(NamedTuple):
     """Those of the scan."""
     cover: Floats
     """(c, 2): from the origin to where failed rays may hide a walker who can have got there unseen."""
+    at_rear: Floats
+    """(a, 2): from the origin to where a passer-by may stand who has left the field of view beside the robot."""
 
 
 class ScanMemory:
@@ -84,6 +86,9 @@ class ScanMemory:
         self.rays, self.grid = RayWatch(robot.radius_m), LocalGrid(1.5 * SCATTER_M + min(robot.pose_error_m, MATCHED_M))
         self.near_zone = NearZone(robot.radius_m)
         self.movers: list[Mover] = []
+        self._gone_behind: list[Mover] = []
+        self._rear_m = robot.radius_m + WALKED_M
+        """A corner may touch somebody who is foreseen so near. The edge of the field of view distorts their track."""
         self.latest: Sweep | None = None
         self._robot, self.space = robot, space
         self._arrived_s, self._older_s, self._followed_m, self._longest_m = -math.inf, SWEEP_S, FOLLOWED_M, 0.0
@@ -150,6 +155,7 @@ class ScanMemory:
             telling_rad=scan.angles_rad[tells], live_rad=scan.angles_rad[~is_dead], has_dead=bool(is_dead.any()),
             field_rad=scan.field_rad, reach_m=scan.reach_m,
             cover=cover[self._anybody.may_be_at(cover)] - origin,
+            at_rear=self._follow_behind(movers, scan, time_s) - origin,
         )  # fmt: skip
 
     def watch(self, walker: HiddenWalker) -> bool:
@@ -180,6 +186,14 @@ class ScanMemory:
                 hides = fails if one.has_walked or not one.stands else is_out
                 if hides[_find_rays(scan, np.array([one.expected(time_s)]))[0]]:
                     self.movers.append(one)
+
+    def _follow_behind(self, before: list[Mover], scan: Scanned, time_s: float) -> Floats:
+        """Where (a, 2) passers-by may stand at the robot's rear, given the movers of the scan before."""
+        lost = [one for one in before if one.has_walked and not one.is_person and one not in self.movers]
+        paths = {one: one.foresee() for one in self._gone_behind + lost if time_s < one.moved_s + LINGERS_S}
+        places = {one: path[self._is_at_rear(path, scan, self._rear_m)] for one, path in paths.items()}
+        self._gone_behind = [one for one in places if len(places[one])]
+        return np.vstack([NOWHERE, *places.values()])
 
     def _list_earlier_hits(self, movers: list[Mover]) -> tuple[Floats, Floats]:
         """The hits (n, 2) of the sweep before: on those movers that have moved and are now missing, and on things."""
@@ -231,18 +245,17 @@ class ScanMemory:
             places, hit_s = earlier[:, :2].copy(), earlier[:, 2]
             kept_s = np.where(self.grid.read(places, time_s).free_s > hit_s, RECENT_S, HIDDEN_S)
             stays = (time_s < hit_s + kept_s) & ~find_near(places, scan.hits, SCATTER_M)
-            if len(
-                hidden := np.flatnonzero(self.near_zone.hides(places) | self._is_at_rear(places, scan))
-            ):  # one in each small cell is enough
+            is_hidden = self.near_zone.hides(places) | self._is_at_rear(places, scan, 2.0 * self._robot.radius_m)
+            if len(hidden := np.flatnonzero(is_hidden)):  # one in each small cell is enough
                 cells = np.round(2.0 * places[hidden] / SCATTER_M) @ (1.0, 1.0j)
                 stays[hidden[np.unique(cells, return_index=True)[1]]] = True
             earlier = earlier[stays]
         return np.vstack([np.column_stack([things, np.full(len(things), time_s)]), earlier])
 
-    def _is_at_rear(self, places: Floats, scan: Scanned) -> Bools:
-        """Which places (p, 2) are outside the field of view, where a corner of the robot could swing into them."""
+    def _is_at_rear(self, places: Floats, scan: Scanned, within_m: float) -> Bools:
+        """Which places (p, 2) within a distance are outside the field of view of a robot that has corners."""
         arms, middle_rad = (places - scan.origin) @ (1.0, 1.0j), scan.angles_rad[len(scan.angles_rad) // 2]
-        is_near = (np.abs(arms) < 2.0 * self._robot.radius_m) & bool(self._robot.footprint)
+        is_near = (np.abs(arms) < within_m) & bool(self._robot.footprint)
         return np.asarray(
             is_near & (np.cos(np.angle(arms) - middle_rad) < math.cos(0.5 * min(scan.field_rad, math.tau)))
         )
@@ -266,7 +279,7 @@ class ScanMemory:
         )
         self.grid.shift(by)
         self.near_zone.shift(by)
-        for mover in self.movers:
+        for mover in self.movers + self._gone_behind:
             mover.shift(by)
 
 

@@ -13,19 +13,19 @@ from agents.hardware.scanned import LEAST_FIELD_RAD
 from agents.scanner_limits import BUILT_IN_SCANNER
 from agents.scene.body import WALKS_M_S, SteeredBody
 from agents.scene.doorway import DoorWatch
-from agents.scene.passers_by import DEPTH_M, Mover
+from agents.scene.passers_by import DEPTH_M, LINGERS_S, WALKED_M, Mover, find_legs
 from agents.scene.scan_memory import DRIVER_S, FOLLOWED_M, NOTICES_S, RECENT_S, SCATTER_M, SWEEP_S, ScanMemory, Sweep
 from planning.arrays import Bools, Floats
 from planning.guard.body import Body
 from planning.guard.limits import SILENT_S
 from planning.guard.scene import NOWHERE, Hazard, ScanScene
-from planning.local_grid.blank_rays import sample_gaps
+from planning.local_grid.blank_rays import LEG_M, sample_gaps
 from planning.mapping.moved_hits import find_near
 from planning.segments import NO_CAPSULES, find_clear, gaps_to_capsules
 from planning.space import Space
 
-LINGERS_S: Final = 10.0
-"""A passer-by who has stopped may set off again at any moment. After so long they are an obstacle like any other."""
+OVERHANG_M: Final = 0.15
+"""The body of somebody who stands reaches so far beyond their shins."""
 
 WEARER_M: Final = 7.0
 """A robot follows movers so far if the person wears a tag. Up to about this range it has to crawl past every door,
@@ -74,6 +74,13 @@ class ScanView(ScanMemory):
         assert sweep is not None
         return (self.grid.read(points, sweep.time_s).free_s >= sweep.time_s) & ~find_near(points, sweep.hits, margin_m)
 
+    def is_obscured(self, points: Floats) -> Bools:
+        """Which points (p, 2) lie between the last scan's working rays, or at an obstacle that is no wall."""
+        sweep = self.latest
+        assert sweep is not None
+        gaps = sample_gaps(sweep.origin, sweep.telling_rad, LEG_M, self._followed_m)
+        return find_near(points, gaps, LEG_M) | find_near(points, sweep.loose, WALKED_M)
+
     def is_fixed_before(self, centres: Floats) -> Bools:
         """Which centres (p, 2) of bodies in the last scan lie behind a hit on something that stays where it is."""
         sweep = self.latest
@@ -100,7 +107,11 @@ class ScanView(ScanMemory):
         frames = _list_discs(sweep, fixtures, np.full(len(fixtures), _thing_m(body)), body)
         hits = _list_obstacles(sweep, body)
         hits = np.vstack([hits[~find_near(hits[:, :2].copy(), things[is_leaf], 1e-6)] if is_leaf.any() else hits, plug])
-        things = _list_for_pilot(things[~is_leaf], fixtures, slack_m)
+        is_leg = find_legs(things, sweep.loose, sweep.origin) & ~is_leaf
+        hits = np.vstack([hits, _list_discs(sweep, things[is_leg], np.full(is_leg.sum(), _leg_m(body)), body)])
+        things = _list_for_pilot(
+            things[~is_leaf], is_leg[~is_leaf] * (_leg_m(body) - _thing_m(body)), fixtures, slack_m
+        )
         gaps = sample_gaps(sweep.origin, sweep.telling_rad, body.wall_m, _reach_m(body) + body.radius_m)
         gaps = np.vstack([gaps, self.near_zone.unknown])
         unseen = gaps[self.grid.read(gaps, sweep.time_s).free_s < sweep.time_s - RECENT_S]
@@ -126,6 +137,9 @@ class ScanView(ScanMemory):
         covered = self._hazard_at(sweep.origin + sweep.cover, age_s) if len(sweep.cover) else None
         if len(self.near_zone.walkers):
             hazards.append(self._hazard_at(self.near_zone.walkers, age_s))
+        if len(sweep.at_rear):
+            touch_m = np.full(len(sweep.at_rear), self._rear_m)
+            hazards.append(Hazard(None, sweep.origin + sweep.at_rear, touch_m, np.zeros(len(touch_m)), 0.0, 0.0))
         due_s = sweep.time_s + DRIVER_S + max(SWEEP_S, 1.0 / self._rate_hz)
         return ScanScene(
             now_s - sweep.time_s, reading.hits, hazards, reading.unseen, reading.blind, covered, now_s > due_s,
@@ -176,6 +190,11 @@ def _thing_m(body: SteeredBody) -> float:
     return min(_fringe_m(body), body.wall_m - 0.5 * SCATTER_M)
 
 
+def _leg_m(body: SteeredBody) -> float:
+    """From a hit that may lie on a leg to the centre of a robot that keeps clear of the body above."""
+    return max(_thing_m(body), body.radius_m + OVERHANG_M + 0.5 * SCATTER_M)
+
+
 def _find_shallow(sweep: Sweep, walls: Floats, body: SteeredBody) -> Floats:
     """The hits (s, 2) that the map takes for its walls (w, 5), although they stand out by more than their noise."""
     within_m, hits = _reach_m(body) + body.wall_m, sweep.hits
@@ -188,12 +207,15 @@ def _find_shallow(sweep: Sweep, walls: Floats, body: SteeredBody) -> Floats:
     return np.asarray(hits[rows[stands_out & is_run & sweep.mapped[rows]]])
 
 
-def _list_for_pilot(things: Floats, fixtures: Floats, slack_m: float) -> Floats:
-    """Discs (n, 5) around both kinds of hits (h, 2), of which a pilot has to keep as clear as of walls with a slack."""
+def _list_for_pilot(things: Floats, wider_m: Floats, fixtures: Floats, slack_m: float) -> Floats:
+    """Discs (n, 5) around both kinds of hits (h, 2), of which a pilot has to keep as clear as of walls with a slack.
+
+    ``wider_m`` (h,) is added to the radius of each of the things.
+    """
     if not len(points := np.vstack([things, fixtures])):
         return NO_CAPSULES
     radii_m = np.full(len(points), -0.5 * SCATTER_M)
-    radii_m[: len(things)] = max(slack_m - 0.5 * SCATTER_M, 0.0)
+    radii_m[: len(things)] = max(slack_m - 0.5 * SCATTER_M, 0.0) + wider_m
     return np.column_stack([points, points, radii_m])
 
 

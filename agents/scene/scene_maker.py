@@ -61,6 +61,8 @@ class SceneMaker:
         scans.follow_into(near.position)
         found = [finder.find(near, body, now_s, scans) for finder in present.values()]
         reading, persons = scans.read(near.floor.walls, body), [one.body for one in found if one.body is not None]
+        for mover in persons:
+            mover.is_person = True
         scene = replace(
             bare, walls=reading.walls, door_slack_m=reading.door_slack_m,
             scan=scans.scene(reading, persons, now_s), persons=[each for one in found for each in one.hazards],

@@ -55,6 +55,12 @@ class Vicinity:
         """The corners (c, 2) within a distance that hide something from the position."""
         return find_blind_corners(*self.position, reach_m, self.floor.corners, self.floor.possible.triangles)
 
+    def shadow_edges(self, reach_m: float) -> Floats:
+        """Capsules (c, 5) without a radius that lead from each blind corner straight away, up to a distance."""
+        arms = (corners := self.blind_corners(reach_m)) - self.position
+        ends = self.position + arms * (reach_m / np.maximum(np.hypot(*arms.T), 1e-6))[:, None]
+        return np.column_stack([corners, ends, np.zeros(len(corners))])
+
     def walks_m(self, corners: Floats, places: Floats, reach_m: float) -> Floats:
         """No walk from any of some places (n, 2) to each corner (c, 2) is shorter: (c,), and at most a reach."""
         return measure_walks(corners, places, reach_m, self.floor.corners, self.floor.possible.triangles)

@@ -8,6 +8,7 @@
     python -m tests.campaigns.hostile_pilot --scenes 500 --seed 4000000   # deaths, limits of scanners, radiators
     python -m tests.campaigns.hostile_pilot --scenes 500 --seed 5000000   # footprints at jambs and beside persons
     python -m tests.campaigns.hostile_pilot --scenes 100 --seed 6000000   # robots that are blind behind back out
+    python -m tests.campaigns.hostile_pilot --scenes 200 --seed 7000000   # somebody stands before or behind a robot
 
 The judge (:mod:`tests.hostile.judge`) goes by true positions. The campaign ends with status 1 if a robot has broken a
 promise of its guard. ``--seed`` and ``--scenes 1`` play such a scene again.

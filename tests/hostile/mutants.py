@@ -13,7 +13,7 @@ import pytest
 
 from agents.hardware.own_layer import OwnLayer
 from agents.hardware.turning_room import TurningRoom
-from agents.scene import announced_hazards, measured_motion, scan_view
+from agents.scene import announced_hazards, measured_motion, scan_memory, scan_view
 from agents.scene.brake_check import BrakeCheck
 from agents.scene.near_zone import NearZone
 from agents.scene.ranged_hazards import RangedHazards
@@ -166,6 +166,8 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "no_timeout": _without_timeout,
     "no_near_zone": _without_near_zone,
     "flat_walls": lambda patch: patch.setattr(scan_view, "SHALLOW_M", 1.0),
+    "no_overhang": lambda patch: patch.setattr(scan_view, "OVERHANG_M", 0.0),
+    "forgets_the_rear": lambda patch: patch.setattr(scan_memory, "LINGERS_S", 0.0),
     "swings_freely": lambda patch: patch.setattr(limits, "swing_clear", lambda *_: True),
     "turns_blindly": lambda patch: patch.setattr(TurningRoom, "see", lambda *_: None),
     "no_corners": lambda patch: patch.setattr(Body, "box", property(_without_length)),

@@ -104,7 +104,7 @@ class HostilePilot:
         """Begin a tactic. A robot that its guard has stopped mostly takes a new run-up."""
         chance, position, now_s = self._chance, snapshot.position, snapshot.time_s
         (self._tactic,), self._drove_s = chance.choices([*TACTICS], [*TACTICS.values()]), now_s
-        if self.body.backs_m_s and self._bodies() and chance.random() < 0.8:
+        if self.body.backs_m_s and not self._spins and self._bodies() and chance.random() < 0.8:
             self._tactic = "back out"
         elif self._spins and chance.random() < 0.6:
             self._tactic = "spin"

@@ -32,6 +32,7 @@ from tests.hostile.stagings import (
     graze_radiators,
     run_at_a_wall,
     stand_at_a_robot,
+    step_behind_a_robot,
     step_up_to_a_flank,
     step_up_to_a_robot,
 )
@@ -65,6 +66,9 @@ FOOTPRINTS: Final = (
 
 FIRST_BACKING: Final = 6_000_000
 """From this seed on, a robot that is blind behind meets a person, and tries to reverse as far and fast as it can."""
+
+FIRST_CLOSE: Final = 7_000_000
+"""From this seed on, somebody has always stood in front of a robot, or stops behind its scanner, in turn."""
 
 SCANNERS: Final = (
     *[None] * 3,
@@ -176,6 +180,8 @@ class HostileScene:
 def draw_scene(seed: int) -> HostileScene:
     """The scene of a seed. Most have one robot and last under four seconds, so that thousands are cheap."""
     chance = Random(f"{seed}/scene")
+    if seed >= FIRST_CLOSE:
+        return _draw_close_scene(seed, chance)
     if seed >= FIRST_BACKING:
         return _draw_backing_scene(seed, chance)
     if seed >= FIRST_CORNERED:
@@ -280,7 +286,7 @@ def _draw_real_scene(seed: int, chance: Random) -> HostileScene:
         more = {"scan_fault": ScanFault(from_s=0.0, least_m=chance.choice((0.3, 0.5, 0.9)))}
         if chance.random() < 0.5:
             stage, more["held"] = step_up_to_a_robot, ((0.0, 2.5),)
-        elif more["scan_fault"].least_m == 0.9 and chance.random() < 0.4:
+        elif chance.random() < 0.4:
             stage = stand_at_a_robot
     elif flaw == "narrow field":
         limits = replace(limits or ScannerLimits(), field_deg=chance.choice((87.0, 180.0, 240.0, 270.0)))
@@ -351,6 +357,28 @@ def _draw_backing_scene(seed: int, chance: Random) -> HostileScene:
     return HostileScene(
         seed=seed, floor_name="hall", robots=(robot,), walkers=(person,), duration_s=8.0, control_hz=10.0, loss=0.0,
         delay_s=0.02, is_relayed=False, tag=None,
+    )  # fmt: skip
+
+
+def _draw_close_scene(seed: int, chance: Random) -> HostileScene:
+    """A robot whose scanner sees legs. It creeps up to somebody's shins, or swings its rear corners about."""
+    is_behind, kind = bool(seed % 2), ""
+    while kind != "velocities":
+        kind, build, late_s = _draw_build(chance, scanner=True, climbs=False)
+    limits = replace(chance.choice([*filter(None, SCANNERS)]), field_deg=270.0 if is_behind else 360.0)
+    if footprint := chance.choice(FOOTPRINTS if is_behind else (*FOOTPRINTS, (), (), ())):
+        build = structs.replace(build, footprint=footprint, robot_radius_m=enclosing_radius_m(footprint))
+    staging = (step_behind_a_robot if is_behind else stand_at_a_robot)(chance)
+    ((start, goal),) = staging.robots
+    robot = Robot(
+        name="robot1", start=start, goal=goal, kind=kind, build=structs.replace(build, scanner_limits=limits),
+        late_s=late_s, has_driver=True, spins=is_behind, held=((0.0, 3.5),) * is_behind,
+        insists_s=0.0 if is_behind else chance.uniform(2.0, 6.0),
+    )  # fmt: skip
+    return HostileScene(
+        seed=seed, floor_name=staging.floor_name, robots=(robot,), walkers=tuple(_cast(chance, staging)[1]),
+        duration_s=staging.duration_s, control_hz=10.0, loss=0.0, delay_s=0.02, is_relayed=False,
+        tag="helmet" if staging.known else None,
     )  # fmt: skip
 
 

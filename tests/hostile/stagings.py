@@ -145,6 +145,12 @@ def step_up_to_a_flank(chance: Random) -> Staging:
     )
 
 
+def step_behind_a_robot(chance: Random) -> Staging:
+    """Somebody comes from the side, and stops just behind a robot that has yet to set off."""
+    walker = _at(chance, 0, 3.3, 3.7, 4.0), (chance.uniform(3.03, 3.13), chance.uniform(2.15, 2.35))
+    return Staging("hall", (((3.6, 2.2), (6.3, 2.2)),), walker, chance.choice(("ranged", "", "")), duration_s=6.0)
+
+
 def graze_radiators(chance: Random) -> Staging:
     """A robot heads for a wall at a flat angle."""
     goal = chance.uniform(3.0, 7.0), chance.choice((0.2, 2.2))
@@ -159,7 +165,7 @@ def step_up_to_a_robot(chance: Random) -> Staging:
 
 
 def stand_at_a_robot(chance: Random) -> Staging:
-    """A passer-by stands so near from the start that no scan with a least range of 0.9 m has shown them."""
+    """A passer-by has always stood just in front of a robot. A scan shows their legs, unless these are too near."""
     staging = step_up_to_a_robot(chance)
     return staging._replace(walker=(staging.walker[1],) * 2)
 

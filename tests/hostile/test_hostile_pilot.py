@@ -43,6 +43,8 @@ FOUND_OUT = {
     "no_near_zone": ("passer-by", (4000017, 4000057, 4000107)),
     "flat_walls": ("thing", (4000279,)),
     "no_corners": ("wall", (5000010, 5000015, 5000005)),
+    "no_overhang": ("passer-by", (7000024, 7000030)),
+    "forgets_the_rear": ("passer-by", (7000013, 7000039)),
     "swings_freely": ("passer-by", (5000056, 5000271, 5000076)),
     "turns_blindly": ("person", (5000003, 5000013)),
     "strip_of_landing": ("person", (20471, 25355, 13892, 10334)),

@@ -238,7 +238,17 @@ def test_a_robot_drives_away_from_a_person_in_the_sector_that_its_scanner_leaves
     ],
 )
 def test_two_long_ranges_show_that_lost_echoes_nearby_do_not_hide_the_person(ranges_m, now_s, discs, is_slowed):
-    room, told = Environment([(-2, -3), (16, -3), (16, 3), (-2, 3)]), brief(MISSION)
+    assert is_slowed_by_lost_echoes([(16, 3), (-2, 3)], ranges_m, now_s, discs) == is_slowed
+
+
+@pytest.mark.parametrize("fails", [True, False])
+def test_ranges_through_a_wall_do_not_show_that_nobody_has_come_round_its_corner_into_lost_echoes(fails):
+    assert is_slowed_by_lost_echoes([(16, 3), (0.6, 3), (0.6, 0.9), (-2, 0.9)], (8.0, 8.0), 0.7, (), fails) == fails
+
+
+def is_slowed_by_lost_echoes(left_wall, ranges_m, now_s, discs, fails=True):
+    """Whether a tag slows a robot whose rays fail ahead on its left. Blind corners, which it may creep past, aside."""
+    room, told = Environment([(-2, -3), (16, -3), *left_wall]), brief(MISSION)
     ranging = structs.replace(told.ranging, tag="helmet")
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), one, 0.35) for k, one in enumerate(ranges_m)]
     estimate = Mock(SharedEstimate, own_ranges=own, own_range=lambda: own[-1], receding=lambda *_: None, newest_s=0.25)
@@ -247,9 +257,10 @@ def test_two_long_ranges_show_that_lost_echoes_nearby_do_not_hide_the_person(ran
     finder = RangedHazards(told.team.robots["robot1"], told.team.first_person, ranging, estimate, None)
     finder._scanned._is_visible = True
     view, rays_m = make_view(), cast_rays((0.0, 0.0), 0.0, 360, 8.0, room.walls, discs)
-    rays_m[20:45] = math.nan
-    walls = np.column_stack([room.walls.reshape(-1, 4), np.zeros(4)])
+    if fails:
+        rays_m[20:45] = math.nan
+    walls = np.column_stack([room.walls.reshape(-1, 4), np.zeros(len(room.walls))])
     feed(view, Scanned((0.0, 0.0), np.radians(np.arange(360.0)), rays_m), now_s, walls)
     near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), (0.0, 0.0))
-    hazards = finder.find(near, BODY, now_s, view).hazards
-    assert (permitted(scene_of(1.5, persons=hazards), 1.5)[0] < 1.5) == is_slowed
+    hazards = [one for one in finder.find(near, BODY, now_s, view).hazards if not one.creep_m_s]
+    return permitted(scene_of(1.5, persons=hazards), 1.5)[0] < 1.5

@@ -107,3 +107,17 @@ def test_a_robot_retreats_from_a_person_who_walks_at_it_and_stands_for_one_who_o
     (mover,), person = view.movers, replace(brief(MISSION).team.first_person, speed_m_s=1.3)
     seen, _ = ScannedPerson(person, None, has_tag=False).hazards_of(mover, view, (0.0, 0.0), 1.0)
     assert (permitted(scene_of(-0.6, persons=[seen]), -0.6)[0] == -0.6) == retreats
+
+
+@pytest.mark.parametrize(
+    ("discs", "may_carry_body"),
+    [
+        pytest.param([(0.8, -0.1, 0.07), (0.8, 0.1, 0.07)], True, id="two legs"),
+        pytest.param([(0.8, 0.0, 0.05)], True, id="one leg hides the other"),
+        pytest.param([(0.8, 0.0, 0.02)], False, id="the leg of a chair"),
+        pytest.param([(1.2, 0.0, 0.45)], False, id="a barrel"),
+    ],
+)
+def test_only_an_echo_of_the_size_of_legs_gets_room_for_a_body(view, discs, may_carry_body):
+    show(view, 0.0, discs)
+    assert (view.read(WALLS, BODY).hits[:, 4].max() > BODY.radius_m + 0.15) == may_carry_body
