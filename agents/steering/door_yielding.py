@@ -157,7 +157,10 @@ def _note_cornered(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> 
         meeting.moved_s = snapshot.time_s
     waits = math.hypot(*forecast.likely[0, 2:4]) < COMES * forecast.likely.item(0, 6)
     meeting.is_cornered = bars and (meeting.is_cornered or (waits and snapshot.time_s >= meeting.moved_s + CORNERED_S))
-    meeting.was_cornered |= meeting.is_cornered
+    # A person who steps back for a teammate in the door will return, too.
+    mates = (meeting.locate(one.intention[0]) for one in snapshot.teammates)
+    is_held_up = waits and any(abs(one) < meeting.mouth_m and abs(person - one) < within_m for one in mates)
+    meeting.was_cornered |= meeting.is_cornered or is_held_up
 
 
 def _is_bound_elsewhere(meeting: _Meeting, snapshot: Snapshot) -> bool:
