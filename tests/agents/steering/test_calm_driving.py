@@ -33,11 +33,8 @@ def test_ending_a_turn_is_free_and_turning_back_is_not():
     assert gained.tolist() == [0.0, 0.5, 0.4]
 
 
-TOO_SLOW = pytest.mark.xfail(strict=True, reason="a Go2 needs too long for some passages of its narrowest door")
-
-
 @pytest.mark.long
-@pytest.mark.parametrize("profile", [pytest.param(one, marks=[TOO_SLOW] * (one == "go2")) for one in PROFILES])
+@pytest.mark.parametrize("profile", PROFILES)
 def test_a_robot_passes_a_narrow_door_in_one_go(profile):
     passages = pass_door(profile, seed=1)  # 0.02 m wider than it has to be
     assert [one.is_slow or bool(one.breaches) for one in passages] == [False] * PASSAGES
