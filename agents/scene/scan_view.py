@@ -109,9 +109,8 @@ class ScanView(ScanMemory):
         hits = np.vstack([hits[~find_near(hits[:, :2].copy(), things[is_leaf], 1e-6)] if is_leaf.any() else hits, plug])
         is_leg = find_legs(things, sweep.loose, sweep.origin) & ~is_leaf
         hits = np.vstack([hits, _list_discs(sweep, things[is_leg], np.full(is_leg.sum(), _leg_m(body)), body)])
-        things = _list_for_pilot(
-            things[~is_leaf], is_leg[~is_leaf] * (_leg_m(body) - _thing_m(body)), fixtures, slack_m
-        )
+        wider_m = np.where(is_leg[~is_leaf], _leg_m(body) - _thing_m(body), 0.0)
+        things = _list_for_pilot(things[~is_leaf], wider_m, fixtures, slack_m)
         gaps = sample_gaps(sweep.origin, sweep.telling_rad, body.wall_m, _reach_m(body) + body.radius_m)
         gaps = np.vstack([gaps, self.near_zone.unknown])
         unseen = gaps[self.grid.read(gaps, sweep.time_s).free_s < sweep.time_s - RECENT_S]
