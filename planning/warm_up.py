@@ -68,6 +68,7 @@ def pass_walls() -> None:
     """Count the walls on some links, and find which of them a radio carries."""
     from planning.environment.walls_crossed import walls_crossed
     from planning.links.link_model import LinkModel
+    from planning.links.nearest_links import find_nearest_links
     from planning.links.radio_links import KEPT, RadioLinks
     from planning.radio.radio_model import RadioModel
 
@@ -76,6 +77,7 @@ def pass_walls() -> None:
     links = LinkModel(rooms, radio=RadioLinks(radio, radio.known, KEPT))
     links.matrix(POINTS)
     links.spare_db(POINTS, POINTS)
+    find_nearest_links(np.ones((1, 2)), np.ones((1, 2)), 2.0)
 
 
 def cross_layers() -> None:

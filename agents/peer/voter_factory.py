@@ -48,9 +48,10 @@ from agents.team.direction import Direction
 from agents.team.direction_log import DirectionLog
 from agents.team.known_radio import KnownRadio
 from agents.team.latest_reports import LatestReports
-from agents.team.link_margins import Margins, MarginWatch
+from agents.team.link_margins import Margins
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
+from agents.team.margin_watch import MarginWatch
 from agents.team.probes import Probes
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders

@@ -5,11 +5,13 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Any, Literal
 
 from agents.briefing import RobotTraits
 from agents.policies.onset import Onset
 from agents.policies.whereabouts import Aim
+from agents.team.link_belief import LinkBelief
 from agents.team.link_margins import Margins
 from agents.team.silences import Unheard
 from agents.tracking.constants import SEARCH
@@ -56,20 +58,20 @@ class PlanMemory:
     rung: Rung | None = None
     """None while the robots hear the base station well."""
     keeps_links: bool = False
-    """Whether the policy kept the links itself in its last plan. It then also closes gaps from the base station."""
+    """Whether the leash kept the links of the last plan, in place of the robots."""
     contact_s: Mapping[str, float] = field(default_factory=dict)
     """Person → when a measured route by radio last led to them."""
+    of_posts: object = None
+    """What the last plan of posts has handed on."""
+    posts_until_s: float = -math.inf
+    """Until when the robots take posts (:mod:`agents.leading.planner.who_plans`)."""
+    held_s: float = math.inf
+    """Since when the leash has left the persons without an escort."""
 
     @property
     def on_another_map(self) -> PlanMemory:
         """What still holds when the map has been revised. The rest refers to other tables."""
-        return PlanMemory(
-            self.search_map,
-            search_maps=self.search_maps,
-            closing=self.closing,
-            rung=self.rung,
-            contact_s=self.contact_s,
-        )
+        return replace(self, of_policy=None, notes={})
 
 
 @dataclass(frozen=True, eq=False)
@@ -132,6 +134,11 @@ class PlanRequest:
     """The ground of the robots that are silent, lost or stuck. Nobody drives through it."""
     margins: Margins = field(default_factory=Margins)
     """What is measured of the links; empty if the robots drive in stages."""
+
+    @cached_property
+    def belief(self) -> LinkBelief:
+        """The margin between any two positions, by the model and by what is measured."""
+        return LinkBelief(self.links, self.world.likely, self.margins)
 
     @property
     def target(self) -> Target:

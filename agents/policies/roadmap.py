@@ -15,7 +15,7 @@ from agents.policies.abilities import Abilities
 from agents.policies.chain_planner import ChainPlanner
 from agents.policies.constants import DEPLOYMENTS
 from agents.policies.fleet import Fleet, alike, each_its_own
-from agents.policies.loading import abilities_of
+from agents.policies.loading import DEFAULT, abilities_of, policy_of
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
 from agents.tracking.samples import spread
@@ -102,6 +102,11 @@ class Roadmap:
     def mouths(self) -> DoorMouths:
         """Where no robot may park. The points of :attr:`graph` lie outside them."""
         return DoorMouths(self.world.likely, self._robots.radius_m, self._robots.margin_m)
+
+    @property
+    def has_default_policy(self) -> bool:
+        """Whether the mission plans with Sightline's own policy."""
+        return policy_of(self.briefing.planning).policy == DEFAULT
 
     def park(self, robot: str, position: Point) -> Point:
         """Where a robot stands that is to wait at a position: there, or just outside the mouth of a door. Metres."""

@@ -111,8 +111,8 @@ class PlannedPosts(Posts):
     """Robot → name of each cost term → its cost of the chosen move. The recording shows them."""
     memory: object = None
     """Comes back in the next request, as ``memory.of_policy``."""
-    keeps_links: bool = False
-    """Whether the policy keeps the links while the robots drive. They then do not weigh links themselves."""
+    source: str = "policy"
+    """Who has planned, as the tasks will name it."""
 
     @classmethod
     def of(
@@ -123,18 +123,10 @@ class PlannedPosts(Posts):
         costs: Mapping[str, Mapping[str, float]] | None = None,
         memory: object = None,
         attended: Collection[str] = (),
-        keeps_links: bool = False,
     ) -> PlannedPosts:
         """The posts of a plan."""
         relays = {relay.robot: relay.position for relay in plan.relays}
         spares = {one.robot: one.position for one in plan.placements if one.spare}
         return cls(
-            relays,
-            spares,
-            plan=plan,
-            short_moves=short_moves,
-            costs=costs or {},
-            memory=memory,
-            attended=attended,
-            keeps_links=keeps_links,
+            relays, spares, plan=plan, short_moves=short_moves, costs=costs or {}, memory=memory, attended=attended
         )

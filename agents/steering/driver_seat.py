@@ -177,7 +177,8 @@ class DriverSeat:
             held.decline()
             may_retreat = not (is_held or woken.lost or self._drives_in_parts)
             if may_retreat and (goal := self._trail.lead_back(position, now_s)) is not None:
-                task, lease_s, retreats = RobotTask(robot=self._name, goal=goal, insists=True), body.lasts_s, True
+                task = RobotTask(robot=self._name, goal=goal, insists=True, source="return", reason="hears no leader")
+                lease_s, retreats = body.lasts_s, True
         held.follow_into(position, self.space)
         scene = Scene(body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable)
         if woken.lost:

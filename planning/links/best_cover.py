@@ -7,13 +7,17 @@ best two posts, so it is exact for one or two robots, and finds a local optimum 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import combinations
-from typing import NamedTuple
+from itertools import combinations, pairwise
+from typing import Final, NamedTuple
 
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.connectivity import component_labels
+from planning.trees.relays import count_links
+
+ALL_PAIRS: Final = 6
+"""A larger team tries only the pairs that follow each other in its chain."""
 
 
 class CoverProblem(NamedTuple):
@@ -32,15 +36,21 @@ class CoverProblem(NamedTuple):
 
 
 def improve_cover(problem: CoverProblem, posts: Sequence[int]) -> list[int] | None:
-    """Posts that are joined, after one round over all pairs of robots; None if it finds none. O(k² p² n)."""
+    """Posts that are joined, after one round over pairs of robots; None if it finds none. O(k p² n)."""
     chosen, is_joined = [*posts], False
-    for robots in combinations(range(len(chosen)), min(len(chosen), 2)):
+    count = len(chosen)
+    for robots in combinations(range(count), min(count, 2)) if count <= ALL_PAIRS else _pair_up(problem, posts):
         costs, rows = _price(problem, chosen, robots)
         if costs.size and costs.min() < np.inf:
             is_joined = True
             for robot, own, best in zip(robots, rows, np.unravel_index(costs.argmin(), costs.shape), strict=True):
                 chosen[robot] = int(own[best])
     return chosen if is_joined else None
+
+
+def _pair_up(problem: CoverProblem, posts: Sequence[int]) -> list[tuple[int, ...]]:
+    hops = count_links(np.ascontiguousarray(problem.linked[np.ix_(posts, posts)]), problem.linked[0, posts])
+    return [*pairwise(np.argsort(hops, kind="stable").tolist())]
 
 
 def _price(problem: CoverProblem, posts: Sequence[int], robots: Sequence[int]) -> tuple[Floats, list[Ints]]:

@@ -87,6 +87,10 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     is_acting: bool = False
     """True if the advice comes from a peer that plans for a network partition without an elected leader. ``epoch`` is
     then the term of that peer's last elected leader, and at least 1."""
+    source: Text = ""
+    """The name of the rule that has decided."""
+    reason: Text = ""
+    """What that rule has found, in words for the operator."""
     is_at_limit: bool = False
     """True if the advice is ``wait`` because the chain cannot be extended any farther. Waiting will then not help, and
     the person may turn back."""

@@ -296,6 +296,16 @@ class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """True if the robot is to reach its goal even if links break, as after an operator's ``go``."""
     ignores_links: bool = False
     """True if the leader has checked the links along the path, so that the robot ignores them when it steers."""
+    source: Text = ""
+    """Who has decided: ``operator``, ``battery``, ``ladder``, ``mender``, ``search``, ``posts``, ``policy``,
+    ``escort``, ``return`` or ``leash``. Later versions may name others."""
+    reason: Text = ""
+    """Why, in a few words that follow the robot's name, such as "keeps its own link"."""
+
+    @property
+    def is_first_escort(self) -> bool:
+        """Whether the robot follows a person with no other robot in between."""
+        return self.escorts is not None and not self.behind
 
 
 class Router(msgspec.Struct, frozen=True, kw_only=True):

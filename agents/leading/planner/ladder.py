@@ -10,9 +10,9 @@ base failed   they return to the person, and the policy plans again
 ============  ===================================================================  ==================================
 
 A robot that is late on its way home is replaced by the next one. The ladder ends when the route has been good for some
-seconds. A robot whose route by radio is only failing returns to its last good place, too.
+seconds.
 
-Robots begin with returning if they were driving when their radio link broke, or are too slow to follow the person.
+Robots begin with returning if they have driven out of a radio link, or are too slow to follow the person.
 Robots without a path to the base station keep mending. Mending ends after 5 s without progress, or after 15 s with
 links by sight and more than four robots. If a mending robot is held up for 3 s and no other replaces it, the person is
 told to go back. An escort that the ladder does not need stays with the person.
@@ -21,19 +21,17 @@ told to go back. An escort that the ladder does not need stays with the person.
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
-import numpy as np
 from msgspec import structs
 
-from agents.leading.planner.mender import AT_BASE_M, Mending, is_on_this_side, list_silent, mend
+from agents.leading.planner.going_back import find_good_place, has_driven_out, send_back
+from agents.leading.planner.mender import AT_BASE_M, Mending, doubt_closers, is_on_this_side, list_silent, mend
 from agents.leading.planner.tasks import drive_m
 from agents.policies.request import PlanRequest, Rung
 from agents.policies.roadmap import Roadmap
-from agents.team.link_margins import FAILING_DB
-from planning.paths.polyline import walk
 from protocol.messages import Gap, Point, RobotTask
 
 STALLED_S, STALLED_BY_SIGHT_S = 5.0, 15.0
@@ -46,20 +44,11 @@ FEW_ROBOTS: Final = 4
 MENDS_S, MENDS_M = 20.0, 30.0
 """It is given up in any case after this time, plus the time in which the slowest robot drives so far."""
 
-SETS_OFF_S: Final = 3.0
-"""For so long after a gap has opened, a robot that is held up may still be reporting on its earlier task."""
-
 LISTENS_S: Final = 2.0
 """A robot listens for so long at the end of a rung."""
 
 WINDING, SPARE_S = 2.0, 5.0
 """A robot is late after this multiple of its shortest drive, plus so many seconds."""
-
-BEYOND_M: Final = 1.0
-"""A robot does not return to a place that is so much farther from the base station. Its relay has left that link."""
-
-FADES_M: Final = 1.0
-"""If a link by radio has broken so near to the last good place, the robot returns so much farther."""
 
 THERE_M: Final = 0.4
 
@@ -69,30 +58,9 @@ peers relay nothing, every short outage looks like that."""
 
 
 def climb(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> tuple[Mending | None, Rung | None]:
-    """The tasks of robots at these positions, or None if the policy is to plan; and the rung for the next request."""
-    mending, rung = _choose_rung(roadmap, request, robots)
-    if mending is not None and _is_held_up(mending.gap, request):
-        # The robot keeps trying, since no other can go in its place. But nobody knows when it will arrive.
-        mending = mending._replace(gap=structs.replace(mending.gap, closers=(), closes_in_s=None))
-    return mending, rung
-
-
-def _is_held_up(gap: Gap, request: PlanRequest) -> bool:
-    if gap.is_assumed or request.held_up.isdisjoint(gap.closers):
-        return False
-    return request.time_s > max(one.heard_s for one in request.unheard.values()) + SETS_OFF_S
-
-
-def _choose_rung(
-    roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]
-) -> tuple[Mending | None, Rung | None]:
+    """The tasks of robots that do not hear the base station, or None if the policy is to plan; and the next rung."""
     heard = {name: at for name, at in robots.items() if name not in request.unheard}
-    base, rung = request.unheard.get(roadmap.team.base), request.memory.rung
-    if base is None:
-        # A single packet does not end the ladder. Robots stay on their rung until the route is good.
-        is_open = rung is not None and rung.robot in heard and rung.robot not in request.margins.steady
-        mending = None if request.memory.keeps_links else mend(roadmap, request, robots)
-        return mending, rung if rung and is_open and request.time_s < rung.until_s else None
+    base, rung = request.unheard[roadmap.team.base], request.memory.rung
     if not heard:
         return mend(roadmap, request, robots), None
     ladder = _Ladder(roadmap, request, heard)
@@ -103,29 +71,10 @@ def _choose_rung(
     return (ladder.lead_back(rung, mending) if rung.robot else mending), rung
 
 
-def pull_back(
-    roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask], rung: Rung | None
-) -> tuple[tuple[RobotTask, ...], Rung | None]:
-    """Some tasks of a part that hears the base station, in which no robot stays where its last route fails."""
-    margins, places = request.margins, request.onset.places
-    if rung is None:
-        free = (one.robot for one in tasks if one.robot not in request.sent and one.robot not in request.homeward)
-        failing = {name: places[name] for name in free if margins.routes_db.get(name, math.inf) < FAILING_DB}
-        if failing and (first := _Ladder(roadmap, request, failing).begin()).goal is not None:
-            rung = first if math.dist(first.goal, places[first.robot]) > THERE_M else None
-    if rung is None or rung.goal is None:
-        return tuple(tasks), rung
-    back = RobotTask(robot=rung.robot, goal=rung.goal, insists=True)
-    # The other end of the link may have moved, so robots on posts return to where they were at that time.
-    then = {**places, **margins.good_teams.get(rung.robot, {})}
-    if math.dist(places[rung.robot], rung.goal) <= THERE_M:
-        rung = replace(rung, until_s=min(rung.until_s, request.time_s + LISTENS_S))
-    others = (
-        structs.replace(one, goal=then[one.robot]) if one.ignores_links and not one.insists else one
-        for one in tasks
-        if one.robot != rung.robot
-    )
-    return (back, *others), rung
+def keep_rung(request: PlanRequest) -> Rung | None:
+    """The rung of robots that hear the base station. One packet does not end the ladder, but a good route does."""
+    rung = request.memory.rung
+    return rung if rung and rung.robot not in ("", *request.margins.steady) and request.time_s < rung.until_s else None
 
 
 class _Ladder:
@@ -136,8 +85,7 @@ class _Ladder:
 
     def begin(self) -> Rung:
         """Robots that have driven out of a link return at once if a model has misled them, or if they are slow."""
-        places = self._request.margins.good_places
-        has_moved = any(math.dist(at, places.get(name, at)) > THERE_M for name, at in self._robots.items())
+        has_moved = has_driven_out(self._roadmap, self._request, self._by_nearness()[0])
         if has_moved and (self._request.links.radio is not None or self._team.is_outpaced):
             return self._send_back()
         return Rung("mending", until_s=self._now_s + self._stalled_s)
@@ -174,18 +122,7 @@ class _Ladder:
 
     def _send_back(self) -> Rung:
         robot = self._by_nearness()[0]
-        goal = self._request.margins.good_places.get(robot, self._robots[robot])
-        base, kind = self._team.base_position, self._roadmap.fleet[robot]
-        if drive_m(kind, goal, base, self._request.blocked) > self._way_m(robot, base) + BEYOND_M:
-            goal = self._robots[robot]
-        has_faded = self._request.links.radio is not None and self._team.base in self._request.unheard
-        if (
-            has_faded
-            and math.dist(goal, self._robots[robot]) < FADES_M
-            and (paths := kind.graph.geodesics).joins(goal, base)
-        ):
-            x, y = walk(paths.path(paths.nearest(goal), paths.nearest(base)), np.array([FADES_M]))[0].tolist()
-            goal = x, y
+        goal = find_good_place(self._roadmap, self._request, robot)
         return Rung("returning", robot, goal, self._deadline_s(robot, goal))
 
     def _go_home(self, late: tuple[str, ...]) -> Rung:
@@ -200,13 +137,16 @@ class _Ladder:
         """An escort stays with its person. The others take their last good places, or that of the robot before."""
         assert rung.goal is not None
         given = {one.robot: one for one in (self._request.tasks if mending is None else mending.tasks)}
-        tasks, ahead = [RobotTask(robot=rung.robot, goal=rung.goal, insists=True)], rung.robot
+        first = send_back(rung.robot, rung.goal, rung.robot)
+        if rung.name == "going_home":
+            first = structs.replace(first, source="ladder", reason="seeks the base station")
+        tasks, ahead = [first], rung.robot
         for name in (one for one in self._by_nearness() if one != rung.robot):
             if name in given and (given[name].escorts or name in self._request.homeward):
                 tasks.append(given[name])
                 continue
             place = self._request.margins.good_places.get(ahead if rung.name == "going_home" else name)
-            tasks.append(RobotTask(robot=name, goal=place or self._robots[name]))
+            tasks.append(RobotTask(robot=name, goal=place or self._robots[name], source="ladder", reason="closes up"))
             ahead = name
         left_m = self._way_m(rung.robot, rung.goal)
         left_s, closers = left_m / self._team.speed_of(rung.robot), (rung.robot,) if left_m > THERE_M else ()
@@ -215,7 +155,7 @@ class _Ladder:
             Gap(position=self._team.base_position) if mending is None else mending.gap,
             closers=closers, closes_in_s=round(left_s, 1) if is_hopeful else None, is_assumed=False,
         )  # fmt: skip
-        return Mending(tuple(tasks), gap, {})
+        return Mending(tuple(tasks), doubt_closers(gap, self._request), {})
 
     def do_without_base(self) -> Mending | None:
         request, team = self._request, self._team
@@ -224,7 +164,11 @@ class _Ladder:
         is_over = self._now_s > max(one.heard_s for one in request.unheard.values()) + OUTAGE_S
         tasks = (
             RobotTask(
-                robot=name, goal=request.homeward.get(name, team.starts[name] if is_over else at), insists=is_over
+                robot=name,
+                goal=request.homeward.get(name, team.starts[name] if is_over else at),
+                insists=is_over,
+                source="ladder",
+                reason="takes the base station for failed",
             )
             for name, at in self._robots.items()
         )

@@ -28,7 +28,7 @@ from msgspec import structs
 
 from agents.briefing import Team
 from agents.leading.planner.gap_stops import THERE_M, GapChain, GapStops
-from agents.leading.planner.tasks import choose_escort
+from agents.leading.planner.tasks import choose_escort, follow, send
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.team.link_margins import FAILING_DB
@@ -52,6 +52,9 @@ EARLY_S: Final = 2.5
 
 RESUMES_S: Final = 3.0
 """Robots that are on their way go on, if a chain that also reaches the person would take so much longer."""
+
+SETS_OFF_S: Final = 3.0
+"""For so long after a gap has opened, a robot that is held up may still be reporting on its earlier task."""
 
 NEAR_M: Final = 6.0
 """A robot that is so near to a person is with them."""
@@ -102,6 +105,14 @@ def is_on_this_side(person: Target, request: PlanRequest, team: Team) -> bool:
     is_pursued = team.base in unheard and (is_escorted or was_here) and request.time_s < ranged_s + PURSUED_S
     is_heard = any(db >= FAILING_DB for db in request.margins.of(person.name).values())
     return is_pursued or is_heard or bool(person.ranged_by - unheard.keys())
+
+
+def doubt_closers(gap: Gap, request: PlanRequest) -> Gap:
+    """The gap without names and time if a closer is held up. It keeps trying, but nobody knows when it will arrive."""
+    is_due = request.time_s > max(one.heard_s for one in request.unheard.values()) + SETS_OFF_S
+    if is_due and not gap.is_assumed and request.held_up.intersection(gap.closers):
+        return structs.replace(gap, closers=(), closes_in_s=None)
+    return gap
 
 
 def list_silent(request: PlanRequest, team: Team) -> tuple[SilentRobot, ...]:
@@ -286,20 +297,28 @@ class _Mender:
     def _finish(self, gap: Gap, agents: Sequence[str]) -> Mending:
         """Spares go on as they were. Only a robot that may drive without its leader is told to break links."""
         insists = self._roadmap.briefing.drives_in_parts
-        posts = [RobotTask(robot=name, goal=post, insists=insists) for name, post in self._posts.items()]
+        posts = [
+            RobotTask(robot=name, goal=post, insists=insists, source="mender", reason="closes the gap")
+            for name, post in self._posts.items()
+        ]
         files, spares = {one.escorts: [one] for one in self._escorts.values()}, []
         for name in sorted(self._free, key=lambda one: self._before[one].behind if one in self._before else 0):
             before = self._before.get(name)
             if before is not None and (file := files.get(before.escorts)):
-                file.append(RobotTask(robot=name, goal=file[0].goal, escorts=before.escorts, behind=len(file)))
+                file.append(follow(name, file[0].goal, before.escorts, len(file)))
             else:
-                spares.append(RobotTask(robot=name, goal=self._roadmap.park(name, self._robots[name])))
+                goal = self._roadmap.park(name, self._robots[name])
+                spares.append(RobotTask(robot=name, goal=goal, source="mender", reason="leaves the gap to others"))
         homeward = [
-            RobotTask(robot=name, goal=at) for name, at in self._request.homeward.items() if name in self._robots
+            send(name, at, self._request) for name, at in self._request.homeward.items() if name in self._robots
         ]
         followers = [one for file in files.values() for one in file[1:]]
         gap = structs.replace(gap, silent=list_silent(self._request, self._team), agents=tuple(agents))
-        return Mending((*self._escorts.values(), *posts, *followers, *homeward, *spares), gap, self._closing)
+        return Mending(
+            (*self._escorts.values(), *posts, *followers, *homeward, *spares),
+            doubt_closers(gap, self._request),
+            self._closing,
+        )
 
 
 def _closed_by(gap: Gap, chain: GapChain, takes_s: float, *, is_assumed: bool) -> Gap:

@@ -9,7 +9,7 @@ person whom the policy attends to.
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from typing import Final
 
 import numpy as np
@@ -41,6 +41,7 @@ def make_tasks(
     speeds_m_s: Mapping[str, float],
     sent: Collection[str],
     attended: Collection[str],
+    source: str = "policy",
 ) -> tuple[RobotTask, ...]:
     """The task of each robot of a plan, by falling right of way.
 
@@ -51,6 +52,7 @@ def make_tasks(
         speeds_m_s: the greatest speed of each person.
         sent: the robots that operators, or empty batteries, have sent somewhere.
         attended: the persons beside whom the policy posts robots itself.
+        source: who has made the plan.
     """
     goals = {one.robot: one.position for one in plan.placements}
     escorts: dict[str, RobotTask] = {}
@@ -74,18 +76,53 @@ def make_tasks(
         ]
         relays = {one.robot for one in plan.relays}
         escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet)}
-    insisting, places = {*sent} - request.homeward.keys(), request.onset.places
+    places = request.onset.places
     if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > THERE_M for one in plan.relays):
         # The policy has planned without the robots that are to charge, so they keep their posts until it has a chain.
         goals |= {name: places[name] for name in sent if name in request.homeward}
     others = (
-        RobotTask(robot=name, goal=goal, insists=name in insisting)
+        send(name, goal, request)
+        if name in sent or name in request.homeward
+        else RobotTask(robot=name, goal=goal, source=source, reason=_explain(name, plan))
         for name, goal in goals.items()
         if name not in escorts
     )
     # Relays come from the base station outward, and those farther out have less time.
     relays_last = sorted(others, key=lambda one: (one.insists, one.robot in {relay.robot for relay in plan.relays}))
     return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
+
+
+def send(robot: str, goal: Point, request: PlanRequest) -> RobotTask:
+    """The task of a robot that its battery or an operator sends somewhere."""
+    if robot in request.homeward:
+        return RobotTask(robot=robot, goal=goal, source="battery", reason="has to charge")
+    return RobotTask(robot=robot, goal=goal, insists=True, source="operator", reason="was sent")
+
+
+def follow(robot: str, goal: Point, person: str | None, behind: int) -> RobotTask:
+    """The task of an escort that has so many others before it."""
+    reason = "follows as a spare" if behind else "follows the person"
+    return RobotTask(robot=robot, goal=goal, escorts=person, behind=behind, source="escort", reason=reason)
+
+
+def close_files(tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
+    """Some tasks, in which escorts have moved up in place of those that have left their files."""
+    return tuple(
+        follow(one.robot, one.goal, one.escorts, sum(other.escorts == one.escorts for other in tasks[:row]))
+        if one.escorts
+        else one
+        for row, one in enumerate(tasks)
+    )
+
+
+def _explain(robot: str, plan: Plan) -> str:
+    if served := [far for near, far in plan.edges if near == robot]:
+        return f"relays to {served[0]}"
+    if robot in plan.second:
+        return "holds the second chain"
+    if plan.why is not None and plan.why.searches:
+        return "looks for the person"
+    return "extends the chain" if any(one.robot == robot for one in plan.relays) else "gets ready as a spare"
 
 
 def choose_escort(target: Target, robots: Collection[str], request: PlanRequest, roadmap: Roadmap) -> RobotTask | None:
@@ -107,11 +144,11 @@ def _can_follow(robot: str, target: Target, speed_m_s: float, request: PlanReque
     if kind.speed_m_s < KEEPS_UP * speed_m_s:
         return False
     if kind.graph.free.building is not None and kind.climb_m_s is None:
-        if not kind.graph.geodesics.leads_into(position, _locate(target)):
+        if not kind.graph.geodesics.leads_into(position, locate(target)):
             return False
     elif kind.graph.free.building is None and not request.blocked:
         return True
-    return drive_m(kind, position, _locate(target), request.blocked) < math.inf
+    return drive_m(kind, position, locate(target), request.blocked) < math.inf
 
 
 def drive_m(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> float:
@@ -131,7 +168,7 @@ def _line_up(
     fleet: Fleet,
 ) -> list[RobotTask]:
     """The tasks of those of some robots that escort a person."""
-    person = _locate(target)
+    person = locate(target)
     before = {one.robot: one.behind for one in request.tasks if one.escorts == target.name}
 
     def away_m(name: str, position: Point) -> float:
@@ -142,11 +179,11 @@ def _line_up(
         robots, key=lambda one: away_m(one, request.onset.places[one]) + LOYAL_M * before.get(one, len(before))
     ):
         if not file or (name not in relays and away_m(name, goals[name]) < NEAR_M + FILE_M * len(file)):
-            file.append(RobotTask(robot=name, goal=goals[name], escorts=target.name, behind=len(file)))
+            file.append(follow(name, goals[name], target.name, len(file)))
     return file
 
 
-def _locate(target: Target) -> Point:
+def locate(target: Target) -> Point:
     """Where a person will most likely be when the robots get their tasks; metres, map frame."""
     if target.track is None:
         assert target.position is not None

@@ -1,9 +1,8 @@
 """The leader's planning job: where every robot should stand, and how it gets there.
 
-The job runs beside the control loop. It asks the mission's policy for goals, whichever policy that is. The policy
-is not asked if the team's only person has been lost for long: then all robots search. Nor is it asked while
-the chain has a gap (:mod:`agents.leading.planner.mender`). The goals become the robots'
-tasks (:mod:`agents.leading.planner.tasks`).
+The job runs beside the control loop. One planner gives the goals (:mod:`agents.leading.planner.who_plans`), and they
+become tasks (:mod:`agents.leading.planner.tasks`). Then the robots of a failed route go back, and the leash holds the
+others within their links.
 """
 
 from __future__ import annotations
@@ -17,21 +16,24 @@ import numpy as np
 import shapely
 from msgspec import structs
 
-from agents.leading.planner.ladder import climb, pull_back
-from agents.leading.planner.mender import Mending
+from agents.leading.planner.going_back import go_back
+from agents.leading.planner.ladder import climb, keep_rung
+from agents.leading.planner.leash import hold_on_leash
+from agents.leading.planner.mender import Mending, mend
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
-from agents.leading.planner.tasks import make_tasks
+from agents.leading.planner.tasks import close_files, make_tasks, send
 from agents.leading.planner.unblocking import hand_over_posts, swap_posts
+from agents.leading.planner.who_plans import Planner, is_long_missed, list_planners, note_need_of_posts
 from agents.policies.checked_posts import ask_policy
+from agents.policies.covering.covering import Covering, list_covered
 from agents.policies.expectation import expect_whereabouts
-from agents.policies.loading import DEFAULT, policy_of
+from agents.policies.loading import policy_of
 from agents.policies.policy import Policy, build_policy
-from agents.policies.request import PlanRequest, Rung
+from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Situation
-from agents.tracking.constants import SEARCH
 from agents.tracking.search_map import SearchMap
 from agents.tracking.target import Target
 from agents.wording import describe_place
@@ -56,7 +58,7 @@ class TeamPlanner:
     """
 
     def __init__(self, roadmap: Roadmap) -> None:
-        self.roadmap, self._team = roadmap, roadmap.team
+        self.roadmap, self._team, self._covering = roadmap, roadmap.team, Covering(roadmap)
 
     @cached_property
     def _site(self) -> Site:
@@ -80,31 +82,43 @@ class TeamPlanner:
         """
         request, left_out, hemmed_in = self._make_plausible(request)
         situation, sent = self._situate(self._look(request))
-        mending, rung = climb(self.roadmap, request, situation.robots)
-        if mending is not None:
-            result = self._close_gap(mending, situation.plan_request, sent)
-            return replace(self._on_rung(result, request, rung), left_out=left_out)
-        posts = self._ask(situation)
-        result = replace(
-            self._move(situation, _without_last_link(posts.plan, situation.plan_request), sent, posts),
-            left_out=left_out,
-            hemmed_in=hemmed_in,
-            costs=posts.costs,
-            in_sight_s=min(
-                self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets
-            ),
-            memory=replace(
-                situation.plan_request.memory, of_policy=posts.memory, closing={}, keeps_links=posts.keeps_links
-            ),
-        )
-        return self._on_rung(result, request, rung)
+        request, rung = situation.plan_request, keep_rung(request)
+        for planner in list_planners(self.roadmap, request):
+            if planner == "ladder":
+                mending, rung = climb(self.roadmap, request, situation.robots)
+            elif planner == "mender":
+                mending = mend(self.roadmap, request, situation.robots)
+            else:
+                result = replace(self._deploy(planner, situation, sent), hemmed_in=hemmed_in)
+                break
+            if mending is not None:
+                result = self._close_gap(mending, request, sent)
+                break
+        hears_base = self._team.base not in request.unheard
+        tasks, keeps_links = result.tasks, hears_base and request.links.radio is not None
+        if keeps_links or (hears_base and planner == "posts"):
+            covered = list_covered(request, result.memory.of_posts if planner == "posts" else None)
+            tasks, relays = go_back(self.roadmap, request, tasks), [one.robot for one in result.plan.relays]
+            tasks = close_files(hold_on_leash(self.roadmap, request, tasks, relays, *covered))
+        if keeps_links:  # a first escort still minds its sight of the person, for the ranges
+            tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
+        memory = replace(result.memory, rung=rung, keeps_links=keeps_links)
+        return replace(result, left_out=left_out, tasks=tasks, paths=self._find_paths(tasks, request), memory=memory)
 
-    def _on_rung(self, result: PlanResult, request: PlanRequest, rung: Rung | None) -> PlanResult:
-        """The result with the ladder's last word, and with the paths that the robots will probably take."""
-        tasks, rung = pull_back(self.roadmap, request, result.tasks, rung)
-        return replace(
-            result, tasks=tasks, paths=self._find_paths(tasks, request), memory=replace(result.memory, rung=rung)
-        )
+    def _deploy(self, planner: Planner, situation: Situation, sent: Mapping[str, Point]) -> PlanResult:
+        request, memory = situation.plan_request, replace(situation.plan_request.memory, closing={}, of_policy=None)
+        if planner == "policy" or not situation.robots:
+            posts = ask_policy(self._policy, self._site, situation)
+            memory = replace(memory, of_policy=posts.memory)
+        elif planner == "posts":
+            posts = self._covering.plan(situation)
+            memory = replace(memory, of_posts=posts.memory)
+        else:
+            keeps_relays = request.has_contact or not is_long_missed(self.roadmap, request)
+            posts = self._site.search(situation, keeps_relays=keeps_relays)
+        in_sight_s = min(self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets)
+        result = self._move(situation, _without_last_link(posts.plan, request), sent, replace(posts, source=planner))
+        return replace(result, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
 
     def situation_of(self, request: PlanRequest) -> Situation:
         """What :meth:`plan` would tell the policy."""
@@ -156,30 +170,21 @@ class TeamPlanner:
         obstacles = [*sent.values(), *((x, y) for path in request.lost.values() for x, y in path.tolist())]
         whereabouts = partial(expect_whereabouts, self.roadmap, request)
         notes, space = request.memory.notes, self._site.space
+        if robots and self.roadmap.has_default_policy:
+            request = replace(request, memory=note_need_of_posts(self._covering, request, robots))
         return Situation(whereabouts, robots, request.previous, obstacles, notes, request, space), sent
-
-    def _ask(self, situation: Situation) -> PlannedPosts:
-        """The posts of the policy, or of a search if the only person has been missed for too long."""
-        request, may_leave = situation.plan_request, self.roadmap.briefing.planning.leave_chain_to_find
-        if may_leave and situation.robots and len(self._team.persons) == 1:
-            patience_s = SEARCH.leave_s if request.target.track is None else self.roadmap.abilities.pursues_s
-            is_default = policy_of(self.roadmap.briefing.planning).policy == DEFAULT  # it decides on a search itself
-            if request.lost_for_s >= patience_s and not (is_default and request.has_contact):
-                return self._site.search(situation, keeps_relays=request.has_contact)
-        return ask_policy(self._policy, self._site, situation)
 
     def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
         """The plan with the robots' tasks."""
         request, fleet = situation.plan_request, self.roadmap.fleet
         plan = with_sent_robots(swap_posts(hand_over_posts(plan, request, fleet), request, fleet), sent)
         speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
-        tasks = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended)
-        if posts.keeps_links:
-            tasks = tuple(structs.replace(one, ignores_links=True) for one in tasks)
-        return PlanResult(plan, None, tasks=tasks)
+        return PlanResult(
+            plan, None, tasks=make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended, posts.source)
+        )
 
     def _close_gap(self, mending: Mending, request: PlanRequest, sent: Mapping[str, Point]) -> PlanResult:
-        ordered = (RobotTask(robot=name, goal=at, insists=name not in request.homeward) for name, at in sent.items())
+        ordered = (send(name, at, request) for name, at in sent.items())
         tasks, memory = (*mending.tasks, *ordered), replace(request.memory, closing=mending.closing)
         return PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=tasks, gap=mending.gap)
 

@@ -4,31 +4,25 @@ Each robot gets a post. The posts are joined to the base station, and cover most
 (:mod:`agents.policies.covering.demand`). A post from which a robot ranges the person is worth a little more, so a fast
 robot follows as far as its own link allows. A slow robot goes ahead, and stays.
 
-When a person loses contact, their path back stays covered for 10 s. After 3 s, slow robots return to where they last
-had a good radio link. Plans avoid a failed link for 40 s. In a crew, covering a person has half the value of covering
-the one with the next higher priority.
-A robot pauses on its way to a post if driving on would weaken the team's last route.
-
-With links by radio, a team covers if no robot has three quarters of the person's speed, or if the person announces no
-route and the chain needs all robots. With links by sight and a radio that walls block, it covers if the person
-announces no route, and either no robot has half their speed or a team of up to four needs all robots for one chain. The
-receding-horizon planner takes over to build a second chain, drop routers, or replace a robot with a low battery.
+When a person loses contact, their path back stays covered for 10 s. While their link is weak, the robots move up as far
+as their own links allow. In a crew, covering a person has half the value of covering the one with the next higher
+priority. A robot that has to charge gets no post, and the leash holds it until the others have taken over.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field, replace
 from functools import cached_property
+from itertools import takewhile
 from typing import Final, NamedTuple
 
 import numpy as np
 from scipy.optimize import linear_sum_assignment
 from scipy.spatial.distance import cdist
 
-from agents.policies.covering.demand import Demand, find_demand
-from agents.policies.covering.leash import hold_on_leash
+from agents.policies.covering.demand import Demand, find_demand, guess_positions
 from agents.policies.covering.tables import CoverTables, choose_posts, find_in_the_way
 from agents.policies.covering.tree import read_tree
 from agents.policies.detours import find_detours
@@ -39,14 +33,10 @@ from agents.policies.situation import PlannedPosts, Situation
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from agents.tracking.target import Target
 from planning.arrays import Bools, Floats, Ints
-from planning.environment.certain_sight import pulled_inside
 from planning.links.best_cover import CoverProblem, improve_cover
 from planning.paths.geodesic import NO_WAY_M
 from planning.placements.wider_placements import WiderPlacements
 from protocol.messages import Point
-
-MOST_ROBOTS: Final = 6
-"""The search over pairs of robots is too dear for a larger team."""
 
 MOST_FAST: Final = 3
 """A larger team of fast robots does better with an escort, who shows where the person turns, while it can spare one."""
@@ -82,21 +72,19 @@ LOYAL: Final = 0.05
 AWAY: Final = 0.002
 """The cost of each metre from the person. So a robot that covers nothing yet moves up."""
 
+MOVES_UP, MOVES_UP_S = 0.015, 5.0
+"""That cost for so long after the person's link has been weak. A shorter link gains, whatever the model says."""
+
+KEPT_DB: Final = GOOD_DB - 2.0
+
 IN_DOOR, AT_CORNER, CORNER_M = 0.15, 0.02, 0.4
 """The cost of a post in line with a door, and of one that leaves less than this room at a corner, where paths pass."""
 
 AVOIDED_S, AVOIDED_M = 40.0, 1.5
-"""Plans avoid a link that has failed, or a post that cannot be reached, for so long and within this distance."""
+"""Plans avoid a post that cannot be reached for so long and within this distance."""
 
 TRIES: Final = 3
 """Posts that lie beyond a break are ruled out so often. Then the robots stay where they are."""
-
-RETURNS_S, RETURNS_M = 4.0, 4.0
-"""A robot that has fallen silent gets this time, and that for this drive, to come back before the others move on."""
-
-MISSED_S: Final = (3.0, 30.0)
-"""While the first person has been out of contact for a time between these, slow robots return to where they last had
-a good link to them. The track may be wrong, but the person is told to go back."""
 
 STALLS_S: Final = 3.0
 """Posts count as unreachable when the leash has held all robots for so long."""
@@ -111,14 +99,12 @@ class CoverMemory:
     demands: Mapping[str, Demand] = field(default_factory=dict)
     """Of each person, by falling priority."""
     posts: Mapping[str, Point] = field(default_factory=dict)
-    failed: Mapping[tuple[Point, Point], float] = field(default_factory=dict)
-    """The ends of each link that has failed against the model → when."""
     barred: Mapping[Point, float] = field(default_factory=dict)
     """A post that a robot could not reach without a break → when."""
     moved_s: float = 0.0
     """When the leash last let the team get on."""
-    good_team: Mapping[str, Point] = field(default_factory=dict)
-    """Where the robots were when the first person last had a good route by radio."""
+    weak_s: float = -math.inf
+    """When the first person's own link last had no margin to spare."""
 
 
 class _Needs(NamedTuple):
@@ -142,103 +128,81 @@ class Covering:
 
     def _tables_of(self, request: PlanRequest) -> CoverTables:
         if (tables := self._tables) is None or tables.links != request.links:
-            tables = self._tables = CoverTables(self._roadmap, self._roadmap.graph.positions[self._rows], request.links)
+            tables = self._tables = CoverTables(
+                self._roadmap, self._roadmap.graph.positions[self._rows], request.belief
+            )
         return tables
 
     def _is_slow(self, robot: str) -> bool:
         return self._team.speed_of(robot) < KEEPS_UP * self._team.person_speed_m_s
 
-    def is_due(self, situation: Situation) -> bool:
-        """Whether this plan serves a situation: no robot keeps up with a person, or the chains may need all."""
-        request, robots, persons = situation.plan_request, situation.robots, situation.plan_request.targets
-        if len(robots) > MOST_ROBOTS or request.homeward or self._team.nodes_per_robot or len(request.world.frontier):
-            return False
-        if any(one.chains > 1 or one.is_meeting_place or not (one.track or one.announced_path) for one in persons):
-            return False
-        announces = all(one.announced_path for one in persons)
-        if request.links.radio is None:
-            is_small = len(self._team.robots) <= MOST_BY_SIGHT and len(persons) == 1
-            if announces or not self._roadmap.briefing.radio.is_relayed or not (self._team.is_outpaced or is_small):
-                return False
-            return len(self._rows) > 0 and (self._team.is_outpaced or self._needs_all(request, len(robots)))
-        if not len(self._rows):
-            return False
-        return all(map(self._is_slow, robots)) or (not announces and self._needs_all(request, len(robots)))
+    @property
+    def has_posts(self) -> bool:
+        """Whether the floor has any position for a post."""
+        return len(self._rows) > 0
 
-    def _needs_all(self, request: PlanRequest, robots: int) -> bool:
+    def is_due(self, request: PlanRequest, robots: Collection[str], *, has_begun: bool) -> bool:
+        """Whether some robots cannot spare an escort: none keeps up with a person, or the chains may need all.
+
+        Robots that suffice for a second chain which is asked for have one to spare.
+        """
+        team, persons, count = self._team, request.targets, len({*robots} - request.homeward.keys())
+        announces, is_slow = all(one.announced_path for one in persons), all(map(self._is_slow, robots))
+        if request.links.radio is None:
+            is_slow, is_small = team.is_outpaced, len(team.robots) <= MOST_BY_SIGHT and len(persons) == 1
+            if announces or not self._roadmap.briefing.radio.is_relayed or not (is_slow or is_small):
+                return False
+        if (announces and not is_slow) or not self.has_posts:
+            return False
+        if any(one.chains > 1 for one in persons) and count >= 2 * self._tables_of(request).robots_needed:
+            return False
+        return is_slow or self._needs_all(request, count, has_begun=has_begun)
+
+    def _needs_all(self, request: PlanRequest, robots: int, *, has_begun: bool) -> bool:
         """Whether so many fast robots cannot spare an escort: at present, or anywhere for a small team by radio."""
         tables = self._tables_of(request)
-        has_begun = isinstance(request.memory.of_policy, CoverMemory)  # so that the team does not waver
         if request.links.radio is not None and len(self._team.robots) <= MOST_FAST:
             return tables.robots_needed + has_begun >= max(robots, 2)
         places = [one.position for one in request.targets if one.position]
-        if request.links.radio is None and request.previous is not None and len(request.previous.relays) == robots:
-            distance_m = self._roadmap.graph.free.space.distance_m
-            if all(distance_m(one, at) > LEFT_M for one in places for at in request.onset.places.values()):
-                return True  # another chain may do with fewer, but this one is spent
-        if isinstance(memory := request.memory.of_policy, CoverMemory):
-            places += [(x, y) for one in memory.demands.values() for x, y in (one.trail[1].tolist(),)]
+        is_spent = request.previous is not None and len(request.previous.relays) == robots
+        if request.links.radio is None and is_spent and all(is_left_behind(request, one) for one in places):
+            return True  # another chain may do with fewer, but this one has no robot left
         return any(tables.robots_to(one) > robots for one in places)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The posts, and the chain that the robots make now."""
-        request, robots, now_s = situation.plan_request, situation.robots, situation.plan_request.time_s
-        before = request.memory.of_policy
-        before = before if isinstance(before, CoverMemory) else CoverMemory(moved_s=now_s)
-        tables, spots = self._tables_of(request), self._roadmap.destinations
+        request, now_s = situation.plan_request, situation.plan_request.time_s
+        before = request.memory.of_posts if isinstance(request.memory.of_posts, CoverMemory) else CoverMemory()
+        tables, spots, first = self._tables_of(request), self._roadmap.destinations, request.targets[0].name
+        if not any(now_s < one.time_s + STALLS_S for one in before.demands.values()):  # somebody else has planned since
+            posts = {one.robot: one.goal for one in request.tasks if one.source == "posts"}
+            before = CoverMemory(posts=posts, barred=before.barred, moved_s=now_s)
         demands = {
             one.name: find_demand(spots, one, before.demands.get(one.name), now_s, is_linked=_is_linked(one, request))
             for one in request.targets
         }
-        failed = {ends: at_s for ends, at_s in before.failed.items() if now_s < at_s + AVOIDED_S} | _find_failed(
-            request
-        )
-        barred = {post: at_s for post, at_s in before.barred.items() if now_s < at_s + AVOIDED_S}
-        # Silence is a measurement: a robot that has fallen silent on its way does not try that post again soon.
-        barred |= {post: now_s for name, post in before.posts.items() if name in request.unheard}
-        posts = self._choose(situation, tables, CoverMemory(demands, before.posts, failed, barred))
-        goals = hold_on_leash(self._roadmap, tables, request, posts, *_list_kept(request, demands))
-        first, then = request.targets[0].name, self._await_silent(request)
-        good_team = robots if request.margins.routes_db.get(first, -math.inf) >= GOOD_DB else before.good_team
-        if (
-            good_team
-            and MISSED_S[0] < now_s - demands[first].linked_s < MISSED_S[1]
-            and all(map(self._is_slow, robots))
-        ):
-            then = good_team if then is None else then
-        if then is not None:
-            goals = posts = {name: self._roadmap.park(name, then.get(name, at)) for name, at in robots.items()}
-        gets_on = goals == posts or any(math.dist(goals[name], at) > THERE_M for name, at in robots.items())
-        if is_stalled := not gets_on and now_s > before.moved_s + STALLS_S:
-            barred |= {post: now_s for name, post in posts.items() if goals[name] != post}
-        memory = CoverMemory(
-            demands, posts, failed, barred, now_s if gets_on or is_stalled else before.moved_s, good_team
-        )
-        plan = read_tree(self._team, request, tables, demands, goals=goals, posts=posts)
-        return PlannedPosts.of(plan, memory=memory, attended=[*demands], keeps_links=request.links.radio is not None)
+        is_weak = -math.inf < max(request.margins.of(first).values(), default=math.inf) < AMPLE_DB
+        memory = replace(_bar_posts(before, request), demands=demands, weak_s=now_s if is_weak else before.weak_s)
+        homes = {name: at for name, at in request.homeward.items() if name in situation.robots}
+        robots = {name: at for name, at in situation.robots.items() if name not in homes}
+        posts = self._choose(situation, robots, tables, memory) if robots else {}
+        plan = read_tree(self._team, request, tables, demands, posts | homes)
+        return PlannedPosts.of(plan, memory=replace(memory, posts=posts), attended=[*demands])
 
-    def _await_silent(self, request: PlanRequest) -> Mapping[str, Point] | None:
-        """Where the robots last heard one that has just taken a person's contact along; None if there is none."""
-        if request.links.radio is not None and any(
-            one.name not in request.margins.routes_db for one in request.targets
-        ):
-            for name, one in request.unheard.items():
-                is_robot = name in self._team.robots
-                if is_robot and request.time_s < one.heard_s + RETURNS_S + RETURNS_M / self._team.speed_of(name):
-                    return request.margins.good_teams.get(name, {})
-        return None
-
-    def _choose(self, situation: Situation, tables: CoverTables, memory: CoverMemory) -> dict[str, Point]:
+    def _choose(
+        self, situation: Situation, robots: Mapping[str, Point], tables: CoverTables, memory: CoverMemory
+    ) -> dict[str, Point]:
         """The stops are the base station, the robots' positions, their posts so far, and the posts of the floor."""
-        request, robots, count = situation.plan_request, situation.robots, len(situation.robots)
+        request, count = situation.plan_request, len(robots)
         kept = (self._roadmap.park(name, memory.posts.get(name, at)) for name, at in robots.items())
         own = np.array([self._team.base_position, *robots.values(), *kept])
         stops = np.vstack([own, self._roadmap.graph.positions[self._rows]])
-        crew = [self._list_needs(one, memory.demands[one.name], tables, own, stops) for one in request.targets]
+        crew = [self._list_needs(one, memory.demands[one.name], request, own, stops) for one in request.targets]
         covers, due_s = np.hstack([one.covers for one in crew]), np.concatenate([one.due_s for one in crew])
         weights = np.concatenate([NEXT_PERSON**rank * one.weights for rank, one in enumerate(crew)])
         is_taken = cdist(stops, np.reshape(situation.obstacles, (-1, 2))) < self._roadmap.apart_m
-        stands = self._price_standing(stops, memory.demands[request.targets[0].name])
+        away = MOVES_UP if request.time_s < memory.weak_s + MOVES_UP_S else AWAY
+        stands = self._price_standing(stops, memory.demands[request.targets[0].name], away)
         misses, drives_s, costs = [], [], np.empty((count, len(stops)))
         for row, name in enumerate(robots):
             ways_m, is_slow = self._measure_ways_m(name, own[1 + row], own, request), self._is_slow(name)
@@ -255,10 +219,7 @@ class Covering:
             is_unfit = np.asarray(is_taken.any(axis=1) | (cdist(stops, barred) < AVOIDED_M).any(axis=1))
             is_unfit[: 1 + count] = np.arange(1 + count) != 1 + row
             costs[row, is_unfit] = math.inf
-        linked, is_apart = (
-            self._link(request, tables, stops, [*robots], memory),
-            cdist(stops, stops) > self._roadmap.apart_m,
-        )
+        linked, is_apart = (self._link(request, tables, stops, [*robots]), cdist(stops, stops) > self._roadmap.apart_m)
         is_apart[1 : 1 + count, 1 : 1 + count] = True
         problem = CoverProblem(linked, is_apart, misses, costs, weights)
         for _ in range(TRIES):
@@ -266,7 +227,7 @@ class Covering:
             if chosen is None:
                 break
             posts = _hand_out(robots, np.array(drives_s)[:, chosen], stops[chosen])
-            if (found := self._find_break(tables, robots, posts)) is None:
+            if (found := self._find_break(request, robots, posts)) is None:
                 return posts
             # No chain reaches a place on that robot's path, so all stops beyond it are out of its reach.
             row, name = [*robots].index(found[0]), found[0]
@@ -276,14 +237,15 @@ class Covering:
             costs[:, is_beyond] = math.inf
         return {name: self._roadmap.park(name, at) for name, at in robots.items()}
 
-    def _list_needs(self, person: Target, demand: Demand, tables: CoverTables, own: Floats, stops: Floats) -> _Needs:
+    def _list_needs(self, person: Target, demand: Demand, request: PlanRequest, own: Floats, stops: Floats) -> _Needs:
         """The needs of one person: cover ahead, cover where they are, and ranges. ``own`` are the first stops."""
-        from_own = tables.cover(own, self._roadmap.destinations.places)
-        from_own[0] = tables.cover(tables.fixed, self._roadmap.destinations.places).max(axis=0)
+        tables, cover = self._tables_of(request), request.belief.cover
+        from_own = cover(own, self._roadmap.destinations.places)
+        from_own[0] = cover(tables.fixed, self._roadmap.destinations.places).max(axis=0)
         columns = np.argsort(demand.weights * (from_own[0] - 1.0))[:SPOTS]
         ahead = np.vstack([from_own[:, columns], tables.posts_cover(columns)])
-        here, ranges = tables.cover(stops, demand.guesses), _price_ranging(tables, stops, demand.guesses)
-        here[0] = tables.cover(tables.fixed, demand.guesses).max(axis=0)
+        here, ranges = cover(stops, demand.guesses), _price_ranging(tables, stops, demand.guesses)
+        here[0] = cover(tables.fixed, demand.guesses).max(axis=0)
         covers, each = np.hstack([ahead, here, ranges]), np.full(len(demand.guesses), 1.0 / len(demand.guesses))
         ranged = 0.0 if person.announced_path else CALLED if person.has_called else RANGED
         weights = np.concatenate([demand.weights[columns], HERE * each, ranged * each]) * (1.0 - covers[0])
@@ -291,41 +253,35 @@ class Covering:
         return _Needs(covers, weights, due_s)
 
     def _find_break(
-        self, tables: CoverTables, robots: Mapping[str, Point], posts: Mapping[str, Point]
+        self, request: PlanRequest, robots: Mapping[str, Point], posts: Mapping[str, Point]
     ) -> tuple[str, Floats] | None:
         """A robot that cannot stay joined on its way to its post, and where it would be cut off."""
         for name, position in robots.items():
             paths = self._roadmap.fleet[name].graph.geodesics
             if math.dist(position, posts[name]) > AVOIDED_M:
                 path = paths.path(paths.nearest(position), paths.nearest(posts[name]))
-                if (place := tables.find_break(path, len(robots))) is not None:
+                mates = np.array([self._team.base_position, *(at for one, at in posts.items() if one != name)])
+                if (place := self._tables_of(request).find_break(path, len(robots), request.belief, mates)) is not None:
                     return name, place
         return None
 
-    def _price_standing(self, stops: Floats, demand: Demand) -> Floats:
-        """The cost (s,) of being far from the person, or in their way."""
+    def _price_standing(self, stops: Floats, demand: Demand, away: float) -> Floats:
+        """The cost (s,) of being in the person's way, or far from them, where each metre costs ``away``."""
         away_m = np.hypot(*self._roadmap.graph.free.space.offsets(demand.middle, stops).T)
         corners_m = cdist(stops, self._roadmap.world.likely.reflex_vertices).min(axis=1, initial=math.inf)
-        costs = AWAY * away_m + AT_CORNER * (corners_m < self._team.envelope.clear_radius_m + CORNER_M)
+        costs = away * away_m + AT_CORNER * (corners_m < self._team.envelope.clear_radius_m + CORNER_M)
         costs[self._roadmap.mouths.contain(stops)] = math.inf
         return np.asarray(costs + IN_DOOR * find_in_the_way(self._roadmap, stops))
 
-    def _link(
-        self, request: PlanRequest, tables: CoverTables, stops: Floats, robots: list[str], memory: CoverMemory
-    ) -> Bools:
-        """Which stops are linked. A measurement goes before the model."""
-        links, own, linked = request.links, 1 + 2 * len(robots), np.empty((len(stops), len(stops)), np.bool_)
-        linked[own:, own:], linked[:own] = tables.linked, links.linked(pulled_inside(links.sight, stops[:own]), stops)
-        linked[:, :own] = linked[:own].T
-        for ends in memory.failed:
-            one, other = cdist(ends, stops) < AVOIDED_M
-            linked[np.ix_(one, other)] = linked[np.ix_(other, one)] = False
-        names, is_at = [self._team.base, *robots], cdist(stops[: 1 + len(robots)], stops) < THERE_M
-        for row, name in enumerate(names):
-            for other_name, measured_db in request.margins.of(name).items():
-                if other_name in names and measured_db >= AMPLE_DB:
-                    linked[np.ix_(is_at[row], is_at[names.index(other_name)])] = True
-        return linked
+    def _link(self, request: PlanRequest, tables: CoverTables, stops: Floats, robots: list[str]) -> Bools:
+        """Which stops are linked. Robots keep a link that is a little short of good, so that they do not waver."""
+        own, model_db = 1 + 2 * len(robots), np.empty((len(stops), len(stops)))
+        model_db[own:, own:], model_db[:own] = tables.model_db, request.belief.predict_db(stops[:own, None], stops)
+        model_db[:, :own] = model_db[:own].T
+        believed = request.belief.between(stops, stops, model_db)
+        linked = believed.holds
+        linked[:own, :own] |= believed.sure_db[:own, :own] >= KEPT_DB
+        return request.links.add_routers(linked, stops, stops)
 
     def _measure_ways_m(self, robot: str, start: Floats, own: Floats, request: PlanRequest) -> Floats:
         """How far a robot has to drive to some positions (m, 2), and then to each post of the floor; inf: it cannot."""
@@ -342,17 +298,40 @@ class Covering:
         return np.where(ways_m < NO_WAY_M, ways_m, math.inf)
 
 
+def is_left_behind(request: PlanRequest, person: Point) -> bool:
+    """Whether no member of the team is near a person's position; metres, map frame."""
+    return all(request.world.free.space.distance_m(person, at) > LEFT_M for at in request.onset.places.values())
+
+
 def _is_linked(person: Target, request: PlanRequest) -> bool:
     if request.links.radio is None:
         return bool(person.ranged_by or person.announced_path)
     return request.margins.routes_db.get(person.name, -math.inf) >= FAILING_DB
 
 
-def _list_kept(request: PlanRequest, demands: Mapping[str, Demand]) -> list[Floats]:
-    """The positions that must stay covered. Nobody holds robots back from a person before them who is in need."""
+def _bar_posts(memory: CoverMemory, request: PlanRequest) -> CoverMemory:
+    """The memory with the posts that cannot be reached: those of robots which the leash holds while no other drives."""
+    now_s, places = request.time_s, request.onset.places
+    barred = {post: at_s for post, at_s in memory.barred.items() if now_s < at_s + AVOIDED_S}
+    held = [memory.posts[one.robot] for one in request.tasks if one.source == "leash" and one.robot in memory.posts]
+    if not held or any(math.dist(one.goal, places.get(one.robot, one.goal)) > THERE_M for one in request.tasks):
+        return replace(memory, barred=barred, moved_s=now_s)
+    if now_s > memory.moved_s + STALLS_S:
+        return replace(memory, barred=barred | dict.fromkeys(held, now_s), moved_s=now_s)
+    return memory
+
+
+def list_covered(request: PlanRequest, memory: object) -> list[Floats]:
+    """The groups of positions (m, 2) that must stay covered, given the memory of a plan of posts, if that is in force.
+
+    Nobody holds robots back from a person before them who is in need.
+    """
+    if not isinstance(memory, CoverMemory) or any(one.name not in memory.demands for one in request.targets):
+        persons = takewhile(lambda one: _is_linked(one, request) and not one.is_meeting_place, request.targets)
+        return [guess_positions(one) for one in persons if one.track or one.announced_path]
     kept: list[Floats] = []
     for person in request.targets:
-        kept += (demand := demands[person.name]).kept
+        kept += (demand := memory.demands[person.name]).kept
         if demand.is_overdue or (person.has_called and not _is_linked(person, request)):
             break
     return kept
@@ -374,16 +353,3 @@ def _price_ranging(tables: CoverTables, stops: Floats, person: Floats) -> Floats
     apart_m = cdist(stops, person)
     sees = tables.drawn.in_sight.between(person, stops).T
     return np.asarray(RANGES * sees * np.exp(-((apart_m / RANGES_M) ** 2)) * (apart_m > NEAREST_M))
-
-
-def _find_failed(request: PlanRequest) -> dict[tuple[Point, Point], float]:
-    """The links between members that are measured to fail, although the model counts on them."""
-    places, failed = request.onset.places, {}
-    for ends, measured_db in request.margins.links_db.items():
-        if measured_db < GOOD_DB and ends <= places.keys() - request.unheard.keys():
-            one, other = (
-                (round(2.0 * x) / 2.0, round(2.0 * y) / 2.0) for x, y in map(places.__getitem__, sorted(ends))
-            )
-            if request.links.strained.direct(one, other):
-                failed[one, other] = request.time_s
-    return failed

@@ -38,6 +38,7 @@ RETURNS_S: Final = 10.0
 class Demand:
     """The demand of one person on the n spots of a table. Positions are metres in the map frame."""
 
+    spots: GeodesicTable
     time_s: float
     guesses: Floats
     """(g, 2): where the person may be."""
@@ -64,6 +65,12 @@ class Demand:
         return (self.guesses,) if self.linked_s == self.time_s or self.is_overdue else (self.guesses, self.linked)
 
 
+def guess_positions(person: Target) -> Floats:
+    """Where (g, 2) a person may be who has a track or an announced path."""
+    places = np.array(person.announced_path[:1]) if person.track is None else person.track.places
+    return places[np.linspace(0, len(places) - 1, GUESSES).astype(np.int64)]
+
+
 def find_demand(
     spots: GeodesicTable, person: Target, before: Demand | None, now_s: float, *, is_linked: bool
 ) -> Demand:
@@ -72,8 +79,7 @@ def find_demand(
     def measure_m(start: Floats) -> Floats:
         return np.minimum(spots.lengths(spots.geodesics.nearest(start)), NO_WAY_M)
 
-    places = np.array(person.announced_path[:1]) if person.track is None else person.track.places
-    guesses = places[np.linspace(0, len(places) - 1, GUESSES).astype(np.int64)]
+    guesses = guess_positions(person)
     apart_m = np.linalg.norm(guesses[:, None] - guesses, axis=2).mean(axis=1)
     middle = guesses[apart_m.argmin()]
     trail = (middle, middle) if before is None else before.trail
@@ -88,7 +94,7 @@ def find_demand(
     passes = away_m[:, None] + spots.between <= away_m + ASIDE_M
     weights = (passes @ chances) * np.exp((away_m.min() - away_m) / SOON_M)
     weights /= weights.sum()
-    if before is not None:
+    if before is not None and before.spots is spots:
         weights += np.exp((before.time_s - now_s) / FADES_S) * (before.weights - weights)
     linked = (np.array([*trail, middle]), now_s) if is_linked or before is None else (before.linked, before.linked_s)
-    return Demand(now_s, guesses, middle, trail, away_m, weights, *linked)
+    return Demand(spots, now_s, guesses, middle, trail, away_m, weights, *linked)

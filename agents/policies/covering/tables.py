@@ -3,19 +3,16 @@
 from __future__ import annotations
 
 import math
-from dataclasses import replace
 from functools import cached_property
 from typing import Final
 
 import numpy as np
 from scipy.spatial.distance import cdist
-from scipy.special import expit
 
 from agents.policies.roadmap import Roadmap
+from agents.team.link_belief import LinkBelief
+from agents.team.link_margins import GOOD_DB
 from planning.arrays import Bools, Floats, Ints
-from planning.environment.certain_sight import pulled_inside
-from planning.links.link_model import LinkModel
-from planning.links.radio_links import NOTHING_DB
 from planning.paths.polyline import length, walk
 from planning.segments import find_clear
 from planning.trees.relays import count_links
@@ -25,17 +22,8 @@ from protocol.messages import Point
 POSTS: Final = 500
 """Posts are so far apart that a floor has at most about so many."""
 
-EVEN_DB, SPREAD_DB = 8.0, 3.0
-"""A spot with this expected margin is covered with an even chance, and the odds grow e-fold with each spread."""
-
-GRAZING_DB: Final = 9.0
-"""A link that just misses a wall counts as only so much better than one that passes it."""
-
 STEP_M: Final = 1.5
 """A path is checked for breaks at this spacing."""
-
-SURE: Final = 0.95
-"""No spot is covered with a greater chance, because the model may be wrong, and a robot may die."""
 
 MOST_FLOOR: Final = 0.9
 """The length of the chain that a floor needs is that for this share of it."""
@@ -67,18 +55,21 @@ class CoverTables:
     Args:
         roadmap: has the floor and its spots.
         posts: (p, 2).
-        links: those that plans rely on.
+        belief: has that model.
     """
 
-    def __init__(self, roadmap: Roadmap, posts: Floats, links: LinkModel) -> None:
-        self.links, self.drawn = links, replace(links, sight=roadmap.world.likely)
+    def __init__(self, roadmap: Roadmap, posts: Floats, belief: LinkBelief) -> None:
+        self.links, self.drawn, self._cover = belief.links, belief.drawn, belief.cover
         self._posts, self._spots, self._base = posts, roadmap.destinations.places, roadmap.team.base_position
         self._covers, self._has_column = np.empty((len(posts), len(self._spots))), np.zeros(len(self._spots), np.bool_)
 
     @cached_property
-    def linked(self) -> Bools:
-        """(p, p): which posts are linked."""
-        return self.links.add_routers(self.links.matrix(self._posts), self._posts, self._posts)
+    def model_db(self) -> Floats:
+        """(p, p): what the model says of the margins between the posts."""
+        rows, columns = np.triu_indices(len(self._posts))
+        found = np.empty((len(self._posts), len(self._posts)))
+        found[rows, columns] = found[columns, rows] = self.links.expected_margins_db(*self._posts[[rows, columns]])
+        return found
 
     @cached_property
     def fixed(self) -> Floats:
@@ -101,29 +92,23 @@ class CoverTables:
     @cached_property
     def _hops(self) -> Ints:
         """(p,): how many relays lie between the base station and each post; below 0 if no chain reaches it."""
-        return count_links(self.linked, self.links.linked([self._base], self._posts)[0])
+        linked = self.links.add_routers(self.links.matrix(self._posts), self._posts, self._posts)
+        return count_links(linked, self.links.linked([self._base], self._posts)[0])
 
-    def find_break(self, path: Floats, robots: int) -> Floats | None:
-        """Where (2,) a path (m, 2) leaves the floor on which the last of so many robots can be joined, if it does."""
+    def find_break(self, path: Floats, robots: int, belief: LinkBelief, mates: Floats) -> Floats | None:
+        """Where (2,) a path (m, 2) leaves the floor on which the last of so many robots can be joined, if it does.
+
+        It is also joined where it is believed to have a link to one of some ``mates`` (k, 2).
+        """
         relays = np.vstack([self._base, self._posts[(self._hops >= 0) & (self._hops < robots - 1)]])
         steps = walk(path, np.arange(0.0, length(path) + STEP_M, STEP_M))
         is_joined = self.drawn.strained.linked(steps, relays).any(axis=1)
+        is_joined |= (belief.between(steps, mates).margins_db >= GOOD_DB).any(axis=1)
         leaves = np.flatnonzero(~is_joined & np.logical_or.accumulate(is_joined))
         return np.asarray(steps[leaves[0]]) if len(leaves) else None
 
-    def margins_db(self, members: Floats, others: Floats) -> Floats:
-        """The margins (m, n) to count on between members (m, 2) and others (n, 2), whose poses are not exact."""
-        inside, others_inside = (pulled_inside(self.links.sight, one) for one in (members, others))
-        sure_db = self.links.expected_margins_db(inside[:, None], others_inside)
-        return np.minimum(self.drawn.expected_margins_db(members[:, None], others), sure_db + GRAZING_DB)
-
-    def cover(self, radios: Floats, spots: Floats) -> Floats:
-        """The chance (m, n) that a radio at each of some positions (m, 2) reaches a person at each of others (n, 2)."""
-        margins_db = self.drawn.expected_margins_db(radios[:, None], spots)
-        return np.asarray(SURE * expit((margins_db - EVEN_DB) / SPREAD_DB) * (margins_db > NOTHING_DB))
-
     def posts_cover(self, columns: Ints) -> Floats:
-        """The same (p, n) for all posts, and some spots of the floor."""
+        """The chance (p, n) that each post covers each of some spots of the floor."""
         if len(new := columns[~self._has_column[columns]]):
-            self._covers[:, new], self._has_column[new] = self.cover(self._posts, self._spots[new]), True
+            self._covers[:, new], self._has_column[new] = self._cover(self._posts, self._spots[new]), True
         return self._covers[:, columns]

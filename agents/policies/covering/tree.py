@@ -19,26 +19,30 @@ from protocol.messages import Branch, ChainReason, Placement, Plan, Point, Route
 HOP, KEPT_HOP = 0.1, 0.02
 """The cost of a link in a chain, beside the logarithm of its chance; and that of a link which a chain has now."""
 
-COVERED: Final = 0.25
+HOMEWARD: Final = 0.5
+"""What a link costs more if one of its ends has to charge."""
+
+COVERED: Final = 0.1
 """Posts leave a person out if they cover them with a smaller chance."""
 
 
 def read_tree(
-    team: Team, request: PlanRequest, tables: CoverTables, demands: Mapping[str, Demand], *,
-    goals: Mapping[str, Point], posts: Mapping[str, Point],
-) -> Plan:  # fmt: skip
+    team: Team, request: PlanRequest, tables: CoverTables, demands: Mapping[str, Demand], goals: Mapping[str, Point]
+) -> Plan:
     """The plan whose chains are the routes that will lose least. A chain changes only for a better one.
 
-    ``goals`` are where the robots drive now, on their way to their ``posts``; metres, map frame.
+    ``goals`` are metres in the map frame. A robot that has to charge relays from where it is, while no other can.
     """
     routers = request.links.working_routers
     persons = {name: tuple(one.middle.tolist()) for name, one in demands.items()}
     members = {team.base: team.base_position, **goals, **routers, **persons}
+    members |= {name: request.onset.places[name] for name in request.homeward if name in goals}
     places, before = np.array([*members.values()]), () if request.previous is None else request.previous.edges
-    chances = tables.cover(places, places)
+    chances = request.belief.cover(places, places)
     graph: nx.DiGraph[str] = nx.DiGraph()
     for (i, one), (j, other) in combinations(enumerate(members), 2):
         cost = (KEPT_HOP if (one, other) in before or (other, one) in before else HOP) - math.log(chances[i, j] + 1e-6)
+        cost += HOMEWARD * (one in request.homeward or other in request.homeward)
         graph.add_edges_from((ends for ends in ((one, other), (other, one)) if ends[0] not in persons), weight=cost)
     routes = nx.single_source_dijkstra_path(graph, team.base)
     edges = tuple(dict.fromkeys(edge for name in persons for edge in pairwise(routes[name])))
@@ -46,8 +50,11 @@ def read_tree(
     order = (*relays, *(name for name in goals if name not in relays))
 
     def state_of(name: str) -> Literal["kept", "at_risk", "given_up"]:
-        radios = np.vstack([tables.fixed, [*posts.values()]])
-        if name == request.targets[0].name or tables.cover(radios, demands[name].guesses).max(axis=0).mean() >= COVERED:
+        radios = np.vstack([tables.fixed, [*goals.values()]])
+        if (
+            name == request.targets[0].name
+            or request.belief.cover(radios, demands[name].guesses).max(axis=0).mean() >= COVERED
+        ):
             return "kept"
         return "given_up" if demands[name].is_overdue else "at_risk"
 

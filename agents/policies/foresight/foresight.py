@@ -3,7 +3,7 @@
 It forecasts where each person may walk, gives the robots to the persons (:mod:`agents.policies.foresight.branches`),
 lets each robot take its cheapest move (:mod:`agents.policies.foresight.choice`), and reads the tree off the goals
 (:mod:`agents.policies.foresight.chain`).
-A team that cannot spare an escort takes posts instead (:mod:`agents.policies.covering.covering`).
+A team that cannot spare an escort takes posts instead (:mod:`agents.leading.planner.who_plans`).
 Other features are no special cases here:
 
 ==================  ==========================================================================
@@ -32,7 +32,6 @@ from typing import Final
 import numpy as np
 
 from agents.policies.abilities import Abilities
-from agents.policies.covering.covering import Covering
 from agents.policies.foresight.branches import Allotment
 from agents.policies.foresight.chain import ChainReader, join_chains
 from agents.policies.foresight.constants import FORESIGHT_COSTS
@@ -62,8 +61,7 @@ class Foresight:
     abilities: Final = Abilities(crews=True, fleets=True, batteries=True, is_steady=True, pursues_s=SEARCH.pursued_s)
 
     def __init__(self, site: Site) -> None:
-        self._site, self._roadmap, self._team, self._scenes = site, site.roadmap, site.roadmap.team, SceneMaker(site)
-        self._covering = Covering(site.roadmap)
+        self._roadmap, self._team, self._scenes = site.roadmap, site.roadmap.team, SceneMaker(site)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The next goal of each robot, the tree that the robots make there, and the costs of their moves."""
@@ -71,10 +69,6 @@ class Foresight:
         if not names:
             return PlannedPosts.of(self._plan_without_robots(request))
         views = [request.for_target(target) for target in request.targets]
-        if self._covering.is_due(situation) and all(one.has_contact or not self._is_sought(one) for one in views):
-            return self._covering.plan(situation)
-        if len(self._team.persons) == 1 and self._is_sought(request):  # nobody else has to be kept meanwhile
-            return self._site.search(situation, keeps_relays=True)
         memory = request.memory.of_policy if isinstance(request.memory.of_policy, CrewMemory) else CrewMemory()
         hideouts = self._choose_hideouts(situation, views, memory)
         forecasts = {one.name: maker.forecast(one, hideouts.get(one.name)) for one in request.targets}

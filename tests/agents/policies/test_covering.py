@@ -1,16 +1,10 @@
 """Robots that cannot spare an escort take the posts that cover most, and keep the links that they measure."""
 
-from dataclasses import replace
-
-import numpy as np
 import pytest
 
+from agents.leading.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
 from agents.policies.covering.demand import find_demand
-from agents.policies.covering.leash import hold_on_leash
-from agents.policies.covering.tables import CoverTables
-from agents.team.bad_places import BadPlaces
-from agents.team.link_margins import Margins
 from agents.tracking.target import Target
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
@@ -18,6 +12,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.coverage import LIVE_SHARE, Coverage
 from planning.radio.radio_model import RadioModel
+from protocol.messages import RobotTask
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.campaigns.ordinary import judge_mission, run_mission
 from tests.missions import make_mission
@@ -43,52 +38,21 @@ def test_a_slow_robot_goes_ahead_to_the_corner_and_stays_there(team):
     assert CORNER.sees(task.goal, BASE) and CORNER.sees(task.goal, GOAL)
 
 
-@pytest.mark.parametrize(("measured_db", "goes"), [(50.0, True), (6.0, False)])
-def test_a_robot_does_not_drive_on_from_a_link_that_is_weak_against_the_model(team, measured_db, goes):
-    request, post = make_request(team, stand(BASE, robot1=(4.0, 1.5)), [(6.0, 1.5)]), {"robot1": (22.0, 1.5)}
-    request = replace(request, margins=Margins("base", {frozenset(("base", "robot1")): measured_db}))
-    tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
-    goal = hold_on_leash(team.roadmap, tables, request, post, np.array([(6.0, 1.5)]))["robot1"]
-    assert goal == (post["robot1"] if goes else pytest.approx((4.0, 1.5), abs=0.4))
-
-
-def test_a_robot_does_not_drive_to_where_its_link_broke_until_a_teammate_has_moved_up(team):
-    watch, good = BadPlaces(), {"robot1": {"robot1": (9.0, 1.5), "robot2": (2.0, 1.5)}}
-    watch.note({"robot1": (10.5, 1.5), "robot2": (2.0, 1.5)}, {"robot1"}, good, 0.0)
-    request, post = make_request(team, stand(BASE, robot1=(9.0, 1.5)), [(6.0, 1.5)]), {"robot1": (22.0, 1.5)}
-    tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
-    for mate_m, goal_m in ((2.5, 9.5), (4.0, 22.0)):
-        margins = Margins(
-            "base", bad_places=watch.note({"robot1": (9.0, 1.5), "robot2": (mate_m, 1.5)}, set(), good, 9.0)
-        )
-        goals = hold_on_leash(team.roadmap, tables, replace(request, margins=margins), post)
-        assert goals["robot1"][0] == pytest.approx(goal_m, abs=0.15)
-
-
 def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
     def find(before, now_s, position, is_linked):
         person = Target(name="agent", announced_path=(position,))
         return find_demand(team.roadmap.destinations, person, before, now_s, is_linked=is_linked)
 
     linked = find(None, 0.0, GOAL, True)
-    request, post = make_request(team, stand(BASE, robot1=(21.3, 1.5)), [GOAL]), {"robot1": (5.0, 1.5)}
-    tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
-    soon, late = (
-        hold_on_leash(team.roadmap, tables, request, post, *find(linked, now_s, (3.0, 1.5), False).kept)
+    request, task = (
+        make_request(team, stand(BASE, robot1=(21.3, 1.5)), [GOAL]),
+        RobotTask(robot="robot1", goal=(5.0, 1.5)),
+    )
+    (soon,), (late,) = (
+        hold_on_leash(team.roadmap, request, [task], (), *find(linked, now_s, (3.0, 1.5), False).kept)
         for now_s in (2.0, 15.0)
     )
-    assert CORNER.sees(soon["robot1"], GOAL) and late == post
-
-
-def test_a_slow_robot_returns_to_where_it_last_heard_the_person_well(team):
-    planner, walk = team.team_planner(), [(6.0, 1.5), (21.3, 2.7), GOAL]
-    heard = Margins("base", {frozenset((one, "robot1")): 30.0 for one in ("base", "agent")})
-    first = planner.plan(replace(make_request(team, stand(BASE, robot1=(9.0, 1.5)), walk), margins=heard))
-    later = (
-        make_request(team, stand(BASE, robot1=(10.0, 1.5)), walk, memory=first.memory, time_s=one)
-        for one in (1.0, 5.0, 40.0)
-    )
-    assert [planner.plan(one).tasks[0].goal == (9.0, 1.5) for one in later] == [False, True, False]
+    assert CORNER.sees(soon.goal, GOAL) and soon.reason == "keeps the link of the person" and late == task
 
 
 def test_one_slow_robot_takes_the_corner_for_the_second_person_of_a_crew(tmp_path):

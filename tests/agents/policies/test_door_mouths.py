@@ -3,20 +3,19 @@
 from dataclasses import replace
 from functools import cache
 
-import numpy as np
 import pytest
 import shapely
 
 from agents.leading.planner.gap_stops import GapStops
+from agents.leading.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
-from agents.policies.covering.leash import hold_on_leash
-from agents.policies.covering.tables import CoverTables
-from agents.team.link_margins import Margins
+from agents.team.link_margins import Margins, Reading
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.trees.deployment import NO_CHAIN
+from protocol.messages import RobotTask
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
@@ -66,9 +65,9 @@ def test_a_relay_leaves_the_door_although_it_has_both_links_there(settings):
 def test_a_robot_that_may_not_drive_beyond_the_door_waits_in_front_of_it(start):
     team = team_of(radio=BY_RADIO, robot_speed_m_s=0.3)
     request = make_request(team, stand(BASE, robot1=start), [PERSON])
-    request = replace(request, margins=Margins("base", bad_places={"robot1": (5.0, 3.3)}))
-    tables = CoverTables(team.roadmap, np.empty((0, 2)), request.links)
-    goal = hold_on_leash(team.roadmap, tables, request, {"robot1": (5.0, 5.0)})["robot1"]
+    here, broken = (BASE, start), (BASE, (5.0, 4.6 - start[1]))  # the belief changes halfway, just beyond the door
+    request = replace(request, margins=Margins(readings=(Reading(here, here, 40.0), Reading(broken, broken, -20.0))))
+    goal = hold_on_leash(team.roadmap, request, [RobotTask(robot="robot1", goal=(5.0, 5.0))], ["robot1"])[0].goal
     assert goal[1] < 2.0 and not bars(goal)
 
 

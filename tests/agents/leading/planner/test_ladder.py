@@ -9,7 +9,7 @@ import pytest
 from msgspec import structs
 
 from agents.gap_words import advise_at_gap
-from agents.leading.planner.ladder import OUTAGE_S, climb, pull_back
+from agents.leading.planner.ladder import OUTAGE_S, climb, keep_rung
 from agents.peer.composition import Casting
 from agents.policies.request import PlanMemory, Rung
 from agents.team.link_margins import Margins
@@ -20,7 +20,6 @@ from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs
 from planning.map_files.storeys.stacking import stack
 from planning.paths.polyline import walk
 from planning.radio.radio_model import RadioModel
-from protocol.messages import RobotTask
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
@@ -79,15 +78,7 @@ def test_the_next_robot_goes_home_in_place_of_one_that_is_stuck():
 def test_one_packet_does_not_end_the_ladder(steady, goes_on):
     team, rung = cast(radio=RADIO), Rung("returning", "robot1", GOOD, until_s=9.0)
     request = make_request(team, stand(BASE, robot1=FAR), memory=PlanMemory(rung=rung), margins=Margins(steady=steady))
-    assert climb(team.roadmap, request, {"robot1": FAR}) == (None, rung if goes_on else None)
-
-
-@pytest.mark.parametrize(("margin_db", "sent", "goal"), [(1.0, {}, GOOD), (9.0, {}, FAR), (1.0, {"robot1": FAR}, FAR)])
-def test_an_escort_whose_last_link_fails_is_pulled_back_unless_an_operator_has_sent_it(margin_db, sent, goal):
-    team, margins = cast(radio=RADIO), Margins("base", {frozenset(("base", "robot1")): margin_db}, {"robot1": GOOD})
-    request = make_request(team, stand(BASE, robot1=FAR), margins=margins, sent=sent)
-    (task,), _ = pull_back(team.roadmap, request, [RobotTask(robot="robot1", goal=FAR, escorts="agent")], None)
-    assert (task.goal, task.escorts) == (goal, None if goal == GOOD else "agent")
+    assert keep_rung(request) == (rung if goes_on else None)
 
 
 def waiting(name, position):

@@ -1,0 +1,101 @@
+"""The one way to go back: the robots of a route that has failed return to where they were when it was good.
+
+Both sides of a break do that from their own belief, so they restore the link without a word. It is of no use if a relay
+has died, and so it is done only if driving explains the failure.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Final
+
+import numpy as np
+
+from agents.leading.planner.tasks import drive_m
+from agents.policies.fleet import KEEPS_UP
+from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, MOVED_M
+from planning.paths.polyline import walk
+from protocol.messages import Point, RobotTask
+
+RETURNS_S, RETURNS_M = 4.0, 4.0
+"""The robots of a route get this time, and that for this drive, before the plan goes on."""
+
+MISSED_S: Final = 3.0
+"""A person who has lost contact is told to go back. Slow robots return too, if that has not helped within this time."""
+
+BEYOND_M: Final = 1.0
+"""A robot does not return to a place that is so much farther from the base station. Its relay has left that link."""
+
+FADES_M: Final = 1.0
+"""A robot that is cut off by radio so near to its last good place returns so much farther."""
+
+
+def send_back(robot: str, goal: Point, lost: str) -> RobotTask:
+    """The task of a robot that goes back for the route of some member, which may be itself."""
+    whose = "its own link" if lost == robot else f"the link of {lost}"
+    return RobotTask(robot=robot, goal=goal, insists=True, source="return", reason=f"goes back for {whose}")
+
+
+def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point:
+    """Where a robot returns to whose own route has failed; metres, map frame."""
+    position, base, kind = request.onset.places[robot], roadmap.team.base_position, roadmap.fleet[robot]
+    goal, paths = request.margins.good_places.get(robot, position), kind.graph.geodesics
+    if drive_m(kind, goal, base, request.blocked) > drive_m(kind, position, base, request.blocked) + BEYOND_M:
+        goal = position
+    is_cut_off = request.links.radio is not None and roadmap.team.base in request.unheard
+    if is_cut_off and math.dist(goal, position) < FADES_M and paths.joins(goal, base):
+        x, y = walk(paths.path(paths.nearest(goal), paths.nearest(base)), np.array([FADES_M]))[0].tolist()
+        return x, y
+    return goal
+
+
+def has_driven_out(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
+    """Whether driving explains why a member's route has failed: a link that had little to spare has been stretched."""
+    places = {**request.onset.places, **{name: one.position for name, one in request.unheard.items()}}
+    if (route := request.margins.good_routes.get(member)) is None:  # nothing is known of its links
+        return math.dist(places[member], request.margins.good_places.get(member, places[member])) > MOVED_M
+    then = np.array([roadmap.team.base_position, *route.robots.values()])
+    now = np.array([then[0], *(places.get(name, at) for name, at in route.robots.items())])
+    has_moved = np.hypot(*(now - then).T) > MOVED_M
+    if member in roadmap.team.persons:
+        return bool(has_moved.any()) and request.unheard.keys().isdisjoint(route.robots)
+    beyond = now + 0.5 * (now - then)  # a robot drives on after its last report
+    then_db, *later_db = (request.belief.predict_db(one[:-1], one[1:]) for one in (then, now, beyond))
+    left_db = route.margins_db + np.minimum(*later_db) - then_db
+    return bool(((has_moved[:-1] | has_moved[1:]) & ((left_db < AMPLE_DB) | np.isinf(left_db))).any())
+
+
+def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
+    """Some tasks of a part that hears the base station, in which the robots of a route that has just failed go back."""
+    routes = request.margins.good_routes
+    awaited = (name for name in routes if _is_awaited(roadmap, request, name))
+    if (lost := min(awaited, key=lambda name: len(routes[name].margins_db), default=None)) is None:
+        return tuple(tasks)
+    free = {one.robot for one in tasks} - request.sent.keys() - request.homeward.keys()
+    back = {
+        name: send_back(name, find_good_place(roadmap, request, name) if name == lost else roadmap.park(name, at), lost)
+        for name, at in routes[lost].robots.items()
+        if name in free
+    }
+    return (*back.values(), *(one for one in tasks if one.robot not in back))
+
+
+def _is_awaited(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
+    """Whether the robots go back for a member now. A silent robot matters only if it has taken a person's contact."""
+    team, margins, route = roadmap.team, request.margins, request.margins.good_routes[member]
+    speeds_m_s, passed_s = [*map(team.speed_of, route.robots)], request.time_s - route.failed_s
+    if not speeds_m_s or not 0.0 <= passed_s < RETURNS_S + RETURNS_M / min(speeds_m_s) or member in request.sent:
+        return False
+    lost = [one.name for one in request.targets if margins.routes_db.get(one.name, -math.inf) < FAILING_DB]
+    if member in team.persons:
+        is_slow = max(speeds_m_s) < KEEPS_UP * team.person_speed_m_s
+        if not (is_slow and passed_s > MISSED_S and member in lost and member == request.targets[0].name):
+            return False
+    elif member in request.unheard and not lost:
+        return False
+    # A robot that has got back no longer shows that it had moved.
+    goes_back = any(one.source == "return" and one.robot in route.robots for one in request.tasks)
+    return goes_back or has_driven_out(roadmap, request, member)

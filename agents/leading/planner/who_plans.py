@@ -1,0 +1,67 @@
+"""The one place that says who plans. ``docs/policies.md`` has the diagram."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection
+from dataclasses import replace
+from typing import Final, Literal, TypeAlias
+
+from agents.policies.covering.covering import Covering, is_left_behind
+from agents.policies.request import PlanMemory, PlanRequest
+from agents.policies.roadmap import Roadmap
+from agents.tracking.constants import SEARCH
+
+Planner: TypeAlias = Literal["ladder", "mender", "search", "posts", "policy"]
+
+STAYS_S: Final = 10.0
+"""Robots keep to posts for so long after the last reason for them, so that two planners do not take turns."""
+
+HELD_S: Final = 3.0
+"""A team whose escort the leash has held so long, and far from the person, cannot spare one."""
+
+
+def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
+    """Who is asked for a plan, in this order. Only the ladder and the mender may have none."""
+    team, views = roadmap.team, [request.for_target(one) for one in request.targets]
+    takes_posts = request.time_s < request.memory.posts_until_s and all(
+        not one.is_meeting_place and (one.track or one.announced_path) for one in request.targets
+    )
+    sought = [one for one in views if is_sought(roadmap, one) and not (takes_posts and one.has_contact)]
+    planner: Planner = "posts" if takes_posts and not sought else "policy"
+    if sought and len(team.persons) == 1:  # for a crew, the policy shares the robots between chains and search
+        planner = "search"
+    if team.base in request.unheard:
+        return ["ladder", planner]
+    # Posts by radio reach from the base station towards the person, and so they close a gap by themselves.
+    if request.unheard and not (planner == "posts" and request.links.radio is not None):
+        return ["mender", planner]
+    return [planner]
+
+
+def is_sought(roadmap: Roadmap, view: PlanRequest) -> bool:
+    """Whether the robots search for the one person of a request."""
+    is_lost = view.target.position is None or view.lost_for_s >= roadmap.abilities.pursues_s
+    return (is_lost and roadmap.has_default_policy) or is_long_missed(roadmap, view)
+
+
+def is_long_missed(roadmap: Roadmap, view: PlanRequest) -> bool:
+    """Whether the relays may search too, unless they carry the person's contact."""
+    patience_s = SEARCH.leave_s if view.target.track is None else roadmap.abilities.pursues_s
+    return roadmap.briefing.planning.leave_chain_to_find and view.lost_for_s >= patience_s
+
+
+def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collection[str]) -> PlanMemory:
+    """The request's memory, with the time until which the default policy's robots take posts."""
+    memory, now_s, sources = request.memory, request.time_s, {one.source for one in request.tasks}
+    had_posts = now_s < memory.posts_until_s
+    is_inherited = "posts" in sources and memory.posts_until_s == -math.inf
+    is_held = not had_posts and "leash" in sources and not any(one.escorts for one in request.tasks)
+    is_held = is_held and any(is_left_behind(request, one.position) for one in request.targets if one.position)
+    held_s = min(memory.held_s, now_s) if is_held else math.inf
+    is_broken = had_posts and any(now_s < one.heard_s + STAYS_S for one in request.unheard.values())
+    is_due = (
+        is_inherited or is_broken or now_s > held_s + HELD_S or covering.is_due(request, robots, has_begun=had_posts)
+    )
+    until_s = now_s + STAYS_S if is_due and covering.has_posts else memory.posts_until_s
+    return replace(memory, posts_until_s=until_s, held_s=held_s)

@@ -1,0 +1,135 @@
+"""What a voter believes of the link between any two positions. Planners, leash, ladder and advice all ask it.
+
+The model gives a first margin. The nearest reading corrects it, be that of a present link or of one that has failed
+(after M. A. Hsieh et al., "Maintaining network connectivity and performance in robot teams"). The doubt is zero at a
+reading, and grows to that of the model.
+
+The evidence consists of positions and decibels, and every voter gathers it (:mod:`agents.team.margin_watch`). So the
+belief outlasts a change of planner, leader or map.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, replace
+from functools import cached_property, lru_cache
+from typing import Final, NamedTuple
+
+import numpy as np
+from scipy.spatial.distance import cdist
+from scipy.special import expit
+
+from agents.team.link_margins import AMPLE_DB, GOOD_DB, Margins
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.links.link_model import LinkModel
+from planning.links.nearest_links import find_nearest_links
+from planning.links.radio_links import NOTHING_DB
+
+SHADOW_M, LACK_M, FARTHEST_M = 6.0, 4.0, 12.0
+"""What a reading adds to the model falls to 1/e over the first distance, as shadowing does. What it takes away may be
+an unknown wall, and stays almost whole for half of the second distance. Beyond the third, a reading says nothing."""
+
+WALL_DB: Final = 6.0
+"""A link that loses so much more than a measured one passes another wall, so the reading lessens no doubt of it."""
+
+GRAZING_DB: Final = 9.0
+"""A link that just misses a wall counts as only so much better than one that passes it."""
+
+WHOLE_DB: Final = GOOD_DB + 1.0
+"""The least margin of a link that loses too few packets to tell, and has no signal strength."""
+
+SPREAD_DB, SURE = 3.0, 0.95
+"""The odds of reaching a person grow e-fold with each spread, up to this chance: the model may be wrong."""
+
+
+class Believed(NamedTuple):
+    """The margins (m, n) of some links, and their standard deviations, dB."""
+
+    margins_db: Floats
+    doubts_db: Floats
+
+    @property
+    def sure_db(self) -> Floats:
+        """The margins to count on."""
+        return self.margins_db - self.doubts_db
+
+    @property
+    def holds(self) -> Bools:
+        """Which links a plan may rely on."""
+        return self.sure_db >= GOOD_DB
+
+
+@dataclass(frozen=True, eq=False)
+class LinkBelief:
+    """The belief at one moment. Positions are metres in the map frame.
+
+    Attributes:
+        links: the model, with the learned radio and the dead links, on a map whose walls are grown by the pose error.
+        floor: the map as drawn.
+        measured: the evidence.
+    """
+
+    links: LinkModel
+    floor: Environment
+    measured: Margins
+
+    @property
+    def drawn(self) -> LinkModel:
+        """The model on the map as drawn."""
+        return _on_floor(self.links, self.floor)
+
+    def between(self, points: Floats, others: Floats, model_db: Floats | None = None) -> Believed:
+        """The links between members at some points (m, 2) and at others (n, 2).
+
+        ``model_db`` (m, n) is what the model says of them, for a caller who keeps that in a table.
+        """
+        model_db = self.predict_db(points[:, None], others) if model_db is None else model_db
+        doubt_db = 0.0 if self.links.radio is None else self.links.radio.known.doubt_db(1)
+        margins_db, doubts_db = model_db.copy(), np.full(model_db.shape, doubt_db)
+        if self.measured.readings:
+            ends, read_db, surprises_db = self._surprises
+            rows, away_m = find_nearest_links(cdist(ends[:, 0], points), cdist(ends[:, 1], others), FARTHEST_M)
+            is_near = rows >= 0
+            rows, away_m, near_db = rows[is_near], away_m[is_near], model_db[is_near]
+            likeness, lost_db = np.exp(-away_m / SHADOW_M), read_db[rows] - near_db
+            # A link with a wall less has gained in the model what the reading may have had round that wall.
+            credit_db = np.maximum(surprises_db[rows] + np.minimum(lost_db + WALL_DB, 0.0), 0.0) * likeness
+            margins_db[is_near] += credit_db + np.minimum(surprises_db[rows], 0.0) * np.exp(-((away_m / LACK_M) ** 2))
+            doubts_db[is_near] *= 1.0 - likeness * (lost_db <= WALL_DB)
+        return Believed(margins_db, doubts_db)
+
+    def predict_db(self, p: Floats, q: Floats) -> Floats:
+        """The model's own margins from p to q, whose poses are not exact. Shapes (..., 2) broadcast."""
+        inside = (pulled_inside(self.links.sight, one).reshape(one.shape) for one in (p, q))
+        return np.minimum(self.drawn.expected_margins_db(p, q), self.links.expected_margins_db(*inside) + GRAZING_DB)
+
+    def cover(self, radios: Floats, spots: Floats) -> Floats:
+        """The chance (m, n) that a radio at each of some positions (m, 2) keeps a person at each of others (n, 2).
+
+        It takes an ample margin for an even chance. Most breaks are on this link, because the person's body shades it
+        and their position is in doubt. For the same reasons, no reading of it corrects the model.
+        """
+        margins_db = self.drawn.expected_margins_db(radios[:, None], spots)
+        return np.asarray(SURE * expit((margins_db - AMPLE_DB) / SPREAD_DB) * (margins_db > NOTHING_DB))
+
+    @cached_property
+    def _surprises(self) -> tuple[Floats, Floats, Floats]:
+        """The ends (r, 2, 2) of the readings that tell anything, both ways; the model's margins; what they add."""
+        readings = self.measured.readings
+        ends, measured_db = np.array([(one.ends, one.before) for one in readings]), [one.margin_db for one in readings]
+        p, q = ends[:, :, 0], ends[:, :, 1]
+        # A report is up to a second old, so it is no surprise if the model explains it anywhere on that stretch.
+        model_db, most_db = self.predict_db(p, q), self.drawn.expected_margins_db(p, q).max(axis=1)
+        known_db = np.where(np.equal(measured_db, math.inf), most_db.clip(WHOLE_DB), measured_db).clip(NOTHING_DB)
+        surprises_db = known_db - known_db.clip(model_db.min(axis=1), most_db)
+        tells = (known_db > NOTHING_DB) | (surprises_db < 0.0)
+        now = ends[tells, 0]
+        return np.vstack([now, now[:, ::-1]]), np.tile(model_db[tells, 0], 2), np.tile(surprises_db[tells], 2)
+
+
+@lru_cache(8)
+def _on_floor(links: LinkModel, floor: Environment) -> LinkModel:
+    """The same object each time, so that its tables are built once."""
+    return replace(links, sight=floor)

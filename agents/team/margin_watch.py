@@ -1,0 +1,151 @@
+"""Gathers the evidence for a voter's belief about links: the margins now, weak links of late, and good routes."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping, Set
+from dataclasses import replace
+from itertools import pairwise
+from typing import Final, NamedTuple
+
+from agents.briefing import Team
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Woken
+from agents.team.link_margins import FAILING_DB, GOOD_DB, MOVED_M, GoodRoute, Margins, Reading, margin_db
+from agents.team.silences import Silences
+from agents.team.team_links import TeamLinks
+from protocol.messages import MeasuredLink, Point
+
+LOOK_S: Final = 0.25
+
+SMOOTHED: Final = 0.5
+JUMP_DB: Final = 9.0
+"""A new reading counts with this share, which evens out fading. A greater jump is a wall, and counts whole."""
+
+PROVEN_S: Final = 1.0
+"""The first packets of a link that returns may all arrive by luck. Its delivery counts after this time."""
+
+STEADY_S: Final = 2.0
+"""A route counts as good once it has been so for this time. A report may be almost as old."""
+
+KEPT_S, MOST_KEPT = 40.0, 100
+"""The reading of a weak or broken link is remembered for so long; one for each metre, and the latest so many."""
+
+
+class _Look(NamedTuple):
+    places: Mapping[str, Point]
+    """Where the base station is, and where each robot was last heard."""
+    margins: Margins
+
+
+class MarginWatch:
+    """Keeps the margins for one voter. Every voter does, because any may have to plan.
+
+    Args:
+        team: has the robots and their starts.
+        sensitivity_dbm: the power that a packet needs; None if links are by sight, and have no margin.
+        links: has the peers' reports.
+        silences: knows who is unheard.
+        position_of: says where a robot is; None if it is absent or lost.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(
+        self, team: Team, sensitivity_dbm: float | None, links: TeamLinks, silences: Silences,
+        position_of: Callable[[str], Point | None],
+    ) -> None:  # fmt: skip
+        self.margins = Margins(team.base)
+        self._team, self._sensitivity_dbm, self._links, self._silences = team, sensitivity_dbm, links, silences
+        self._position_of, self._looking = position_of, Rhythm(LOOK_S, 0.0)
+        self._read: dict[tuple[str, str], tuple[MeasuredLink, float]] = {}
+        """One end and the other → the last report of that link, and the smoothed margin."""
+        self._down_s: dict[tuple[str, str], float] = {}
+        self._looks = deque([_Look({team.base: team.base_position}, self.margins)], round(STEADY_S / LOOK_S))
+        self._good_looks = dict.fromkeys((*team.robots, *team.persons), 0)
+        """For how many looks in a row each member's route has been good."""
+        self._weak: dict[frozenset[tuple[int, int]], tuple[float, frozenset[str], Reading]] = {}
+        """Rounded positions → when a link between them was weak, who its ends were, and the reading."""
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Look at the reports when that is due."""
+        if isinstance(event, Woken) and self._looking.due(now_s):
+            self._look(now_s)
+        return ()
+
+    def _look(self, now_s: float) -> None:
+        team, unheard = self._team, set(self._silences.names(now_s))
+        heard = {name: at for name in team.robots if (at := self._position_of(name)) is not None}
+        measured = Margins(team.base, self._measure(unheard, now_s), persons=frozenset(team.persons))
+        self._looks.append(_Look({**self._looks[-1].places, **heard}, measured))
+        then, steady = self._looks[0], set()
+        places, routes = dict(self.margins.good_places), dict(self.margins.good_routes)
+        for name, looks in self._good_looks.items():
+            route_db = measured.routes_db.get(name, math.inf if name in heard else -math.inf)
+            route_db = -math.inf if unheard & {team.base, name} else route_db
+            self._good_looks[name] = looks + 1 if route_db >= GOOD_DB else 0
+            if self._good_looks[name] * LOOK_S >= STEADY_S:
+                steady.add(name)
+                places |= {name: then.places[name]} if name in then.places else {}
+                routes |= {name: route} if (route := _find_route(then, name)) else {}
+            elif route_db < FAILING_DB and name in routes and routes[name].failed_s == math.inf:
+                routes[name] = routes[name]._replace(failed_s=now_s)
+        self.margins = replace(
+            measured, good_places=places, steady=frozenset(steady), good_routes=routes,
+            readings=self._list_readings(unheard, now_s),
+        )  # fmt: skip
+
+    def _list_readings(self, unheard: Set[str], now_s: float) -> tuple[Reading, ...]:
+        """The present ones, and the remembered ones. A silent member may be dead, so its links say nothing."""
+        (places, margins), before, present = self._looks[-1], self._looks[(len(self._looks) - 1) // 2].places, []
+        for link, link_db in margins.links_db.items():
+            if link <= before.keys():
+                one, other = sorted(link)
+                reading = Reading((places[one], places[other]), (before[one], before[other]), link_db)
+                present += [] if link & unheard else [reading]
+                cells = frozenset((round(x), round(y)) for x, y in reading.ends)
+                if link_db >= GOOD_DB:
+                    self._weak.pop(cells, None)
+                elif self._looks[-2].margins.links_db.get(link, -math.inf) > -math.inf and self._has_moved(link):
+                    self._weak.pop(cells, None)
+                    self._weak[cells] = now_s, link, reading
+        self._weak = {cells: one for cells, one in [*self._weak.items()][-MOST_KEPT:] if now_s < one[0] + KEPT_S}
+        return (*present, *(reading for _, link, reading in self._weak.values() if not link & unheard))
+
+    def _has_moved(self, link: Set[str]) -> bool:
+        then, now = self._looks[0].places, self._looks[-1].places
+        return any(math.dist(then.get(end, now[end]), now[end]) > MOVED_M for end in link)
+
+    def _measure(self, unheard: set[str], now_s: float) -> dict[frozenset[str], float]:
+        if self._sensitivity_dbm is None:
+            return {}
+        found: dict[frozenset[str], float] = {}
+        for end, link in self._links.reported(now_s):
+            if end in unheard or link.by == "ranged":
+                continue
+            before, smoothed_db = self._read.get((end, link.to), (None, math.inf))
+            if before is None or (link.delivery, link.signal_dbm) != (before.delivery, before.signal_dbm):
+                new_db = margin_db(link, self._sensitivity_dbm)
+                is_alike = abs(new_db - smoothed_db) < JUMP_DB
+                smoothed_db = smoothed_db + SMOOTHED * (new_db - smoothed_db) if is_alike else new_db
+                self._read[end, link.to] = link, smoothed_db
+            if smoothed_db == -math.inf:
+                self._down_s[end, link.to] = now_s
+            elif smoothed_db == math.inf and now_s < self._down_s.get((end, link.to), -math.inf) + PROVEN_S:
+                smoothed_db = FAILING_DB
+            other_db = found.get(ends := frozenset((end, link.to)), smoothed_db)
+            found[ends] = (
+                mean_db if math.isfinite(mean_db := 0.5 * (other_db + smoothed_db)) else min(other_db, smoothed_db)
+            )
+        return found
+
+
+def _find_route(look: _Look, member: str) -> GoodRoute | None:
+    if (route := look.margins.fewest_hops.get(member)) is None:
+        return None
+    if not {*route} <= look.places.keys() | look.margins.persons:
+        return None
+    robots = {name: look.places[name] for name in route[1:] if name in look.places}
+    return GoodRoute(robots, tuple(look.margins.links_db[frozenset(ends)] for ends in pairwise(route)))

@@ -1,0 +1,125 @@
+"""One planner plans and does not waver, the leash follows it, and robots go back in one way."""
+
+import math
+from dataclasses import replace
+
+import pytest
+from msgspec import structs
+
+from agents.leading.planner.going_back import has_driven_out
+from agents.leading.planner.leash import hold_on_leash
+from agents.leading.planner.who_plans import STAYS_S
+from agents.peer.composition import Casting
+from agents.policies.request import PlanMemory
+from agents.team.silences import Unheard
+from planning.radio.radio_model import RadioModel
+from protocol.messages import RobotTask
+from tests.agents.policies.test_covering import BASE, CORNER, GOAL
+from tests.agents.team.measured_team import MeasuredTeam
+from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.missions import make_mission
+from tests.plan_requests import make_request
+
+RADIO, WALK = RadioModel(model="path-loss", links="radio", wall_db=18.0), [(6.0, 1.5), (21.3, 2.7), GOAL]
+ONWARD, GONE_DB = RobotTask(robot="robot1", goal=(22.0, 1.5)), -20.0
+
+
+def cast(count=2, speed_m_s=0.3, **changes):
+    starts = [(2.0 + row, 0.7) for row in range(count)]
+    mission = make_mission(BASE, WALK[0], starts, radio=RADIO, robot_speed_m_s=speed_m_s)
+    return Casting(structs.replace(mission, **changes), CORNER)
+
+
+@pytest.fixture(scope="module")
+def team():
+    return cast()
+
+
+def ask(team, watch, margins, walk=WALK, **known):
+    return make_request(team, stand(BASE, **watch.places), walk, margins=margins, time_s=watch.now_s, **known)
+
+
+def at_starts(team, **known):
+    starts = {name: team.roadmap.team.starts[name] for name in team.roadmap.team.robots}
+    return make_request(team, stand(BASE, **starts), WALK, **known)
+
+
+@pytest.mark.parametrize("feature", ["second chain", "nodes", "battery", "seventh robot"])
+def test_no_feature_switches_posts_and_leash_off(feature):
+    team = cast(7 if feature == "seventh robot" else 2, nodes=int(feature == "nodes"))
+    request = at_starts(team, homeward={"robot1": (2.0, 2.0)} if feature == "battery" else {})
+    request = replace(request, targets=(replace(request.target, chains=1 + (feature == "second chain")),))
+    tasks = team.team_planner().plan(request).tasks
+    assert {one.source for one in tasks} == ({"posts", "battery"} if feature == "battery" else {"posts"})
+    assert all(one.ignores_links and one.reason for one in tasks) and any(CORNER.sees(one.goal, GOAL) for one in tasks)
+
+
+def test_a_new_leader_keeps_the_posts_for_a_while_also_on_another_map():
+    team, memory, sources = cast(speed_m_s=2.0), PlanMemory(), []
+    planner, tasks = team.team_planner(), (structs.replace(ONWARD, source="posts"),)
+    for time_s in (0.0, STAYS_S - 1.0, STAYS_S + 1.0):
+        result = planner.plan(at_starts(team, tasks=tasks, memory=memory, time_s=time_s))
+        tasks, memory = result.tasks, result.memory.on_another_map
+        sources.append({one.source for one in tasks})
+    assert sources == [{"posts"}, {"posts"}, {"policy"}]
+
+
+def test_a_relay_that_has_to_charge_waits_for_its_relief(team):
+    for relief, source in (((5.0, 1.5), "leash"), ((22.5, 1.5), "battery")):
+        places = stand(BASE, robot1=(21.3, 1.5), robot2=relief)
+        result = team.team_planner().plan(make_request(team, places, [GOAL], homeward={"robot1": (2.0, 2.0)}))
+        assert {one.robot: one.source for one in result.tasks} == {"robot1": source, "robot2": "posts"}
+
+
+@pytest.mark.parametrize("escorts", [None, "agent"])
+@pytest.mark.parametrize(("measured_db", "goes"), [(50.0, True), (6.0, False)])
+def test_a_robot_does_not_drive_on_from_a_link_that_is_weak_against_the_model(team, measured_db, goes, escorts):
+    watch, task = MeasuredTeam(team.roadmap.team), structs.replace(ONWARD, escorts=escorts)
+    request = ask(team, watch, watch.measure(3.0, {"base robot1": measured_db}, robot1=(4.0, 1.5)))
+    (held,) = hold_on_leash(team.roadmap, request, [task], ["robot1"])
+    assert held == task if goes else held.goal == pytest.approx((4.0, 1.5), abs=0.4) and not held.escorts
+
+
+def test_a_robot_does_not_drive_to_where_its_link_broke_until_a_teammate_has_moved_up(team):
+    watch, good = MeasuredTeam(team.roadmap.team), {"base robot2": 40.0, "robot2 robot1": 30.0, "base robot1": GONE_DB}
+    watch.measure(3.0, good, robot1=(9.0, 1.5), robot2=(2.0, 1.5))
+    watch.measure(1.0, good | {"robot2 robot1": GONE_DB}, robot1=(10.5, 1.5))
+    for mate_m, goal_m in ((2.0, 9.7), (5.0, 22.0)):
+        request = ask(team, watch, watch.measure(3.0, good, robot1=(9.0, 1.5), robot2=(mate_m, 1.5)))
+        assert hold_on_leash(team.roadmap, request, [ONWARD], ())[0].goal[0] == pytest.approx(goal_m, abs=0.15)
+
+
+def test_a_robot_that_is_cut_off_does_not_let_the_others_off_the_leash(team):
+    watch, links_db = MeasuredTeam(team.roadmap.team), {"base robot1": 6.0, "base robot2": GONE_DB}
+    request = ask(team, watch, watch.measure(3.0, links_db, robot1=(4.0, 1.5), robot2=GOAL))
+    assert hold_on_leash(team.roadmap, request, [ONWARD], ["robot1"])[0].source == "leash"
+
+
+@pytest.mark.parametrize(
+    ("margin_db", "is_sent", "returns"), [(0.0, False, True), (9.0, False, False), (0.0, True, False)]
+)
+def test_a_robot_whose_link_fails_goes_back_unless_an_operator_has_sent_it(team, margin_db, is_sent, returns):
+    watch = MeasuredTeam(team.roadmap.team)
+    watch.measure(3.0, {"base robot1": 11.0}, robot1=(9.0, 1.5))
+    margins = watch.measure(0.5, {"base robot1": margin_db}, robot1=(10.0, 1.5))
+    (task,) = team.team_planner().plan(ask(team, watch, margins, sent={"robot1": GOAL} if is_sent else {})).tasks
+    assert ((task.source, task.goal) == ("return", (9.0, 1.5))) == returns
+
+
+def test_a_slow_robot_returns_to_where_it_last_heard_the_person_well(team):
+    watch, planner, returns = MeasuredTeam(team.roadmap.team), team.team_planner(), []
+    watch.measure(3.0, {"base robot1": 30.0, "robot1 agent": 30.0}, robot1=(9.0, 1.5))
+    for for_s in (1.0, 4.0, 35.0):
+        margins = watch.measure(for_s, {"base robot1": 30.0, "robot1 agent": GONE_DB}, robot1=(10.0, 1.5))
+        returns.append(math.dist(planner.plan(ask(team, watch, margins)).tasks[0].goal, (9.0, 1.5)) < 1e-6)
+    assert returns == [False, True, False]
+
+
+@pytest.mark.parametrize(("position", "has"), [((23.0, 2.0), False), ((22.5, 5.0), True)], ids=["death", "corner"])
+def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position, has):
+    watch = MeasuredTeam(team.roadmap.team)
+    watch.measure(3.0, {"base robot1": 40.0, "robot1 robot2": 26.0}, robot1=(5.0, 1.5), robot2=(22.0, 2.0))
+    unheard = {"base": Unheard(BASE, 3.0, BASE), "robot1": Unheard((5.0, 1.5), 3.0, (5.0, 1.5))}
+    margins = watch.measure(1.0, {"robot2 robot1": GONE_DB}, unheard, robot2=position)
+    assert has_driven_out(team.roadmap, ask(team, watch, margins, unheard=unheard), "robot2") == has
+    assert not margins.readings, "the silent robot may be dead, so its place is not a bad one"
