@@ -25,6 +25,7 @@ from protocol.messages import (
     Gap,
     GoalReply,
     MapCorrections,
+    MeasuredLink,
     Mode,
     NamedEdge,
     OperatorOrder,
@@ -32,6 +33,7 @@ from protocol.messages import (
     OrderReply,
     Point,
     ReliefReport,
+    RobotTask,
     RoleName,
     Term,
     TreeMethod,
@@ -144,6 +146,21 @@ class Taken(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     """Rest of the leader's lease when it gave the order."""
     sent_at_s: float
     """Time of the order, in seconds since 1970 by the leader's clock."""
+
+
+class Obeyed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="obeyed"):
+    """The recording robot, which steers itself, obeys another task or another leader."""
+
+    task: RobotTask | None = None
+    """None: it stands, because it has no task in force, has lost its pose, or an operator holds it."""
+    leader: str | None = None
+    """The elected or acting leader that gave the task; None for a retreat, on which the robot decides by itself."""
+
+
+class Measured(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="measured"):
+    """What the recording peer measures of its links, whenever it reports that to the team."""
+
+    links: tuple[MeasuredLink, ...]
 
 
 class Planned(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="planned"):
@@ -432,6 +449,8 @@ AnyRecord: TypeAlias = (
     | TopologyChange
     | TreeAnswer
     | Taken
+    | Obeyed
+    | Measured
     | Hearing
     | ChannelUse
     | Told

@@ -130,6 +130,8 @@ class DriverSeat:
         )
         self.costs: Mapping[str, float] = {}
         """Of the motion that the robot wished in the last period, by term; empty without a task."""
+        self.obeyed: RobotTask | None = None
+        """The task by which the robot steered in the last period."""
         self._path: Floats | None = None
         """The path to its goal, as of the last period."""
         minded = {person: MindedPerson(one.hazards, one.is_near) for person, one in persons.items()}
@@ -190,10 +192,13 @@ class DriverSeat:
             self.strangers.look(part.unheard, None if held.heard is None else held.heard.leader, now_s, part.freed)
             self.teammates.see(self.strangers.sightings)
         teammates = self.teammates.now(tasks, now_s)
-        if task is None or lease_s <= 0.0:
+        self.obeyed = task if lease_s > 0.0 else None
+        if self.obeyed is None:
             command, manoeuvre = self._commander.choose(scene, _STANDING, now_s), Manoeuvre()
         else:
-            command, manoeuvre = self._steer(scene, state, near, floor, task, teammates, part, now_s)
+            # The pilot searches anew for a task that differs, and another reason alone is no cause for that.
+            unexplained = structs.replace(self.obeyed, source="", reason="")
+            command, manoeuvre = self._steer(scene, state, near, floor, unexplained, teammates, part, now_s)
         self.costs = manoeuvre.costs
         if woken.lost:
             turning = Scene(body=body, motion=motion, lease_s=lease_s, is_held=is_held, walls=floor.walls)

@@ -9,7 +9,7 @@ from typing import Final
 from msgspec import structs
 
 from agents.briefing import Rates, RobotTraits
-from agents.records import LogLine, Weighed
+from agents.records import LogLine, Obeyed, Weighed
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Record, Woken
 from agents.steering.driver_seat import DriverSeat, PartView
@@ -73,6 +73,7 @@ class SteeredRobot:
         self._has_footprint = bool(robot.footprint)
         self._silences, self._complaint = silences, ""
         self._weighing, self._weighed = Rhythm(WEIGH_S, now_s), Weighed(costs={})
+        self._obeyed: Obeyed | None = None
         self._given: tuple[RobotTask, str, float] | None = None
         """The last task, who gave it, and when it was last in force."""
 
@@ -123,7 +124,15 @@ class SteeredRobot:
             costs = {name: round(cost, 2) for name, cost in self._seat.costs.items() if math.isfinite(cost)}
             self._weighed = Weighed(costs=costs)
             lines.append(Record(self._weighed))
+        lines += self._record_task(state)
         return [command, *lines, *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
+
+    def _record_task(self, state: State) -> list[Effect]:
+        """Record the task that the robot has obeyed, if that has changed."""
+        task, before = self._seat.obeyed, self._obeyed
+        leader = None if task is None or self._given is None or state.mode == "retreating" else self._given[1]
+        self._obeyed = Obeyed(task=task, leader=leader)
+        return [] if self._obeyed == before else [Record(self._obeyed)]
 
     def _tasks_by(self, directive: Directive, now_s: float) -> tuple[RobotTask, ...]:
         """A robot that has just joined another part goes on with its task, until that part has planned with it."""

@@ -23,7 +23,8 @@ from typing import Final
 from msgspec import structs
 
 from agents.briefing import Ranging, Team
-from agents.role import Effect, Event, Publish, Ranged, Woken
+from agents.records import Measured
+from agents.role import Effect, Event, Publish, Ranged, Record, Woken
 from protocol.messages import LinkReport, MeasuredLink
 
 REPEAT_S: Final = 1.5
@@ -112,7 +113,8 @@ class LinkMeter:
         holding = self._holding()
         self._tells_s = now_s + (REPEAT_S if holding == self._told else AGAIN_S)
         self._told, self._told_s, self._told_links = holding, now_s, self.links
-        return (Publish(LinkReport(links=tuple(self.links.values()))),)
+        report = LinkReport(links=tuple(self.links.values()))
+        return Publish(report), Record(Measured(links=report.links))
 
     def ranged(self, other: str, now_s: float) -> None:
         """The radio has measured a range to a team member."""

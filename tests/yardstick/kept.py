@@ -30,6 +30,10 @@ class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The metres that the person has gained towards their goals in a minute."""
     goals_reached: int | None = None
     goals_given_up: int | None = None
+    goals_coverable: int | None = None
+    """How many of the goals given up the true radio would have let the team cover; None with links by sight."""
+    goal_jumps: int | None = None
+    """How often a robot's goal jumped to and fro."""
     hold_up_s: float | None = None
     """The longest time for which robots kept the person from walking on."""
     right_room: float | None = None

@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.records import Aimed, Track
+from agents.records import Aimed, Obeyed, Track
 from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.describe.scenario_file.preparation import prepare
@@ -17,6 +17,7 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
+from protocol.messages import RobotTask
 from tests.figures.furnishing import walled
 from tests.figures.page import blocks
 from tests.places import ROOT
@@ -25,6 +26,7 @@ from tests.yardstick import measuring
 from tests.yardstick.breadcrumbs import contact_with_breadcrumbs
 from tests.yardstick.comparing import compare
 from tests.yardstick.deaths import BranchingTour
+from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
 from tests.yardstick.progress import WalkRecorder
 from tests.yardstick.rows import ROWS, Tour, list_tours
@@ -77,6 +79,31 @@ def test_progress_counts_the_path_round_a_corner_and_nothing_for_steps_aside():
     assert walk.goals == (0, 1)
     walk.record(9.0, "agent", Aimed(goal=None, position=(8, 8)))
     assert walk.goals == (1, 1)
+
+
+@pytest.mark.parametrize(
+    ("xs", "step_s", "second", "jumps"),
+    [
+        ((15, 27, 15, 47, 15, 46, 15), 2.0, {}, 5),
+        ((0, 20, 1), 11.0, {}, 0),
+        ((0, 20, 40), 1.0, {}, 0),
+        ((0, 9, 0), 1.0, {}, 0),
+        ((0, 20, 0), 1.0, {"source": "leash"}, 0),
+        ((0, 20, 0), 1.0, {"escorts": "agent"}, 0),
+    ],
+)
+def test_only_a_goal_that_soon_jumps_back_counts(xs, step_s, second, jumps):
+    tasks = [RobotTask(robot="r", goal=(x, 0), **(second if row == 1 else {})) for row, x in enumerate(xs)]
+    assert count_goal_jumps((row * step_s, "r", Obeyed(task=one)) for row, one in enumerate(tasks)) == jumps
+
+
+def test_each_robot_covers_one_more_link_of_a_corridor():
+    def margins_db(p, q):
+        return 22.0 - np.hypot(*(q - p).T)  # 12 dB at 10 m
+
+    corridor, goals = Environment([(0, 0), (50, 0), (50, 2), (0, 2)]), [(9, 1), (18, 1), (27, 1), (32, 1)]
+    assert [count_coverable(margins_db, corridor, (1, 1), goals, robots) for robots in range(4)] == [1, 2, 3, 4]
+    assert count_coverable(margins_db, corridor, (1, 1), [], 2) == 0
 
 
 @pytest.mark.parametrize(

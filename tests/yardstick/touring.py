@@ -15,11 +15,12 @@ from launcher.review.judging.report_estimate import measure_estimates
 from launcher.review.judging.verdict import counted_shares
 from planning.paths.geodesic import GeodesicMap
 from tests.yardstick.deaths import BranchingTour
+from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import Result
 from tests.yardstick.picture import draw_tour
 from tests.yardstick.progress import WalkRecorder
 from tests.yardstick.rows import ROWS, Tour
-from tests.yardstick.without_robots import STEP_S, contact_without_robots, walk_alone
+from tests.yardstick.without_robots import STEP_S, contact_without_robots, true_radio, walk_alone
 
 
 def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None = None) -> Result:
@@ -38,10 +39,16 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         return Result(contact=alone, no_relays=alone, breadcrumbs=dropped, refusal=why)
     branching = BranchingTour(ready, [share * scenario.duration_s for share in ROWS[tour.row].deaths_at])
     trace = branching.run(walk := WalkRecorder())
-    metrics, alone, dropped = measure(trace, floor), None, None
+    metrics, alone, dropped, coverable = measure(trace, floor), None, None, None
     if trace.radio.links == "radio":
         (person,) = (one for one in trace.trails if one.role == "tracked_agent")
         alone, dropped = baselines(person.positions_at(np.arange(0.0, trace.duration_s, STEP_S)))
+        base, given_up = scenario.base.position, [leg.goal for leg in walk.ended if not leg.is_reached]
+        robot = next(one for one in trace.trails if one.role == "robot")
+        half_width_m = max((abs(y) for _, y in robot.footprint), default=robot.radius_m)
+        driven = floor.inflated(half_width_m, containing=robot.position(0))
+        air = true_radio(scenario, floor, trace.seed)
+        coverable = count_coverable(air.margins_db, driven, base, given_up, scenario.robot_count)
     if pictures is not None:
         draw_tour(trace, metrics, floor, pictures / f"{tour.name.replace('/', '-')}.png")
     # A report judges the room only for a worn tag.
@@ -52,6 +59,8 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         progress_m_min=round(60.0 * walk.gained_m(GeodesicMap(floor)) / trace.duration_s, 1),
         goals_reached=walk.goals[0],
         goals_given_up=walk.goals[1],
+        goals_coverable=coverable,
+        goal_jumps=count_goal_jumps(trace.obeyed),
         hold_up_s=round(float(metrics.longest_hold_up.lasted_s), 1) if metrics.longest_hold_up else 0.0,
         right_room=round(estimate.right_room, 4),
         error_median_m=round(estimate.error_median_m, 2),

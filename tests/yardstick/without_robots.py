@@ -39,14 +39,19 @@ def walk_alone(scenario: Scenario, floor: Environment) -> np.ndarray:
     return np.array(walk[:steps])
 
 
-def contact_without_robots(scenario: Scenario, floor: Environment, walk: np.ndarray, radios: int) -> float:
-    """The share of a walk (t, 2) in contact with so many dropped radios, as the mean over `RADIO_SEEDS` seeds."""
+def true_radio(scenario: Scenario, floor: Environment, seed: int) -> Coverage:
+    """The radio of the scenario's world, with one draw of its shadowing."""
     radio = replace(radio_model(scenario.radio), **scenario.world.radio.differences)
     kind = TracedCoverage if scenario.world.radio.model == "traced" else Coverage
+    return kind(radio, floor, seed)
+
+
+def contact_without_robots(scenario: Scenario, floor: Environment, walk: np.ndarray, radios: int) -> float:
+    """The share of a walk (t, 2) in contact with so many dropped radios, as the mean over `RADIO_SEEDS` seeds."""
     headings = dict(zip(map(tuple, walk.tolist()), headings_along(walk).tolist(), strict=True))
 
     def contact(seed: int) -> float:
-        air = kind(radio, floor, seed).facing(headings)
+        air = true_radio(scenario, floor, seed).facing(headings)
         # A dropped radio lies a millimetre off the walk, where no body is taken to wear it.
         return contact_with_breadcrumbs(
             lambda p, q: air.direct_shares(p + 1e-3, q), scenario.base.position, walk, radios

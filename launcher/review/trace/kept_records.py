@@ -7,7 +7,19 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from agents.records import AnyRecord, Connectivity, Estimate, Hearing, Lateness, Planned, Told, Track, Weighed
+from agents.records import (
+    AnyRecord,
+    Connectivity,
+    Estimate,
+    Hearing,
+    Lateness,
+    Measured,
+    Obeyed,
+    Planned,
+    Told,
+    Track,
+    Weighed,
+)
 from launcher.review.trace.packed_list import PackedList
 from protocol.messages import AlarmReport, CoverageReport, EstimateReport, MapCorrections
 
@@ -27,6 +39,8 @@ class KeptRecords:
         self.estimates = PackedList[tuple[float, str, Estimate]]()
         self.hearings = PackedList[tuple[float, str, Hearing]]()
         self.lateness = PackedList[tuple[float, str, Lateness]]()
+        self.obeyed = PackedList[tuple[float, str, Obeyed]]()
+        self.measured = PackedList[tuple[float, str, Measured]]()
         self.planned = PackedList[Planned]()
         self.told_estimates = PackedList[tuple[float, EstimateReport]]()
         self.coverages = PackedList[tuple[float, CoverageReport]]()
@@ -54,6 +68,10 @@ class KeptRecords:
                 self.hearings.append((time_s, peer, record))
             case Lateness():
                 self.lateness.append((time_s, peer, record))
+            case Obeyed():
+                self.obeyed.append((time_s, peer, record))
+            case Measured():
+                self.measured.append((time_s, peer, record))
             case Planned():
                 self.planned.append(record)
             case Told(body=EstimateReport() as estimate):

@@ -26,6 +26,8 @@ from agents.records import (
     Lateness,
     LogLine,
     MaydaySent,
+    Measured,
+    Obeyed,
     Ordered,
     OrderReceived,
     Planned,
@@ -257,6 +259,10 @@ class MissionTrace:
     """What the peers have sent, second by second."""
     space: Space = ONE_FLOOR
     """Of all positions in the records."""
+    obeyed: Sequence[tuple[float, str, Obeyed]] = ()
+    """Each change of a robot's task; empty if the team drove in stages, and in older recordings."""
+    measured: Sequence[tuple[float, str, Measured]] = ()
+    """What each peer has measured of its links; empty in older recordings."""
 
     @property
     def first_person(self) -> str:
@@ -349,6 +355,8 @@ class MissionTrace:
                 kept.timeline(), mission.epoch_unix_s, mission.ranging.clock_bound_s if mission.meeting else 0.0
             ),
             real_time_factor=mission.real_time_factor,
+            obeyed=kept.obeyed,
+            measured=kept.measured,
             hearings=kept.hearings,
             carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
             chains=tuple(

@@ -66,6 +66,8 @@ class Mesh:
         self.kernel.stations[3] = [station(mac, -61, 20 if s < 1.0 else 30_000) for mac, s in silences_s.items()]
         woken = self.sensors[peer].add_to(Woken(PLACES[peer], hears=others), (), now_s).woken
         for effect in (*self.sensors[peer].address_book.handle(woken, now_s), *self.meters[peer].handle(woken, now_s)):
+            if isinstance(effect, Record):
+                continue
             if isinstance(effect.body, LinkReport):
                 self.book.note(peer, effect.body.links, has_routers=False)
             for other in others if delivers else ():
