@@ -33,7 +33,20 @@ if systemctl is-active --quiet NetworkManager; then
     sudo nmcli device set "$card" managed no
 fi
 
-# Power saving delays frames. With mesh_fwding=0, the mesh leaves the routes to the team.
+# ARP asks by broadcast, which Wi-Fi does not retry, and waits a second for each answer. So each adapter gets a hardware
+# address that follows from its IP address, and knows those of the whole /24 network. A new host changes no other host.
+hardware_of() (
+    IFS=.
+    printf '02:53:%02x:%02x:%02x:%02x' $1
+)
+own=$(hardware_of "$address")
+for other in $(seq -f "${address%.*}.%g" 254); do
+    [ "$other" = "$address" ] || echo "neighbour replace $other lladdr $(hardware_of "$other") dev $card nud permanent"
+done | sudo tee /etc/sightline-mesh.neighbours >/dev/null
+
+# Power saving delays frames. Ten beacons a second, instead of one, let two hosts find each other sooner.
+# With mesh_fwding=0, the mesh leaves the routes to the team. With mesh_nolearn=1, a frame to a neighbour does not wait
+# for path discovery, which often fails on a weak link.
 sudo tee /etc/systemd/system/sightline-mesh.service >/dev/null <<END
 [Unit]
 Description=sightline-mesh
@@ -44,14 +57,17 @@ Before=sightline.service
 [Service]
 Type=oneshot
 RemainAfterExit=yes
-ExecStart=sh -c 'ip link show dev $card | grep -q $hardware'
+ExecStart=sh -c 'ip link show dev $card | grep -q -e $hardware -e $own'
 ExecStart=ip link set dev $card down
 ExecStart=iw dev $card set type mp
+ExecStart=ip link set dev $card address $own
 ExecStart=ip link set dev $card up
 ExecStart=-iw dev $card set power_save off
-ExecStart=iw dev $card mesh join sightline freq 2412 HT20 mesh_fwding=0
+ExecStart=iw dev $card mesh join sightline freq 2412 HT20 beacon-interval 100 mesh_fwding=0
+ExecStart=-iw dev $card set mesh_param mesh_nolearn=1
 ExecStart=ip address flush dev $card
 ExecStart=ip address add $address/24 dev $card
+ExecStart=ip -batch /etc/sightline-mesh.neighbours
 
 [Install]
 WantedBy=$device
@@ -59,4 +75,6 @@ END
 sudo systemctl daemon-reload
 sudo systemctl reenable sightline-mesh
 sudo systemctl restart sightline-mesh
+iw dev "$card" get mesh_param mesh_nolearn 2>/dev/null | grep -qx 1 ||
+    echo "$card has not taken mesh_nolearn=1, so weak links may fall silent for seconds; upgrade Linux and iw" >&2
 echo "$card is in the mesh as $address; its neighbours: iw dev $card station dump"

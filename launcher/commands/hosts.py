@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from ipaddress import ip_address
 from pathlib import Path
 from typing import Annotated
 
@@ -56,11 +57,14 @@ def prepare(
         ).items():
             kinds.update(take_kernels(folder / name, parts_of_host(mission, preparation.environment, peers)))
             install = " and ".join(packages_to_install(mission, peers))
-            todo = f"copy it to {network.hosts[peers[0]]}, "
+            address = network.hosts[peers[0]]
+            todo = f"copy it to {address}, "
             todo += f"install {install} there as it is here, " if install else ""
             tell(f"{folder / name}: {todo}and run there: sightline join {name} {' '.join(peers)}")
             services = ", ".join(write_services(folder / name, preparation, peers))
             tell(f"  To start {services} at each boot, run there instead: sh {name}/{SERVICES}/install.sh")
+            if network.kind == "ad-hoc" and ip_address(address).version == 4:
+                tell(f"  To join the Wi-Fi mesh, run there: sh {name}/{SERVICES}/mesh.sh ADAPTER {address}")
         if kinds:
             tell(f"The folders hold kernels for {' and '.join(sorted(kinds))}. A host of another kind compiles once.")
 

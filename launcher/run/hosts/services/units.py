@@ -1,6 +1,6 @@
-"""Writes the systemd services of a host into its folder, with the script that installs them there.
+"""Writes the systemd services of a host into its folder, with the scripts that install them and the mesh there.
 
-Only the host knows its user, its paths and its settings of ROS. The script gives these to the services.
+Only the host knows its user, its paths and its settings of ROS. ``install.sh`` gives these to the services.
 """
 
 from __future__ import annotations
@@ -74,6 +74,7 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir()
         _copy("install.sh", folder / "install.sh")
+        _copy("mesh.sh", folder / "mesh.sh")
         if len(in_ros) == 1:
             commands |= _equip_robot(folder, preparation, in_ros[0])
         for name, command in commands.items():

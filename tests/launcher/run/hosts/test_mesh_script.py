@@ -1,5 +1,6 @@
 """examples/mesh.sh touches only a free adapter that has a mesh mode. Stand-ins play the programs that it calls."""
 
+import re
 import subprocess
 
 import pytest
@@ -12,9 +13,10 @@ PROGRAMS = {
     "systemctl": "#!/bin/sh\n",
     "iw": r"""#!/bin/sh
 case "$*" in
-"dev wlan"[012]" info") printf 'Interface %s\n\ttype managed\n\twiphy %s\n' "$2" "${2#wlan}" ;;
+"dev wlan"[0123]" info") printf 'Interface %s\n\ttype managed\n\twiphy %s\n' "$2" "${2#wlan}" ;;
 "phy#0 info") printf '\t\t * managed\n' ;;
 phy*) printf '\t\t * managed\n\t\t * mesh point\n' ;;
+"dev wlan1 get mesh_param mesh_nolearn") echo 1 ;;
 *) exit 237 ;;
 esac
 """,
@@ -25,11 +27,11 @@ case "$*" in
 esac
 """,
 }
-"""wlan0 is a built-in card, wlan1 a free adapter, and wlan2 one that is connected."""
+"""wlan0 is a built-in card, wlan1 a free adapter, and wlan2 one that is connected. wlan3 lacks mesh_nolearn."""
 
 
 def join(home, *arguments):
-    (home / "bin").mkdir()
+    (home / "bin").mkdir(parents=True)
     for name, text in PROGRAMS.items():
         (home / "bin" / name).write_text(text)
         (home / "bin" / name).chmod(0o755)
@@ -44,6 +46,26 @@ def test_the_mesh_returns_with_its_adapter_and_forwards_nothing(tmp_path):
         assert part in unit
     assert "mac:02:00:00:00:00:11\n" in (tmp_path / "sightline-mesh.conf").read_text()
     assert "reenable sightline-mesh" in (tmp_path / "calls").read_text()
+
+
+def test_hosts_that_are_set_up_apart_know_each_others_hardware_addresses(tmp_path):
+    own, known = {}, {}
+    for address in "10.0.200.1", "10.0.200.254":
+        assert not join(tmp_path / address, "wlan1", address).stderr
+        unit = (tmp_path / address / "sightline-mesh.service").read_text()
+        # Linux changes the address only of a card that is down, and forgets its neighbours with its last IP address.
+        order = r"down\n.*wlan1 address (\S+).* up\n.*beacon-interval 100.*mesh_nolearn=1.*flush.*-batch /etc/(\S+)"
+        own[address], file = re.search(order, unit, re.DOTALL).groups()
+        entries = (tmp_path / address / file).read_text()
+        known[address] = dict(re.findall(r"(\S+) lladdr (\S+) dev wlan1 nud permanent", entries))
+    first, second = ({address: own[address], **known[address]} for address in own)
+    assert first == second and len(set(first.values())) == 254
+    assert own["10.0.200.254"] == "02:53:0a:00:c8:fe"
+
+
+def test_a_system_that_cannot_skip_path_discovery_joins_with_a_warning(tmp_path):
+    result = join(tmp_path, "wlan3", "10.0.0.11")
+    assert (result.returncode, "upgrade Linux and iw" in result.stderr) == (0, True)
 
 
 @pytest.mark.parametrize(

@@ -31,6 +31,7 @@ robot3.sensors.mesh = { driver = "batman" }
 robot2 = { driver = "ros2", profile = "turtlebot4", options = { zenoh_router = "tcp/127.0.0.1:7447", domain = 7 } }
 [network]
 keys = "keys"
+kind = "ad-hoc"
 address = "127.0.0.1"
 hosts = { robot1 = "127.0.0.2", robot2 = "127.0.0.3", robot3 = "127.0.0.4" }
 """
@@ -48,6 +49,7 @@ def prepared(tmp_path_factory):
     for words in (["keys", "init", file], ["prepare", file, folder / "for $my robots"]):
         result = CliRunner().invoke(app, [*map(str, words)])
         assert result.exit_code == 0, result.output
+    assert "sh robot2/services/mesh.sh ADAPTER 127.0.0.3" in " ".join(result.output.split())
     return folder / "for $my robots"
 
 
@@ -78,6 +80,7 @@ def test_each_host_starts_what_its_robot_lacks(prepared):
     assert services("robot3") == {"sightline"}
     own = prepared / "robot1" / "services"
     assert (own / "ros2_watchdog.py").read_text() == (ROOT / "examples" / "ros2_watchdog.py").read_text()
+    assert (own / "mesh.sh").read_text() == (ROOT / "examples" / "mesh.sh").read_text()
     assert "-r __ns:=/red\n" in (own / "sightline-watchdog.service").read_text()
     amcl = {one.get("name"): one.get("value") for one in parse(own / "localiser.launch.xml").iter("param")}
     assert (amcl["odom_frame_id"], amcl["scan_topic"], amcl["initial_pose.x"]) == ("red/odom", "/red/scan", "2.500")
