@@ -1,21 +1,28 @@
 """Which signal strengths of a Wi-Fi card's station table can be believed.
 
+Fading scatters the power of single frames by up to 5.6 dB, so the driver's mean is preferred. In mac80211 each frame
+enters that mean with a weight of 1/8. Ten beacons and ten keep-alives a second make it lag by about 0.4 s.
+
 Some drivers report 0 or a positive power now and then, and a station that has left stays in the table for a minute.
 """
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, TypeGuard
 
 FRESH_S: Final = 1.2
-"""An older signal is dropped. An idle station of an 802.11s mesh sends a beacon once a second."""
+"""An older signal is dropped. An idle station of an 802.11s mesh sends one beacon a second by default."""
 
 WEAKEST_DBM: Final = -120
 """No Wi-Fi card receives a weaker signal. -128 is the least that the kernel can say."""
 
 USELESS_S: Final = 3.0
 """A card that hears stations, and gives no possible signal for so long, is reported."""
+
+SPOILED_S: Final = 30.0
+"""Impossible powers enter the driver's means too, and most pass unseen. After one, no mean counts for so long."""
 
 
 class Station(NamedTuple):
@@ -26,6 +33,8 @@ class Station(NamedTuple):
     """Time since the last frame."""
     signal_dbm: int | None
     """Of the last frame; None: the driver does not say."""
+    mean_dbm: int | None = None
+    """The driver's moving average of the latest frames; None: it keeps none."""
 
 
 class StationSignals:
@@ -35,15 +44,18 @@ class StationSignals:
         self._last: dict[str, tuple[float, float]] = {}
         """Address → signal, dBm, and the time of its frame."""
         self._useless_since_s: float | None = None
+        self._spoiled_until_s = -math.inf
 
     def note(self, stations: Iterable[Station], now_s: float) -> None:
         """Take the table as it is now."""
         active = [one for one in stations if one.inactive_s <= FRESH_S]
-        possible = {
-            one.address: (float(one.signal_dbm), now_s - one.inactive_s)
-            for one in active
-            if one.signal_dbm is not None and WEAKEST_DBM <= one.signal_dbm < 0
-        }
+        if any(one.signal_dbm is not None and not _is_possible(one.signal_dbm) for one in active):
+            self._spoiled_until_s = now_s + SPOILED_S
+        possible = {}
+        for one in active:
+            has_mean = now_s >= self._spoiled_until_s and _is_possible(one.mean_dbm)
+            if _is_possible(signal_dbm := one.mean_dbm if has_mean else one.signal_dbm):
+                possible[one.address] = float(signal_dbm), now_s - one.inactive_s
         self._last = {one.address: self._last[one.address] for one in active if one.address in self._last} | possible
         if possible or not active:
             self._useless_since_s = None
@@ -57,3 +69,7 @@ class StationSignals:
     def is_useless(self, now_s: float) -> bool:
         """Whether the card hears stations, and has long given no possible signal of any."""
         return self._useless_since_s is not None and now_s >= self._useless_since_s + USELESS_S
+
+
+def _is_possible(signal_dbm: int | None) -> TypeGuard[int]:
+    return signal_dbm is not None and WEAKEST_DBM <= signal_dbm < 0

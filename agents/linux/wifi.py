@@ -41,7 +41,7 @@ class WifiSignals:
         check_texts(interface=interface)
 
     def signal_strengths(self) -> dict[str, float]:
-        """MAC address → the power of its last frame, dBm."""
+        """MAC address → the mean power of its latest frames, dBm."""
         if (now_s := monotonic()) >= self._read_s + READS_EVERY_S:
             self._read_s = now_s
             try:
@@ -111,6 +111,5 @@ def _stations(rows: Iterable[Any]) -> Iterator[Station]:
         address, info = row.get_attr("NL80211_ATTR_MAC"), row.get_attr("NL80211_ATTR_STA_INFO")
         is_linked = address and info and info.get_attr("NL80211_STA_INFO_PLINK_STATE") in (None, ESTABLISHED)
         if is_linked and (inactive_ms := info.get_attr("NL80211_STA_INFO_INACTIVE_TIME")) is not None:
-            # A driver's average lags behind a robot, and holds its impossible values too.
-            signal_dbm = info.get_attr("NL80211_STA_INFO_SIGNAL", info.get_attr("NL80211_STA_INFO_SIGNAL_AVG"))
-            yield Station(address, inactive_ms / 1e3, signal_dbm)
+            last_dbm, mean_dbm = info.get_attr("NL80211_STA_INFO_SIGNAL"), info.get_attr("NL80211_STA_INFO_SIGNAL_AVG")
+            yield Station(address, inactive_ms / 1e3, last_dbm, mean_dbm)

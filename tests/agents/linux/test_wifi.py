@@ -21,7 +21,7 @@ def look(card, clock, after_s=0.5):
 
 def test_the_card_gives_its_address_and_the_signals_of_stations_that_are_still_heard(card, kernel, clock):
     kernel.stations[3] = [station(A, -65, 110, -70), station(B, -40, 10_310), station(C, None, 0, -81)]
-    assert look(card, clock) == {A: -65.0, C: -81.0}
+    assert look(card, clock) == {A: -70.0, C: -81.0}
     assert (card.addresses(), card.trouble()) == ((OWN,), "")
 
 
@@ -35,6 +35,16 @@ def test_an_impossible_signal_spoils_only_itself_and_is_reported_if_there_is_no_
     del kernel.stations[3][1]
     assert look(card, clock) == look(card, clock, 3.0) == {}
     assert card.trouble() == "the driver of wlan0 gives no possible signal strength; use another card"
+
+
+def test_the_last_frame_stands_in_for_a_mean_that_is_impossible_or_holds_impossible_powers(card, kernel, clock):
+    kernel.stations[3] = [station(A, -88, average_dbm=-80), station(B, -60, average_dbm=0)]
+    assert look(card, clock) == {A: -80.0, B: -60.0}
+    kernel.stations[3] = [station(A, 0, average_dbm=-70)]
+    assert look(card, clock) == {A: -80.0}
+    kernel.stations[3] = [station(A, -81, average_dbm=-74)]
+    assert look(card, clock) == {A: -81.0}
+    assert look(card, clock, 60.0) == {A: -74.0}
 
 
 def test_a_card_that_is_unplugged_comes_back_under_another_index(card, kernel, clock):
