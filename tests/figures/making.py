@@ -14,7 +14,7 @@ from pathlib import Path
 from tests.figures.page import describe_commit, describe_machine, write_block
 from tests.figures.table import MissingInput, Size, Table
 
-TABLES = ("tags", "ranges", "signals", "scans")
+TABLES = ("tags", "ranges", "signals", "wifi", "scans")
 """The tables of the manual, but for the yardstick's. They are printed with their aims, and written without them."""
 
 RATIOS = ("simulation-cost", "live-cost", "growth", "start")
