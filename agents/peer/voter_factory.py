@@ -161,7 +161,10 @@ class VoterBuilder:
         self.held: HeldGround | None = None
         self.silences = Silences(briefing, name, self.planned_links, now_s)
         sensitivity_dbm = radio.model.sensitivity_dbm if radio.links_by_radio else None
-        self.margin_watch = MarginWatch(team, sensitivity_dbm, self.team_links, self.silences, self.position_of)
+        self.margin_watch = MarginWatch(
+            team, sensitivity_dbm, self.team_links, self.silences, self.position_of,
+            lambda: bool(radio.known_routers(orders.latest)),
+        )  # fmt: skip
         for person, one in senses.items():
             if isinstance(one.tracker, RangedTracker) and radio.links_by_radio:
                 one.tracker.signals = partial(self.signals_of, person)

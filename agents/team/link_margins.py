@@ -16,7 +16,7 @@ from planning.radio.path_loss import fading_margin_db
 from protocol.messages import MeasuredLink, Point
 
 FAILING_DB: Final = 3.5
-"""With less margin, a link is about to fail: it loses more than a third of its packets."""
+"""With less margin, a link is about to fail: without retries, it loses more than a third of its packets."""
 
 GOOD_DB: Final = 8.0
 """With this margin, a link delivers 85 % of its packets."""
@@ -100,13 +100,20 @@ class Margins:
         return routes
 
 
-def margin_db(link: MeasuredLink, sensitivity_dbm: float) -> float:
-    """The margin of a link by the report of one end, as in :attr:`Margins.links_db`."""
+def margin_db(link: MeasuredLink, sensitivity_dbm: float, *, has_routers: bool = False) -> float:
+    """The margin of a link by the report of one end, as in :attr:`Margins.links_db`.
+
+    Retries keep a link's delivery high until it breaks, so a weak signal means a failing link at any delivery. That
+    does not hold for messages that may have come over a router, because the signal is that of the direct path.
+    """
     if not link.delivery:
         return -math.inf
     by_delivery_db = math.inf if link.delivery > WHOLE_SHARE else fading_margin_db(link.delivery)
     if not link.signal_dbm:
         return by_delivery_db
     by_signal_db = link.signal_dbm - sensitivity_dbm
-    # Many radios hear better than their stated sensitivity, so a link that delivers is never failing.
-    return max(by_signal_db, FAILING_DB) if by_delivery_db == math.inf else 0.5 * (by_signal_db + by_delivery_db)
+    mean_db, is_direct = 0.5 * (by_signal_db + by_delivery_db), link.by == "driver" or not has_routers
+    if is_direct and by_signal_db < FAILING_DB:
+        # Many radios hear better than their stated sensitivity, so only lost packets make a margin negative.
+        return min(mean_db, max(by_signal_db, 0.0))
+    return max(by_signal_db, FAILING_DB) if by_delivery_db == math.inf else mean_db

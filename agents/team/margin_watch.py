@@ -48,6 +48,7 @@ class MarginWatch:
         links: has the peers' reports.
         silences: knows who is unheard.
         position_of: says where a robot is; None if it is absent or lost.
+        has_routers: says whether any router or dropped node may pass messages on.
     """
 
     hears = frozenset[str]()
@@ -55,11 +56,11 @@ class MarginWatch:
 
     def __init__(
         self, team: Team, sensitivity_dbm: float | None, links: TeamLinks, silences: Silences,
-        position_of: Callable[[str], Point | None],
+        position_of: Callable[[str], Point | None], has_routers: Callable[[], bool],
     ) -> None:  # fmt: skip
         self.margins = Margins(team.base)
         self._team, self._sensitivity_dbm, self._links, self._silences = team, sensitivity_dbm, links, silences
-        self._position_of, self._looking = position_of, Rhythm(LOOK_S, 0.0)
+        self._position_of, self._has_routers, self._looking = position_of, has_routers, Rhythm(LOOK_S, 0.0)
         self._read: dict[tuple[str, str], tuple[MeasuredLink, float]] = {}
         """One end and the other → the last report of that link, and the smoothed margin."""
         self._down_s: dict[tuple[str, str], float] = {}
@@ -127,7 +128,7 @@ class MarginWatch:
                 continue
             before, smoothed_db = self._read.get((end, link.to), (None, math.inf))
             if before is None or (link.delivery, link.signal_dbm) != (before.delivery, before.signal_dbm):
-                new_db = margin_db(link, self._sensitivity_dbm)
+                new_db = margin_db(link, self._sensitivity_dbm, has_routers=self._has_routers())
                 is_alike = abs(new_db - smoothed_db) < JUMP_DB
                 smoothed_db = smoothed_db + SMOOTHED * (new_db - smoothed_db) if is_alike else new_db
                 self._read[end, link.to] = link, smoothed_db
