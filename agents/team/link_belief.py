@@ -26,6 +26,7 @@ from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.links.nearest_links import find_nearest_links
 from planning.links.radio_links import NOTHING_DB
+from planning.radio.path_loss import path_loss_db
 
 SHADOW_M, LACK_M, FARTHEST_M = 6.0, 4.0, 12.0
 """What a reading adds to the model falls to 1/e over the first distance, as shadowing does. What it takes away may be
@@ -86,8 +87,7 @@ class LinkBelief:
         ``model_db`` (m, n) is what the model says of them, for a caller who keeps that in a table.
         """
         model_db = self.predict_db(points[:, None], others) if model_db is None else model_db
-        doubt_db = 0.0 if self.links.radio is None else self.links.radio.known.doubt_db(1)
-        margins_db, doubts_db = model_db.copy(), np.full(model_db.shape, doubt_db)
+        margins_db, doubts_db = model_db.copy(), self._doubt_model(points, others, model_db)
         if self.measured.readings:
             ends, read_db, surprises_db = self._surprises
             rows, away_m = find_nearest_links(cdist(ends[:, 0], points), cdist(ends[:, 1], others), FARTHEST_M)
@@ -97,7 +97,8 @@ class LinkBelief:
             # A link with a wall less has gained in the model what the reading may have had round that wall.
             credit_db = np.maximum(surprises_db[rows] + np.minimum(lost_db + WALL_DB, 0.0), 0.0) * likeness
             margins_db[is_near] += credit_db + np.minimum(surprises_db[rows], 0.0) * np.exp(-((away_m / LACK_M) ** 2))
-            doubts_db[is_near] *= 1.0 - likeness * (lost_db <= WALL_DB)
+            # What the model cannot explain, such as a signal that comes round a corner, may end with any step.
+            doubts_db[is_near] = np.hypot(doubts_db[is_near], credit_db) * (1.0 - likeness * (lost_db <= WALL_DB))
         return Believed(margins_db, doubts_db)
 
     def predict_db(self, p: Floats, q: Floats) -> Floats:
@@ -113,6 +114,15 @@ class LinkBelief:
         """
         margins_db = self.drawn.expected_margins_db(radios[:, None], spots)
         return np.asarray(SURE * expit((margins_db - AMPLE_DB) / SPREAD_DB) * (margins_db > NOTHING_DB))
+
+    def _doubt_model(self, points: Floats, others: Floats, model_db: Floats) -> Floats:
+        """The doubt grows with the number of walls, which is read off the loss that the distance does not explain."""
+        if (radio := self.links.radio) is None:
+            return np.zeros_like(model_db)
+        known, lengths_m = radio.known, self.links.lengths_m(points[:, None], others)
+        in_sight_db = radio.radio.budget_db - known.offset_db - path_loss_db(radio.radio, lengths_m, np.array(0))
+        walls = (in_sight_db - model_db).clip(0.0) / max(known.wall_db, WALL_DB)
+        return np.asarray(np.sqrt(np.polynomial.polynomial.polyval(walls, known.variances).clip(0.0)))
 
     @cached_property
     def _surprises(self) -> tuple[Floats, Floats, Floats]:

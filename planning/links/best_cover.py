@@ -11,10 +11,10 @@ from itertools import combinations, pairwise
 from typing import Final, NamedTuple
 
 import numpy as np
+from scipy.sparse.csgraph import shortest_path
 
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.connectivity import component_labels
-from planning.trees.relays import count_links
 
 ALL_PAIRS: Final = 6
 """A larger team tries only the pairs that follow each other in its chain."""
@@ -49,7 +49,7 @@ def improve_cover(problem: CoverProblem, posts: Sequence[int]) -> list[int] | No
 
 
 def _pair_up(problem: CoverProblem, posts: Sequence[int]) -> list[tuple[int, ...]]:
-    hops = count_links(np.ascontiguousarray(problem.linked[np.ix_(posts, posts)]), problem.linked[0, posts])
+    hops = shortest_path(problem.linked[np.ix_([0, *posts], [0, *posts])], unweighted=True, indices=0)[1:]
     return [*pairwise(np.argsort(hops, kind="stable").tolist())]
 
 

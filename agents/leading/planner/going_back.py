@@ -16,7 +16,7 @@ from agents.leading.planner.tasks import drive_m
 from agents.policies.fleet import KEEPS_UP
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.team.link_margins import AMPLE_DB, FAILING_DB, MOVED_M
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB, MOVED_M
 from planning.paths.polyline import walk
 from protocol.messages import Point, RobotTask
 
@@ -53,7 +53,7 @@ def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point
 
 
 def has_driven_out(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
-    """Whether driving explains why a member's route has failed: a link that had little to spare has been stretched."""
+    """Whether driving explains why a member's route has failed. It does not on an ample link that stays in sight."""
     places = {**request.onset.places, **{name: one.position for name, one in request.unheard.items()}}
     if (route := request.margins.good_routes.get(member)) is None:  # nothing is known of its links
         return math.dist(places[member], request.margins.good_places.get(member, places[member])) > MOVED_M
@@ -63,9 +63,10 @@ def has_driven_out(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
     if member in roadmap.team.persons:
         return bool(has_moved.any()) and request.unheard.keys().isdisjoint(route.robots)
     beyond = now + 0.5 * (now - then)  # a robot drives on after its last report
-    then_db, *later_db = (request.belief.predict_db(one[:-1], one[1:]) for one in (then, now, beyond))
-    left_db = route.margins_db + np.minimum(*later_db) - then_db
-    return bool(((has_moved[:-1] | has_moved[1:]) & ((left_db < AMPLE_DB) | np.isinf(left_db))).any())
+    in_sight = request.belief.drawn.in_sight
+    is_safe = np.greater_equal(route.margins_db, AMPLE_DB) & np.isfinite(route.margins_db)
+    is_safe &= in_sight.direct(now[:-1], now[1:]) & in_sight.direct(beyond[:-1], beyond[1:])
+    return bool(((has_moved[:-1] | has_moved[1:]) & ~is_safe).any())
 
 
 def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
@@ -94,7 +95,7 @@ def _is_awaited(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
         is_slow = max(speeds_m_s) < KEEPS_UP * team.person_speed_m_s
         if not (is_slow and passed_s > MISSED_S and member in lost and member == request.targets[0].name):
             return False
-    elif member in request.unheard and not lost:
+    elif not lost if member in request.unheard else margins.routes_db.get(member, -math.inf) >= GOOD_DB:
         return False
     # A robot that has got back no longer shows that it had moved.
     goes_back = any(one.source == "return" and one.robot in route.robots for one in request.tasks)

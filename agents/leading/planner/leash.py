@@ -35,7 +35,7 @@ def hold_on_leash(
         roadmap: has the robots' paths.
         request: has the belief about links.
         tasks: by falling right of way. Those of robots that are sent somewhere, or go back, stay as they are.
-        relays: the robots that carry a person's contact. They and the first escorts keep the doubt as a reserve.
+        relays: the planned ones. They, the present ones and the first escorts keep the doubt as a reserve.
         persons: groups of positions (g, 2) that must stay covered; metres, map frame.
     """
     heard = {name: at for name, at in request.onset.places.items() if name not in request.unheard}
@@ -44,6 +44,7 @@ def hold_on_leash(
     margins_db, base = belief.between(here, here).margins_db, names.index(roadmap.team.base)
     least_db = np.minimum(GOOD_DB, _find_routes_db(margins_db[None], base)[0, : len(names)] - SLACK_DB)
     covers = [belief.cover(here, one) for one in persons]
+    relays = {*relays, *(name for one in request.targets for name in request.margins.fewest_hops.get(one.name, ()))}
     for task in tasks:
         if task.robot not in heard or task.robot in request.sent or task.source == "return":
             continue

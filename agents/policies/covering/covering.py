@@ -15,7 +15,7 @@ import math
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import takewhile
+from itertools import accumulate, pairwise, takewhile
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -34,7 +34,9 @@ from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from agents.tracking.target import Target
 from planning.arrays import Bools, Floats, Ints
 from planning.links.best_cover import CoverProblem, improve_cover
+from planning.links.joined_drive import drive_joined
 from planning.paths.geodesic import NO_WAY_M
+from planning.paths.polyline import length, walk
 from planning.placements.wider_placements import WiderPlacements
 from protocol.messages import Point
 
@@ -72,10 +74,11 @@ LOYAL: Final = 0.05
 AWAY: Final = 0.002
 """The cost of each metre from the person. So a robot that covers nothing yet moves up."""
 
-MOVES_UP, MOVES_UP_S = 0.015, 5.0
+MOVES_UP, MOVES_UP_S = 0.015, 10.0
 """That cost for so long after the person's link has been weak. A shorter link gains, whatever the model says."""
 
-KEPT_DB: Final = GOOD_DB - 2.0
+KEPT_DB: Final = 3.0
+"""A link between present positions or posts may lack so much."""
 
 IN_DOOR, AT_CORNER, CORNER_M = 0.15, 0.02, 0.4
 """The cost of a post in line with a door, and of one that leaves less than this room at a corner, where paths pass."""
@@ -85,6 +88,9 @@ AVOIDED_S, AVOIDED_M = 40.0, 1.5
 
 TRIES: Final = 3
 """Posts that lie beyond a break are ruled out so often. Then the robots stay where they are."""
+
+STEP_M, BEYOND = 1.0, 4
+"""Paths are checked for breaks at this spacing, and a post may lie fewer than so many steps beyond one."""
 
 STALLS_S: Final = 3.0
 """Posts count as unreachable when the leash has held all robots for so long."""
@@ -181,7 +187,8 @@ class Covering:
             one.name: find_demand(spots, one, before.demands.get(one.name), now_s, is_linked=_is_linked(one, request))
             for one in request.targets
         }
-        is_weak = -math.inf < max(request.margins.of(first).values(), default=math.inf) < AMPLE_DB
+        is_weak = max(request.margins.of(first).values(), default=math.inf) < AMPLE_DB
+        is_weak &= now_s < before.weak_s + MOVES_UP_S or _all_stand(request)  # else they may only be late
         memory = replace(_bar_posts(before, request), demands=demands, weak_s=now_s if is_weak else before.weak_s)
         homes = {name: at for name, at in request.homeward.items() if name in situation.robots}
         robots = {name: at for name, at in situation.robots.items() if name not in homes}
@@ -201,7 +208,8 @@ class Covering:
         covers, due_s = np.hstack([one.covers for one in crew]), np.concatenate([one.due_s for one in crew])
         weights = np.concatenate([NEXT_PERSON**rank * one.weights for rank, one in enumerate(crew)])
         is_taken = cdist(stops, np.reshape(situation.obstacles, (-1, 2))) < self._roadmap.apart_m
-        away = MOVES_UP if request.time_s < memory.weak_s + MOVES_UP_S else AWAY
+        # The robots spend their own reserve only when the person needs it.
+        away, needed_db = (MOVES_UP, GOOD_DB) if request.time_s < memory.weak_s + MOVES_UP_S else (AWAY, AMPLE_DB)
         stands = self._price_standing(stops, memory.demands[request.targets[0].name], away)
         misses, drives_s, costs = [], [], np.empty((count, len(stops)))
         for row, name in enumerate(robots):
@@ -219,7 +227,10 @@ class Covering:
             is_unfit = np.asarray(is_taken.any(axis=1) | (cdist(stops, barred) < AVOIDED_M).any(axis=1))
             is_unfit[: 1 + count] = np.arange(1 + count) != 1 + row
             costs[row, is_unfit] = math.inf
-        linked, is_apart = (self._link(request, tables, stops, [*robots]), cdist(stops, stops) > self._roadmap.apart_m)
+        linked, is_apart = (
+            self._link(request, tables, stops, count, needed_db),
+            cdist(stops, stops) > self._roadmap.apart_m,
+        )
         is_apart[1 : 1 + count, 1 : 1 + count] = True
         problem = CoverProblem(linked, is_apart, misses, costs, weights)
         for _ in range(TRIES):
@@ -229,7 +240,7 @@ class Covering:
             posts = _hand_out(robots, np.array(drives_s)[:, chosen], stops[chosen])
             if (found := self._find_break(request, robots, posts)) is None:
                 return posts
-            # No chain reaches a place on that robot's path, so all stops beyond it are out of its reach.
+            # A post at the break is worth a try, because the others then take posts that reach it.
             row, name = [*robots].index(found[0]), found[0]
             onward_s = self._measure_ways_m(name, found[1], own, request) / self._team.speed_of(name)
             is_beyond = onward_s[1 + row] + onward_s <= drives_s[row] + AVOIDED_M / self._team.speed_of(name)
@@ -255,15 +266,18 @@ class Covering:
     def _find_break(
         self, request: PlanRequest, robots: Mapping[str, Point], posts: Mapping[str, Point]
     ) -> tuple[str, Floats] | None:
-        """A robot that cannot stay joined on its way to its post, and where it would be cut off."""
+        """A robot that cannot stay joined on its way to its post, and a place just beyond the break."""
+        steps = [np.array([self._team.base_position])]
         for name, position in robots.items():
             paths = self._roadmap.fleet[name].graph.geodesics
-            if math.dist(position, posts[name]) > AVOIDED_M:
-                path = paths.path(paths.nearest(position), paths.nearest(posts[name]))
-                mates = np.array([self._team.base_position, *(at for one, at in posts.items() if one != name)])
-                if (place := self._tables_of(request).find_break(path, len(robots), request.belief, mates)) is not None:
-                    return name, place
-        return None
+            path = paths.path(paths.nearest(position), paths.nearest(posts[name]))
+            steps.append(walk(path, np.arange(0.0, length(path) + STEP_M, STEP_M)))
+        stops, rows = np.vstack(steps), [range(*ends) for ends in pairwise(accumulate(map(len, steps)))]
+        linked = request.links.add_routers(request.belief.between(stops, stops).sure_db >= FAILING_DB, stops, stops)
+        left, name, end = max(
+            (own[-1] - end, name, end) for name, own, end in zip(robots, rows, drive_joined(linked, rows), strict=True)
+        )
+        return (name, stops[end + BEYOND]) if left >= BEYOND else None
 
     def _price_standing(self, stops: Floats, demand: Demand, away: float) -> Floats:
         """The cost (s,) of being in the person's way, or far from them, where each metre costs ``away``."""
@@ -273,14 +287,14 @@ class Covering:
         costs[self._roadmap.mouths.contain(stops)] = math.inf
         return np.asarray(costs + IN_DOOR * find_in_the_way(self._roadmap, stops))
 
-    def _link(self, request: PlanRequest, tables: CoverTables, stops: Floats, robots: list[str]) -> Bools:
-        """Which stops are linked. Robots keep a link that is a little short of good, so that they do not waver."""
-        own, model_db = 1 + 2 * len(robots), np.empty((len(stops), len(stops)))
+    def _link(self, request: PlanRequest, tables: CoverTables, stops: Floats, robots: int, needed_db: float) -> Bools:
+        """Which stops are linked. Robots keep a link that is a little short, so that they do not waver."""
+        own, model_db = 1 + 2 * robots, np.empty((len(stops), len(stops)))
         model_db[own:, own:], model_db[:own] = tables.model_db, request.belief.predict_db(stops[:own, None], stops)
         model_db[:, :own] = model_db[:own].T
         believed = request.belief.between(stops, stops, model_db)
-        linked = believed.holds
-        linked[:own, :own] |= believed.sure_db[:own, :own] >= KEPT_DB
+        linked = believed.holds & (believed.sure_db >= needed_db)
+        linked[:own, :own] |= believed.sure_db[:own, :own] >= needed_db - KEPT_DB
         return request.links.add_routers(linked, stops, stops)
 
     def _measure_ways_m(self, robot: str, start: Floats, own: Floats, request: PlanRequest) -> Floats:
@@ -309,12 +323,18 @@ def _is_linked(person: Target, request: PlanRequest) -> bool:
     return request.margins.routes_db.get(person.name, -math.inf) >= FAILING_DB
 
 
+def _all_stand(request: PlanRequest) -> bool:
+    """Whether each robot has reached the goal of its task."""
+    places = request.onset.places
+    return all(math.dist(one.goal, places.get(one.robot, one.goal)) <= THERE_M for one in request.tasks)
+
+
 def _bar_posts(memory: CoverMemory, request: PlanRequest) -> CoverMemory:
     """The memory with the posts that cannot be reached: those of robots which the leash holds while no other drives."""
-    now_s, places = request.time_s, request.onset.places
+    now_s = request.time_s
     barred = {post: at_s for post, at_s in memory.barred.items() if now_s < at_s + AVOIDED_S}
     held = [memory.posts[one.robot] for one in request.tasks if one.source == "leash" and one.robot in memory.posts]
-    if not held or any(math.dist(one.goal, places.get(one.robot, one.goal)) > THERE_M for one in request.tasks):
+    if not held or not _all_stand(request):
         return replace(memory, barred=barred, moved_s=now_s)
     if now_s > memory.moved_s + STALLS_S:
         return replace(memory, barred=barred | dict.fromkeys(held, now_s), moved_s=now_s)

@@ -11,9 +11,7 @@ from scipy.spatial.distance import cdist
 
 from agents.policies.roadmap import Roadmap
 from agents.team.link_belief import LinkBelief
-from agents.team.link_margins import GOOD_DB
 from planning.arrays import Bools, Floats, Ints
-from planning.paths.polyline import length, walk
 from planning.segments import find_clear
 from planning.trees.relays import count_links
 from planning.world.doorways import find_doors
@@ -21,9 +19,6 @@ from protocol.messages import Point
 
 POSTS: Final = 500
 """Posts are so far apart that a floor has at most about so many."""
-
-STEP_M: Final = 1.5
-"""A path is checked for breaks at this spacing."""
 
 MOST_FLOOR: Final = 0.9
 """The length of the chain that a floor needs is that for this share of it."""
@@ -94,18 +89,6 @@ class CoverTables:
         """(p,): how many relays lie between the base station and each post; below 0 if no chain reaches it."""
         linked = self.links.add_routers(self.links.matrix(self._posts), self._posts, self._posts)
         return count_links(linked, self.links.linked([self._base], self._posts)[0])
-
-    def find_break(self, path: Floats, robots: int, belief: LinkBelief, mates: Floats) -> Floats | None:
-        """Where (2,) a path (m, 2) leaves the floor on which the last of so many robots can be joined, if it does.
-
-        It is also joined where it is believed to have a link to one of some ``mates`` (k, 2).
-        """
-        relays = np.vstack([self._base, self._posts[(self._hops >= 0) & (self._hops < robots - 1)]])
-        steps = walk(path, np.arange(0.0, length(path) + STEP_M, STEP_M))
-        is_joined = self.drawn.strained.linked(steps, relays).any(axis=1)
-        is_joined |= (belief.between(steps, mates).margins_db >= GOOD_DB).any(axis=1)
-        leaves = np.flatnonzero(~is_joined & np.logical_or.accumulate(is_joined))
-        return np.asarray(steps[leaves[0]]) if len(leaves) else None
 
     def posts_cover(self, columns: Ints) -> Floats:
         """The chance (p, n) that each post covers each of some spots of the floor."""
