@@ -323,6 +323,10 @@ class Advised(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     text: str
     is_own: bool
     """Whether the device gives it by itself, because it hears no advice of a leader."""
+    source: str = ""
+    """The rule that has decided."""
+    reason: str = ""
+    """What that rule had found when it began to decide."""
 
 
 class Heeded(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="heeded"):

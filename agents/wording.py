@@ -30,7 +30,8 @@ LONGEST = 500
 def describe_plan(plan: Plan, rooms: Sequence[Room] = ()) -> str:
     """Why a plan has this chain, or none. Of the rooms of the map, only their building is used."""
     why, relays = plan.why, len(plan.relays)
-    manned = count_relays(relays) if relays else "no relay needed"
+    # Posts give every person their best route, however weak. So a plan without relays may still need some.
+    manned = count_relays(relays) if relays else "no relay planned"
     if plan.branches:
         text = _describe_tree(plan)
     elif why is None:
@@ -253,6 +254,11 @@ def describe_braking(robot: str, brakes_m_s2: float | None = None) -> str:
 def describe_escort(person: str) -> str:
     """The task of a robot that stays with a person, without its subject."""
     return f"escorts {PERSON if person == AGENT else person}"
+
+
+def describe_reason(source: str, reason: str) -> str:
+    """Who has decided on a task or an advice, and why: "leash: keeps its own link"; empty if neither is known."""
+    return ": ".join(filter(None, (source, reason)))
 
 
 def is_standing(driving: DrivingReport) -> bool:

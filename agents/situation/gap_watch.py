@@ -43,10 +43,12 @@ class GapWatch:
         self._team, self._allegiance, self._orders, self._reports = team, allegiance, orders, reports
         self._direction, self._silences = direction, silences
 
-    @property
-    def acts_for_base(self) -> bool:
+    def acts_for_base(self, now_s: float) -> bool:
         """Whether this voter acts as the leader of the base station's part."""
-        return self._direction.acts and not self._is_silent(self._team.base)
+        if not self._direction.acts or self._is_silent(self._team.base):
+            return False
+        # The election counts the base station as present for longer than a robot waits before it acts.
+        return self._silences is None or not self._silences.lacks_base(now_s)
 
     def follows_acting(self, now_s: float) -> bool:
         """Whether this voter has fresh tasks of an acting leader."""

@@ -191,7 +191,8 @@ class SituationReports:
     @property
     def next_s(self) -> float:
         """At once if a link has come or gone, or when an alarm is due. For all else its body wakes the mind often."""
-        if self._allegiance.term is None and self._allegiance.name != self._base and not self._gaps.acts_for_base:
+        allegiance = self._allegiance
+        if allegiance.term is None and allegiance.name != self._base and not self._gaps.acts_for_base(self._looked_s):
             return math.inf
         return self._alarm_s if self._count_changes() == self._changes else -math.inf
 
@@ -226,7 +227,7 @@ class SituationReports:
         if not due and not changed and now_s < self._alarm_s:
             return effects
         led = self._allegiance.leads(now_s)
-        speaks = led or self._gaps.acts_for_base or self._is_alone(now_s)
+        speaks = led or self._gaps.acts_for_base(now_s) or self._is_alone(now_s)
         locates = (not self._is_short() or self._locating.due(now_s)) if speaks else self._listening.due(now_s)
         regions = {watch: watch.locate(now_s) for watch in self._inside} if locates else {}
         epoch = 0 if self._allegiance.followed is None else self._allegiance.followed.epoch
@@ -311,7 +312,7 @@ class SituationReports:
             last_within_m=whole.last_within_m,
             text="; ".join(filter(None, (whole.text, describe_gap(gap) if gap else "")))[:LONGEST],
             persons=tuple(persons) if self._team.named_persons else (),
-            acting=self._allegiance.name if self._gaps.acts_for_base and not led else None,
+            acting=self._allegiance.name if self._gaps.acts_for_base(self._looked_s) and not led else None,
             gap=gap,
             unheard=unheard,
             indispensable=indispensable_to_any(persons),
@@ -364,7 +365,7 @@ class SituationReports:
             *split_concerns(name, cut_off, drives_in_parts=in_parts),
             *voter_concerns(
                 self._rates, self._team.voters, {self._base, *self._robots} - silent, led=led or not speaks,
-                drives_in_parts=in_parts, acting=name if self._gaps.acts_for_base else None,
+                drives_in_parts=in_parts, acting=name if self._gaps.acts_for_base(now_s) else None,
             ),
         ]  # fmt: skip
         raised, ended = self._alarms.note(concerns, now_s)

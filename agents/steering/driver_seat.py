@@ -213,7 +213,7 @@ class DriverSeat:
         goal = None if task is None or task.escorts else task.goal
         self._watch.note(position, woken.heading_rad, goal, command, manoeuvre, holder, now_s)
         report = structs.replace(
-            report_driving(command, manoeuvre, self._watch, near, task, teammates, holder),
+            report_driving(command, manoeuvre, self._watch, near, task, teammates, holder, obeys=lease_s > 0.0),
             lost=woken.lost,
             sightings=self.strangers.sightings,
             ground=held.report(None if woken.lost else position, body, claim, now_s),

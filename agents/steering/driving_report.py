@@ -20,9 +20,12 @@ MOST_WAYPOINTS: Final = 40
 
 def report_driving(
     command: Command, manoeuvre: Manoeuvre, watch: ActivityWatch, near: Vicinity, task: RobotTask | None,
-    teammates: Sequence[Teammate], holder: str | None,
+    teammates: Sequence[Teammate], holder: str | None, *, obeys: bool,
 ) -> State:  # fmt: skip
-    """The state of a robot at the position of a vicinity. ``holder`` has the ground nearest to the robot's claim."""
+    """The state of a robot at the position of a vicinity.
+
+    ``holder`` has the ground nearest to the robot's claim, and ``obeys`` says whether the task is still in force.
+    """
     activity, position, limit, cause = watch.activity, near.position, command.limit, command.because_of
     waits_for = holder if limit == "ground" else None
     if cause is not None:
@@ -50,6 +53,8 @@ def report_driving(
             clears=manoeuvre.clears,
             stalled=watch.is_stalled,
             cornered_by=manoeuvre.cornered_by,
+            source=task.source if task and obeys else "",
+            reason=task.reason if task and obeys else "",
         ),
     )
 

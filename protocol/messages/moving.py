@@ -86,6 +86,10 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     for anybody."""
     cornered_by: Name | None = None
     """The person who has come to a door that the robot cannot leave until they step back; null if there is none."""
+    source: Text = ""
+    """The ``source`` of the task that the robot obeys; empty if it obeys none."""
+    reason: Text = ""
+    """The ``reason`` of that task."""
 
 
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):
@@ -395,7 +399,7 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     equals ``total_cost_m`` if this chain is proven optimal."""
     relays_needed: Count
     """Minimum number of relays that connects the base station to the person; also 0 if no chain can reach the
-    person."""
+    person. A plan of posts counts only the relays that it has. So 0 does not mean that the person is within reach."""
     why: ChainReason | None = None
     """Why the leader chose this chain; null if it gave no reason."""
     routers: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()

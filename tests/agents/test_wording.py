@@ -27,7 +27,7 @@ def plan(relays: int, needed: int, why: ChainReason | None, serves: bool = True)
 @pytest.mark.parametrize(
     ("relays", "why", "text"),
     [
-        (0, {}, "no relay needed for the person at (9.0, 3.5) m"),
+        (0, {}, "no relay planned for the person at (9.0, 3.5) m"),
         (1, {}, "1 relay for the person at (9.0, 3.5) m"),
         (2, {"ahead_m": 4.0}, "2 relays for the person at (9.0, 3.5) m and the next 4.0 m of the route"),
         (2, {"ahead_m": 4.0, "whole": False}, "2 relays for the person's route 4.0 m ahead of (9.0, 3.5) m"),

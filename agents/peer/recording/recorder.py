@@ -87,7 +87,7 @@ from agents.records import (
 )
 from agents.team.motion_level import certified_level
 from agents.team.self_report import silence_s
-from agents.wording import describe_cost
+from agents.wording import describe_cost, describe_reason
 from planning.footprint import Footprint, outline_at
 from planning.space import Space
 from planning.world.start_floor import has_plan
@@ -334,6 +334,7 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(said, level=level))
             case Advised():
                 said = f"advice{f' for {peer}' * (peer in self._crew)}: {record.text}"
+                said += f" ({describe_reason(record.source, record.reason)})" if record.source else ""
                 self._log(f"log/{peer}", rr.TextLog(said, level=rr.TextLogLevel.INFO))
             case Carried():
                 said = record.text or f"{record.length_bytes} bytes"

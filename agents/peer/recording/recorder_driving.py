@@ -1,4 +1,4 @@
-"""Draws what a robot that steers itself intends, what that costs, whom it escorts, and what holds it up."""
+"""Draws what a robot that steers itself intends, what that costs, which task it obeys, and what holds it up."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import LIMIT, MOTION_COSTS, TASK
 from agents.peer.recording.recorder_style import ROBOT, TERM_CURVES
 from agents.records import Track, Weighed
-from agents.wording import describe_escort, describe_hold_up, hold_up_of
+from agents.wording import describe_escort, describe_hold_up, describe_reason, hold_up_of
 from planning.environment.named_rooms import Room, room_at
 
 
@@ -47,6 +47,8 @@ class DrivingDrawing:
         task = "holds" if track.target is None else "has a goal"
         if driving.escorts is not None:
             task = describe_escort(driving.escorts)
+        if driving.source:
+            task += f" ({describe_reason(driving.source, driving.reason)})"
         file.enter(f"{TASK}/{robot}", task, anew=last is None)
 
     def costs(self, now_ns: int, robot: str, record: Weighed) -> None:

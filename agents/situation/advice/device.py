@@ -121,10 +121,12 @@ class Device:
         is_news |= (self.advice.for_s is None) != (before.for_s is None)
         if (
             is_news
-            or self.advice.what != before.what
+            or (self.advice.what, self.advice.source) != (before.what, before.source)
             or (self.advice is not before and 0 in (self.advice.epoch, before.epoch))
         ):
-            effects.append(Record(Advised(what=self.advice.what, text=self.advice.text, is_own=not self.advice.epoch)))
+            new = self.advice
+            record = Advised(what=new.what, text=new.text, is_own=not new.epoch, source=new.source, reason=new.reason)
+            effects.append(Record(record))
         if effects or now_s >= self._tells_s:
             self._tells_s = now_s + TELLS_S
             effects.append(

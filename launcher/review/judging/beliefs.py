@@ -50,7 +50,7 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
     if believed is None and not decisions:
         return None
     planned_s, relays = None, 0
-    steered = {robot: track for robot in trace.steered if (track := _track_at(trace, robot, at_s)) is not None}
+    steered = {robot: track for robot in trace.steered if (track := track_at(trace, robot, at_s)) is not None}
     escorts = {robot: track.driving.escorts for robot, track in steered.items() if track.driving is not None}
     missing: dict[str, float] = {}
     if decisions:
@@ -85,7 +85,7 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
     )
 
 
-def _track_at(trace: MissionTrace, robot: str, at_s: float) -> Track | None:
+def track_at(trace: MissionTrace, robot: str, at_s: float) -> Track | None:
     """The last record of a robot that steers itself; None if it was not there."""
     tracks = trace.steered[robot]
     count = bisect_right(tracks, at_s, key=lambda one: one[0])

@@ -19,6 +19,7 @@ import numpy as np
 import shapely
 
 from launcher.review.judging.beliefs import TeamBelief, describe_belief
+from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, with_diagnosis
 from launcher.review.judging.break_response import BreakResponse, describe_response
 from launcher.review.judging.contacts import STANDING_M_S
 from launcher.review.trace.mission_trace import MissionTrace, Trail
@@ -83,6 +84,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """What the team did about the gap; None if it recorded nothing of that."""
     dead_radio: str = ""
     """The end of the link whose radio a fault had made deaf and mute."""
+    diagnosis: BreakDiagnosis | None = None
+    """The measured margin, the robots' tasks, and a remedy; None if the team recorded neither margins nor tasks."""
 
 
 def find_breaks(
@@ -172,6 +175,13 @@ def find_dead_radio(trace: MissionTrace, one: ChainBreak) -> str:
     begun_s, mishaps = one.at_s + 1.0 / trace.control_hz, trace.leader_terms.mishaps
     is_over = {mishap.who[0]: mishap.over for at_s, mishap in mishaps if mishap.kind == "radio" and at_s <= begun_s}
     return next((name for name in one.link if not is_over.get(name, True)), "")
+
+
+def find_diagnosis(trace: MissionTrace, one: ChainBreak) -> BreakDiagnosis | None:
+    """The field ``diagnosis`` of a break."""
+    person = next(trail for trail in trace.trails if trail.peer == one.agent)
+    failed = [name for name in (*one.gone, find_dead_radio(trace, one)) if name]
+    return diagnose(trace, one.at_s, one.link, person.position_at(one.at_s), failed)
 
 
 def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
@@ -292,7 +302,7 @@ def describe_closers(one: ChainBreak) -> str:
 
 
 def describe_break(one: ChainBreak) -> str:
-    """When and why the chain broke, which robot was late, what held robots up, and what the team believed."""
+    """When and why the chain broke, which robot was late, what held robots up, what the team believed and did."""
     closers = describe_closers(one)
     if closers and one.short_m is None:
         missing = ""
@@ -311,4 +321,5 @@ def describe_break(one: ChainBreak) -> str:
     if one.believed is not None:
         parts.append(describe_belief(one.believed))
     who = f"{one.agent} at " if is_named(one.agent) else ""
-    return f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {'; '.join(filter(None, parts))}"
+    text = f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {'; '.join(filter(None, parts))}"
+    return with_diagnosis(text, one.diagnosis)

@@ -16,6 +16,7 @@ from launcher.review.judging.report_hold_ups import describe_person_hold_up
 from launcher.review.judging.report_lateness import LatenessFigures
 from launcher.review.judging.report_storeys import tell_storeys
 from launcher.review.judging.report_trees import describe_trees
+from launcher.review.judging.reported_breaks import describe_reported_break
 from launcher.review.judging.wall_contacts import WallContact
 from launcher.review.trace.acting_leaders import describe_acting
 from launcher.review.trace.charges import describe_battery
@@ -83,6 +84,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *_describe_search(metrics),
         *(row for name, one in metrics.persons.items() for row in tell_person(name, one)),
         *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks),
+        *_describe_reported_breaks(metrics),
         *(
             []
             if metrics.two_ways is None
@@ -182,6 +184,12 @@ def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None
     shown = "" if len(breaks) == len(longest) else f"; the {len(longest)} longest:"
     sums = f"{made}, broken {counted(len(breaks), 'time')}, {seconds:.1f} s in total{shown}"
     return [("chain", sums), *(("chain broken", describe_break(one)) for one in longest)]
+
+
+def _describe_reported_breaks(metrics: Metrics) -> list[tuple[str, str]]:
+    """The longest breaks by the team's own reports."""
+    longest = sorted(metrics.reported_breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
+    return [("reported break", describe_reported_break(one)) for one in metrics.reported_breaks if one in longest]
 
 
 def _describe_effort(metrics: Metrics) -> str:

@@ -25,7 +25,7 @@ from launcher.review.judging.bystander_contacts import (
     find_bystander_contacts,
     passer_by_failures,
 )
-from launcher.review.judging.chain_breaks import ChainBreak, find_breaks, find_dead_radio, find_held_up
+from launcher.review.judging.chain_breaks import ChainBreak, find_breaks, find_dead_radio, find_diagnosis, find_held_up
 from launcher.review.judging.connection import ContactSeries, members_with
 from launcher.review.judging.connection import Shares as Shares
 from launcher.review.judging.contacts import Overlap, find_agent_contacts, find_overlaps
@@ -47,6 +47,7 @@ from launcher.review.judging.report_person import (
     measure_waiting,
 )
 from launcher.review.judging.report_trees import SettledProposal, settled_proposals
+from launcher.review.judging.reported_breaks import ReportedBreak, find_reported_breaks
 from launcher.review.judging.setbacks import Setback, find_setbacks
 from launcher.review.judging.stair_conduct import judge_stairs
 from launcher.review.judging.trampling import find_trampling
@@ -193,6 +194,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """How often a robot came into a lift."""
     reported: ReportedContact | None = None
     """None where the true links are known: with a simulated person on one machine."""
+    reported_breaks: tuple[ReportedBreak, ...] = ()
+    """Each break by the team's own reports; empty where the true links are known."""
     waiting: WaitingFigures | None = None
     """None unless the person is simulated, and heeds."""
     messages: tuple[ArrivedMessage, ...] = ()
@@ -283,6 +286,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
                 held_up=find_held_up(view, one, environment.rooms),
                 response=find_response(view, one.at_s, one.at_s + one.lasted_s),
                 dead_radio=find_dead_radio(view, one),
+                diagnosis=find_diagnosis(view, one),
             )
             for one in found
         ]
@@ -369,7 +373,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         falls=stairs.falls if stairs else None,
         shared_flights=stairs.shared_flights if stairs else None,
         lift_entries=stairs.lift_entries if stairs else None,
-        reported=measure_reports(trace),
+        reported=(reported := measure_reports(trace)),
+        reported_breaks=() if reported is None else find_reported_breaks(trace),
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
         channel=measure_channel(trace),

@@ -6,17 +6,14 @@ import math
 from collections import defaultdict
 from itertools import dropwhile
 from statistics import fmean
-from typing import Final
 
 import msgspec
 
 from agents.situation.advice.advice_words import PACES
+from launcher.review.judging.reported_breaks import LASTS_S
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import counted
 from protocol.messages import ChainReport
-
-LASTS_S: Final = 2.0
-"""A report that has not been repeated for so long vouches for no contact."""
 
 
 class ReportedContact(msgspec.Struct, frozen=True, kw_only=True):

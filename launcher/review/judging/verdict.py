@@ -7,6 +7,7 @@ from itertools import groupby, pairwise
 from statistics import fmean
 from typing import Final, TypeAlias
 
+from launcher.review.judging.break_diagnosis import with_diagnosis
 from launcher.review.judging.chain_breaks import describe_cause, describe_closers
 from launcher.review.judging.figures_in_words import OVERLOADED_S, tell_stand_in
 from launcher.review.judging.log_events import describe_kind
@@ -16,6 +17,7 @@ from launcher.review.judging.report_crew import describe_person
 from launcher.review.judging.report_faults import describe_role_fault
 from launcher.review.judging.report_person import describe_messages, describe_reports, describe_waiting
 from launcher.review.judging.report_storeys import tell_storeys
+from launcher.review.judging.reported_breaks import describe_reported_break
 from launcher.review.judging.setbacks import SETBACKS
 from launcher.review.trace.charges import describe_batteries
 from launcher.review.trace.maydays import MaydayCall, describe_mayday
@@ -143,6 +145,7 @@ def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         whose = f" for {longest.agent}" if _crew(missions) else ""
         waits = map(describe_wait, longest.held_up[:1])
         why = "; ".join(filter(None, (describe_cause(longest), describe_closers(longest), *waits)))
+        why = with_diagnosis(why, longest.diagnosis, is_brief=True)
         yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {why}"
     elif any(metrics.chain_made_s is not None for metrics in missions.values()):
         yield "Breaks", "none"
@@ -167,7 +170,11 @@ def _waiting(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
 def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     """Lines on the team's own reports, each person, the cost of advice, and the messages, where there are any."""
     if reports := [metrics.reported for metrics in missions.values() if metrics.reported is not None]:
-        yield "Reported", describe_reports(reports)
+        text = describe_reports(reports)
+        if breaks := [one for metrics in missions.values() for one in metrics.reported_breaks]:
+            longest = max(breaks, key=lambda one: one.lasted_s)
+            text += f". Contact broke at {describe_reported_break(longest, is_brief=True)}"
+        yield "Reported", text
     for name in _crew(missions):
         yield name, describe_person([metrics.persons[name] for metrics in missions.values()])
     waiting = [metrics.waiting for metrics in missions.values() if metrics.waiting is not None]

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 from msgspec import structs
 
 from launcher.review.judging.beliefs import describe_belief
+from launcher.review.judging.break_diagnosis import describe_diagnosis
 from launcher.review.judging.broken_moment import moment_at
 from launcher.review.judging.chain_breaks import ChainBreak, describe_break
 from launcher.review.judging.figures_in_words import (
@@ -22,6 +23,7 @@ from launcher.review.judging.figures_in_words import (
     tell_shares,
     tell_succession,
 )
+from launcher.review.judging.reported_breaks import describe_reported_break
 from launcher.review.judging.verdict import counted_shares
 from launcher.review.pages.coverage_picture import draw_coverage
 from launcher.review.pages.found_map import FoundMap
@@ -200,6 +202,10 @@ class RunPage:
     # --- What went wrong
 
     def _broken(self) -> Iterator[str]:
+        if reported := self._metrics.reported_breaks:
+            yield "<section><h2>Breaks that the team reported</h2><ol>"
+            yield from (f"<li>At {escape(describe_reported_break(one))}</li>" for one in reported)
+            yield "</ol></section>"
         if self._metrics.chain_breaks is None and not self._breaks:
             return
         yield "<section><h2>Why the chain broke</h2>"
@@ -224,8 +230,11 @@ class RunPage:
         plan = self._run.environment
         moment, found = moment_at(self._trace, one.at_s, plan, one.agent), FoundMap.of(self._trace, plan, one.at_s)
         picture = draw_moment(self._run.true_floor, moment, one.link, self._colours, found)
-        when, _, why = describe_break(structs.replace(one, believed=None)).partition(": ")
+        when, _, why = describe_break(structs.replace(one, believed=None, diagnosis=None)).partition(": ")
         text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why, self._trace.persons))}</p>"
+        if one.diagnosis is not None:
+            *findings, remedy = map(escape, describe_diagnosis(one.diagnosis))
+            text += f"<p>{' '.join(findings)}</p><p><b>{remedy}</b></p>"
         if one.believed is not None:
             text += f'<p class="note">{escape(_sentence(describe_belief(one.believed)))}</p>'
         return f'<article id="break{number}">{picture}{text}</article>'

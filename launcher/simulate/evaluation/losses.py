@@ -113,7 +113,7 @@ def show_worst(
             if one.map in environments:
                 picture = draw_moment(environments[one.map], one.moment, longest.link)
             more = f" And {counted(len(one.breaks) - 1, 'more break')}." if len(one.breaks) > 1 else ""
-            text += f"It broke {'for' if one.persons else 'at'} {describe_break(longest)}.{more}"
+            text += f"It broke {'for' if one.persons else 'at'} {describe_break(longest).rstrip('.')}.{more}"
         yield f"<article>{picture}<h3>{100.0 * one.chain:.0f} % <small>{escape(name_mission(one))}</small></h3>"
         yield f"<p>{escape(text)}</p><pre>{escape(repeat_command(one, named.get(one.map, one.map)))}</pre></article>"
     yield f"</div><p class='note'>{CREW_KEY if any(one.persons for one in worst) else KEY}</p></section>"

@@ -130,7 +130,10 @@ class _Remade:
                 yield peer, body
             case Advised(what=what, text=text):
                 epoch, agent = 0 if record.is_own else self._epoch, peer if peer in self._persons else self._agent
-                self._advice[agent] = Advice(epoch=epoch, what=what, valid_for_s=UNTIL_NEXT_S, text=text, agent=agent)
+                self._advice[agent] = Advice(
+                    epoch=epoch, what=what, valid_for_s=UNTIL_NEXT_S, text=text, agent=agent, source=record.source,
+                    reason=record.reason,
+                )  # fmt: skip
                 yield peer, self._advice[agent]
             case Mishap(over=False) if record.kind in DEADLY:
                 for agent in self._advice.keys() & record.who:

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 
 from agents.gap_words import describe_gap
 from agents.records import Told
-from agents.situation.gap_watch import find_cut_off
+from agents.situation.gap_watch import GapWatch, find_cut_off
 from agents.team.silences import Unheard
+from protocol.election.membership import Presence
 from protocol.messages import AlarmReport, ChainReport, Gap, SilentRobot
 from tests.split_team import DIES_S, STARTS, split_mission
 
@@ -45,6 +48,14 @@ def test_a_robot_is_cut_off_unless_it_is_missed_or_fell_silent_alone() -> None:
         "earlier": Unheard(at, 5.0, at),
     }
     assert find_cut_off(unheard) == {"beyond"}
+
+
+def test_a_cut_off_robot_does_not_report_for_a_base_station_that_the_election_still_counts() -> None:
+    allegiance = SimpleNamespace(name="robot1", presence=lambda _: Presence.PRESENT)
+    direction = SimpleNamespace(acts=True, drives_in_parts=True)
+    silences = SimpleNamespace(lacks_base=lambda now_s: now_s > 1.0)
+    watch = GapWatch(SimpleNamespace(base="base"), allegiance, None, None, direction, silences)
+    assert [watch.acts_for_base(now_s) for now_s in (0.5, 1.5)] == [True, False]
 
 
 @pytest.mark.long

@@ -6,7 +6,7 @@ import { absenceOf, closingOf, indispensableOf, listRobots } from "./gap.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, isWithheld, lasting, MODES, shortened } from "./words.js";
+import { ADVICE, isWithheld, lasting, MODES, reasonOf, shortened } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
 /** @import {Mission, Moment, Peer, Person} from "./types.js" */
@@ -30,10 +30,9 @@ function describeAdvice(advice, hasCalled) {
   const { what, for_s, text } = advice.body;
   const title = ADVICE[what];
   const more = for_s === null ? text.replace(`${title}.`, "").trim() : `For about ${Math.max(1, Math.round(for_s))} s.`;
-  return [
-    title,
-    advice.onDevice ? more || "on the person’s device" : `${more} Sent by the leader; not confirmed.`.trim(),
-  ];
+  const told = advice.onDevice ? more || "on the person’s device" : `${more} Sent by the leader; not confirmed.`.trim();
+  const why = reasonOf(advice.body);
+  return [title, why ? `${told} (${why})` : told];
 }
 
 /**
@@ -150,6 +149,7 @@ export function showPeers(list, { peers, relays, chain, alarms }, rooms, holdUps
         ["span", up && office ? `${office}, ${state}` : state],
         ["output", peer.battery ? percent(peer.battery) : ""],
         ["small", notes.filter((words) => words).join(" · ")],
+        ["i", isThere(peer) ? reasonOf(peer.driving) : ""],
       ]);
       showCharge(/** @type {HTMLElement} */ (button.children[2]), peer.battery);
       const kind = fixed ? "base" : relays.has(name) ? "relay" : "spare";

@@ -138,6 +138,8 @@ export interface Driving {
   passer_by?: boolean;
   in_door?: boolean;
   escorts?: string;
+  source?: string;
+  reason?: string;
   intention?: Point[];
   clears?: { direction: "down" | "up"; person: string };
   stalled?: boolean;
@@ -278,6 +280,8 @@ export interface Advice {
   way: Point[];
   valid_for_s: number;
   text: string;
+  source?: string;
+  reason?: string;
 }
 
 export interface Battery {

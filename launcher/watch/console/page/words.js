@@ -106,3 +106,11 @@ export function instruction({ what, robot, agent }, there) {
 export function distance_m(one, other) {
   return Math.hypot(one[0] - other[0], one[1] - other[1]);
 }
+
+/**
+ * Who has decided on a task or an advice, and why: "leash: keeps its own link"; empty if neither is known.
+ * @param {{source?: string, reason?: string} | null | undefined} decided
+ */
+export function reasonOf(decided) {
+  return [decided?.source, decided?.reason].filter((words) => words).join(": ");
+}

@@ -182,6 +182,7 @@ def test_paths_and_targets_come_and_go(tmp_path: Path) -> None:
 def test_a_robot_that_steers_itself_has_its_intention_its_task_and_its_limit_in_words(tmp_path: Path) -> None:
     free = DrivingReport(activity="driving", escorts="agent", intention=((1.0, 0.0), (2.0, 0.0)))
     waits = structs.replace(free, activity="waiting", limit="ground", waits_for="robot5", in_door=True)
+    waits = structs.replace(waits, source="escort", reason="follows as a spare")
     track = Track(role="robot", position=(0.0, 0.0), velocity=(0.0, 0.0), radius_m=0.3, mode="moving")
     recorder = RerunRecorder(tmp_path / "one.rrd", team="demo", recording_id="run", peer="r")
     for time_s, driving in enumerate((free, waits, waits, DrivingReport(activity="resting", limit="operator"))):
@@ -194,6 +195,7 @@ def test_a_robot_that_steers_itself_has_its_intention_its_task_and_its_limit_in_
     ]
     assert rows(tmp_path / "one.rrd", "/task/r", "StateChange:state") == [
         (0.0, ["escorts the person"]),
+        (1.0, ["escorts the person (escort: follows as a spare)"]),
         (3.0, ["holds"]),
     ]
     intentions = rows(tmp_path / "one.rrd", "/world/peers/r/intention", "LineStrips2D:strips")

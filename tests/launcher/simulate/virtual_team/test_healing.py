@@ -27,6 +27,8 @@ def test_contact_breaks_and_returns(name):
     if name == "dies":
         gap = measure(trace, Environment(RING["outer"], RING["holes"])).chain_breaks[0]
         assert gap.closed_by and gap.response.missed == "robot1"
+        assert "robot1" in gap.diagnosis.remedy
+        assert "mender" in {one.task.source for at_s, _, one in trace.obeyed if one.task and at_s > gap.at_s}
 
 
 @pytest.mark.long

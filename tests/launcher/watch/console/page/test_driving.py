@@ -50,6 +50,8 @@ def test_the_team_list_has_the_words_of_python_and_the_map_has_intention_and_gro
             free = "rests" if driving.activity == "resting" else "drives freely"
             expect(robot.locator("small")).to_have_text(words or free)
             expect(robot.locator("span")).to_have_text("escort" if driving.escorts else "yielding")
+        team.say(driving=DrivingReport(activity="resting", source="leash", reason="keeps its own link"))
+        expect(robot.locator("i")).to_have_text("leash: keeps its own link")
         pictures = {picture_at_rest(page)}
         team.say(driving=DrivingReport(activity="driving", intention=((2.5, 1.0), (3.0, 1.5))))
         expect(robot.locator("small")).to_have_text("drives freely")

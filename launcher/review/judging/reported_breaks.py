@@ -1,0 +1,100 @@
+"""The breaks of contact that a team has reported itself. A real run has no truth from which to find others."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import pairwise
+from typing import Final
+
+import msgspec
+
+from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, recent_readings, with_diagnosis
+from launcher.review.judging.chain_breaks import LEAST_S
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.wording import in_prose, is_named
+from planning.radio.coverage import LIVE_SHARE
+from protocol.messages import ChainReport, NamedEdge
+
+LASTS_S: Final = 2.0
+"""A report that has not been repeated for so long vouches for no contact."""
+
+NOTICES_S: Final = 1.5
+"""The ends of a link may report its failure so much later than the team misses the person."""
+
+
+class ReportedBreak(msgspec.Struct, frozen=True, kw_only=True):
+    """A time in which the team reported no contact with a person, after it had reported contact."""
+
+    at_s: float
+    lasted_s: float
+    agent: str
+    link: NamedEdge | None
+    """The first link from the base station that the team found broken; None if the records show none."""
+    gone: tuple[str, ...] = ()
+    """The ends of that link whose records stop at the break."""
+    diagnosis: BreakDiagnosis | None = None
+
+
+def find_reported_breaks(trace: MissionTrace) -> tuple[ReportedBreak, ...]:
+    """The breaks of all persons, by time."""
+    found = (
+        _explain(view, held, from_s, until_s)
+        for view in map(trace.for_person, trace.persons)
+        for held, from_s, until_s in _list_lapses(view)
+        if until_s - from_s >= LEAST_S
+    )
+    return tuple(sorted(found, key=lambda one: one.at_s))
+
+
+def _list_lapses(trace: MissionTrace) -> Iterator[tuple[ChainReport, float, float]]:
+    """Each report of contact with the only person, when it ceased to count, and when the next one came."""
+    held, lost_s = None, 0.0
+    for time_s, chain in trace.chains:
+        lost_s, is_outside = min(lost_s, time_s), any(one.state == "outside" for one in chain.persons)
+        if chain.holds or is_outside:
+            if held is not None:
+                yield held, lost_s, time_s
+            held, lost_s = None if is_outside else chain, time_s + LASTS_S
+    if held is not None:
+        yield held, lost_s, trace.duration_s
+
+
+def _explain(trace: MissionTrace, held: ChainReport, from_s: float, until_s: float) -> ReportedBreak:
+    noticed_s = min(from_s + NOTICES_S, until_s)
+    link = next(_list_broken(trace, held, from_s, noticed_s), None)
+    gone = tuple(
+        one.peer
+        for one in trace.trails
+        if one.peer in (link or ())
+        and (one.times_s < from_s).any()
+        and not ((from_s <= one.times_s) & (one.times_s <= from_s + NOTICES_S)).any()
+    )
+    return ReportedBreak(
+        at_s=from_s, lasted_s=until_s - from_s, agent=trace.first_person, link=link, gone=gone,
+        diagnosis=diagnose(trace, from_s, link, held.last_place, gone),
+    )  # fmt: skip
+
+
+def _list_broken(trace: MissionTrace, held: ChainReport, from_s: float, until_s: float) -> Iterator[NamedEdge]:
+    """The links that had carried the contact, and then failed: first by their ends' records, then by the reports."""
+    carried = [*pairwise(held.route)] or [one.ends for one in held.links if one.holds]
+    for link in carried:
+        readings = (one for time_s, one in recent_readings(trace, link, until_s) if time_s >= from_s - NOTICES_S)
+        if any(one.delivery < LIVE_SHARE for one in readings):
+            yield link
+    for time_s, chain in trace.chains:
+        if from_s <= time_s <= until_s:
+            yield from (one.ends for one in chain.links if one.holds is False and one.ends in carried)
+
+
+def describe_reported_break(one: ReportedBreak, *, is_brief: bool = False) -> str:
+    """When the team lost contact, on which link, and the diagnosis."""
+    cause = "the records do not show which link failed"
+    if one.link is not None:
+        cause = f"the link between {' and '.join(map(in_prose, one.link))} failed"
+    if one.gone:
+        cause += f", and the records of {' and '.join(map(in_prose, one.gone))} stop there"
+    whose = f", with {one.agent}" if is_named(one.agent) else ""
+    return with_diagnosis(
+        f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s{whose}: {cause}", one.diagnosis, is_brief=is_brief
+    )
