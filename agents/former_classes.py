@@ -1,10 +1,11 @@
 """Components as the former module names offer them (:mod:`maps.former_names`): built from a mission and a fixed map.
 
-Each class here only translates its arguments for the present class of the same name. Sightline itself uses none.
+Each class here only translates its arguments for the present code. Sightline itself uses none.
 """
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Mapping, Sequence
 
 from agents.leading import leadership
@@ -19,17 +20,20 @@ from agents.simulated.transponder import Transponder
 from agents.team import base_station, surroundings, topology
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
+from agents.team.link_failure import follow_failure
+from agents.team.link_margins import LinkFailure
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import AgentEstimate, OwnBody
 from agents.thesis.auction import Auctioneer
 from agents.thesis.stages.leader_term import LeaderTerm
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import MapRevision, Point
 
 __all__ = [
-    "AgentEstimate", "BaseStation", "Leadership", "OwnBody", "Planner", "Ranger", "SharedEstimate", "Surroundings",
-    "TeamTree", "Transponder",
+    "AgentEstimate", "BaseStation", "Leadership", "LostPlace", "OwnBody", "Planner", "Ranger", "SharedEstimate",
+    "Surroundings", "TeamTree", "Transponder",
 ]  # fmt: skip
 
 
@@ -77,6 +81,25 @@ class SharedEstimate(shared_estimate.SharedEstimate):
         """Read the ranges from the time of these walls on with them."""
         self._told = sight
         self._look_at_walls()
+
+
+class LostPlace:
+    """Where and when a person was last in contact, and the ``place`` where they were lost; metres, mission time."""
+
+    def __init__(self) -> None:
+        self.linked_at: Point | None = None
+        self.linked_s = -math.inf
+        self.place: Point | None = None
+        self._failure: LinkFailure | None = None
+
+    def note(self, position: Point, now_s: float, space: Space = ONE_FLOOR, *, in_contact: bool, is_seen: bool) -> None:
+        """Note where the person probably is, whether the chain holds, and whether any robot ranges them."""
+        if in_contact:
+            self.linked_at, self.linked_s = position, now_s
+        if self.linked_at is not None:
+            margin_db = math.inf if in_contact else -math.inf
+            self._failure = follow_failure(self._failure, margin_db, position, (), space, now_s, is_seen=is_seen)
+            self.place = self._failure.lost_at if self._failure else None
 
 
 class Ranger(ranging.Ranger):

@@ -18,7 +18,7 @@ FORMER_NAMES: Final = {
     "agents.advice.breaks_ahead": "agents.situation.advice.breaks_ahead",
     "agents.advice.device": "agents.situation.advice.device",
     "agents.advice.given_advice": "agents.situation.advice.given_advice",
-    "agents.advice.lost_place": "agents.situation.advice.lost_place",
+    "agents.advice.lost_place": "agents.former_classes",
     "agents.advice.pace_choice": "agents.situation.advice.pace_choice",
     "agents.allegiance": "agents.team.allegiance",
     "agents.assignment": "agents.thesis.deployments.assignment",

@@ -164,6 +164,7 @@ class VoterBuilder:
         self.margin_watch = MarginWatch(
             team, sensitivity_dbm, self.team_links, self.silences, self.position_of,
             lambda: bool(radio.known_routers(orders.latest)),
+            lambda person, at_s: senses[person].tracker.latest(at_s), space,
         )  # fmt: skip
         for person, one in senses.items():
             if isinstance(one.tracker, RangedTracker) and radio.links_by_radio:
@@ -186,7 +187,8 @@ class VoterBuilder:
                 name, incarnation, direction.granter, is_restarted=allegiance.is_restarted,
                 drives_in_parts=briefing.drives_in_parts,
             )  # fmt: skip
-            self.knowing += [self.held, self.margin_watch]
+            self.knowing.append(self.held)
+        self.knowing.append(self.margin_watch)
 
     def assemble(self, parts: list[Part]) -> VoterParts:
         """The voter that consists of these components, in this order."""
@@ -394,6 +396,7 @@ class VoterBuilder:
             self.calls.alarms, lambda: {person: one.at_limit_s for person, one in advisors.items()},
             lambda: any(estimate.is_short for estimate in self.estimates.values()),
         )  # fmt: skip
+        self.margin_watch.holds = situation.holds
         advisors: dict[str, Advisor] = {
             person: Advisor(
                 team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,

@@ -10,7 +10,7 @@ import math
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Final, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 from planning.radio.path_loss import fading_margin_db
 from protocol.messages import MeasuredLink, Point
@@ -51,6 +51,36 @@ class GoodRoute(NamedTuple):
     """The mission time at which it has failed since."""
 
 
+class LinkFailure(NamedTuple):
+    """Where a person's link has become weak or has broken (:mod:`agents.team.link_failure`); metres, mission time."""
+
+    place: Point | None
+    """None while the person's position is unknown."""
+    radios: tuple[Point, ...]
+    """Where the base station and the robots were."""
+    began_s: float
+    weak_s: float
+    failed_s: float = -math.inf
+    """When the record began, when the margin was last below ample, and when the link was last failing."""
+    state: Literal["weak", "failing", "holds"] = "weak"
+    rested_db: float = -math.inf
+    """The best margin where the person has stopped."""
+    breaks_s: tuple[float, ...] = ()
+    """When the last two long breaks at this place began."""
+    lost_at: Point | None = None
+    """Where the person probably was during the last of these, unseen."""
+
+    @property
+    def has_broken(self) -> bool:
+        """Whether the link was more than weak."""
+        return self.failed_s > -math.inf
+
+    @property
+    def stopped_s(self) -> float:
+        """Since when the person has had reason to stand."""
+        return max(self.began_s, self.failed_s)
+
+
 @dataclass(frozen=True)
 class Margins:
     """What one voter knows of the links at one moment."""
@@ -68,6 +98,14 @@ class Margins:
     """Of the present links, and of those that have lately been weak or broken."""
     persons: frozenset[str] = frozenset()
     """The peers that pass nothing on."""
+    failures: Mapping[str, LinkFailure] = field(default_factory=dict)
+    """Of each person whose own link has lately failed."""
+
+    def joining_db(self, person: str) -> float | None:
+        """The margin of a person's best link to a member that has a route; None if none of their links is measured."""
+        links_db = self.of(person)
+        routed = {*(self.routes_db if self.of(self.base) else links_db)} - self.persons
+        return max((db if other in routed else -math.inf for other, db in links_db.items()), default=None)
 
     def of(self, peer: str) -> dict[str, float]:
         """The other end of each measured link of a peer → its margin, dB."""

@@ -12,9 +12,12 @@ from typing import Final, NamedTuple
 from agents.briefing import Team
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Woken
-from agents.team.link_margins import FAILING_DB, GOOD_DB, MOVED_M, GoodRoute, Margins, Reading, margin_db
+from agents.team.link_failure import WEAK_DB, follow_failure
+from agents.team.link_margins import FAILING_DB, GOOD_DB, MOVED_M, GoodRoute, LinkFailure, Margins, Reading, margin_db
 from agents.team.silences import Silences
 from agents.team.team_links import TeamLinks
+from agents.tracking.target import Target
+from planning.space import ONE_FLOOR, Space
 from protocol.messages import MeasuredLink, Point
 
 LOOK_S: Final = 0.25
@@ -49,6 +52,8 @@ class MarginWatch:
         silences: knows who is unheard.
         position_of: says where a robot is; None if it is absent or lost.
         has_routers: says whether any router or dropped node may pass messages on.
+        track: returns a person as last tracked, given their name and the time.
+        space: measures distances.
     """
 
     hears = frozenset[str]()
@@ -57,8 +62,15 @@ class MarginWatch:
     def __init__(
         self, team: Team, sensitivity_dbm: float | None, links: TeamLinks, silences: Silences,
         position_of: Callable[[str], Point | None], has_routers: Callable[[], bool],
+        track: Callable[[str, float], Target | None] = lambda *_: None,
+        space: Space = ONE_FLOOR,
     ) -> None:  # fmt: skip
         self.margins = Margins(team.base)
+        self.holds: Callable[[str], bool | None] = lambda _: None
+        """Says whether the chain to a person holds, which stands in for a margin that is not measured."""
+        self._track, self._space = track, space
+        self._joined: set[str] = set()
+        """The persons who have ever had a link."""
         self._team, self._sensitivity_dbm, self._links, self._silences = team, sensitivity_dbm, links, silences
         self._position_of, self._has_routers, self._looking = position_of, has_routers, Rhythm(LOOK_S, 0.0)
         self._read: dict[tuple[str, str], tuple[MeasuredLink, float]] = {}
@@ -96,7 +108,35 @@ class MarginWatch:
         self.margins = replace(
             measured, good_places=places, steady=frozenset(steady), good_routes=routes,
             readings=self._list_readings(unheard, now_s),
+            failures={name: one for name in team.persons if (one := self._follow(name, heard, unheard, now_s))},
         )  # fmt: skip
+
+    def _follow(self, name: str, robots: Mapping[str, Point], unheard: Set[str], now_s: float) -> LinkFailure | None:
+        """The record of a person's link. A break farther up their route says nothing about the place where they are."""
+        last, route = self.margins.failures.get(name), self.margins.good_routes.get(name)
+        measured = self._looks[-1].margins
+        if (link_db := measured.joining_db(name)) is None:
+            if (holds := self.holds(name)) is None:
+                return last
+            link_db = math.inf if holds else -math.inf
+        self._joined |= {name} if link_db > FAILING_DB else set()
+        if name not in self._joined or (last is None and link_db >= WEAK_DB):
+            return None
+        if link_db == -math.inf and route and unheard & {self._team.base, *route.robots}:
+            return None
+        if link_db == -math.inf and last is None and max(measured.of(name).values(), default=0.0) >= GOOD_DB:
+            return None
+        if last is None and self._looks[-2].margins.joining_db(name) == -math.inf:
+            link_db = -math.inf  # a person who walks back into reach must not stop at its very edge
+        person, position = self._track(name, now_s), None
+        if person is not None and person.track is None:
+            position = person.position
+        elif person is not None and person.track is not None and now_s < person.track.time_s + STEADY_S:
+            x, y = self._space.median(person.track.places).tolist()
+            position = x, y
+        is_seen = person is not None and (bool(person.ranged_by) or person.track is None)
+        radios = self._team.base_position, *robots.values()
+        return follow_failure(last, link_db, position, radios, self._space, now_s, is_seen=is_seen)
 
     def _list_readings(self, unheard: Set[str], now_s: float) -> tuple[Reading, ...]:
         """The present ones, and the remembered ones. A silent member may be dead, so its links say nothing."""

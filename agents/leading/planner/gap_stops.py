@@ -87,6 +87,9 @@ class GapStops:
             self._weak = links.strained
         members = len(set(heard))
         direct[:members, :members] |= self._weak.matrix(own[:members])
+        if links.radio is not None and roadmap.team.base in request.unheard:  # whatever the model says
+            base = self._rows[roadmap.team.base_position]
+            direct[:members, base] = direct[base, :members] = False
         self._linked = links.add_routers(direct, stops, stops)
         self._stops, doors = stops, find_doors(request.world.likely).gaps(roadmap.apart_m)
         self._door_s2 = DOOR_S2 * _within(stops, doors, 0.0)

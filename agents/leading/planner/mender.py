@@ -28,7 +28,7 @@ from msgspec import structs
 
 from agents.briefing import Team
 from agents.leading.planner.gap_stops import THERE_M, GapChain, GapStops
-from agents.leading.planner.tasks import choose_escort, follow, send
+from agents.leading.planner.tasks import choose_escort, follow, locate, send
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.team.link_margins import FAILING_DB
@@ -177,8 +177,9 @@ class _Mender:
     def _escort(self, person: Target) -> Point:
         """Give a person of this side an escort. Returns where their chain begins."""
         assert person.position is not None
-        if any(db >= FAILING_DB for db in self._request.margins.of(person.name).values()):
-            return person.position  # their radio is heard, so every robot can serve the chain
+        links_db = self._request.margins.of(person.name).values()
+        if links_db and (max(links_db) >= FAILING_DB or len(self._free) == 1):
+            return locate(person)  # their radio is heard, or an escort would leave no robot for the gap
         posted = {name for name, one in self._before.items() if one.insists} - self._request.held_up
         near = [name for name, at in self._free.items() if self._space.from_above_m(at, person.position) < NEAR_M]
         # A robot that cannot get past the person changes places with the escort, which then stays a closer.

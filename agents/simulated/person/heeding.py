@@ -9,7 +9,7 @@ from collections.abc import Callable
 from agents.records import Heeded
 from agents.rhythm import EARLY_S
 from agents.role import Effect, Record
-from agents.situation.advice.advice_words import PACES, REACTS_S, STEP_BACK, Counsel
+from agents.situation.advice.advice_words import LATE, PACES, REACTS_S, STEP_BACK, WAY_OUT, Counsel
 from protocol.messages import Advice, Point
 
 
@@ -31,6 +31,10 @@ class Heeding:
         self._waits_at, self._shown = waits_at, shown
         self.steps_back = False
         """Whether the last advice to go back was to let a robot out of a door, and not to retrace their steps."""
+        self.leaves = False
+        """Whether it was to take the shortest way out."""
+        self.returns_to: Point | None = None
+        """The place that it named, metres."""
         self._has_turned = False
         self.counsel: Counsel = "wait"
         """What the person follows now."""
@@ -51,13 +55,11 @@ class Heeding:
 
     @property
     def is_at_limit(self) -> bool:
-        """Whether the person waits where the team reaches no farther, and has yet to turn back."""
-        return (
-            self.counsel == "wait"
-            and not self._has_turned
-            and (shown := self._shown()) is not None
-            and shown.is_at_limit
-        )
+        """Whether the person waits where the team reaches no farther or is late, and has yet to turn back."""
+        return self.counsel == "wait" and not self._has_turned and self._may_turn()
+
+    def _may_turn(self) -> bool:
+        return (shown := self._shown()) is not None and (shown.is_at_limit or shown.text == LATE)
 
     @property
     def expects_robot(self) -> bool:
@@ -74,10 +76,11 @@ class Heeding:
 
     def listen(self, now_s: float) -> None:
         """Hear what the device says now, and react to what it has said."""
-        self._has_turned &= (shown := self._shown()) is not None and shown.is_at_limit
+        self._has_turned &= self._may_turn()
         advised: Counsel = "go" if self._has_turned else self._advised()
         if advised == "back":
-            self.steps_back = shown is not None and shown.text == STEP_BACK
+            text = "" if (shown := self._shown()) is None else shown.text
+            self.steps_back, self.leaves, self.returns_to = text == STEP_BACK, text == WAY_OUT, self._waits_at()
         if advised != self._latest:
             self._latest = advised
             self._coming.append((now_s + REACTS_S, advised))

@@ -36,9 +36,12 @@ class WayCome:
         self._routes, self._follower = routes, PathFollower(routes, speed_m_s, building)
         self._turned_at: Point = (math.inf, math.inf)
         """Where the person last began to go back."""
+        self.entrance: Point | None = None
+        """Where the person came in."""
 
     def forward(self, position: Point) -> bool:
         """Note a position of the person who does not go back. Return whether they did until now."""
+        self.entrance = self.entrance or position
         if not self._places or math.dist(position, self._places[-1]) >= STEP_M:
             self._places.append(position)
         went_back = self._follower.target is not None
@@ -64,9 +67,13 @@ class WayCome:
                 self._follower.go(position, place)
         return self._follower
 
-    def back(self, position: Point) -> PathFollower:
-        """What leads the person back from a position; it stands at the oldest one that they remember."""
+    def back(self, position: Point, place: Point | None = None) -> PathFollower:
+        """What leads the person back from a position: straight to a place, or else along all that they remember."""
         self._turned_at = position if self._follower.target is None else self._turned_at
+        if place is not None:
+            while self._places and math.dist(position, self._places[-1]) < BEHIND_M:
+                self._places.pop()
+            return self.towards(position, place)
         while self._places and (self._follower.target is None or self._follower.arrived):
             with suppress(Unreachable):
                 self._follower.go(position, self._places.pop())

@@ -1,4 +1,4 @@
 """What is the person told, so that they do not walk out of contact?
 
-Start with :mod:`agents.situation.advice.advisor`.
+Start with :mod:`agents.situation.advice.rules`.
 """

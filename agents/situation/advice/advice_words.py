@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Final, Literal, TypeAlias
 
+from protocol.messages import Advice, Point
+
 Counsel: TypeAlias = Literal["go", "slow", "wait", "back"]
 
 BY_STRICTNESS: Final[tuple[Counsel, ...]] = ("go", "slow", "wait", "back")
@@ -17,14 +19,25 @@ REACTS_S: Final = 0.7
 WORDS: Final[dict[Counsel, str]] = {"go": "Go on.", "slow": "Slow down.", "wait": "Wait here.", "back": "Go back."}
 
 OUT_OF_CONTACT: Final = "Out of contact. Go back the way you came."
+WAY_OUT: Final = "Out of contact. Take the shortest way back to where you came in."
 RISKY: Final = "Slow down. Contact may break here."
 STEP_BACK: Final = "Go back. Step away from the door to let the robot out."
+FOLLOW: Final = "Go back towards the base station. The robots have to move back."
 NO_BASE: Final = "Wait here. The robots have no contact with the base station."
 INTERRUPTED: Final = "Wait here. Contact is interrupted."
 UNLED: Final = "Wait here. The team gives no advice at present."
 AT_THE_END: Final = "Wait here, or turn back. The robots cannot follow any farther."
+LATE: Final = "Wait here, or turn back. The robots are late."
 NEEDED_ELSEWHERE: Final = "Wait here, or turn back. The robots are too few, and others need them."
 GIVEN_UP: Final = "Go back. The robots are too few, and have to follow others."
+
+
+def make_advice(
+    what: Counsel, reason: str, text: str = "", for_s: float | None = None, way: tuple[Point, ...] = ()
+) -> Advice:
+    """An advice that has yet to get its source, term and validity. Without a text, it has the plain words."""
+    text = text or WORDS[what]
+    return Advice(epoch=0, what=what, for_s=for_s, way=way[:64], valid_for_s=0.0, text=text, reason=reason)
 
 
 def describe_wait(for_s: float) -> str:

@@ -1,7 +1,6 @@
 """Tells the person in time to slow down or wait: a part of every voter, idle unless it leads or acts.
 
-A stricter advice is given at once, and a milder one only when the last has stood for a moment. Nobody is kept waiting
-for robots that do not come, unless the team can follow no farther.
+It takes a snapshot, has :mod:`agents.situation.advice.rules` judge it in a job, and publishes the result.
 """
 
 from __future__ import annotations
@@ -16,31 +15,15 @@ import numpy as np
 from msgspec import structs
 
 from agents.briefing import Person, Team
-from agents.gap_words import CLOSING, advise_at_gap
 from agents.radio import Radio
 from agents.rhythm import Rhythm
 from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
-from agents.situation.advice.advice_words import (
-    AT_THE_END,
-    BY_STRICTNESS,
-    GIVEN_UP,
-    NEEDED_ELSEWHERE,
-    PACES,
-    REACTS_S,
-    RISKY,
-    STEP_BACK,
-    WORDS,
-    Counsel,
-    describe_wait,
-)
+from agents.situation.advice.advice_words import PACES, REACTS_S
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.given_advice import GivenAdvice
-from agents.situation.advice.headway import Headway
-from agents.situation.advice.last_link import LastLink
-from agents.situation.advice.lost_place import LostPlace
-from agents.situation.advice.pace_choice import ChosenPace, choose_pace, choose_pace_by_radio, choose_return
-from agents.situation.advice.stairs_advice import StairsAdvice, advise_at_stairs, warn_of_robot
-from agents.situation.advice.stepping_back import find_step_back
+from agents.situation.advice.rules import CRAWLS, IDLE_S, choose_advice
+from agents.situation.advice.snapshot import AdviceSnapshot
+from agents.situation.advice.stairs_advice import warn_of_robot
 from agents.team.allegiance import Allegiance
 from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
@@ -52,7 +35,7 @@ from planning.links.link_model import LinkModel
 from planning.paths.polyline import length
 from planning.space import Space
 from planning.steering.rollouts import MOMENT_S
-from protocol.messages import Advice, DeploymentOrder, DrivingReport, Gap, Instruction, Point, State
+from protocol.messages import Advice, DeploymentOrder, DrivingReport, Point, RobotTask, State
 
 ADVISING: Final = "advising"
 """Name of the job beside the control loop."""
@@ -64,14 +47,11 @@ CALM_S: Final = 1.0
 LAG_S: Final = 0.2
 """What estimate, job and message add to the time in which a person reacts."""
 
-HOLDS_S: Final = 0.7
-"""No milder advice follows within this time."""
+DRIVES_S, DRIVES_M = 3.0, 0.4
+"""A robot gets on if it has come so far within this time."""
 
-IDLE_S: Final = 1.5
-"""The robots count as standing when none has moved for so long."""
-
-CRAWLS: Final = 0.15
-"""A person who is slower than this share of their speed counts as standing."""
+THERE_M: Final = 1.0
+"""A robot that is so near to its goal has arrived."""
 
 WALKS: Final = 0.6
 """Share of their speed from which on a person's course counts."""
@@ -81,13 +61,6 @@ STRIDES: Final = 0.8
 
 SETTLED_S: Final = 2.0
 """After so long the estimate shows whether the person has followed an advice."""
-
-UNEXPLAINED_S: Final = 5.0
-"""A gap that nobody can close may close by itself while no robot is missed. A person waits so long for that."""
-
-
-_SCARCE: Final[dict[str, tuple[Counsel, str]]] = {"at_risk": ("wait", NEEDED_ELSEWHERE), "given_up": ("back", GIVEN_UP)}
-"""The state of a person's branch → the mildest advice for it."""
 
 
 class LatestTarget(Protocol):
@@ -151,154 +124,117 @@ class Advisor:
         direction: Direction | None = None,
         margins: Callable[[], Margins] = Margins,
     ) -> None:
-        self._margins, self._last_link, self._headway = margins, LastLink(), Headway()
-        self._inform, self._direction = inform, direction
+        self._inform, self._direction, self._margins = inform, direction, margins
         self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
         self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
-        self._reports, self._tracker, self._body, self._holds, self._is_inside = (
-            reports,
-            tracker,
-            body,
-            holds,
-            is_inside,
-        )
+        self._reports, self._tracker, self._body = reports, tracker, body
+        self._holds, self._is_inside = holds, is_inside
         self._looking, self._given = Rhythm(LOOK_S, 0.0), GivenAdvice()
-        self._asked: AdviceRequest | None = None
-        """What the job under way was given."""
-        self._seen: deque[tuple[float, Mapping[str, State]]] = deque(maxlen=3)
-        """The robots' reports at the last looks."""
-        self._calm_until_s = self._moved_s = -math.inf
-        self._is_calm = False
-        self._open_s = math.inf
-        """When the person was last told anything but that the team reaches no farther."""
+        self._last: AdviceSnapshot | None = None
+        self._advice: Advice | None = None
+        self._seen: deque[tuple[float, Mapping[str, State]]] = deque()
+        """The robots' reports at the looks of the last seconds."""
+        self._is_calm = self._is_busy = False
         self._course: Point | None = None
         """The person's direction when they last walked. They still want to go there when an advice has stopped them."""
-        self.at_limit_s = -math.inf
-        """When this peer last told the person that they are at the team's limit."""
-        self._lost = LostPlace()
-        self._hopeless_s: float | None = None
-        """Since when nobody has been able to close the person's gap."""
-        self._warning = "", -math.inf
-        """The last warning of a robot on the stairs, and until when it is given."""
-
-    @property
-    def _breaks(self) -> BreaksAhead:
-        return self._tables().breaks[self._person.name]
+        self._warned_s = self.at_limit_s = -math.inf
+        """When this peer last saw a robot on the stairs ahead, and last told the person of the team's limit."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Have the advice chosen when that is due, and give it when that is done."""
         if isinstance(event, JobDone) and event.job == self._job:
-            request, self._asked = self._asked, None
-            if request is not None and not event.failure:
-                return self._advise(event.result, request, now_s)
-        elif (
-            (self._direction or self._allegiance).term is not None
-            and isinstance(event, Woken)
-            and self._looking.due(now_s)
-        ):
-            return self._look(now_s) if self._asked is None and self._is_inside(now_s) else ()
-        return ()
-
-    def _look(self, now_s: float) -> Iterable[Effect]:
-        base, person = self._team.base, self._tracker.latest(now_s)
-        last = None if self._direction is None else self._direction.last
-        robots = {name: state.position for name in self._team.robots if (state := self._state_of(name))}
-        self._headway.note_robots(robots, space := self._links.sight.space, now_s)
-        if person and (cornered := next(filter(self._is_cornered, robots), None)):
-            self._given.give("wait", now_s)  # a lingering "back" would send the person farther than is needed
-            way = find_step_back(self._links.sight, self._request(person, 0.0, [], now_s).position, robots[cornered])
-            return self._say(Advice(epoch=0, what="back", way=way, valid_for_s=4.4 * LOOK_S, text=STEP_BACK), now_s)
-        if last is not None and last.gap is not None and self._person.name in last.gap.agents:
-            if Instruction(what="hold") in self._orders.instructions:  # nobody closes the gap
-                self._given.give("wait", now_s)
-                return self._say(Advice(epoch=0, what="wait", valid_for_s=4.4 * LOOK_S, text=AT_THE_END), now_s)
-            return self._advise_at_gap(last.gap, person, now_s)
-        self._hopeless_s = None
-        if person is None or (self._allegiance.name != base and self._reports.state(base) is None):
-            return ()  # the person's device then says to wait, and why
-        members, pace = [MemberCourse((self._team.base_position,)), *self._courses(now_s)], self._measure_pace(person)
-        if any(member.speed_m_s for member in members):
-            self._moved_s = now_s
-        self._is_calm = pace < CRAWLS and now_s > self._moved_s + IDLE_S and self._given.counsel == "go"
-        margin_db = self._measure_last_link()
-        self._is_calm &= margin_db is None or margin_db >= AMPLE_DB
-        if self._is_calm and now_s < self._calm_until_s:
+            self._is_busy, self._advice = False, None if event.failure else event.result
+            return () if self._advice is None else self._say(self._advice, now_s)
+        directs = (self._direction or self._allegiance).term is not None
+        is_due = directs and isinstance(event, Woken) and self._looking.due(now_s)
+        if not is_due or self._is_busy or not self._is_inside(now_s):
             return ()
-        self._asked = request = self._request(person, pace, members, now_s)
-        self._headway.note_person(request.position, space, now_s, in_contact=self._holds() is not False)
-        if margin_db is not None and (margin_db > -math.inf or self._last_link.was_heard):
-            self._last_link.note(margin_db, request, self._breaks, now_s)
-            return (Compute(self._job, choose_pace_by_radio, (self._breaks, request, self._given.counsel, margin_db)),)
-        self._last_link = LastLink()
-        lost, in_contact = self._lost, self._holds() is not False
-        lost.note(
-            request.position,
-            now_s,
-            space,
-            in_contact=in_contact,
-            is_seen=bool(person.ranged_by) or person.track is None,
-        )
-        if in_contact:
-            return (Compute(self._job, choose_pace, (self._breaks, request, self._given.counsel, lost.place)),)
-        # To go back is of no use to a person whom a robot sees, or before the robots have had their turn.
-        is_astray = not person.ranged_by and now_s > lost.linked_s + IDLE_S
-        return (Compute(self._job, choose_return, (self._breaks, request, lost.linked_at if is_astray else None)),)
+        breaks = self._tables().breaks[self._person.name]
+        last = self._last or AdviceSnapshot(now_s=now_s, breaks=breaks, late_s=now_s, hopeful_s=now_s)
+        now, was_calm = self._look(last, now_s), self._is_calm
+        stands = math.hypot(*now.velocity) < CRAWLS * self._person.speed_m_s and now_s > now.moved_s + IDLE_S
+        is_well = not (now.is_cut_off or now.cornered) and (now.margin_db is None or now.margin_db >= AMPLE_DB)
+        self._is_calm = stands and is_well and self._advice is not None and self._advice.what == "go"
+        if was_calm and self._is_calm and now_s < last.now_s + CALM_S - 0.5 * LOOK_S:
+            return ()
+        self._last, self._is_busy = now, True
+        return (Compute(self._job, choose_advice, (now,)),)
 
-    def _is_cornered(self, robot: str) -> bool:
-        """Whether a robot cannot leave a door until this person steps back."""
-        state = self._state_of(robot)
-        return state is not None and state.driving is not None and state.driving.cornered_by == self._person.name
+    def _look(self, last: AdviceSnapshot, now_s: float) -> AdviceSnapshot:
+        name, base, plan = self._person.name, self._team.base, self._orders.latest
+        directed, person = self._direction.last if self._direction else None, self._tracker.latest(now_s)
+        tasks = {one.robot: one for one in directed.tasks} if directed else {}
+        gap = directed.gap if directed and directed.gap and name in directed.gap.agents else None
+        states = {robot: state for robot in self._team.robots if (state := self._state_of(robot))}
+        late = {robot: goal for robot, one in states.items() if (goal := _find_unreached(one, tasks.get(robot)))}
+        drives, margin_db = self._note_robots(states, now_s), self._measure_link(tasks.values())
+        members = [MemberCourse((self._team.base_position,)), *self._courses(is_measured=margin_db is not None)]
+        velocity, warning = self._measure_velocity(person), last.warning if now_s < self._warned_s + SETTLED_S else ""
+        request = person and self._request(person, math.hypot(*velocity) / self._person.speed_m_s, members, now_s)
+        building, robots = self._links.sight.building, [one.position for one in states.values()]
+        if request and building and (text := warn_of_robot(building, request.position, velocity, robots)):
+            warning, self._warned_s = text, now_s  # it stays for a while, as the track's velocity wavers
+        cornered = (one.position for one in states.values() if one.driving and one.driving.cornered_by == name)
+        stops = ("hold",) if gap else ("hold", "meet")
+        return AdviceSnapshot(
+            now_s=now_s, breaks=self._tables().breaks[name], request=request, velocity=velocity, gap=gap,
+            in_contact=self._holds() is not False, margin_db=margin_db, failure=self._margins().failures.get(name),
+            is_cut_off=gap is not None or (self._allegiance.name != base and self._reports.state(base) is None),
+            is_held=any(one.robot is None and one.what in stops for one in self._orders.instructions),
+            branch=branch.state if plan and (branch := plan.branch(name)) else "kept",
+            spares=_count_spares(plan.for_person(name)) if plan else len(self._team.robots),
+            late=[*late], goals=[late.get(robot, one.position) for robot, one in states.items()],
+            cornered=next(cornered, None), climb_m_s=self._team.envelope.climb_m_s, warning=warning,
+            drives=drives, before=self._advice, changed_s=self._given.since_s,
+            freed_s=last.now_s if self._advice and PACES[self._advice.what] else last.freed_s,
+            moved_s=now_s if any(one.speed_m_s for one in members) else last.moved_s,
+            drove_s=now_s if drives else last.drove_s, late_s=now_s if late else last.late_s,
+            hopeful_s=last.hopeful_s if gap and gap.closes_in_s is None else now_s,
+        )  # fmt: skip
 
-    def _measure_last_link(self) -> float | None:
-        """The margin of the person's best link, dB; None if it is unknown, or by sight to an escort who follows."""
-        if self._radio.links_by_radio:
-            return max(self._margins().of(self._person.name).values(), default=None)
-        if (
-            self._radio.is_relayed
-            and not self._person.announces
-            and self._has_posts()
-            and (holds := self._holds()) is not None
-        ):
-            return math.inf if holds else -math.inf
+    def _measure_link(self, tasks: Iterable[RobotTask]) -> float | None:
+        margins, name = self._margins(), self._person.name
+        if self._radio.links_by_radio:  # a silence without a record is not the fault of the person's link
+            return None if (db := margins.joining_db(name)) == -math.inf and name not in margins.failures else db
+        if any(one.source in ("posts", "leash", "return") for one in tasks) and self._holds() is not None:
+            return math.inf if self._holds() else -math.inf
         return None
 
-    def _has_posts(self) -> bool:
-        """Whether the robots are too slow to follow, or are all relays that do not."""
-        last, order = None if self._direction is None else self._direction.last, self._order()
-        is_spent = order is not None and not any(one.spare for one in order.placements)
-        return self._team.is_outpaced or (is_spent and last is not None and not any(one.escorts for one in last.tasks))
-
-    def _courses(self, now_s: float) -> list[MemberCourse]:
-        """How the robots move: as they intend to. In stages they stop and go, so their mean speed of late counts."""
-        states = {robot: state for robot in self._team.robots if (state := self._state_of(robot))}
+    def _note_robots(self, states: Mapping[str, State], now_s: float) -> bool:
+        """Return whether any robot gets on."""
         self._seen.append((now_s, states))
-        (before_s, before), courses = self._seen[0], []
+        while self._seen[0][0] < now_s - DRIVES_S:
+            self._seen.popleft()
+        before, apart_m = self._seen[0][1], self._links.sight.space.distance_m
+        return any(apart_m(one.position, before.get(name, one).position) >= DRIVES_M for name, one in states.items())
+
+    def _courses(self, *, is_measured: bool) -> Iterable[MemberCourse]:
+        """How the robots move: as they intend to. In stages they stop and go, so their mean speed of late counts."""
+        (before_s, before), (now_s, states) = [*self._seen][-3:][0], self._seen[-1]
         for name, state in states.items():
             path, speed_m_s = MemberCourse(state.path, math.hypot(*state.velocity))
             if state.driving is not None:
-                path, speed_m_s = _follow_intention(state, state.driving, self._tables().nominal_links.sight.space)
+                path, speed_m_s = _follow_intention(state, state.driving, self._links.sight.space)
             elif name in before and 0.0 < now_s - before_s < CALM_S:
                 speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
             drives = len(path) > 1 and speed_m_s > CRAWLS * self._team.envelope.speed_m_s
-            if not drives and self._last_link.was_heard and _sets_off(state):
+            if not drives and is_measured and _sets_off(state):
                 path, speed_m_s, drives = state.path, CRAWLS * self._team.envelope.speed_m_s, True
-            courses.append(MemberCourse(path, speed_m_s) if drives else MemberCourse((state.position,)))
-        return courses
+            yield MemberCourse(path, speed_m_s) if drives else MemberCourse((state.position,))
 
     def _state_of(self, robot: str) -> State | None:
         own = self._body if robot == self._allegiance.name else None
         return self._reports.state(robot) if own is None else own.state
 
-    def _measure_pace(self, person: Target) -> float:
-        """The share of their speed at which the person is seen to walk. Notes their course."""
-        speed_m_s = self._person.speed_m_s
-        if person.track is None:
-            intent = self._reports.intent(self._person.name)
-            return 0.0 if intent is None else math.hypot(*intent.velocity) / speed_m_s
+    def _measure_velocity(self, person: Target | None) -> Point:
+        """The velocity at which the person is seen to walk, m/s. Notes their course."""
+        if person is None or person.track is None:
+            intent = person and self._reports.intent(self._person.name)
+            return (0.0, 0.0) if intent is None else intent.velocity
         x, y = person.track.velocities.mean(axis=0).tolist()
-        if (measured_m_s := math.hypot(x, y)) >= WALKS * speed_m_s and self._holds():
+        if (measured_m_s := math.hypot(x, y)) >= WALKS * self._person.speed_m_s and self._holds():
             self._course = x / measured_m_s, y / measured_m_s
-        return measured_m_s / speed_m_s
+        return x, y
 
     def _request(self, person: Target, pace: float, members: list[MemberCourse], now_s: float) -> AdviceRequest:
         given, speed_m_s, track, walked_m = self._given, self._person.speed_m_s, person.track, 0.0
@@ -316,93 +252,12 @@ class Advisor:
         return AdviceRequest(
             person=person, walked_m=walked_m, pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
             reacts_s=REACTS_S + LAG_S, robot_speed_m_s=self._team.envelope.speed_m_s, members=members,
-            links=self._inform(self._links),
+            links=self._inform(self._links), margins=self._margins(),
         )  # fmt: skip
-
-    def _advise(self, chosen: ChosenPace, request: AdviceRequest, now_s: float) -> Iterable[Effect]:
-        counsel, given, can_follow = chosen.counsel, self._given, self._can_follow()
-        is_risky = chosen.is_risky
-        if self._last_link.was_heard:
-            standing = self._last_link.standing
-            counsel = counsel if standing == "free" else "back" if standing == "back" else "wait"
-            counsel = "wait" if self._holds() is False and counsel != "back" else counsel
-            can_follow = standing != "limit" and not self._is_held()
-        elif counsel == "wait" and self._holds() is not False and now_s > self._moved_s + IDLE_S:
-            order = self._order()  # nobody comes; if the person moved on, a spare might, or the floor might grow
-            has_spare = order is None or any(one.spare for one in order.placements)
-            can_follow = can_follow and (has_spare or self._breaks.is_at_frontier(request.position))
-            counsel, is_risky = "slow" if can_follow else "wait", True
-        is_awaited = self._last_link.expects_robot and self._headway.drives
-        if is_repeated := self._headway.repeats_break and not is_awaited and self._holds() is not False:
-            counsel, can_follow = max(counsel, "wait", key=BY_STRICTNESS.index), False
-        crawl_m_s = CRAWLS * request.robot_speed_m_s
-        drives = any(math.hypot(*state.velocity) > crawl_m_s for _, states in self._seen for state in states.values())
-        drives &= self._headway.drives
-        at_stairs = (
-            self._advise_at_stairs(counsel, request, now_s, drives=drives)
-            if self._can_follow() and not is_repeated
-            else None
-        )
-        warning = self._warn_of_robot(request, now_s)
-        counsel = "wait" if at_stairs is not None else "slow" if warning and counsel == "go" else counsel
-        branch = None if self._orders.latest is None else self._orders.latest.branch(self._person.name)
-        scarce = None if branch is None else _SCARCE.get(branch.state)
-        if scarce is not None:
-            counsel = max(counsel, scarce[0], key=BY_STRICTNESS.index)
-        holds_s = SETTLED_S if given.counsel == "slow" and self._last_link.was_heard else HOLDS_S
-        if BY_STRICTNESS.index(counsel) < BY_STRICTNESS.index(given.counsel) and now_s < given.since_s + holds_s:
-            counsel = given.counsel
-        given.give(counsel, now_s)
-        way = chosen.way if counsel == "back" else ()
-        for_s, text = None, RISKY if counsel == "slow" and is_risky else WORDS[counsel]
-        under_way = (one for one in request.members if drives and one.speed_m_s > crawl_m_s)
-        driving_s = [length(np.array(one.path)) / one.speed_m_s for one in under_way]
-        if scarce is not None and counsel == scarce[0]:
-            text = scarce[1]
-        elif at_stairs is not None and counsel == "wait":
-            text, for_s, place = at_stairs
-            way = self._breaks.way_back(request.position, place)
-        elif counsel == "wait" and not can_follow:
-            text = AT_THE_END
-        elif counsel == "wait" and driving_s and (self._last_link.standing == "free" or self._last_link.expects_robot):
-            for_s = round(float(np.median(driving_s)), 1)
-            text = describe_wait(for_s)
-        self._open_s = self._open_s if text == AT_THE_END and not self._is_held() else now_s
-        is_at_limit = now_s > self._open_s + (0.0 if self._last_link.was_heard or is_repeated else UNEXPLAINED_S)
-        if warning:
-            text, for_s = f"{warning} {text}", None  # a device shows the time in the place of the text
-        self._calm_until_s = now_s + CALM_S - 0.5 * LOOK_S if self._is_calm else -math.inf
-        valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
-        return self._say(
-            Advice(
-                epoch=0,
-                what=counsel,
-                for_s=for_s,
-                way=way[:64],
-                valid_for_s=valid_for_s,
-                text=text,
-                is_at_limit=is_at_limit,
-            ),
-            now_s,
-        )
-
-    def _advise_at_gap(self, gap: Gap, person: Target | None, now_s: float) -> Iterable[Effect]:
-        """To wait while the gap is closed; else to walk towards it, so that fewer robots suffice."""
-        self._hopeless_s = None if gap.closes_in_s is not None else self._hopeless_s or now_s
-        if self._hopeless_s is not None and not gap.silent and now_s < self._hopeless_s + UNEXPLAINED_S:
-            return ()  # the person's device says to wait
-        counsel: Counsel = "back" if gap.closes_in_s is None else "wait"
-        position = None if person is None or counsel == "wait" else person.position
-        way = () if position is None else self._breaks.way_back(position, gap.position)
-        self._given.give(counsel, now_s)
-        text, for_s = advise_at_gap(gap), gap.closes_in_s if gap.closers and not gap.is_assumed else None
-        if for_s is not None and not self._headway.drives:
-            text, for_s = f"{CLOSING} has been sent to close the gap.", None
-        advice = Advice(epoch=0, what=counsel, for_s=for_s, way=way[:64], valid_for_s=4.4 * LOOK_S, text=text)
-        return self._say(advice, now_s)
 
     def _say(self, advice: Advice, now_s: float) -> Iterable[Effect]:
         """Give an advice in this peer's name, unless its term has ended."""
+        self._given.give("wait" if advice.source == "door" else advice.what, now_s)
         term, followed = self._allegiance.term, self._allegiance.followed
         if self._direction is not None and self._direction.acts:
             advice = structs.replace(advice, epoch=1 if followed is None else followed.epoch, is_acting=True)
@@ -412,49 +267,22 @@ class Advisor:
             return ()
         if advice.is_at_limit:
             self.at_limit_s = now_s
-        return (Publish(structs.replace(advice, agent=self._person.name)),)
+        valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
+        return (Publish(structs.replace(advice, agent=self._person.name, valid_for_s=valid_for_s)),)
 
-    def _advise_at_stairs(
-        self, counsel: Counsel, request: AdviceRequest, now_s: float, *, drives: bool
-    ) -> StairsAdvice | None:
-        """With links by radio, only if the links ask the person to hold back anyway."""
-        building, climb_m_s = request.links.sight.building, self._team.envelope.climb_m_s
-        if building is None or climb_m_s is None or (counsel == "go" and request.links.radio is not None):
-            return None
-        links, position = request.links, request.position
-        nobody_comes = now_s > self._moved_s + UNEXPLAINED_S and not links.sight.space.is_on_stairs(position)
-        if nobody_comes or self._last_link.standing != "free":  # a person whose link is weak must not walk on
-            return None
-        robots, velocity = [member.path[0] for member in request.members[1:]], self._velocity_of(request.person)
-        return advise_at_stairs(building, position, velocity, robots, climb_m_s if drives else None, links.direct)
 
-    def _warn_of_robot(self, request: AdviceRequest, now_s: float) -> str:
-        """A warning stays for a while, as the track's velocity wavers."""
-        if (building := request.links.sight.building) is not None:
-            robots = [member.path[0] for member in request.members[1:]]
-            if text := warn_of_robot(building, request.position, self._velocity_of(request.person), robots):
-                self._warning = text, now_s + SETTLED_S
-        return self._warning[0] if now_s < self._warning[1] else ""
+def _count_spares(order: DeploymentOrder) -> int:
+    return min(len(order.placements) - order.relays_needed, 0) or sum(one.spare for one in order.placements)
 
-    def _velocity_of(self, person: Target) -> Point:
-        if person.track is None:
-            intent = self._reports.intent(self._person.name)
-            return (0.0, 0.0) if intent is None else intent.velocity
-        u, v = person.track.velocities.mean(axis=0).tolist()
-        return u, v
 
-    def _order(self) -> DeploymentOrder | None:
-        """The person's part of the last order."""
-        order = self._orders.latest
-        return None if order is None else order.for_person(self._person.name)
-
-    def _can_follow(self) -> bool:
-        """Whether the team has robots enough, and no operator holds them."""
-        order = self._order()
-        return not self._is_held() and (order is None or order.relays_needed <= len(order.placements))
-
-    def _is_held(self) -> bool:
-        return any(one.robot is None and one.what in ("hold", "meet") for one in self._orders.instructions)
+def _find_unreached(state: State, task: RobotTask | None) -> Point | None:
+    """The goal of a robot that is late. One without a post is late while it drives, or something is in its way."""
+    goal = state.path[-1] if state.path else state.position
+    if task is not None and not task.escorts:
+        goal = task.goal
+    elif state.driving and not state.driving.limit and state.driving.activity not in ("driving", "stuck"):
+        return None
+    return goal if math.dist(goal, state.position) > THERE_M else None
 
 
 def _sets_off(state: State) -> bool:

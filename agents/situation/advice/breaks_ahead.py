@@ -8,14 +8,18 @@ just done. This is the thesis' governed agent, for a person who reacts late and 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Final, NamedTuple
 
 import numpy as np
+from scipy.spatial.distance import cdist
 
 from agents.briefing import Person
+from agents.policies.covering.demand import guess_positions
 from agents.policies.roadmap import Roadmap
+from agents.team.link_belief import LinkBelief
+from agents.team.link_margins import FAILING_DB, LinkFailure, Margins
 from agents.tracking.forecast import Forecaster
 from agents.tracking.target import Target
 from planning.arrays import Floats
@@ -34,6 +38,13 @@ STEP_M: Final = 0.1
 
 FRONTIER_M: Final = 1.5
 """Unexplored space that is so near to a person is where their next steps may lead."""
+
+AROUND_M, MOVED_M = 6.0, 1.0
+"""A break lies within the first distance of where the person was thought to be. A shorter move than the second gains
+nothing there, whatever the model says."""
+
+OPEN_M, OPEN_DB = 2.5, 28.0
+"""A break is in the open if this margin is expected everywhere within this distance."""
 
 
 class Stride(NamedTuple):
@@ -67,6 +78,16 @@ class AdviceRequest:
     members: Sequence[MemberCourse]
     """The base station first, then the robots that are heard."""
     links: LinkModel
+    margins: Margins = field(default_factory=Margins)
+
+    @cached_property
+    def belief(self) -> LinkBelief:
+        """The margin between any two positions."""
+        return LinkBelief(self.links, self.links.sight, self.margins)
+
+    def cover(self, radios: Sequence[Point]) -> float:
+        """The chance that a radio at any of some positions reaches the person."""
+        return float(self.belief.cover(np.array(radios), guess_positions(self.person)).max(axis=0).mean())
 
     @property
     def position(self) -> Point:
@@ -107,10 +128,32 @@ class BreaksAhead:
         hidden = np.empty(steps.shape)
         for moment in range(len(MOMENTS_S)):
             members = tracks[:, moment]
-            labels = np.asarray(component_labels(links.add_routers(links.matrix(members), members, members)))
+            believed = links.radio and request.belief.between(members, members)
+            direct = believed.margins_db >= FAILING_DB if believed else links.matrix(members)
+            labels = np.asarray(component_labels(links.add_routers(direct, members, members)))
             seen = links.linked(members[labels == labels[0]], paths[:, steps[:, moment]].reshape(-1, 2)).any(axis=0)
             hidden[:, moment] = chances @ ~seen.reshape(len(paths), -1)
         return [float(seconds) for seconds in hidden @ np.diff(MOMENTS_S, prepend=0.0)]
+
+    def expect_gains(
+        self, request: AdviceRequest | None, failure: LinkFailure, goals: Sequence[Point]
+    ) -> tuple[float, float, bool]:
+        """What the weakest spots around a failure have gained, and will gain from robots at some goals, dB.
+
+        The third value says that no place explains the failure: it was in the open, or its place is unknown.
+        """
+        if request is None or failure.place is None:
+            return 0.0, 0.0, True
+        members, around = [one.path[0] for one in request.members], self.spots_near(failure.place, AROUND_M)
+
+        def best_db(radios: Sequence[Point], spots: Floats = around) -> Floats:
+            return np.asarray(request.belief.predict_db(np.array(radios)[:, None], spots).max(axis=0))
+
+        then_db, now_db, soon_db = best_db(failure.radios), best_db(members), best_db([*members, *goals])
+        is_weak, has_moved = then_db <= np.quantile(then_db, 0.3), cdist(members, failure.radios).min(axis=1) >= MOVED_M
+        gained_db = float((now_db - then_db)[is_weak].mean()) if has_moved.any() else 0.0
+        is_open = best_db(failure.radios, self.spots_near(failure.place, OPEN_M)).min() >= OPEN_DB
+        return gained_db, float((soon_db - now_db)[is_weak].mean()), bool(is_open)
 
     def is_at_frontier(self, position: Point) -> bool:
         """Whether unexplored space is near. It may be the person's own shadow, which lasts while they stand."""

@@ -15,16 +15,7 @@ from agents.briefing import Person, Rates, Team
 from agents.gap_words import CLOSING
 from agents.records import Advised
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
-from agents.situation.advice.advice_words import (
-    AT_THE_END,
-    GIVEN_UP,
-    INTERRUPTED,
-    NEEDED_ELSEWHERE,
-    NO_BASE,
-    OUT_OF_CONTACT,
-    STEP_BACK,
-    UNLED,
-)
+from agents.situation.advice import advice_words as words
 from planning.radio.coverage import LIVE_SHARE
 from protocol.messages import Advice, Heartbeat, Point, State
 
@@ -38,10 +29,20 @@ an escort. That robot comes round the corner meanwhile, and does not expect to m
 TELLS_S: Final = 0.5
 """Time between two repetitions for programs."""
 
-_ALONE: Final = Advice(epoch=0, what="back", valid_for_s=3.0 * TELLS_S, text=OUT_OF_CONTACT)
-_SILENT: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=INTERRUPTED)
-_NO_BASE: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=NO_BASE)
-_UNLED: Final = Advice(epoch=0, what="wait", valid_for_s=3.0 * TELLS_S, text=UNLED)
+RETRACES_S: Final = 3.0
+"""A link by radio that has not returned after so long a walk back was not lost by walking. A relay may have died."""
+
+_ALONE, _STRANDED, _SILENT, _NO_BASE, _UNLED = (
+    structs.replace(one, valid_for_s=3.0 * TELLS_S, source="device")
+    for one in (
+        words.make_advice("back", "the device has no working link", words.OUT_OF_CONTACT),
+        words.make_advice("back", "going back has not restored the link", words.WAY_OUT),
+        words.make_advice("wait", "the device has just stopped hearing the team", words.INTERRUPTED),
+        words.make_advice("wait", "the device does not hear the base station", words.NO_BASE),
+        words.make_advice("wait", "no leader's advice arrives", words.UNLED),
+    )
+)
+_NEWS: Final = words.NEEDED_ELSEWHERE, words.GIVEN_UP, words.AT_THE_END, words.LATE
 
 
 class Device:
@@ -62,7 +63,7 @@ class Device:
         """What the person should do now."""
         self._silent_s = max(SILENT_S, 1.4 / max(rates.control_hz, rates.heartbeat_hz))
         self._found_s = 0.0 if by_radio or team.is_outpaced else FOUND_S
-        self._escorted_s = -math.inf
+        self._escorted_s, self._linked_s = -math.inf, now_s
         self._by_radio, self._is_failing = by_radio, False
         """Whether links are by radio, and whether the best one that this device measures loses most of its frames."""
         self._beats = not person.simulated
@@ -77,9 +78,9 @@ class Device:
         """When the advice is repeated, or runs out."""
 
     def waits_at(self) -> Point | None:
-        """Where the advice says to wait or to step back to, metres; None if it names no place."""
+        """Where the advice says to wait or to go back to, metres; None if it names no place."""
         advice = self.advice
-        return advice.way[-1] if advice.way and (advice.what == "wait" or advice.text == STEP_BACK) else None
+        return advice.way[-1] if advice.way and (advice.what == "wait" or advice.source in ("door", "gap")) else None
 
     def _counts(self, sender: str, advice: Advice, now_s: float) -> bool:
         """The device keeps to one advisor until its advice is void, or a later leader speaks."""
@@ -107,8 +108,10 @@ class Device:
             self._is_failing = max(event.delivery.values(), default=1.0) < LIVE_SHARE
         before, silent_s = self.advice, self._heard_s + self._silent_s
         found_s = ESCORTED_S if self._found_s and self._heard_s < self._escorted_s + FOUND_S else self._found_s
-        if now_s >= silent_s + found_s or self._is_failing:
-            self.advice, ends_s = _ALONE, math.inf
+        is_alone = now_s >= silent_s + found_s or self._is_failing
+        self._linked_s = self._linked_s if is_alone and self._by_radio else now_s
+        if is_alone:
+            self.advice, ends_s = _STRANDED if now_s > self._linked_s + RETRACES_S else _ALONE, math.inf
         elif now_s >= silent_s:
             self.advice, ends_s = _SILENT, silent_s + found_s
         elif self._given is None or now_s >= self._void_s:
@@ -116,7 +119,7 @@ class Device:
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
         effects: list[Effect] = []
-        is_news = self.advice.text != before.text and self.advice.text in (NEEDED_ELSEWHERE, GIVEN_UP, AT_THE_END)
+        is_news = self.advice.text != before.text and self.advice.text in _NEWS
         is_news |= self.advice.text.startswith(CLOSING) and not before.text.startswith(CLOSING)
         is_news |= (self.advice.for_s is None) != (before.for_s is None)
         if (

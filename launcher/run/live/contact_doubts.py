@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Final
 
-from agents.situation.advice.advice_words import INTERRUPTED, NO_BASE, OUT_OF_CONTACT
+from agents.situation.advice.advice_words import INTERRUPTED, NO_BASE, OUT_OF_CONTACT, WAY_OUT
 from launcher.wording import in_prose, is_named
 from protocol.messages import Advice, ChainLink, ChainReport
 
-_WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, INTERRUPTED, NO_BASE)
+_WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, WAY_OUT, INTERRUPTED, NO_BASE)
 """What a device advises by itself for lack of contact."""
 
 

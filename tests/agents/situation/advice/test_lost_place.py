@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agents.situation.advice.lost_place import LostPlace
+from agents.former_classes import LostPlace
 from planning.space import Space
 from tests.small_building import HOUSE
 

@@ -1,0 +1,203 @@
+"""The rules of advice. Each is a pure function of one snapshot. The strictest wins, and the advice names it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Final, TypeAlias
+
+import numpy as np
+from msgspec import structs
+
+from agents.gap_words import CLOSING, advise_at_gap, name_gap
+from agents.situation.advice import advice_words as words
+from agents.situation.advice.advice_words import BY_STRICTNESS, make_advice
+from agents.situation.advice.pace_choice import choose_pace, choose_pace_by_radio, choose_return
+from agents.situation.advice.snapshot import AdviceSnapshot
+from agents.situation.advice.stairs_advice import advise_at_stairs
+from agents.situation.advice.stepping_back import find_step_back
+from agents.team.link_failure import GAINED_DB
+from agents.team.link_margins import AMPLE_DB, GOOD_DB
+from planning.paths.polyline import length
+from protocol.messages import Advice
+
+Rule: TypeAlias = Callable[[AdviceSnapshot], Iterator[Advice]]
+
+CRAWLS: Final = 0.15
+"""A person or robot that is no faster than this share of their speed counts as standing."""
+
+HOLDS_S, SLOW_HOLDS_S = 0.7, 2.0
+"""No milder advice follows within this time; within the second, if a measured link has slowed the person down."""
+
+IDLE_S, SETTLED_S, OVERDUE_S = 1.5, 4.0, 10.0
+"""Robots stand when none has moved for the first time, and have done all they can when none has been late for the
+second. After the third, a person need not wait for robots that gain nothing."""
+
+UNEXPLAINED_S: Final = 5.0
+"""A gap that nobody can close may close by itself while no robot is missed. A person waits so long for that."""
+
+COVERED: Final = 0.8
+"""A person waits at a gap only with this chance that the robots still reach them when they have closed it."""
+
+PROMISED_DB: Final = 2.0
+"""A person waits for robots that will gain so much more. So they wait once, and not at every step."""
+
+PASSES_S: Final = 3.0
+"""A failure that no place explains is over when the link has been ample for this time."""
+
+
+def door(now: AdviceSnapshot) -> Iterator[Advice]:
+    """A person who has cornered a robot in a door steps back."""
+    if now.cornered and now.request:
+        way = find_step_back(now.request.links.sight, now.request.position, now.cornered)
+        yield make_advice("back", "a robot cannot leave a door", words.STEP_BACK, way=way)
+
+
+def gap(now: AdviceSnapshot) -> Iterator[Advice]:
+    """A person waits while a gap is closed. Otherwise they walk towards it, so that fewer robots suffice."""
+    if (found := now.gap) is None:
+        return
+    text, for_s = advise_at_gap(found), found.closes_in_s if found.closers and not found.is_assumed else None
+    request = now.request
+    if now.is_held:
+        yield _await_robots(now, name_gap(found))
+    elif request and request.links.radio and for_s and now.goals and request.cover(now.goals) < COVERED:
+        way = now.breaks.way_back(request.position, found.position)
+        yield make_advice("back", f"{name_gap(found)}, and may lose the person", words.FOLLOW, way=way)
+    elif for_s is not None and not now.drives:
+        yield make_advice("wait", name_gap(found), f"{CLOSING} has been sent to close the gap.")
+    elif found.closes_in_s is not None:
+        yield make_advice("wait", name_gap(found), text, for_s)
+    elif found.silent or now.now_s >= now.hopeful_s + UNEXPLAINED_S:
+        way = now.breaks.way_back(request.position, found.position) if request else ()
+        yield make_advice("back", name_gap(found), text, way=way)
+
+
+def crew(now: AdviceSnapshot) -> Iterator[Advice]:
+    """A person stops or returns if the robots are needed for others."""
+    if now.branch == "at_risk":
+        yield make_advice("wait", "other persons need the robots", words.NEEDED_ELSEWHERE)
+    elif now.branch == "given_up":
+        yield make_advice("back", "the robots follow other persons", words.GIVEN_UP)
+
+
+def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
+    """A person goes back until their link holds. They go on when the robots are better placed, and not before."""
+    if (failure := now.failure) is None:
+        return
+    is_repeated = len(failure.breaks_s) > 1 and now.in_contact
+    if not is_repeated and (now.margin_db is None or now.freed_s > failure.stopped_s):
+        return
+    if failure.state == "failing" and now.margin_db is not None:
+        yield make_advice("back", "the person's link is failing")
+        return
+    gained_db, promised_db, is_open = now.breaks.expect_gains(now.request, failure, now.goals)
+    has_passed = (is_open or not failure.has_broken) and now.now_s > failure.weak_s + PASSES_S
+    is_mended = (gained_db >= GAINED_DB or has_passed) and (now.margin_db or 0.0) >= GOOD_DB and not is_repeated
+    if not is_mended or (promised_db >= PROMISED_DB and now.drives):
+        how = "has broken twice" if is_repeated else "has broken" if failure.has_broken else "has been weak"
+        yield _await_robots(now, f"the person's link {how} here", failure.stopped_s, helps=promised_db >= PROMISED_DB)
+
+
+def stairs(now: AdviceSnapshot) -> Iterator[Advice]:
+    """A person waits on the landing for robots that climb. By radio, only if the links hold them back anyway."""
+    if now.warning:
+        yield make_advice("slow", "a robot is on the stairs")
+    if not (request := now.request) or not (building := request.links.sight.building) or now.climb_m_s is None:
+        return
+    links, position, robots = request.links, request.position, [one.path[0] for one in request.members[1:]]
+    comes = now.now_s <= now.moved_s + UNEXPLAINED_S or links.sight.space.is_on_stairs(position)
+    climb_m_s = now.climb_m_s if now.drives else None
+    found = advise_at_stairs(building, position, now.velocity, robots, climb_m_s, links.direct)
+    can_follow = comes and now.spares >= 0 and not now.is_held
+    if found and can_follow and (links.radio is None or any(one.what != "go" for one in forecast(now))):
+        way = now.breaks.way_back(position, found.place)
+        yield make_advice("wait", "the robots are slower on the stairs", found.text, found.for_s, way)
+
+
+def contact(now: AdviceSnapshot) -> Iterator[Advice]:
+    """A person without contact waits. One whom no robot sees goes back, once the robots have had their turn."""
+    if now.in_contact or (now.request is None and now.margin_db is None):
+        return
+    yield _wait(now, "the chain is broken")
+    is_astray = now.margin_db is None and now.request and not now.request.person.ranged_by
+    if is_astray and now.request and now.failure and now.now_s > now.failure.began_s + IDLE_S:
+        chosen = choose_return(now.breaks, now.request, now.failure.place)
+        yield make_advice(chosen.counsel, "no robot will reach the person soon", way=chosen.way)
+
+
+def margin(now: AdviceSnapshot) -> Iterator[Advice]:
+    """A person walks slowly while their link has little to spare."""
+    if now.margin_db is not None and now.margin_db < AMPLE_DB:
+        yield make_advice("slow", f"the person's link has less than {AMPLE_DB:g} dB to spare")
+    elif now.margin_db is not None:
+        yield make_advice("go", "the person's link is good")
+
+
+def forecast(now: AdviceSnapshot) -> Iterator[Advice]:
+    """A person walks at the fastest pace at which no break is foreseen, and waits only for robots that come."""
+    if (request := now.request) is None or not now.in_contact:
+        return
+    before = now.before.what if now.before else "go"
+    if now.margin_db is None:
+        counsel, _, is_risky = choose_pace(now.breaks, request, before, now.failure.lost_at if now.failure else None)
+    else:
+        counsel, _, is_risky = choose_pace_by_radio(now.breaks, request, before, now.margin_db)
+    reason = "no break is foreseen" if counsel == "go" else "a break is foreseen"
+    if counsel != "wait":
+        yield make_advice(counsel, reason, words.RISKY if is_risky else "")
+    elif not now.is_held and (now.margin_db is not None or (now.spares >= 0 and now.now_s <= now.moved_s + IDLE_S)):
+        yield _wait(now, reason)
+    elif not now.is_held and now.spares + now.breaks.is_at_frontier(request.position) > 0:
+        yield make_advice("slow", reason, words.RISKY)  # if the person moves on, a spare may come, or the floor grow
+    else:
+        yield _await_robots(now, reason, now.changed_s, helps=now.spares >= 0)
+
+
+def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
+    """An advice stands for a moment. A lingering step back from a door would send the person farther than is needed."""
+    if before := now.before:
+        holds_s = SLOW_HOLDS_S if before.what == "slow" and now.margin_db is not None else HOLDS_S
+        if now.now_s < now.changed_s + holds_s:
+            yield make_advice("wait" if before.source == "door" else before.what, before.reason)
+
+
+CUT_OFF_RULES: Final[tuple[Rule, ...]] = (door, gap)
+RULES: Final[tuple[Rule, ...]] = (door, crew, failed_link, stairs, contact, margin, forecast, steadiness)
+"""For a person who is cut off, and for any other. If several are equally strict, the first is named."""
+
+
+def choose_advice(now: AdviceSnapshot) -> Advice | None:
+    """The strictest advice; None if no rule applies, so that the person's device speaks for itself."""
+    rules = CUT_OFF_RULES if now.is_cut_off else RULES
+    found = (structs.replace(one, source=rule.__name__) for rule in rules for one in rule(now))
+    advice = max(found, key=lambda one: BY_STRICTNESS.index(one.what), default=None)
+    if advice and now.warning and advice.source not in ("door", "gap"):  # a device shows a time in place of the text
+        return structs.replace(advice, text=f"{now.warning} {advice.text}", for_s=None)
+    return advice
+
+
+def _await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, helps: bool = False) -> Advice:
+    """For a person who cannot go on since some time. ``helps``: the robots will improve that by reaching their goals.
+
+    Only this function finds the team at its limit. That stands while the person turns back, and the robots follow.
+    """
+    if now.is_held:
+        return make_advice("wait", f"{reason}, and an operator holds the robots", words.AT_THE_END)
+    if (now.before and now.before.is_at_limit) or now.now_s >= max(since_s, now.late_s) + SETTLED_S:
+        advice = make_advice("wait", f"{reason}, and no relay can move up", words.AT_THE_END)
+        return structs.replace(advice, is_at_limit=True)
+    reason += f", and {min(now.late)} has yet to arrive" if now.late else ""
+    is_overdue = now.now_s >= max(since_s, now.drove_s if helps else since_s) + OVERDUE_S
+    if is_overdue and (now.late or (now.before and now.before.text == words.LATE)):
+        return make_advice("wait", reason, words.LATE)
+    return _wait(now, reason) if helps else make_advice("wait", reason)
+
+
+def _wait(now: AdviceSnapshot, reason: str) -> Advice:
+    """The advice names a time only while robots get on."""
+    members = now.request.members if now.request and now.drives else ()
+    crawl_m_s = CRAWLS * now.request.robot_speed_m_s if now.request else 0.0
+    if not (drives_s := [length(np.array(one.path)) / one.speed_m_s for one in members if one.speed_m_s > crawl_m_s]):
+        return make_advice("wait", reason)
+    for_s = round(float(np.median(drives_s)), 1)
+    return make_advice("wait", reason, words.describe_wait(for_s), for_s)

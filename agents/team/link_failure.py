@@ -1,0 +1,72 @@
+"""The one record of where a person's link has failed. A person who is sent back from there still wants to go there.
+
+Positions are metres in the map frame, and times are mission time. A link by sight has a margin of inf or -inf.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB, LinkFailure
+from planning.space import Space
+from protocol.messages import Point
+
+WEAK_DB: Final = 7.0
+"""With less margin, a record begins."""
+
+GAINED_DB: Final = 3.0
+"""A smaller gain may be fading."""
+
+BREAK_S, RESTS_S, KEPT_S = 1.25, 4.0, 60.0
+"""A break counts after the first time. The person stands by the second time after it. A record is forgotten when the
+link has been ample for the third, because the building may have changed."""
+
+THERE_M, SAME_M, LEFT_M = 0.7, 4.0, 6.0
+"""Within the first distance a person is at a place, and within the second two breaks are the same. Beyond the third
+the person has left; beyond twice that unless their link has gained, as tracks jump."""
+
+NEARER_M: Final = 2.0
+"""Earlier breaks no longer count when a radio has come so much nearer, or two fifths of its way."""
+
+
+def follow_failure(
+    last: LinkFailure | None, margin_db: float, person: Point | None, radios: tuple[Point, ...], space: Space,
+    now_s: float, *, is_seen: bool = False,
+) -> LinkFailure | None:  # fmt: skip
+    """The record after one more look at a person's link; None if there is nothing to remember.
+
+    Args:
+        last: the record so far.
+        margin_db: of the link now.
+        person: their likeliest position; None if it is unknown.
+        radios: where the base station and the robots are.
+        space: measures distances.
+        now_s: the present time.
+        is_seen: whether a member ranges the person, so that a break lies elsewhere in the chain.
+    """
+
+    def apart_m(one: Point | None, other: Point | None) -> float:
+        return 0.0 if one is None or other is None else space.distance_m(one, other)
+
+    state = "holds" if last is None else last.state
+    if (state == "holds" and margin_db < WEAK_DB) or (state == "weak" and margin_db < FAILING_DB):
+        new, state = LinkFailure(person, radios, now_s, now_s), "weak"
+        is_same = last is not None and apart_m(person, last.place) <= SAME_M
+        last = new._replace(breaks_s=last.breaks_s, lost_at=last.lost_at) if last and is_same else new
+    if last is None:
+        return None
+    last = last._replace(place=last.place or person, weak_s=now_s if margin_db < AMPLE_DB else last.weak_s)
+    then_m, now_m = (min((apart_m(at, last.place) for at in one), default=0.0) for one in (last.radios, radios))
+    if margin_db < (0.5 * (FAILING_DB + GOOD_DB) if state == "failing" else FAILING_DB):
+        if now_s >= last.began_s + BREAK_S and last.began_s not in last.breaks_s:
+            last = last._replace(breaks_s=(*last.breaks_s[-1:], last.began_s), lost_at=None if is_seen else person)
+        return last._replace(state="failing", failed_s=now_s)
+    left_m = LEFT_M if margin_db >= last.rested_db + GAINED_DB else 2.0 * LEFT_M
+    if margin_db >= GOOD_DB and (apart_m(person, last.place) > left_m or now_s > last.weak_s + KEPT_S):
+        return None
+    return last._replace(
+        state="holds" if margin_db >= GOOD_DB or state == "holds" else "weak",
+        rested_db=max(last.rested_db, margin_db) if now_s < last.stopped_s + RESTS_S else last.rested_db,
+        breaks_s=() if now_m < max(then_m - NEARER_M, 0.6 * then_m) else last.breaks_s,
+        lost_at=last.lost_at if apart_m(person, last.lost_at) > THERE_M else None,
+    )

@@ -1,0 +1,107 @@
+"""The rules of advice, fed with the record of a link that fails at a corner."""
+
+import math
+from dataclasses import replace
+
+import pytest
+
+from agents.peer.composition import Casting
+from agents.situation.advice.advice_words import AT_THE_END, LATE
+from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
+from agents.situation.advice.rules import choose_advice
+from agents.situation.advice.snapshot import AdviceSnapshot
+from agents.team.link_failure import follow_failure
+from agents.tracking.target import Target
+from planning.environment import Environment
+from planning.radio.radio_model import RadioModel
+from protocol.messages import Gap
+from tests.missions import make_mission
+
+CORNER = Environment([(0, 0), (24, 0), (24, 20), (21, 20), (21, 3), (0, 3)])
+BASE, ROBOT, POST, PERSON = (1.0, 1.5), (3.0, 1.5), (22.5, 1.5), (21.5, 3.0)
+
+
+@pytest.fixture(scope="module")
+def roadmap():
+    radio = RadioModel(model="path-loss", links="radio", wall_db=18.0)
+    return Casting(make_mission(BASE, PERSON, [ROBOT], radio=radio), CORNER).roadmap
+
+
+@pytest.fixture
+def advise(roadmap):
+    now = AdviceSnapshot(now_s=0.0, breaks=BreaksAhead(roadmap, roadmap.team.first_person))
+    links = roadmap.briefing.radio.nominal_links(CORNER)
+
+    def advise(now_s, margin_db, *path, person=PERSON, drives=False, **more):
+        """A robot is at the first position of the path, and has been sent to the second."""
+        nonlocal now
+        radios, late = (BASE, *path[:1]), ["robot1"] * len(path[1:])
+        request = person and AdviceRequest(
+            person=Target(name="agent", announced_path=(person,)), walked_m=0.0, pace=0.0, reacts_s=0.9,
+            robot_speed_m_s=0.3, members=[MemberCourse((one,)) for one in radios], links=links,
+        )  # fmt: skip
+        now = replace(
+            now, now_s=now_s, request=request, margin_db=margin_db, late=late, goals=path[-1:], drives=drives, **more,
+            failure=follow_failure(now.failure, margin_db, person, radios, CORNER.space, now_s),
+            late_s=now_s if late else now.late_s, drove_s=now_s if drives else now.drove_s,
+        )  # fmt: skip
+        return choose_advice(now)
+
+    return advise
+
+
+@pytest.fixture
+def look(advise):
+    return lambda *facts, **more: "limit" if (advice := advise(*facts, **more)).is_at_limit else advice.what
+
+
+def test_the_person_waits_once_for_the_robot_although_the_link_is_good_again(look):
+    assert [look(0.0, 25.0, ROBOT), look(1.0, -math.inf, ROBOT)] == ["go", "back"]
+    assert {look(3.0 * x_m, 25.0, (x_m, 1.5), POST, drives=True) for x_m in range(3, 19)} == {"wait"}
+    assert look(60.0, 40.0, POST) == "go"
+
+
+def test_with_all_robots_at_their_posts_the_limit_stands_until_the_person_has_left(look):
+    assert look(0.0, 5.0, ROBOT) == "wait", "the warning comes before the break"
+    assert [look(0.5, 1.0, ROBOT), look(2.0, 25.0, ROBOT)] == ["back", "wait"]
+    assert {look(now_s, 25.0, ROBOT) for now_s in range(5, 55, 5)} == {"limit"}
+    assert look(52.0, 25.0, ROBOT, person=(14.0, 1.5)) == "limit", "only the track has jumped"
+    assert look(55.0, 30.0, ROBOT, person=(12.0, 1.5)) == "go"
+
+
+def test_a_robot_that_is_held_up_is_no_limit_and_nobody_waits_for_it_for_ever(advise):
+    advise(0.0, -math.inf, ROBOT, POST)
+    told = [advise(now_s, 25.0, ROBOT, POST) for now_s in (6.0, 30.0)]
+    assert [(one.text, one.is_at_limit) for one in told] == [("Wait here.", False), (LATE, False)]
+    assert told[1].source == "failed_link" and "robot1 has yet to arrive" in told[1].reason
+
+
+@pytest.mark.parametrize(("margin_db", "person"), [(6.0, PERSON), (-math.inf, (7.0, 1.5))])
+def test_one_weak_reading_or_a_dropout_in_the_open_is_no_limit(look, margin_db, person):
+    assert look(0.0, margin_db, ROBOT, person=person) != "go"
+    assert [look(now_s, 40.0, ROBOT, person=person) for now_s in (1.0, 3.5)] == ["wait", "go"]
+
+
+def test_margins_alone_advise_without_robots_and_without_a_position(look):
+    told = [look(5.0 * step, db, person=None) for step, db in enumerate((20.0, 10.0, 6.0, 2.0, 7.0, 20.0))]
+    assert told == ["go", "slow", "wait", "back", "limit", "go"]
+
+
+@pytest.mark.parametrize(
+    ("facts", "text"),
+    [
+        ({}, "Wait here. A robot has been sent to close the gap."),
+        ({"drives": True}, "Wait here. A robot is closing the gap, about 8 s."),
+        ({"is_held": True}, AT_THE_END),
+    ],
+)
+def test_at_a_gap_the_person_is_promised_a_robot_only_while_one_may_drive(advise, facts, text):
+    gap = Gap(position=BASE, closers=("robot1",), closes_in_s=8.2, agents=("agent",))
+    advice = advise(0.0, 20.0, POST, gap=gap, is_cut_off=True, **facts)
+    assert (advice.what, advice.text, advice.source) == ("wait", text, "gap")
+
+
+def test_a_person_sets_off_at_once_if_the_closer_will_lose_them(advise):
+    gap = Gap(position=BASE, closers=("robot1",), closes_in_s=8.2, agents=("agent",))
+    advice = advise(0.0, 30.0, POST, ROBOT, person=(22.5, 19.0), gap=gap, is_cut_off=True)
+    assert (advice.what, advice.way[-1]) == ("back", BASE)
