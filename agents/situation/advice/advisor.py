@@ -170,7 +170,8 @@ class Advisor:
         drives, margin_db = self._note_robots(states, now_s), self._measure_link(tasks.values())
         members = [MemberCourse((self._team.base_position,)), *self._courses(is_measured=margin_db is not None)]
         velocity, warning = self._measure_velocity(person), last.warning if now_s < self._warned_s + SETTLED_S else ""
-        request = person and self._request(person, math.hypot(*velocity) / self._person.speed_m_s, members, now_s)
+        pace = math.hypot(*velocity) / self._person.speed_m_s
+        request = self._request(person, pace, members, now_s) if person else None
         building, robots = self._links.sight.building, [one.position for one in states.values()]
         if request and building and (text := warn_of_robot(building, request.position, velocity, robots)):
             warning, self._warned_s = text, now_s  # it stays for a while, as the track's velocity wavers
@@ -229,7 +230,7 @@ class Advisor:
     def _measure_velocity(self, person: Target | None) -> Point:
         """The velocity at which the person is seen to walk, m/s. Notes their course."""
         if person is None or person.track is None:
-            intent = person and self._reports.intent(self._person.name)
+            intent = self._reports.intent(self._person.name)
             return (0.0, 0.0) if intent is None else intent.velocity
         x, y = person.track.velocities.mean(axis=0).tolist()
         if (measured_m_s := math.hypot(x, y)) >= WALKS * self._person.speed_m_s and self._holds():

@@ -36,7 +36,7 @@ _ALONE, _STRANDED, _SILENT, _NO_BASE, _UNLED = (
     structs.replace(one, valid_for_s=3.0 * TELLS_S, source="device")
     for one in (
         words.make_advice("back", "the device has no working link", words.OUT_OF_CONTACT),
-        words.make_advice("back", "going back has not restored the link", words.WAY_OUT),
+        words.make_advice("back", "the chain seems to have lost a relay", words.WAY_OUT),
         words.make_advice("wait", "the device has just stopped hearing the team", words.INTERRUPTED),
         words.make_advice("wait", "the device does not hear the base station", words.NO_BASE),
         words.make_advice("wait", "no leader's advice arrives", words.UNLED),
@@ -111,7 +111,8 @@ class Device:
         is_alone = now_s >= silent_s + found_s or self._is_failing
         self._linked_s = self._linked_s if is_alone and self._by_radio else now_s
         if is_alone:
-            self.advice, ends_s = _STRANDED if now_s > self._linked_s + RETRACES_S else _ALONE, math.inf
+            was_cut_off = self._by_radio and self._given is not None and self._given.source == "gap"
+            self.advice, ends_s = _STRANDED if was_cut_off or now_s > self._linked_s + RETRACES_S else _ALONE, math.inf
         elif now_s >= silent_s:
             self.advice, ends_s = _SILENT, silent_s + found_s
         elif self._given is None or now_s >= self._void_s:

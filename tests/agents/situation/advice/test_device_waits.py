@@ -3,6 +3,7 @@
 import pytest
 
 from agents.role import Heard, Woken
+from agents.situation.advice.advice_words import OUT_OF_CONTACT, WAY_OUT
 from agents.situation.advice.device import Device
 from protocol.keys import Address
 from protocol.messages import DrivingReport, Envelope, State
@@ -31,3 +32,11 @@ def test_the_device_waits_for_an_escort(escorts, expected):
         device.handle(Woken((0.0, 0.0)), now_s)
         shown.append(device.advice.what)
     assert shown == expected
+
+
+def test_by_radio_a_person_whom_going_back_has_not_helped_is_sent_out():
+    device, shown = Device(BRIEFING.team, BRIEFING.team.first_person, BRIEFING.rates, 0.0, by_radio=True), []
+    for now_s in (0.5, 1.0, 3.0, 4.0):
+        device.handle(Woken((0.0, 0.0)), now_s)
+        shown.append(device.advice.text)
+    assert shown[1:] == [OUT_OF_CONTACT, OUT_OF_CONTACT, WAY_OUT] and device.advice.source == "device"
