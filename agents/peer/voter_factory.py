@@ -51,7 +51,7 @@ from agents.team.latest_reports import LatestReports
 from agents.team.link_margins import Margins
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
-from agents.team.margin_watch import MarginWatch
+from agents.team.margin_watch import STEADY_S, MarginWatch
 from agents.team.probes import Probes
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
@@ -163,8 +163,7 @@ class VoterBuilder:
         sensitivity_dbm = radio.model.sensitivity_dbm if radio.links_by_radio else None
         self.margin_watch = MarginWatch(
             team, sensitivity_dbm, self.team_links, self.silences, self.position_of,
-            lambda: bool(radio.known_routers(orders.latest)),
-            lambda person, at_s: senses[person].tracker.latest(at_s), space,
+            lambda: bool(radio.known_routers(orders.latest)), self.locate, space,
         )  # fmt: skip
         for person, one in senses.items():
             if isinstance(one.tracker, RangedTracker) and radio.links_by_radio:
@@ -212,6 +211,15 @@ class VoterBuilder:
     def margins(self) -> Margins:
         """What is measured of the links at present."""
         return self.margin_watch.margins
+
+    def locate(self, name: str, now_s: float) -> tuple[Point | None, bool]:
+        """A person's likeliest position, unless their track is stale; and whether they are ranged or announce."""
+        if (person := self.senses[name].tracker.latest(now_s)) is None:
+            return None, False
+        if person.track is None:
+            return person.position, True
+        x, y = self.tables().world.free.space.median(person.track.places).tolist()
+        return (x, y) if now_s < person.track.time_s + STEADY_S else None, bool(person.ranged_by)
 
     def signals_of(self, person: str) -> HeardSignals | None:
         """How well the members hear a person's radio; None if none does, since the radio may then be off."""

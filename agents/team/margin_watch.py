@@ -16,7 +16,6 @@ from agents.team.link_failure import WEAK_DB, follow_failure
 from agents.team.link_margins import FAILING_DB, GOOD_DB, MOVED_M, GoodRoute, LinkFailure, Margins, Reading, margin_db
 from agents.team.silences import Silences
 from agents.team.team_links import TeamLinks
-from agents.tracking.target import Target
 from planning.space import ONE_FLOOR, Space
 from protocol.messages import MeasuredLink, Point
 
@@ -52,7 +51,7 @@ class MarginWatch:
         silences: knows who is unheard.
         position_of: says where a robot is; None if it is absent or lost.
         has_routers: says whether any router or dropped node may pass messages on.
-        track: returns a person as last tracked, given their name and the time.
+        locate: says where a person is at a time, if that is known, and whether any member sees them.
         space: measures distances.
     """
 
@@ -62,13 +61,13 @@ class MarginWatch:
     def __init__(
         self, team: Team, sensitivity_dbm: float | None, links: TeamLinks, silences: Silences,
         position_of: Callable[[str], Point | None], has_routers: Callable[[], bool],
-        track: Callable[[str, float], Target | None] = lambda *_: None,
+        locate: Callable[[str, float], tuple[Point | None, bool]] = lambda *_: (None, False),
         space: Space = ONE_FLOOR,
     ) -> None:  # fmt: skip
         self.margins = Margins(team.base)
         self.holds: Callable[[str], bool | None] = lambda _: None
         """Says whether the chain to a person holds, which stands in for a margin that is not measured."""
-        self._track, self._space = track, space
+        self._locate, self._space = locate, space
         self._joined: set[str] = set()
         """The persons who have ever had a link."""
         self._team, self._sensitivity_dbm, self._links, self._silences = team, sensitivity_dbm, links, silences
@@ -128,13 +127,7 @@ class MarginWatch:
             return None
         if last is None and self._looks[-2].margins.joining_db(name) == -math.inf:
             link_db = -math.inf  # a person who walks back into reach must not stop at its very edge
-        person, position = self._track(name, now_s), None
-        if person is not None and person.track is None:
-            position = person.position
-        elif person is not None and person.track is not None and now_s < person.track.time_s + STEADY_S:
-            x, y = self._space.median(person.track.places).tolist()
-            position = x, y
-        is_seen = person is not None and (bool(person.ranged_by) or person.track is None)
+        position, is_seen = self._locate(name, now_s)
         radios = self._team.base_position, *robots.values()
         return follow_failure(last, link_db, position, radios, self._space, now_s, is_seen=is_seen)
 
