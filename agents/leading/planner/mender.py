@@ -254,6 +254,16 @@ class _Mender:
 
     def _choose_chain(self, stops: GapStops, person: Target, begins: Sequence[Point], other: _Side) -> GapChain | None:
         """The part's chain. One that is begun is finished, also if the person has since walked out of its reach."""
+        if (
+            self._base is not None
+            and self._request.links.radio is not None
+            and len(self._robots) == len(self._free) == 1
+        ):
+            # A lone robot first regains the base station. The advice brings the person along meanwhile.
+            ((name, position),) = self._free.items()
+            post = stops.nearest_link(name, position, other.ends, (), other.within_m)
+            if post and (quickest := stops.resume({name: post}, stops.nearest(post, other.ends), self._free)):
+                return quickest
         own = self._chain(stops, begins, other.ends, other.within_m)
         posts, end = self._request.memory.closing.get(person.name, ({}, None))
         if posts and end is not None and end in other.ends and posts.keys() <= self._free.keys():
