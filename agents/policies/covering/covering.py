@@ -83,6 +83,9 @@ KEPT_DB: Final = 3.0
 IN_DOOR, AT_CORNER, CORNER_M = 0.15, 0.02, 0.4
 """The cost of a post in line with a door, and of one that leaves less than this room at a corner, where paths pass."""
 
+BESIDE, BESIDE_M = 0.15, 2.5
+"""The cost of a new post so near to the person. The guard may not let a robot turn there when it has to leave."""
+
 AVOIDED_S, AVOIDED_M = 40.0, 1.5
 """Plans avoid a post that cannot be reached for so long and within this distance."""
 
@@ -211,6 +214,9 @@ class Covering:
         # The robots spend their own reserve only when the person needs it.
         away, needed_db = (MOVES_UP, GOOD_DB) if request.time_s < memory.weak_s + MOVES_UP_S else (AWAY, AMPLE_DB)
         stands = self._price_standing(stops, memory.demands[request.targets[0].name], away)
+        if request.links.radio is not None:
+            apart_m = cdist(stops[len(own) :], memory.demands[request.targets[0].name].guesses)
+            stands[len(own) :] += BESIDE * (apart_m < BESIDE_M).mean(axis=1)
         misses, drives_s, costs = [], [], np.empty((count, len(stops)))
         for row, name in enumerate(robots):
             ways_m, is_slow = self._measure_ways_m(name, own[1 + row], own, request), self._is_slow(name)
