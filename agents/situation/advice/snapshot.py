@@ -48,7 +48,7 @@ class AdviceSnapshot:
     before: Advice | None = None
     """The advice that stands."""
     changed_s: float = -math.inf
-    """When that advice began."""
+    """The time of the snapshot that first led to that advice."""
     freed_s: float = -math.inf
     """When the person was last allowed to walk on."""
     moved_s: float = -math.inf
