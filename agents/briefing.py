@@ -7,7 +7,7 @@ behave, how wheels slip, and how wrong the simulated radios truly are. Positions
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Final, Literal, TypeAlias
 
@@ -131,8 +131,18 @@ class Person:
 
 
 @dataclass(frozen=True, kw_only=True)
+class RouterTraits:
+    """What the team knows of one router that runs Sightline. Exactly one of the two fields is given."""
+
+    position: Point | None = None
+    """Where the router has been placed before the mission."""
+    carried_by: str | None = None
+    """The person or robot that carries the router at the start."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Team:
-    """The members of a mission: the base station, the robots, and a crew of one or more persons."""
+    """The members of a mission: the base station, the robots, the routers, and a crew of one or more persons."""
 
     base: str
     """Name of the base station."""
@@ -147,6 +157,8 @@ class Team:
     """Bounds that hold for every robot: the greatest size, speed, errors and braking. It has what any robot has."""
     nodes_per_robot: int = 0
     """How many small routers each robot carries, which it can leave behind."""
+    routers: Mapping[str, RouterTraits] = field(default_factory=dict)
+    """The routers that are peers. :attr:`agents.radio.Radio.routers` also has those that do not run Sightline."""
 
     @property
     def base_position(self) -> Point:

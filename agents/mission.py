@@ -14,7 +14,18 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
-from agents.briefing import CHARGE_S, MATCHED_M, Briefing, Person, PlanningChoices, Ranging, Rates, RobotTraits, Team
+from agents.briefing import (
+    CHARGE_S,
+    MATCHED_M,
+    Briefing,
+    Person,
+    PlanningChoices,
+    Ranging,
+    Rates,
+    RobotTraits,
+    RouterTraits,
+    Team,
+)
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.plug_ins import DriverChoice, PolicyChoice, SensorChoice
 from agents.scanner_limits import ScannerLimits
@@ -386,6 +397,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     margin. In a mixed fleet, each build has its own."""
     real_time_factor: float = 1.0
     """Seconds of mission time in each second of a live run (:mod:`launcher.run.live.real_time_factor`)."""
+    carriers: dict[str, str] = {}
+    """Router on the roster → the person or robot that carries it at the start. Any other router stays at its start."""
     rules: int = RULES
     """The edition of the rules that its robots were built to keep. A file without this field has the first."""
 
@@ -479,8 +492,18 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def routers(self) -> dict[str, Point]:
-        """Relays that are no robots, and no processes either: name → where it stands."""
-        return {f"router{number}": place for number, place in enumerate(self.radio.routers, 1)}
+        """Name → position of the routers that are placed before the mission, whether or not they run Sightline."""
+        listed = {f"router{number}": place for number, place in enumerate(self.radio.routers, 1)}
+        return listed | {name: one.position for name, one in self.router_traits.items() if one.position is not None}
+
+    @property
+    def router_traits(self) -> dict[str, RouterTraits]:
+        """Name → traits of each router that is a peer, in roster order."""
+        starts = {entry.name: entry.start for entry in self.roster if entry.role == "router"}
+        return {
+            name: RouterTraits(position=None if name in self.carriers else start, carried_by=self.carriers.get(name))
+            for name, start in starts.items()
+        }
 
     @property
     def bodies(self) -> tuple[str, ...]:
@@ -597,6 +620,7 @@ def brief(mission: Mission | Briefing) -> Briefing:
             _traits_of(mission, ""), fixed_margin_m=mission.margin_m, has_driver=has_driver
         ),
         nodes_per_robot=mission.nodes,
+        routers=mission.router_traits,
     )
     radio = Radio(
         model=mission.radio, routers=mission.routers, is_relayed=mission.is_relayed,

@@ -21,7 +21,7 @@ class Radio:
 
     model: RadioModel
     routers: Mapping[str, Point]
-    """Name → position of the relays that are no robots."""
+    """Name → position of the routers that are placed before the mission, whether or not they run Sightline."""
     is_relayed: bool
     """Whether peers pass on each other's messages: a radio is modelled, or they run on several hosts."""
     weighs_links: bool

@@ -53,7 +53,7 @@ def pass_on(
     if not mission.is_relayed:
         return None
     team, names = mission.team, [entry.name for entry in mission.processes]
-    members = Members(team, names, name, mission.base_station.name, mission.person_traits)
+    members = Members(team, names, name, mission.base_station.name, mission.person_traits, mission.router_traits)
     link_keys = Checksums(team, name, incarnation) if seals is None else seals.frame_keys(team)
     close = next((part for part in getattr(role, "parts", ()) if isinstance(part, ClosePeers)), None)
     network = mission.network_kind if mission.meeting else "ad-hoc"

@@ -62,7 +62,7 @@ Signal: TypeAlias = Annotated[float, msgspec.Meta(ge=-130.0, le=0.0)]
 Extent: TypeAlias = Annotated[float, msgspec.Meta(ge=0.0, le=1e7)]
 """A quantity that cannot be negative, such as a distance, an area or a speed."""
 
-RoleName: TypeAlias = Literal["base_station", "robot", "tracked_agent"]
+RoleName: TypeAlias = Literal["base_station", "robot", "tracked_agent", "router"]
 """Role of a peer."""
 
 Mode: TypeAlias = Literal["waiting", "moving", "yielding", "arrived", "holding", "retreating"]

@@ -19,14 +19,24 @@ class Members:
         name: of this peer.
         base: name of the base station.
         persons: names of the persons' peers. These pass nothing on, because a person owes the team nothing.
+        routers: names of the peers that pass messages on, and do not vote.
     """
 
-    def __init__(self, team: str, names: Sequence[str], name: str, base: str, persons: Collection[str] = ()) -> None:
+    def __init__(
+        self,
+        team: str,
+        names: Sequence[str],
+        name: str,
+        base: str,
+        persons: Collection[str] = (),
+        routers: Collection[str] = (),
+    ) -> None:
         self.team, self.names, self.name = team, tuple(names), name
         self.numbers = {one: number for number, one in enumerate(names)}
         self.own = self.numbers[name]
         self.everybody, self.base = self.among(names), self.among((base,))
-        self.voters = self.everybody & ~self.among(persons)
+        self.forwarders = self.everybody & ~self.among(persons)
+        self.voters = self.forwarders & ~self.among(routers)
 
     def among(self, names: Iterable[str]) -> Peers:
         """The set of those of some names that are peers."""

@@ -291,7 +291,7 @@ class Relay:
         routes.take(origin, report)
         is_known = before is not None and (before.costs, before.wants) == (report.costs, report.wants)
         self._flooding.keep(origin, parcel, sender, now_s, is_known=is_known)
-        if self.members.voters >> self.members.own & 1:
+        if self.members.forwarders >> self.members.own & 1:
             self._flooding.owe(origin, ~routes.covered(sender))
             if self.reporting.linked >> origin & 1:  # this peer has relied on it to tell those whom it has lost
                 self._flooding.catch_up(covered & ~routes.covered(origin), now_s - RECENT_S)
@@ -340,7 +340,11 @@ class Relay:
                 return
             if is_own and self._is_news(parcel, address):
                 self.news.append(Received(handling.key, payload, seal))
-        if one.to & ~(1 << members.own) and len(one.trail) < len(names) + DETOUR and members.voters >> members.own & 1:
+        if (
+            one.to & ~(1 << members.own)
+            and len(one.trail) < len(names) + DETOUR
+            and members.forwarders >> members.own & 1
+        ):
             self._dispatch(parcel, one.to, now_s - one.age_s, one.trail + self._own, now_s)
 
     def _is_news(self, parcel: Parcel, address: keys.Address) -> bool:

@@ -54,7 +54,7 @@ class Routes:
         """Neighbour → the peers whose routes begin with it."""
         self.watchers: dict[str, Peers] = {}
         """Kind → the peers whose programs want it."""
-        self._members, self._passes_on = members, members.voters if relays else 0
+        self._members, self._passes_on = members, members.forwarders if relays else 0
         self._apart_s: dict[tuple[int, int], float] = {}
         """Two peers without a link, to both of which a third one has a fair link → since when."""
         self._ad_hoc_s = -math.inf

@@ -254,7 +254,11 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
             ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
     if (building := ground.environment.building) is not None:
         routers = tuple(map(building.step_on, scenario.radio.routers))
-        scenario = structs.replace(scenario, radio=structs.replace(scenario.radio, routers=routers))
+        tables = {
+            name: structs.replace(one, position=one.position and building.step_on(one.position))
+            for name, one in scenario.routers.items()
+        }
+        scenario = structs.replace(scenario, radio=structs.replace(scenario.radio, routers=routers), routers=tables)
         ground.check_inside("base.position", scenario.base.position)
         if fault := misplanned_in_building(scenario):
             raise ScenarioFault(f"{file}: {fault}")

@@ -29,7 +29,7 @@ WALKING_M_S: Final = 1.3
 REAL_SPEED_M_S: Final = 1.5
 """The top speed of a real person, unless a scenario gives another."""
 
-_TAKEN: Final = re.compile(
+RESERVED_NAMES: Final = re.compile(
     r"(base|referee|leader|authority|console|streaming|radio|live_viewer|agent_in_the_way|(launcher|device)(_.*)?"
     r"|(robot|router|bystander)[0-9].*|.*_driver)\Z"
 )
@@ -149,7 +149,7 @@ def misnamed(raw: Mapping[str, Any]) -> str:
                 f"{name[:40]!r} in [agents] cannot name a person; use at most 32 of a-z, 0-9 and _, a letter first, "
                 "and not 'operator'"
             )
-        if _TAKEN.match(name):
+        if RESERVED_NAMES.match(name):
             return f"[agents.{name}] has a name that Sightline gives to others; choose another name"
     return ""
 

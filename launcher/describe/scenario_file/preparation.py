@@ -271,6 +271,11 @@ def make_mission(
         *(RosterEntry(name=name, role="tracked_agent", start=one.start) for name, one in scenario.persons.items()),
         *(RosterEntry(name=f"robot{i}", role="robot", start=start) for i, start in enumerate(starts, 1)),
     ]
+    starts_of = {entry.name: entry.start for entry in roster}
+    carriers = {name: one.carried_by for name, one in scenario.routers.items() if one.carried_by is not None}
+    for name, router in scenario.routers.items():
+        start = router.position or starts_of.get(carriers[name], scenario.base.position)  # robots may have no start yet
+        roster.append(RosterEntry(name=name, role="router", start=start))
     replays = replay if isinstance(replay, Mapping) else {} if replay is None else {AGENT: replay}
     crew = {name: _traits_of(person, replays.get(name)) for name, person in scenario.persons.items()}
     mission = Mission(
@@ -312,6 +317,7 @@ def make_mission(
         radio=radio_model(scenario.radio),
         epoch_unix_s=0.0,
         nodes=scenario.robots.nodes,
+        carriers=carriers,
         drivers=drivers,
         **shared,
     )
@@ -323,7 +329,7 @@ def make_mission(
 def count_relays(scenario: Scenario, environment: Environment) -> int:
     """As many relays as the map can need at the reach of the radios, without routers."""
     mission = make_mission(
-        structs.replace(scenario, radio=structs.replace(scenario.radio, routers=())), (), None, {}, None
+        structs.replace(scenario, radio=structs.replace(scenario.radio, routers=()), routers={}), (), None, {}, None
     )
     return roadmap_for(brief(mission), World(environment, scenario.base.position)).most_relays_needed()
 

@@ -32,6 +32,7 @@ from launcher.describe.scenario_file.planning_table import Planning
 from launcher.describe.scenario_file.radio_table import Radio
 from launcher.describe.scenario_file.ranging_tables import Ranging, SimulatedRanging
 from launcher.describe.scenario_file.robot_tables import OwnTable, Robots
+from launcher.describe.scenario_file.router_tables import RouterTable
 from launcher.describe.scenario_file.scenario import Base, Rates, Scenario
 from launcher.describe.scenario_file.sensor_lines import SensorLine
 from launcher.describe.scenario_file.storey_tables import StoreyTable
@@ -63,6 +64,7 @@ SECTIONS: Final[dict[str, type]] = {
     "`[[agent.says]]`": Remark,
     "`[robots]`": Robots,
     "`[robots.robot2]`": OwnTable,
+    "`[routers.NAME]`": RouterTable,
     "A sensor's line": SensorLine,
     "Options of ROS 2": Ros2Options,
     "Ranges from ROS 2": RangeTable,

@@ -43,6 +43,7 @@ from launcher.describe.scenario_file.robot_tables import (
     misfitting_robot,
     with_profile,
 )
+from launcher.describe.scenario_file.router_tables import RouterTable, find_form_fault, find_router_fault
 from launcher.describe.scenario_file.storey_tables import StoreyTable, with_storeys
 from launcher.describe.scenario_file.toml_file import read_toml
 from launcher.describe.scenario_file.world_table import ThingTable, TrueWorld, misbuilt, mistuned
@@ -141,6 +142,14 @@ class Scenario(_Table, frozen=True, kw_only=True):
     """By robot: ``[robots.robot1]``, ``[robots.robot2]`` …"""
     agents: dict[str, Agent] = {}
     """By name, the persons of a crew: ``[agents.anna]``, ``[agents.ben]`` …; empty with ``[agent]``."""
+    routers: dict[str, RouterTable] = {}
+    """By name, the routers that run Sightline: ``[routers.hall]`` …"""
+
+    @property
+    def placed_routers(self) -> dict[str, Point]:
+        """Scenario key → position of each router that is placed beforehand, whether or not it runs Sightline."""
+        listed = {f"radio.routers[{index}]": position for index, position in enumerate(self.radio.routers)}
+        return listed | {f"routers.{name}.position": one.position for name, one in self.routers.items() if one.position}
 
     @property
     def persons(self) -> dict[str, Agent]:
@@ -241,7 +250,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     @property
     def processes(self) -> tuple[str, ...]:
         """Names of the peers that are processes."""
-        return (*self.radios, *(name for name, one in self.persons.items() if one.simulated or one.device))
+        persons = (name for name, one in self.persons.items() if one.simulated or one.device)
+        return (*self.radios, *persons, *self.routers)
 
     @property
     def announces(self) -> bool:
@@ -368,6 +378,11 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
                 place = f"agents.{name}"
                 agents[name] = msgspec.convert(with_real_speed(table), Agent)
                 raw.setdefault("agent", table)
+        if fault := find_form_fault(raw.get("routers", {})):
+            raise ScenarioFault(f"{path}: {fault}")
+        for name, table in raw.get("routers", {}).items():
+            place = f"routers.{name}"
+            msgspec.convert(table, RouterTable)  # converted with the whole file, a fault would not name its router
         if "agent" in raw:
             raw["agent"] = with_real_speed(raw["agent"])
         if "ranging" in raw:
@@ -438,6 +453,9 @@ def find_contradiction(scenario: Scenario) -> str:
         return fault
     if fault := mislinked(scenario.radio, scenario.planning) or mistuned(scenario.world, scenario.radio):
         return fault
+    carriers = (*scenario.persons, *scenario.radios[1:])
+    if fault := find_router_fault(scenario.routers, carriers, len(scenario.radio.routers)):
+        return fault
     if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
         return fault
     if fault := misbuilt(scenario.world) or _missimulated(scenario):
@@ -449,7 +467,8 @@ def find_contradiction(scenario: Scenario) -> str:
             f"robots.nodes is {nodes} and planning.{key} is '{getattr(planning, key)}', which does not support "
             "nodes; remove one of the two"
         )
-    if robots.number * (1 + nodes) + len(scenario.radio.routers) + len(scenario.persons) - 1 > MOST_MEMBERS:
+    routers = len(scenario.radio.routers) + len(scenario.routers)
+    if robots.number * (1 + nodes) + routers + len(scenario.persons) - 1 > MOST_MEMBERS:
         return (
             f"{robots.number} robots with {nodes} nodes each and the routers are more than {MOST_MEMBERS}; remove some"
         )
@@ -462,6 +481,7 @@ def _beyond_stages(scenario: Scenario) -> str:
     has = {
         "no map": scenario.map is None,
         "a crew in [agents]": scenario.agents,
+        "routers in [routers]": scenario.routers,
         "robots that differ": scenario.is_mixed,
         "robots with drivers": drivers_of(robots, scenario.own),
         "robots.door_margin_m": robots.door_margin_m is not None,
@@ -599,6 +619,8 @@ def _as_for_one(place: str) -> str:
 
 def _table_at(place: str) -> type[msgspec.Struct]:
     """The struct of the table at a place."""
+    if place.startswith("routers."):
+        return RouterTable
     table: type[msgspec.Struct] = Scenario
     for key in filter(None, _as_for_one(place).split(".")):
         kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor, "things": ThingTable}

@@ -109,6 +109,7 @@ def _check_simulator(file: Path, name: str, mission: Mission, truth: GroundTruth
 def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon, building: Building | None) -> str:
     """Say which start or fixed radio a thing covers; empty if none."""
     fixed = {"base.position": mission.base_station.start} | named("radio.routers", tuple(mission.radio.routers))
+    fixed |= {f"routers.{name}.position": one.position for name, one in mission.router_traits.items() if one.position}
     discs = [(name, position, 0.0) for name, position in fixed.items()] if thing.stops_sight else []
     if thing.from_s == 0.0:
         for name, person in mission.person_traits.items():

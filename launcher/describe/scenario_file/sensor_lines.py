@@ -1,4 +1,4 @@
-"""The lines ``sensors.NAME = { ... }`` of the base station, the robots and the persons: read, and checked."""
+"""The lines ``sensors.NAME = { ... }`` of the base station, the robots, the persons and the routers: read, and checked."""
 
 from __future__ import annotations
 
@@ -62,6 +62,8 @@ def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoi
             made = load_sensor(choice)
         except UnfitPlugIn as problem:
             raise ScenarioFault(f"{place} '{choice.driver}' {problem}") from problem
+        if offers(made, "ranges") and peer in scenario.routers:
+            raise ScenarioFault(f"{place} measures ranges, and a router locates nobody; remove that line")
         if offers(made, "ranges") and choice.height_m is None:
             raise ScenarioFault(f"{place} measures distances in space and lacks height_m; {_WANTED['height_m']}")
         for key in () if offers(made, "ranges") else sorted(line.keys() & {"height_m", "offset_m"}):
@@ -115,6 +117,7 @@ def _lines(file: Path, scenario: Scenario) -> Iterator[tuple[str, str, dict[str,
         tables.append((robot, scenario.robots.sensors))
         tables += [(robot, scenario.own[robot].sensors)] if robot in scenario.own else []
     tables += [(name, person.sensors) for name, person in scenario.persons.items()]
+    tables += [(name, router.sensors) for name, router in scenario.routers.items()]
     lines: dict[tuple[str, str], dict[str, Any]] = {}
     for peer, table in tables:
         for name, line in table.items():

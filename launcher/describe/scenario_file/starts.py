@@ -55,7 +55,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
         ground.check_inside("base.position", base, margin_m, "the robots' margin")
     else:
         drawn.check_inside("base.position", base, clear_m, "the radius that a team without a map takes to be free")
-    for place, router in named("radio.routers", scenario.radio.routers).items():
+    for place, router in scenario.placed_routers.items():
         possible.check_inside(place, router, margin_m, "the robots' margin")
     for table, person in scenario.person_tables.items():
         walk = {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)

@@ -11,7 +11,7 @@ from typing import Final
 import shapely
 
 from agents.simulated.scenery import Thing
-from launcher.describe.scenario_file.ground import Ground, is_grid, named
+from launcher.describe.scenario_file.ground import Ground, is_grid
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, find_map
 
 ON_TRUE_FLOOR: Final = "on the true floor (world.map), "
@@ -35,7 +35,7 @@ def read_true_floor(file: Path, scenario: Scenario) -> Ground | None:
     map_file = find_map(scenario.world.map, file.parent, f"{file}: world.map: ")
     tolerance_m = scenario.map_tolerance_m if is_grid(map_file) else None
     truth = Ground.around(file, map_file, "base.position", scenario.base.position, tolerance_m, ON_TRUE_FLOOR)
-    for place, router in named("radio.routers", scenario.radio.routers).items():
+    for place, router in scenario.placed_routers.items():
         truth.check_inside(place, router)
     return truth
 

@@ -52,7 +52,7 @@ class StoreyChains:
         roadmap = roadmap_for(brief(make_mission(scenario, (), None, {}, None)), World(floor, scenario.base.position))
         self._graph = roadmap.graph
         self._sight, graph = roadmap.links.sight, limit_links(roadmap.graph, roadmap.links)
-        if routers := scenario.radio.routers:
+        if routers := [*scenario.placed_routers.values()]:
             graph = link_over_routers(graph, routers, served=None if scenario.announces else self._base)
         # The last member of a chain by radio has to see a person who announces nothing.
         is_ranged = roadmap.links.radio is not None and not scenario.announces

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Final, Literal
+from typing import Final
 
 import numpy as np
 import shapely
@@ -74,7 +74,7 @@ class Trail:
     """The true track of a peer; empty if it never recorded. Or a router, which stands at one position since then."""
 
     peer: str
-    role: RoleName | Literal["router"]
+    role: RoleName
     radius_m: float
     speed_m_s: float
     """Its greatest speed."""
