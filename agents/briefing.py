@@ -119,6 +119,8 @@ class Person:
     """Whether the person announces position and path. Otherwise the team has only ranges."""
     simulated: bool
     """Whether a process answers the built-in ranging radios in the person's place."""
+    is_located: bool = True
+    """False if the person neither announces nor is ranged. The team then knows only which radios hear them."""
     range_bias_m: float = 0.0
     """All ranges to this person are known to read so much too long."""
     priority: int = 0
@@ -236,6 +238,8 @@ class Rates:
 class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """What the team knows of its ranging radios, and how far the peers' clocks can differ."""
 
+    kit: bool = True
+    """Whether the team has ranging radios at all."""
     rate_hz: float = 4.0
     """Rate at which each robot and the base station measure."""
     bound_m: float = 0.2

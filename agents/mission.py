@@ -518,6 +518,11 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return tuple(entry for entry in self.roster if entry.name not in peerless)
 
     @property
+    def is_ranged(self) -> bool:
+        """Whether the team locates any person by ranges."""
+        return self.ranging.kit and not self.announces
+
+    @property
     def is_relayed(self) -> bool:
         """Whether peers pass on each other's messages: a radio is modelled, or they run on several hosts."""
         return self.radio.model != "ideal" or bool(self.meeting)
@@ -660,6 +665,7 @@ def _person_of(mission: Mission, entry: RosterEntry) -> Person:
     return Person(
         name=entry.name,
         is_named=is_named,
+        is_located=mission.ranging.kit,
         start=entry.start,
         tag_height_m=traits.tag_height_m,
         range_bias_m=mission.ranging.bias_m.get(entry.name if is_named else "agent", 0.0),

@@ -147,10 +147,10 @@ class TermOfOffice(ABC):
         return effects
 
     def _find_targets(self, missing: Iterable[str], now_s: float) -> tuple[Target, ...]:
-        """What to plan for; nothing while an operator holds the team, or robots that are missing may yet be heard."""
+        """What to plan for; nothing without robots, while an operator holds them, or missing ones may yet be heard."""
         if now_s < self._complete_by_s and any(self._allegiance.presence(one) is not Presence.GONE for one in missing):
             return ()
-        if HOLD in self._instructions:
+        if HOLD in self._instructions or not self._team.robots:
             return ()
         return self._desk.expect(self._requests.tracker.targets(self._instructions, now_s), now_s)
 

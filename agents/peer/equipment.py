@@ -42,7 +42,7 @@ class Equipment:
         choices = {sensor: one for sensor, one in own.items() if mission.meeting or one.driver not in OF_THE_NETWORK}
         is_simulated = all(person.simulated for person in mission.person_traits.values())
         has_kits = any(one.driver in KITS for lines in mission.sensors.values() for one in lines.values())
-        self.plays_kits = has_kits and is_simulated and not mission.announces and not mission.meeting
+        self.plays_kits = has_kits and is_simulated and mission.is_ranged and not mission.meeting
         """Whether stand-ins give the team its ranges, so that the built-in radio is off."""
         self.played: list[PlayedKit] = []
         """The components that feed this peer's stand-ins."""

@@ -36,7 +36,7 @@ FRESH_S: Final = 1.5
 class PersonSenses:
     """Holds the components with which one voter locates and tracks one person.
 
-    They listen to a person who announces, and range any other.
+    They listen to a person who announces, and range any other. Without a ranging kit they never get a position.
 
     Args:
         briefing: of the mission.
@@ -72,7 +72,7 @@ class PersonSenses:
         self.height: HeightWatch | None = None
         self.lying = LyingWatch(person, team.robots.get(name), self._last_position, tables().world.free.space)
         building = tables().world.free.building
-        if person.announces:
+        if person.announces or not person.is_located:
             self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m)
             self.tracker = AnnouncedTracker(person.name, reports, briefing.planning.redundancy)
             self.in_view, self.parts = AnnouncedInView(lambda: tables().nominal_links, place), [place, self.lying]

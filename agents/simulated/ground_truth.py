@@ -251,7 +251,7 @@ class GroundTruth:
         else:
             walking = self._walker(briefing, name, person, now_s, heeding)
         talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s)] if person.says else []
-        radio: list[Part] = [] if person.announces or has_kit else [self._tag(mission, name)]
+        radio: list[Part] = [] if person.announces or has_kit or not mission.is_ranged else [self._tag(mission, name)]
         radio += self.barometer(mission, name) if person.barometer else []
         team = briefing.team
         others = partial(self._places_of, team, [other for other in (*team.robots, *team.persons) if other != name])

@@ -224,7 +224,7 @@ class RerunRecorder:
         self.know(mission)
         style(self._file, mission)
         self._crew_drawing.style(mission)
-        if not mission.announces:
+        if mission.is_ranged:
             style_estimates(self._file, mission)
         if mission.is_relayed:
             style_hops(self._file)

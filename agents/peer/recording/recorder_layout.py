@@ -158,7 +158,7 @@ class _Views:
                 axis_y=rrb.ScalarAxis(range=(-0.6, 1.1), zoom_lock=True),  # the legend needs room below the curves
             )
         ]
-        if not all(person.announces for person in mission.person_traits.values()):
+        if mission.is_ranged:
             views.append(_curves(origin=f"/{PUBLISHED}/area", name="Believed region, as published [m²]"))
             views.append(_curves(origin=f"/{PUBLISHED}/age", name="Believed age of the last range [s]"))
         if mission.battery_s is not None or mission.drivers:  # a driver may say its charge
@@ -199,7 +199,7 @@ class _Views:
             _lanes("Believed by each peer: its mode", "mode"),
         )
         plan = self._map(f"Map: {self._true.lower()} positions, each peer's believed set and routes", (PUBLISHED,))
-        curves = (*CURVES, *(STAGE_CURVES * (mission.motion == "stages")), *(ESTIMATE_CURVES * (not mission.announces)))
+        curves = (*CURVES, *(STAGE_CURVES * (mission.motion == "stages")), *(ESTIMATE_CURVES * mission.is_ranged))
         views = (
             _curves(origin=f"/{entity}", name=title, plot_legend=rrb.PlotLegend(visible=False))
             for entity, title in curves

@@ -23,7 +23,7 @@ LEAST_RADII: Final = 4.0
 def check_reach(file: Path, mission: Mission) -> None:
     """Raise if links are too short for any chain of these robots."""
     least_m = LEAST_RADII * mission.clear_radius_m
-    if brief(mission).radio.planned_reach_m < least_m:
+    if mission.robots and brief(mission).radio.planned_reach_m < least_m:
         raise ScenarioFault(
             f"{file}: {_describe_reach(mission)}, and these robots need {least_m:.1f} m to move at the ends of a "
             f"link; {_longer(mission)}"
@@ -42,6 +42,8 @@ def check_robots_suffice(
         ValueError: the map cannot be planned on.
     """
     file, count = ground.file, scenario.robot_count
+    if not count:
+        return ()
     most_relays, there_are = count * (1 + scenario.robots.nodes), f"there {'is' if count == 1 else 'are'} {count}"
     is_limited = brief(mission).radio.planned_reach_m < math.inf
     at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")

@@ -68,7 +68,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """For ``"wander"``: the share of goals that lie just around a corner."""
     announces: bool | None = None
     """Whether the person publishes position and route. If not, the team locates the person by radio ranging. Default:
-    ``true`` for a simulated person, else ``false``."""
+    ``true`` for a simulated person, unless ``ranging.kit`` is ``false``."""
     simulated: bool = True
     """With ``false``, the person is real, and drivers or sensors measure the ranges (docs/drivers.md#a-real-person)."""
     device: bool = False
@@ -199,7 +199,8 @@ def _misreal(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:
     if not ranged_by_drivers:
         return (
             f"{table}.simulated is false and no robot has a driver, so nothing measures ranges to the person; add "
-            "robots.driver, or base.driver, or a ranging kit to their sensors"
+            "robots.driver, or base.driver, or a ranging kit to their sensors; without a kit, add kit = false to "
+            "[ranging]"
         )
     return ""
 

@@ -5,6 +5,7 @@ A scenario that cannot work raises one sentence. A risk, such as too few robots 
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -192,7 +193,7 @@ def _kernel_parts_of_scenario(scenario: Scenario) -> list[str]:
     """The parts of :mod:`launcher.kernels` that are known to be needed before the mission is made."""
     return parts_for(
         scenario.planning.placements,
-        announces=scenario.announces,
+        announces=scenario.announces or not scenario.ranging.kit,
         own_policy=True,
         scans=scenario.robots.scanner,
         stages=scenario.planning.motion == "stages",
@@ -203,7 +204,7 @@ def kernel_parts(mission: Mission, floor: Environment | None = None) -> list[str
     """The parts of :mod:`launcher.kernels` that a mission needs."""
     return parts_for(
         mission.placements,
-        announces=mission.announces,
+        announces=not mission.is_ranged,
         own_policy=policy_of(brief(mission).planning).policy == DEFAULT,
         scans=mission.scanner or bool(mission.drivers),
         crew=bool(mission.crew),
@@ -231,8 +232,10 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
         # A person may start in unexplored space, where no plan can lead yet.
         start = person.start if casting.environment.contains([person.start])[0] else mission.base_station.start
         targets.append(Target(name=person.name, announced_path=(start,), chains=mission.redundancy))
-    if not mission.announces:
+    if mission.is_ranged:
         rehearse(casting.sight, list(places.values()), targets[0].announced_path[0])
+    if not mission.robots:
+        return ""
     request = PlanRequest(
         world=roadmap.world,
         links=roadmap.links,
@@ -420,6 +423,7 @@ def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
         return {peer: value for peer, value in every.items() if value != usual}
 
     return RangingModel(
+        kit=told.kit,
         rate_hz=told.rate_hz,
         bound_m=told.bound_m,
         noise_m=_noise_m(told),
@@ -470,7 +474,7 @@ def _check_times(mission: Mission) -> Iterator[str]:
 
 def _check_speeds(scenario: Scenario) -> Iterator[str]:
     """Warn of each person who is much faster than every robot, and is not known to wait for them."""
-    fastest_m_s = max(one.robots.speed_m_s for one in scenario.by_robot.values())
+    fastest_m_s = max((one.robots.speed_m_s for one in scenario.by_robot.values()), default=math.inf)
     for table, person in scenario.person_tables.items():
         if is_outpaced(fastest_m_s, person.speed_m_s) and not (person.heeds or person.stays_with or person.track):
             remedy = f"set {table}.heeds = true" if person.simulated else "tell the person to follow the advice"
@@ -483,7 +487,7 @@ def _check_speeds(scenario: Scenario) -> Iterator[str]:
 def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
     """Warn of each real person who is said to be slower than a walk. Nothing holds a real person to that."""
     for table, person in scenario.person_tables.items():
-        if not person.simulated and person.speed_m_s < WALKING_M_S:
+        if scenario.ranging.kit and not person.simulated and person.speed_m_s < WALKING_M_S:
             yield (
                 f"{table}.speed_m_s is {person.speed_m_s:g}, and people walk at {WALKING_M_S:g} m/s: if this real "
                 "person is faster than stated, the estimate can miss them and the robots' safety distance is too "
@@ -494,7 +498,7 @@ def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
 def _check_real_tags(scenario: Scenario) -> Iterator[str]:
     """Warn if a real person's ranges are taken to err evenly. Those of most radios on a person do not."""
     real = [table for table, person in scenario.person_tables.items() if not person.simulated]
-    if real and scenario.ranging.tag is None:
+    if real and scenario.ranging.kit and scenario.ranging.tag is None:
         yield (
             f"{real[0]}.simulated is false and ranging.tag is missing: ranges through a wall or the person's body read "
             "too long, so the estimate can miss the person and robots can come too near; set tag = "

@@ -119,8 +119,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     keeps from walls (docs/motion.md#narrow-doors). The base station must also stand that far from walls.
     """
 
-    count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)] | None = None
-    """The number of robots, which then start around the base station."""
+    count: Annotated[int, Meta(ge=0, le=MOST_ROBOTS)] | None = None
+    """The number of robots, which then start around the base station. A scenario without ``[robots]`` has none."""
     starts: tuple[Point, ...] = ()
     """A start position for each robot."""
     profile: ProfileName | None = None

@@ -110,7 +110,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     base: Base
     agent: Agent
     """With ``[agents.NAME]``: the first of them."""
-    robots: Robots
+    robots: Robots = Robots(count=0)
     map_tolerance_m: Metres | None = None
     """How far the outline of an occupancy grid may deviate from its walls. A coarser outline makes planning faster.
     Keep it well below the robots' radius. Default: two cells."""
@@ -193,17 +193,17 @@ class Scenario(_Table, frozen=True, kw_only=True):
     @property
     def robot_radius_m(self) -> float:
         """Radius of a robot; in a mixed fleet, the greatest."""
-        return max(one.robots.radius_m for one in self.by_robot.values())
+        return max(one.robots.radius_m for one in self.by_robot.values() or [self])
 
     @property
     def clear_radius_m(self) -> float:
         """Radius that is kept clear about a robot's place; in a mixed fleet, the greatest."""
-        return max(one.robots.radius_m + one.margin_m for one in self.by_robot.values())
+        return max(one.robots.radius_m + one.margin_m for one in self.by_robot.values() or [self])
 
     @property
     def door_radii(self) -> DoorRadii:
         """How near to walls the paths of the team's robots may lead."""
-        robots = self.by_robot.values()
+        robots = self.by_robot.values() or [self]
         return DoorRadii.of(
             (Box.around(one.footprint, one.robots.radius_m), one.margin_m, one.door_margin_m) for one in robots
         )
@@ -278,7 +278,6 @@ _EXAMPLES = {
     "agent": "[agent] with start = [3.0, 3.0]",
     "agent.start": "start = [3.0, 3.0]",
     "agent.says": 'says = [{ at_s = 20, text = "The door is locked." }]',
-    "robots": "[robots] with count = 4",
     "storeys": 'map = "first.json" to each storey',
     "stairs": 'ends = [[12.0, 3.0, "ground"], [12.0, 8.0, "first"]]',
     "lifts": "outline = [[4.0, 1.0], [6.0, 1.0], [6.0, 3.0], [4.0, 3.0]]",
@@ -397,12 +396,20 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
         # A misspelt table, such as [stories.ground], is the cause of what seems to be missing.
         unknown = [key for key in raw if key not in Scenario.__struct_fields__]
         raise ScenarioFault(f"{path}: {_unknown_key(unknown[0], '') if unknown else problem}") from problem
+    scenario = scenario if scenario.ranging.kit else _without_announcements(scenario)
     fault = find_contradiction(scenario)
     if fault:
         raise ScenarioFault(f"{path}: {fault}")
     drivers = drivers_of(scenario.robots, own)
     scenario = scenario.with_discs([name for name, driver in drivers.items() if asks_for_paths(*driver)])
     return scenario if scenario.name else msgspec.structs.replace(scenario, name=_name_of(path))
+
+
+def _without_announcements(scenario: Scenario) -> Scenario:
+    """The same with persons who announce nothing unless their tables say so."""
+    replace = msgspec.structs.replace
+    persons = {name: replace(one, announces=bool(one.announces)) for name, one in scenario.persons.items()}
+    return replace(scenario, agent=next(iter(persons.values())), agents=persons if scenario.agents else {})
 
 
 def _name_storeys(name: object, path: Path) -> list[str]:
@@ -434,9 +441,12 @@ def find_contradiction(scenario: Scenario) -> str:
         )
     if scenario.map is None and (fault := _mapless(scenario)):
         return fault
+    if not scenario.ranging.kit and (fault := _kitless(scenario)):
+        return fault
     has_sensors = any(person.sensors for person in scenario.persons.values()) or robots.sensors or scenario.base.sensors
     has_drivers = bool(scenario.base.driver or drivers_of(robots, scenario.own) or has_sensors)
-    if fault := miscast(scenario.agents, agent, ranged_by_drivers=has_drivers, at_tag=scenario.ranging.at_tag):
+    is_equipped = has_drivers or not scenario.ranging.kit
+    if fault := miscast(scenario.agents, agent, ranged_by_drivers=is_equipped, at_tag=scenario.ranging.at_tag):
         return fault
     if fault := _misled(scenario) or _miscrewed(scenario):
         return fault
@@ -480,6 +490,7 @@ def _beyond_stages(scenario: Scenario) -> str:
     robots, world = scenario.robots, scenario.world
     has = {
         "no map": scenario.map is None,
+        "no robots": robots.count == 0,
         "a crew in [agents]": scenario.agents,
         "routers in [routers]": scenario.routers,
         "robots that differ": scenario.is_mixed,
@@ -514,9 +525,29 @@ def _mismatched(scenario: Scenario) -> str:
     return ""
 
 
+def _kitless(scenario: Scenario) -> str:
+    """What contradicts a team without a ranging kit."""
+    said, ranging = "ranging.kit is false", scenario.ranging
+    usual = Ranging(kit=False, clock_bound_s=ranging.clock_bound_s)
+    if keys := [key for key in Ranging.__struct_fields__ if getattr(ranging, key) != getattr(usual, key)]:
+        return f"{said} and ranging.{keys[-1]} describes a kit; remove one of the two"
+    if scenario.robot_count:
+        return f"{said}, and robots need the person's position to follow and avoid them; remove [robots], or kit"
+    if scenario.radio.links != "radio":
+        return f'{said}, so only signals tell of the person; add model = "path-loss" and links = "radio" to [radio]'
+    for table, person in scenario.person_tables.items():
+        if key := next((key for key in ("announces", "barometer", "leaves_s") if getattr(person, key)), ""):
+            return f"{said}, so the team does not locate anybody, which {table}.{key} is for; remove one of the two"
+        if not (person.simulated or person.device):
+            return f"{said} and {table}.device is false, so the person carries no radio at all; add device = true"
+    return ""
+
+
 def _mapless(scenario: Scenario) -> str:
     """What a team without a plan lacks."""
     robots = scenario.robots
+    if robots.count == 0:
+        return 'map is missing, and the team has no robots to explore; add a floor plan, such as map = "office"'
     if not robots.scanner:
         return 'map is missing; add map = "office", or let the robots explore with scanner = true in [robots]'
     if scenario.world.map is not None:

@@ -50,7 +50,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     has_plan = scenario.map is not None
     drawn = ground if has_plan else truth or ground
     possible = ground.unwalled if explores(scenario, ground) else ground
-    margin_m = max(one.margin_m for one in scenario.by_robot.values())
+    margin_m = max(one.margin_m for one in scenario.by_robot.values() or [scenario])
     if has_plan:
         ground.check_inside("base.position", base, margin_m, "the robots' margin")
     else:
@@ -93,7 +93,7 @@ def _sizes(scenario: Scenario) -> list[tuple[str, float]]:
     sizes = [(_key_of(scenario, name), one.clear_radius_m) for name, one in scenario.by_robot.items()]
     planning = scenario.planning
     tells_apart = (planning.policy, planning.placements, planning.search, planning.topology) == OWN_PLANNING
-    return sizes if tells_apart else [max(sizes, key=lambda size: size[1])] * len(sizes)
+    return sizes if tells_apart or not sizes else [max(sizes, key=lambda size: size[1])] * len(sizes)
 
 
 def _key_of(scenario: Scenario, robot: str) -> str:
@@ -123,6 +123,8 @@ def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool
 def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
     """The first candidates, one for each robot."""
     count, radius = scenario.robots.count or 0, scenario.clear_radius_m
+    if not count:
+        return ()
     places = ((round(x, 6), round(y, 6)) for x, y in _candidates(ground, scenario).tolist())
     starts = tuple(islice(places if scenario.map is not None else _in_the_open(ground, scenario, places), count))
     if len(starts) < count:

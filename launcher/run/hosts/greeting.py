@@ -28,7 +28,7 @@ def describe_guest(mission: Mission, guest: Guest) -> tuple[str, str]:
     bound_s = mission.ranging.clock_bound_s
     if guest.report.version != (own := version("sightline")):
         odd = f"it has version {guest.report.version}, and this host has {own}: install the same version on all hosts"
-    elif not mission.announces and (error_s is None or error_s > bound_s / 2):
+    elif mission.is_ranged and (error_s is None or error_s > bound_s / 2):
         odd = f"make ranging.clock_bound_s, {1e3 * bound_s:g} ms, more than twice that error, or use a faster network"
     address = address_of(mission.entry(guest.report.peers[0].name).endpoint)[0]
     return f"{names} joined from {address}{_over(guest.report.over[::-1])}; {known}{wall}", odd

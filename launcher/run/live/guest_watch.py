@@ -27,7 +27,7 @@ class GuestWatch:
         self._meeting = meeting
         self._bodies = bodies
         self._say = say
-        self._most_s = float("inf") if mission.announces else mission.ranging.clock_bound_s / 2
+        self._most_s = mission.ranging.clock_bound_s / 2 if mission.is_ranged else float("inf")
         self._away: set[str] = set()
         self._late: set[str] = set()
 

@@ -100,7 +100,7 @@ class Invariants:
 
             motions = MotionRules(team.peers, dict.fromkeys(team.peers, mission.margin_m))
             self._rules += (motions, LostRules(mission, team.peers))
-        if not mission.announces:
+        if mission.is_ranged:
             self._rules += (SetRules(mission, team, building),)
         self._looks = [rules.look for rules in self._rules]
         self._found: BrokenRule | None = None

@@ -104,7 +104,7 @@ FAULTS = {
     "seed of 18 digits": (f"seed = {10**17}\n" + GOOD, "seed is out of range", "at most 9007199254740992"),
     "three coordinates": (GOOD.replace("[3, 3]", "[3, 3, 0]"), "agent.start has 3 numbers", "[x, y] in metres"),
     "fraction of a robot": (GOOD.replace("count = 3", "count = 2.5"), "robots.count is a number", "a whole number"),
-    "no robot": (GOOD.replace("count = 3", "count = 0"), "robots.count is out of range", "at least 1"),
+    "negative count": (GOOD.replace("count = 3", "count = -1"), "robots.count is out of range", "at least 0"),
     "too many robots": (GOOD.replace("count = 3", "count = 200"), "robots.count is out of range", "at most 40"),
     "too many starts": (
         GOOD.replace("count = 3", f"starts = {[[0.5 + 0.1 * i, 2.0] for i in range(41)]}"),
