@@ -42,6 +42,7 @@ from agents.steering.node_dropper import NodeDropper
 from agents.steering.steered_robot import SteeredRobot
 from agents.team.allegiance import Allegiance
 from agents.team.base_station import BaseStation
+from agents.team.carried_routers import CarriedRouters
 from agents.team.close_peers import ClosePeers
 from agents.team.data_routes import DataRoutes
 from agents.team.direction import Direction
@@ -131,6 +132,7 @@ class VoterBuilder:
         space = factory.atlas.roadmap.world.free.space
         self.orders = orders = StandingOrders(allegiance, began_s)
         self.reports = reports = LatestReports(allegiance, team.first_person.name, crew=starts, space=space)
+        self.carried = CarriedRouters(team)
         self.team_map = TeamMap(factory.atlas, allegiance, reports, orders.book)
         self.senses = senses = {
             person: PersonSenses(briefing, one, name, self.tables, reports, incarnation, now_s, orders.is_calm)
@@ -173,6 +175,7 @@ class VoterBuilder:
         )
         self.part_map = PartMap(self.team_map, direction)
         self.knowing: list[Part] = [allegiance, orders, reports]
+        self.knowing += [self.carried] if self.carried.carriers else []
         self.knowing += [self.team_map, self.silences, direction] if self.steers else []
         self.knowing += [part for one in senses.values() for part in one.parts]
         self.knowing += [self.attendance, self.meter, self.team_links, routes, self.calls]

@@ -34,6 +34,7 @@ from protocol.messages.contact import (
     OpenCall,
     ProbedPeer,
     ProbeReply,
+    RouterDown,
     SensorAddress,
     SensorAddresses,
 )
@@ -334,6 +335,7 @@ __all__ = [
     "RobotTask",
     "RoleName",
     "Router",
+    "RouterDown",
     "ScannedTile",
     "Seconds",
     "SensorAddress",

@@ -94,6 +94,24 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     is_at_limit: bool = False
     """True if the advice is ``wait`` because the chain cannot be extended any farther. Waiting will then not help, and
     the person may turn back."""
+    put_down: Name | None = None
+    """A router that the person carries, and is asked to put down here. The other fields hold if they do not."""
+
+
+class RouterDown(MessageBody, frozen=True, kw_only=True, tag="router_down"):
+    """The sender has put down a router that it carried. From now on, that router is a relay."""
+
+    traffic = Traffic(
+        Urgency.LEADING, Audience.EVERYBODY, "a person or robot that has carried a router",
+        "for each router that is down: twice a second at first, then every 3 s",
+    )  # fmt: skip
+
+    router: Name
+    """The router's name."""
+    position: Point | None = None
+    """Where the router lies; null: the sender does not know, and the leader estimates it."""
+    age_s: Seconds = 0.0
+    """How long ago the router was put down."""
 
 
 class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):

@@ -312,13 +312,16 @@ class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
         return self.escorts is not None and not self.behind
 
 
-class Router(msgspec.Struct, frozen=True, kw_only=True):
-    """A fixed relay that is not a robot, and publishes no messages of its own."""
+class Router(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """A fixed relay that is not a robot."""
 
     name: Name
     """The router's name."""
     position: Point
     """The router's position."""
+    error_m: Extent = 0.0
+    """For a router that a person has put down, ``position`` is the estimate of where they stood, and this is the
+    distance within which that estimate is probably right. Otherwise it is 0."""
 
 
 class ChainReason(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -487,9 +490,9 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     instructions: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=64)] = ()
     """The operator's orders that are in force. The leader's plan respects them."""
     nodes: Annotated[tuple[Router, ...], msgspec.Meta(max_length=64)] = ()
-    """All routers that robots have dropped, whether or not the chain uses them."""
+    """All routers that robots or persons have put down at a known position, whether or not the chain uses them."""
     drops: Router | None = None
-    """A router that a robot is to drop now, at its current position. The router's name begins with the robot's name."""
+    """A router that the robot which carries it is to drop now. The robot answers with ``router_down``."""
     tasks: Annotated[tuple[RobotTask, ...], msgspec.Meta(max_length=64)] = ()
     """The goal of each robot, which applies at once. An earlier robot in the list has the right of way, and a robot
     without a task stands still. Empty if the scenario sets ``planning.motion`` to ``"stages"``."""
