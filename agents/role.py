@@ -116,7 +116,7 @@ class Drive(msgspec.Struct, frozen=True):
 
 
 class DropNode(msgspec.Struct, frozen=True):
-    """Leave a node of this name where the body is."""
+    """Leave the node or the carried router of this name where the body is."""
 
     name: str
 

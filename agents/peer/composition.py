@@ -41,6 +41,7 @@ from agents.situation.advice.device import Device
 from agents.team.allegiance import Allegiance
 from agents.team.data_routes import DataRoutes
 from agents.team.probes import Probes
+from agents.team.router import router_parts
 from planning.environment import Environment
 from planning.world.start_floor import has_plan
 from planning.world.world import World
@@ -115,10 +116,11 @@ class Casting:
         place_of: Callable[[str], Point | None],
         physics: Physics | None = None,
         has_radio: Callable[[str], bool] = lambda _: True,
+        put_down_at: Callable[[str], Point | None] = lambda _: None,
     ) -> Casting:
         """A casting for one run. The arguments are those of a :class:`~agents.simulated.stage.Stage`."""
         other = copy(self)
-        other.truth = self.truth.on(Stage(now_s, place_of, physics, has_radio))
+        other.truth = self.truth.on(Stage(now_s, place_of, physics, has_radio, put_down_at))
         return other
 
     def equipment(self, name: str, folder: Path) -> Equipment:
@@ -163,6 +165,9 @@ class Casting:
             parts = self._person_parts(briefing, person, incarnation, now_s, has_kit=has_kits)
             parts += [Probes(team, name)] if radio.is_relayed else []
             parts.append(DataRoutes(team, radio, briefing.channels, name))
+        elif name in team.routers:
+            signals = partial(self.truth.signal_strengths, mission, name)
+            parts = router_parts(briefing, name, now_s, partial(self.truth.put_down_at, name), signals)
         else:
             allegiance = Allegiance(
                 mission.voters,

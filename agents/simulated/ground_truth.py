@@ -145,7 +145,7 @@ class GroundTruth:
     def body(self, mission: Mission, name: str, incarnation: int) -> DiscDriver | DifferentialDriver:
         """The built-in body of a peer, at its start."""
         entry = mission.entry(name)
-        if entry.role == "base_station":
+        if entry.role in ("base_station", "router"):
             return DiscDriver(entry.start, 0.0)
         if entry.role == "tracked_agent":
             person = mission.person_traits[name]
@@ -314,8 +314,12 @@ class GroundTruth:
             briefing.team, briefing.ranging, name, self.transponder(mission, "", name), meter, state_of
         )
 
+    def put_down_at(self, router: str) -> Point | None:
+        """Where its carrier has put a router down, metres; None while it is carried."""
+        return self._stage.put_down_at(router)
+
     def signal_strengths(self, mission: Mission, name: str, meter: LinkMeter) -> list[Part]:
-        """The component that gives a voter's meter its signals; none if radios are real, or their signals unused."""
+        """The component that gives a peer's meter its signals; none if radios are real, or their signals unused."""
         if mission.radio.links == "sight" or mission.meeting or not self.scenery.gives_signal:
             return []
         others = [peer.name for peer in mission.processes if peer.name != name]

@@ -21,3 +21,5 @@ class Stage:
     """Somebody else's simulator, which moves the robots and casts all rays."""
     has_radio: Callable[[str], bool] = lambda _: True
     """Says in a live run whether messages pass to and from a peer."""
+    put_down_at: Callable[[str], Point | None] = lambda _: None
+    """Returns where its carrier has put a router down, metres in the map frame; None while it is carried."""

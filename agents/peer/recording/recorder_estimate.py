@@ -32,7 +32,7 @@ def style_estimates(file: RecordingFile, mission: Mission) -> None:
 def _style_estimate(file: RecordingFile, mission: Mission, person: str, colour: int) -> None:
     """``person`` is empty without a crew."""
     base, space = mission.base_station.name, file.space
-    for name in (entry.name for entry in mission.roster if entry.role != "tracked_agent"):
+    for name in (entry.name for entry in mission.roster if entry.role in ("base_station", "robot")):
         first, own = name == base, _path(person, name)
         outline = space.lines(
             colors=colour if first else faded(colour, 0x90), radii=-1.25 if first else -0.5, order=4.0

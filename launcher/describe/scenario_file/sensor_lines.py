@@ -1,4 +1,4 @@
-"""The lines ``sensors.NAME = { ... }`` of the base station, the robots, the persons and the routers: read, and checked."""
+"""The lines ``sensors.NAME = { ... }`` of all members of a team: read, and checked."""
 
 from __future__ import annotations
 
@@ -134,6 +134,8 @@ def _lines(file: Path, scenario: Scenario) -> Iterator[tuple[str, str, dict[str,
 def _place(scenario: Scenario, peer: str, name: str) -> str:
     """Where the scenario has the line of a peer's sensor, or would have it."""
     persons = dict(zip(scenario.persons, scenario.person_tables, strict=True))
+    if peer in scenario.routers:
+        return f"routers.{peer}.sensors.{name}"
     is_own = peer in scenario.own and name in scenario.own[peer].sensors
     table = BASE if peer == BASE else persons.get(peer) or (f"robots.{peer}" if is_own else "robots")
     return f"{table}.sensors.{name}"

@@ -92,8 +92,10 @@ def follow_team(
                     chains.append(tuple((x, y) for x, y in places[row, [members[one] for one in way]].tolist()))
             conditions: dict[str, Condition] = {
                 trail.peer: "down" if not there[row, index] else "linked" if index in joined else "cut off"
-                for index, trail in enumerate(trails)
-                if (there[row, index] or trail.peer in before) and (index not in persons or inside[index][row])
+                for index, trail in enumerate((*trails, *trace.routers))
+                if trail.is_peer
+                and (there[row, index] or trail.peer in before)
+                and (index not in persons or inside[index][row])
             }
             before = conditions
             yield time_s, conditions, chains

@@ -48,20 +48,20 @@ def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person
     now_s = at_s + 0.5 / trace.control_hz  # its middle, at which sight is judged, too
     times_s = np.arange(max(0.0, at_s - SHOWN_S), min(trace.duration_s, at_s + SHOWN_S), 0.5)
     there, places = sample(trace, np.array([now_s, *times_s]))
+    moment_s, members = np.array([now_s]), (*trace.trails, *trace.routers)
+    standing, everywhere = add_routers(trace, there[:1], places[:1], moment_s)
     known: dict[str, Point] = {}
     gone = []
-    for trail, present, place in zip(trace.trails, there[0], places[0], strict=True):
+    for trail, present, place in zip(members, standing[0], everywhere[0], strict=True):
         before = int(np.searchsorted(trail.times_s, now_s, side="right"))
         if present:
             known[trail.peer] = rounded(place)
         elif before and (trail.peer not in others or trace.persons[trail.peer].is_inside(np.array([now_s]))[0]):
             known[trail.peer] = rounded(trail.positions[before - 1])
             gone.append(trail.peer)
-    known |= {router.peer: rounded(router.positions[0]) for router in trace.routers}
     column = [trail.peer for trail in trace.trails].index(person)
     way = places[1:, column][there[1:, column]]
-    moment_s, names = np.array([now_s]), [trail.peer for trail in (*trace.trails, *trace.routers)]
-    standing, everywhere = add_routers(trace, there[:1], places[:1], moment_s)
+    names = [trail.peer for trail in members]
     linked = TrueLinks(trace, environment).over_time(everywhere, standing, moment_s)[0]
     pairs = ((names[one], names[other]) for one, other in np.argwhere(np.triu(linked, 1)).tolist())
     links = tuple(pair for pair in pairs if not set(pair) & set(others))

@@ -442,13 +442,16 @@ def sample(trace: MissionTrace, times_s: Floats) -> tuple[Bools, Floats]:
 
 
 def add_routers(trace: MissionTrace, there: Bools, places: Floats, times_s: Floats) -> tuple[Bools, Floats]:
-    """The results of :func:`sample` with a further column for each router."""
+    """The results of :func:`sample` with a further column for each router, present while it stands and runs."""
     if not trace.routers:
         return there, places
-    routers = np.concatenate([router.positions for router in trace.routers])
-    since_s = np.concatenate([router.times_s for router in trace.routers])
-    everywhere = np.concatenate((places, np.broadcast_to(routers, (len(places), *routers.shape))), axis=1)
-    return np.column_stack((there, times_s[:, None] >= since_s)), everywhere
+    works = (
+        _presence(one, times_s, trace.control_hz) if one.is_peer else times_s >= one.times_s[0] for one in trace.routers
+    )
+    stands = (
+        np.broadcast_to(one.positions[-1] if len(one.times_s) else 0.0, (len(places), 1, 2)) for one in trace.routers
+    )
+    return np.column_stack((there, *works)), np.concatenate((places, *stands), axis=1)
 
 
 def _presence(trail: Trail, times_s: Floats, control_hz: float) -> Bools:

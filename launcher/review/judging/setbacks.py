@@ -127,9 +127,9 @@ def _low_tags(trace: MissionTrace) -> Iterator[Setback]:
 
 
 def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
-    """The base station and the robots that are down, deaf or empty at the end."""
+    """The base station, the robots and the routers that are down, deaf or empty at the end."""
     mishaps = trace.leader_terms.mishaps
-    for trail in (one for one in trace.trails if one.role != "tracked_agent"):
+    for trail in (one for one in (*trace.trails, *trace.routers) if one.is_peer and one.role != "tracked_agent"):
         name, last_s = trail.peer, float(trail.times_s[-1]) if len(trail.times_s) else None
         radio = [(at_s, one.over) for at_s, one in mishaps if one.kind == "radio" and one.who[0] == name]
         charges = [(at_s, one.charge) for at_s, peer, one in trace.charges if peer == name]

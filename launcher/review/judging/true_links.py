@@ -116,7 +116,7 @@ class TrueLinks:
                 linked[both, i, j] = linked[both, j, i] = links.direct(places[both, i], places[both, j])
         worn._testify(linked, places, there, times_s)
         peers = len(self._trace.trails)
-        column = {trail.peer: index for index, trail in enumerate(self._trace.trails)}
+        column = {trail.peer: index for index, trail in enumerate((*self._trace.trails, *self._trace.routers)[:n])}
         for mishap, from_s, until_s in self._cuts():
             during = (from_s <= times_s) & (times_s < until_s)
             for one, other in (pair for pair in mishap.cut if column.keys() >= set(pair)):

@@ -213,7 +213,7 @@ class MovingPicture:
         closers = broken.closed_by if broken is not None and describe_closers(broken) else ()
         for trail in sorted(self._trails, key=lambda one: one.role == "tracked_agent"):
             until = int(np.searchsorted(trail.times_s, moment.time_s, side="right"))
-            condition = "linked" if trail.role == "router" else moment.conditions.get(trail.peer)
+            condition = moment.conditions.get(trail.peer) if trail.is_peer else "linked"
             if not until or condition is None or not sheet.has(trail.positions[until - 1]):
                 continue
             x, y = sheet.point(trail.positions[until - 1])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
@@ -71,7 +71,7 @@ LIVE_VELOCITY_PERIODS: Final = 3.0
 
 @dataclass(frozen=True, eq=False)
 class Trail:
-    """The true track of a peer; empty if it never recorded. Or a router, which stands at one position since then."""
+    """The true track of a peer or a router; empty if it never recorded."""
 
     peer: str
     role: RoleName
@@ -96,6 +96,8 @@ class Trail:
     """(n,) float, counter-clockwise from the x axis; NaN where a record has none."""
     footprint: Footprint = ()
     """Its outline within ``radius_m``; empty for a disc."""
+    is_peer: bool = True
+    """False for a router that does not run Sightline. Its one record says where it stands from then on."""
 
     @property
     def hull(self) -> Hull:
@@ -208,7 +210,7 @@ class MissionTrace:
     hearings: Sequence[tuple[float, str, Hearing]] = ()
     """Over whom each peer hears the others, where peers pass on what they hear."""
     routers: tuple[Trail, ...] = ()
-    """Relays that are no peers."""
+    """The routers, whether or not they are peers. :attr:`trails` has none of them."""
     redundancy: int = 1
     """Number of ways to the person that the team was to keep."""
     true_floor: Environment | None = None
@@ -327,14 +329,9 @@ class MissionTrace:
                 space=space,
             )
             for entry in mission.roster
+            if entry.role != "router"
             for times_s, positions, headings_rad in [_poses(kept.tracks[entry.name])]
         )
-        routers = {name: (0.0, place) for name, place in mission.routers.items()}
-        for time_s, _, record in ordered:
-            if isinstance(record, Decision):
-                routers |= {
-                    node.name: (time_s, node.position) for node in record.deployment.nodes if node.name not in routers
-                }
         if duration_s is None:
             duration_s = kept.ends_s
         return cls(
@@ -391,11 +388,26 @@ class MissionTrace:
             radio=replace(mission.radio, shadowing_db=0.0) if mission.meeting else mission.radio,
             seed=mission.seed,
             is_live=bool(mission.dials),
-            routers=tuple(
-                Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]), space=space)
-                for name, (since_s, place) in routers.items()
-            ),
+            routers=tuple(_router_trails(mission, kept, ordered, space)),
         )
+
+
+def _router_trails(
+    mission: Mission, kept: KeptRecords, ordered: Iterable[tuple[float, str, AnyRecord]], space: Space
+) -> Iterator[Trail]:
+    """The trail of each router that has stood anywhere. A router that is a peer records only while it stands."""
+    peers = mission.router_traits
+    stands = {name: (0.0, place) for name, place in mission.routers.items()}
+    for time_s, _, record in ordered:
+        for node in record.deployment.nodes if isinstance(record, Decision) else ():
+            stands.setdefault(node.name, (time_s, node.position))
+    for name, (since_s, place) in stands.items():
+        if name not in peers:
+            yield Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]), space=space, is_peer=False)
+    for name, traits in peers.items():
+        times_s, positions, _ = _poses(kept.tracks[name])
+        if len(times_s) or traits.position is not None:
+            yield Trail(name, "router", 0.0, 0.0, times_s, positions, space=space)
 
 
 def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:

@@ -69,7 +69,8 @@ class TrueRoles:
 
     def _chain(self, person: str, state: TrueState) -> list[str]:
         """The chain from the base station to a person, as a report finds it; empty if there is none."""
-        base, routers = self._mission.base_station.name, self._mission.routers
+        base, running = self._mission.base_station.name, self._mission.router_traits
+        routers = {name: position for name, position in self._mission.routers.items() if name not in running}
         places = {**state.places, **routers}
         others = self._persons.keys() - {person}  # persons pass nothing on
         others |= {fault.who for fault in state.faults if isinstance(fault, DeadRadio)}

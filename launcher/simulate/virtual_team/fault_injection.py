@@ -112,8 +112,9 @@ class FaultInjection:
             return self._leader() if who == LEADER else who
         if any(peer.incarnation < 0 and not self.keep_away(name) for name, peer in self._peers.items()):
             return None  # the order in which processes start must not decide
-        places = {name: peer.place for name, peer in self._peers.items() if peer.runs}
-        places |= {node: place for peer in self._peers.values() for node, place in peer.nodes.items()}
+        peers = self._peers.values()
+        places = {peer.name: peer.place for peer in peers if peer.runs and (peer.carrier is None or peer.put_down_at)}
+        places |= {node: place for peer in peers for node, place in peer.nodes.items() if node not in self._peers}
         return self._roles.find(who, person, TrueState(self._time.now_s, places, self._active))
 
     def _begin(self, fault: Fault, role: str = "") -> None:

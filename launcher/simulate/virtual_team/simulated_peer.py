@@ -90,7 +90,9 @@ class SimulatedPeer:
         self.incarnation = -1
         """Of the latest process."""
         self.nodes: dict[str, Point] = {}
-        """Those that its body has left behind, and where."""
+        """The nodes and routers that its body has left behind (:class:`~agents.role.DropNode`), and where."""
+        self.carrier: SimulatedPeer | None = None
+        """The peer that has this router at the start; None for any other peer."""
         self.persons: Mapping[str, SimulatedPeer] = {}
         """Whom its built-in radio ranges directly, by name. It asks any other person over the bus."""
         self.has_radio = True
@@ -150,9 +152,16 @@ class SimulatedPeer:
     @property
     def place(self) -> Point:
         """Where its body is now."""
+        if self.carrier is not None:
+            return self.put_down_at or self.carrier.place
         if self._body is None:
             return self._mission.entry(self.name).start
         return self._body.place_at(self._time.now_s)
+
+    @property
+    def put_down_at(self) -> Point | None:
+        """Where its carrier has put this router down; None while it is carried, and for any other peer."""
+        return None if self.carrier is None else self.carrier.nodes.get(self.name)
 
     @property
     def heading_rad(self) -> float:
@@ -202,7 +211,7 @@ class SimulatedPeer:
             record=self._note,
             execute=self._execute,
             persist=self._persist,
-            truth=lambda: body.place,
+            truth=lambda: body.place if self.carrier is None else self.place,
             drop=lambda node: self.nodes.update({node: body.place}),
             hears=lambda: None if self._relaying is None else self._relaying.neighbours,
             read=read_shared,
@@ -323,9 +332,9 @@ class SimulatedPeer:
             self._body.pace = pace
 
     def set_radio(self, *, works: bool) -> None:
-        """Note whether its radio works. Operators stand beside the base station and the persons, but not a robot."""
+        """Note whether its radio works. Operators stand only beside the base station and the persons."""
         self.has_radio = works
-        if self._mission.entry(self.name).role == "robot":
+        if self._mission.entry(self.name).role in ("robot", "router"):
             self._network.set_reach_of_operators(self.name, reaches=works)
 
     def publish(self, key: str, payload: bytes) -> None:

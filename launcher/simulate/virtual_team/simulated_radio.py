@@ -55,7 +55,7 @@ class SimulatedRadio:
     def _look(self) -> None:
         """Set what has changed, and come back. O(n²) for n peers."""
         now_s, places = self._time.now_s, {name: peer.place for name, peer in self._peers.items()}
-        nodes = [place for peer in self._peers.values() for place in peer.nodes.values()]
+        nodes = [at for peer in self._peers.values() for node, at in peer.nodes.items() if node not in self._peers]
         self._coverage = self._floor.cover(self._coverage.among(nodes), now_s).facing(self._facing.note(places))
         starts, ends = ([places[pair[side]] for pair in self._pairs] for side in (0, 1))
         shares = self._coverage.shares(starts, ends).round(2).tolist()  # few small changes, and 1 for hardly any loss

@@ -78,7 +78,12 @@ class SimulatedTeam:
 
         self.physics = physics = casting.truth.physics(mission)
         """Somebody else's simulator, if that is the world."""
-        casting = casting.staged(lambda: time.now_s, lambda name: self.peers[name].place, physics)
+        casting = casting.staged(
+            lambda: time.now_s,
+            lambda name: self.peers[name].place,
+            physics,
+            put_down_at=lambda name: self.peers[name].put_down_at,
+        )
         self.peers: dict[str, SimulatedPeer] = {
             entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, note, watch)
             for entry in mission.processes
@@ -86,6 +91,8 @@ class SimulatedTeam:
         persons = {person.name: self.peers[person.name] for person in mission.persons if person.name in self.peers}
         for peer in self.peers.values():
             peer.persons = persons
+        for router, carrier in mission.carriers.items():
+            self.peers[router].carrier = self.peers.get(carrier)
         self.faults = FaultInjection(
             time,
             self.network,

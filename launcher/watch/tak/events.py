@@ -29,7 +29,7 @@ STALE_S: Final = 5.0
 UNKNOWN: Final = "9999999.0"
 """Stands for a height or an error that is not known."""
 
-TYPES: Final = {"tracked_agent": "a-f-G-U-C", "base_station": "a-f-G-I", "robot": "a-f-G-E-V"}
+TYPES: Final = {"tracked_agent": "a-f-G-U-C", "base_station": "a-f-G-I", "robot": "a-f-G-E-V", "router": "a-f-G-E"}
 """Friendly, on the ground: a unit, an installation, a vehicle."""
 
 _CONTACT: Final = {True: ("IN CONTACT", 0x00A040), False: ("NO CONTACT", 0xE02020), None: ("CONTACT UNKNOWN", 0xE0A000)}

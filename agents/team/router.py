@@ -1,0 +1,77 @@
+"""The mind of a router: it reports its links, shows that it is alive, and records where it stands.
+
+The peer's relay forwards the messages (:mod:`protocol.relaying`), also while the router is carried. So a router needs
+no state to do its job after a reboot. The voters decide whether to count on it. A router has no map, and this module
+must not import compiled kernels or geometry.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import TYPE_CHECKING
+
+from agents.records import Track
+from agents.rhythm import Rhythm
+from agents.role import Effect, Event, Heard, Publish, Record, Woken
+from agents.team.link_meter import LinkMeter
+from protocol.messages import DeploymentOrder, Heartbeat, Point
+
+if TYPE_CHECKING:
+    from agents.briefing import Briefing, Rates
+    from agents.mind import Part
+
+
+class RouterReport:
+    """Publishes a router's heartbeats, and records its track once it stands at a known position.
+
+    Args:
+        name: of the router.
+        rates: of the heartbeats and the track.
+        locate: returns where the router stands, metres; None: the leader's orders have to say so.
+        now_s: the present time.
+    """
+
+    hears = frozenset({"deployment"})
+
+    def __init__(self, name: str, rates: Rates, locate: Callable[[], Point | None], now_s: float) -> None:
+        self._name, self._locate = name, locate
+        self._tracking, self._beating = Rhythm(1.0 / rates.control_hz, now_s), Rhythm(1.0 / rates.heartbeat_hz, now_s)
+        self._ordered: Point | None = None
+        """Where the router has been put down, according to the leader."""
+
+    @property
+    def next_s(self) -> float:
+        """When the next record or heartbeat is due."""
+        return min(self._tracking.next_s, self._beating.next_s)
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note where the leader takes the router to be, and report when that is due."""
+        if isinstance(event, Heard) and isinstance(order := event.envelope.body, DeploymentOrder):
+            self._ordered = next((node.position for node in order.nodes if node.name == self._name), self._ordered)
+        elif isinstance(event, Woken):
+            position = self._locate() or self._ordered
+            if self._tracking.due(now_s) and position is not None:
+                yield Record(Track(role="router", position=position, velocity=(0.0, 0.0), radius_m=0.0, mode="arrived"))
+            if self._beating.due(now_s):  # the peers know of a router by its links, so only programs need this
+                yield Publish(Heartbeat(role="router", mode="waiting" if position is None else "arrived"), repeats=True)
+
+
+def router_parts(
+    briefing: Briefing,
+    name: str,
+    now_s: float,
+    put_down_at: Callable[[], Point | None] = lambda: None,
+    signals: Callable[[LinkMeter], Iterable[Part]] = lambda _: (),
+) -> list[Part]:
+    """The components of a router's mind, in their order.
+
+    Args:
+        briefing: of the mission.
+        name: of the router.
+        now_s: the present time.
+        put_down_at: returns where a simulated carrier has truly put the router down, metres; None: it has not.
+        signals: returns the components that give a meter the signal strengths of a simulated radio.
+    """
+    meter = LinkMeter(briefing.team, briefing.ranging, name, needs_sight=lambda: False)
+    placed = briefing.team.routers[name].position
+    return [*signals(meter), meter, RouterReport(name, briefing.rates, lambda: placed or put_down_at(), now_s)]
