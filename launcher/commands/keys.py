@@ -12,6 +12,7 @@ from rich.table import Table
 from launcher.commands.usage import PlainGroup
 from launcher.describe.scenario_file.scenario import find_scenario, read_scenario
 from launcher.terminal import plainly, print_table, tell
+from protocol.credentials.holders import LAUNCHER, ON_THE_ROSTER, Office
 
 KEYS: Final = "keys"
 
@@ -26,8 +27,8 @@ HolderName = Annotated[
     str,
     typer.Argument(
         metavar="NAME",
-        help="A peer (base, agent, robot1 …, or a person of the scenario in PLACE), a robot's driver (robot1_driver), "
-        "or any other name for an operator.",
+        help="A peer (base, agent, robot1 …, or a person or router of the scenario in PLACE), a robot's driver "
+        "(robot1_driver), or any other name for an operator.",
     ),
 ]
 KeysPlace = Annotated[
@@ -38,15 +39,15 @@ KeysPlace = Annotated[
 @app.command()
 def init(place: KeysPlace = KEYS) -> None:
     """Make a certificate authority, and credentials for the launcher and for all peers of a scenario."""
-    from protocol.credentials.holders import LAUNCHER
     from protocol.credentials.key_folder import KeyFolder
 
     with plainly():
         folder = KeyFolder(_folder(place))
-        names = [*_peers(place), LAUNCHER]
+        offices = _offices(place)
+        names = [*offices, LAUNCHER]
         folder.create()
         for name in names:
-            folder.add(name, is_peer=name != LAUNCHER)
+            folder.add(name, office=offices.get(name))
         tell(f"{folder.path} has a certificate authority, and credentials for {', '.join(names)}.")
         tell("Keep authority.key secret: anybody who has it can make credentials.")
 
@@ -58,9 +59,9 @@ def add(name: HolderName, place: KeysPlace = KEYS) -> None:
 
     with plainly():
         folder = KeyFolder(_folder(place))
-        folder.add(name, is_peer=name in _peers(place))
+        folder.add(name, office=_offices(place).get(name))
         tell(f"{folder.path / name}.key is for {folder.office(name)} {name}, until {as_day(folder.ends_s(name))}.")
-        if folder.office(name) == "peer":
+        if folder.office(name) in ON_THE_ROSTER:
             tell("If this peer runs on another host, run `sightline prepare` again, and copy its folder there.")
 
 
@@ -106,9 +107,8 @@ def _folder(place: str) -> Path:
     return file.parent / (read_scenario(file).network.keys or KEYS)
 
 
-def _peers(place: str) -> list[str]:
-    """Names of the peers of a scenario; none if a folder is given."""
-    if not _is_scenario(place):
-        return []
-    scenario = read_scenario(find_scenario(place))
-    return [*scenario.processes]
+def _offices(place: str) -> dict[str, Office]:
+    """Each peer of a scenario → its office; empty if a folder is given."""
+    from launcher.describe.scenario_file.keys import offices_of
+
+    return offices_of(read_scenario(find_scenario(place))) if _is_scenario(place) else {}

@@ -77,7 +77,7 @@ class FrameKeys:
         known = self._recognise(certificate)
         if (doubt := self._doubt(known)) or known is None:
             return doubt
-        if known.holder != (name, "peer"):
+        if not known.holder.is_member(name):
             return f"{known.holder.name} signed it, but may not speak as {name}"
         before = self._met.get(name)
         if before is not None and (known.made_ns, introduced.made_us) <= (before[0].made_ns, before[1]):

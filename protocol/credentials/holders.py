@@ -9,7 +9,10 @@ from typing import Final, Literal, NamedTuple, TypeAlias
 from protocol import keys
 from protocol.messages import BODY_MESSAGES, body_key
 
-Office: TypeAlias = Literal["peer", "driver", "operator"]
+Office: TypeAlias = Literal["peer", "router", "driver", "operator"]
+
+ON_THE_ROSTER: Final[frozenset[Office]] = frozenset({"peer", "router"})
+"""The offices of the team's own processes, which exchange frames."""
 
 Doubt: TypeAlias = str
 """Why a message is refused; empty: it is authentic."""
@@ -25,11 +28,15 @@ LAUNCHER: Final = "launcher"
 """The operator as which ``sightline run`` and ``sightline goal`` speak."""
 
 _PEER: Final = re.compile(r"base|agent|robot[0-9]{1,3}")
+_ROUTER: Final = re.compile(r"router[0-9]{1,3}")
 _DRIVER: Final = re.compile(r"(base|robot[0-9]{1,3})_driver")
 _SOCKET_SETTINGS: Final = frozenset({"iface", "bind", "dscp", "so_sndbuf", "so_rcvbuf"})
 """Settings behind the ``#`` of an endpoint that leave TLS alone. Others, such as ``enable_mtls``, replace ours."""
 
 _BODY_SAYS: Final = frozenset({"pose", "range", "link", "scan", "battery", "pressure"})
+
+_ROUTER_SAYS: Final = frozenset({"heartbeat", "links", "addresses", "probe_reply", keys.HOP, keys.CARRY})
+"""A router lies unguarded on the floor, so its key is good only for relaying and for reports about itself."""
 
 
 class KeyFault(ValueError):
@@ -51,15 +58,21 @@ class Holder(NamedTuple):
     name: str
     office: Office
 
+    def is_member(self, name: str) -> bool:
+        """Whether the holder is the team's process of this name."""
+        return self.name == name and self.office in ON_THE_ROSTER
+
     def may_say(self, key: str) -> bool:
         """Whether a message under this key may be the holder's: nobody speaks for another."""
+        address = keys.parse(key)
+        if self.office == "router" and (address is None or address.kind not in _ROUTER_SAYS):
+            return False
         if key.startswith("body/"):
             robot = self.name.removesuffix("_driver")
             says = _BODY_SAYS if self.office == "driver" else BODY_MESSAGES.keys() - _BODY_SAYS
             return self.office != "operator" and key in {body_key(robot, kind) for kind in says}
         if (data := keys.parse_data(key)) is not None:
             return self.office != "driver" and data[0] == self.name
-        address = keys.parse(key)
         if address is None or self.office == "driver":
             return False
         return address.speaker == self.name and address.operator is (self.office == "operator")
@@ -76,8 +89,8 @@ class Speaker(NamedTuple):
 def holder_named(name: str) -> Holder:
     """The holder of a name.
 
-    Base station, agent and robots are peers, ``robot1_driver`` is the program that moves the body of robot1,
-    ``base_driver`` the one that ranges for the base station, and any other name is an operator's.
+    Base station, agent and robots are peers, ``router1`` is a router, ``robot1_driver`` is the program that moves the
+    body of robot1, ``base_driver`` the one that ranges for the base station, and any other name is an operator's.
 
     Raises:
         KeyFault: the text cannot be a name.
@@ -89,6 +102,8 @@ def holder_named(name: str) -> Holder:
         )
     if _PEER.fullmatch(name):
         return Holder(name, "peer")
+    if _ROUTER.fullmatch(name):
+        return Holder(name, "router")
     return Holder(name, "driver" if _DRIVER.fullmatch(name) else "operator")
 
 

@@ -11,7 +11,7 @@ from typing import Final
 from protocol import keys
 from protocol.credentials.certificates import AUTHORITY, Certified
 from protocol.credentials.frame_keys import FrameKeys
-from protocol.credentials.holders import Doubt, KeyFault, Speaker
+from protocol.credentials.holders import ON_THE_ROSTER, Doubt, KeyFault, Speaker
 from protocol.credentials.key_folder import REVOKED, KeyFolder
 from protocol.credentials.shared_keys import SharedKeys
 from protocol.credentials.signer import Signer
@@ -43,7 +43,7 @@ class Identity:
         self._folder = KeyFolder(folder.absolute())
         self._clock = clock
         credential, shared_keys = self._folder.credential(name, clock()), None
-        if self._folder.office(name) == "peer":  # others speak and listen little
+        if self._folder.office(name) in ON_THE_ROSTER:  # others speak and listen little
             shared_keys = SharedKeys(name, credential, clock())
         self._signer, self._shared_keys = Signer(credential, shared_keys), shared_keys
         self._verifier = MessageVerifier(self._folder.authority(), voters, shared_keys)

@@ -57,12 +57,13 @@ class KeyFolder:
         self._make()
         self._write(AUTHORITY, make_authority(time.time_ns(), AUTHORITY_DAYS))
 
-    def add(self, name: str, days: float = VALID_DAYS, *, is_peer: bool = False) -> None:
+    def add(self, name: str, days: float = VALID_DAYS, *, office: Office | None = None) -> None:
         """Make a key and a certificate for a name. Those that it had stay valid unless they are revoked.
 
-        A name keeps the office that it has here. ``is_peer`` makes it a peer's, as a person of a crew needs.
+        Without ``office``, a name keeps the office that it has here. Persons and routers can have any name, so only
+        their scenario tells their office.
         """
-        holder = Holder(holder_named(name).name, "peer" if is_peer else self.office(name))
+        holder = Holder(holder_named(name).name, office or self.office(name))
         self._write(name, issue(self._read(AUTHORITY), holder, time.time_ns(), days))
 
     def office(self, name: str) -> Office:

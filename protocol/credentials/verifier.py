@@ -185,7 +185,7 @@ class MessageVerifier:
         """
         if keys.route(key)[0] == "vote":
             return False
-        if known.holder == (brought_by, "peer"):
+        if known.holder.is_member(brought_by):
             return True
         if self._shared_keys is None or not seal.tags:
             return False

@@ -7,10 +7,14 @@ from pathlib import Path
 
 from msgspec import structs
 
-from agents.hardware.loading import BUILT_IN
 from agents.mission import Mission
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
-from protocol.credentials.holders import LAUNCHER, KeyFault, is_exposed, why_unprotected
+from protocol.credentials.holders import LAUNCHER, KeyFault, Office, is_exposed, why_unprotected
+
+
+def offices_of(scenario: Scenario) -> dict[str, Office]:
+    """Each peer of a scenario → the office that its certificate has to name."""
+    return {name: "router" if name in scenario.routers else "peer" for name in scenario.processes}
 
 
 def key_folder(file: Path, scenario: Scenario) -> str:
@@ -33,12 +37,12 @@ def key_folder(file: Path, scenario: Scenario) -> str:
             f"{file}: network.keys: {folder.path} has no credentials yet; `sightline keys init {file}` makes them"
         )
     try:
-        for name in (*scenario.processes, LAUNCHER):
-            if name in scenario.agents and folder.office(name) != "peer":
-                raise KeyFault(
-                    f"{folder.path} has no key for the peer of {name}", f"`sightline keys add {name} {file}` makes it"
-                )
+        for name, office in offices_of(scenario).items():
+            if folder.office(name) != office:  # else `prepare` could put an operator's key on a router
+                whom = f"the router {name}" if office == "router" else f"the peer of {name}"
+                raise KeyFault(f"{folder.path} has no key for {whom}", f"`sightline keys add {name} {file}` makes it")
             folder.credential(name, time.time())
+        folder.credential(LAUNCHER, time.time())
     except KeyFault as fault:
         raise ScenarioFault(f"{file}: network.keys: {fault}") from fault
     return str(folder.path)
@@ -66,6 +70,8 @@ def with_keys(file: Path, scenario: Scenario, mission: Mission) -> Mission:
 
 def _check_protected(file: Path, mission: Mission) -> None:
     """Refuse a zenoh driver whose link the team's keys would not protect. The endpoints of peers are always tcp."""
+    from agents.hardware.loading import BUILT_IN  # it imports numba, for which `sightline keys` should not wait
+
     for peer, choice in mission.drivers.items():
         listen = str(choice.options.get("listen", ""))
         if not listen or choice.driver not in ("zenoh", BUILT_IN["zenoh"]):

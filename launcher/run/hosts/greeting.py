@@ -69,8 +69,8 @@ def _over(relays: Sequence[str]) -> str:
 
 
 def _open_ports(mission: Mission) -> str:
-    first, last = address_of(mission.endpoints[0])[1], address_of(mission.meeting)[1]
-    return f"let TCP and UDP ports {first} to {last} pass all firewalls, in both directions"
+    ports = [address_of(place)[1] for place in (*mission.endpoints, mission.meeting)]
+    return f"let TCP and UDP ports {min(ports)} to {max(ports)} pass all firewalls, in both directions"
 
 
 def _describe_lead(ahead_s: float) -> str:

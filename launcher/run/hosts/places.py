@@ -1,7 +1,8 @@
 """Where each peer of a team listens: at the address of its host, at a port that all know beforehand.
 
 A host is an address. Each peer listens at one port for TCP and UDP, and no two share a port, whatever their hosts:
-then one rule opens all firewalls. The launchers of all hosts listen at the port after those of the peers.
+then one rule opens all firewalls. The launchers of all hosts listen at the port after those of the base station, the
+persons and the robots. The routers' ports follow, so adding a router moves no other port.
 """
 
 from __future__ import annotations
@@ -19,12 +20,15 @@ from launcher.describe.scenario_file.network_table import HOSTS_PORT, Network
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.driver_files import driver_state
 
+_LAUNCHERS: Final = "the launchers"
+"""Stands among the names of the peers for the port at which the launchers meet."""
+
 _ANY_PORT: Final = 9
 """To ask for a route a port is needed; nothing is sent there."""
 
 
 def spread(mission: Mission, network: Network) -> Mission:
-    """The mission of a team on several hosts, with endpoints. The launchers meet at the last port.
+    """The mission of a team on several hosts, with endpoints.
 
     It also says in what state the drivers are, which must have been imported: hosts have copies of them.
 
@@ -33,11 +37,12 @@ def spread(mission: Mission, network: Network) -> Mission:
     """
     here = network.address or own_address(next(iter(network.hosts.values())))
     port = network.base_port or HOSTS_PORT
-    names = [entry.name for entry in mission.processes]
+    routers = [entry.name for entry in mission.processes if entry.role == "router"]
+    names = [*(entry.name for entry in mission.processes if entry.name not in routers), _LAUNCHERS, *routers]
     listens = {name: endpoint(network.hosts.get(name, here), port + place) for place, name in enumerate(names)}
     roster = tuple(structs.replace(entry, endpoint=listens.get(entry.name, "")) for entry in mission.roster)
     mission = mission.with_plug_ins(lambda choice: structs.replace(choice, state=driver_state(Path(choice.folder))))
-    return structs.replace(mission, roster=roster, meeting=endpoint(here, port + len(names)), network_kind=network.kind)
+    return structs.replace(mission, roster=roster, meeting=listens[_LAUNCHERS], network_kind=network.kind)
 
 
 def own_address(other: str) -> str:

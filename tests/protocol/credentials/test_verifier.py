@@ -10,12 +10,12 @@ from hypothesis import strategies as st
 
 from protocol.credentials import verifier as verifiers
 from protocol.credentials.certificates import Credential, issue, make_authority
-from protocol.credentials.holders import holder_named
+from protocol.credentials.holders import Holder, holder_named
 from protocol.credentials.signer import RENEW_S, Signer
 from protocol.credentials.verifier import FRESH_S, MessageVerifier
 from protocol.election.roster import Roster
 from protocol.keys import Address
-from protocol.messages import Envelope, Heartbeat, Term, Vote, encode, kind_of
+from protocol.messages import BODY_MESSAGES, Envelope, Heartbeat, Term, Vote, encode, kind_of
 from protocol.messages.examples import EXAMPLES
 
 NOW_S = 1_800_000_000.0
@@ -207,3 +207,22 @@ def test_the_seal_is_what_the_documentation_says(verifier: MessageVerifier) -> N
     signature = own.key.sign(head + key.encode() + payload)
     attachment = msgspec.msgpack.encode([time_us, own.certificate.public_bytes(Encoding.DER), signature])
     assert verifier.judge(key, payload, attachment, NOW_S) == ""
+
+
+@pytest.mark.parametrize("name", ["stairs", "robot2"])
+def test_a_router_can_neither_steer_nor_vote_whatever_its_name(name: str, verifier: MessageVerifier) -> None:
+    router = Signer(issue(AUTHORITY, Holder(name, "router"), int(1e9 * NOW_S), 10.0))
+    speakers = (name, "robot1", f"operator/{name}", "operator/launcher")
+    tried = {f"office/v1/{speaker}/{kind_of(body)}" for speaker in speakers for body in EXAMPLES}
+    tried |= {f"body/v1/{robot}/{kind}" for robot in (name, "robot1") for kind in BODY_MESSAGES}
+    tried |= {f"office/v1/{name}/vote/robot1", f"office/data/{name}/mayday", f"office/data/{name}/links"}
+    sealed = {key: router.seal(key, PAYLOAD, NOW_S) for key in tried}
+    reports = {f"office/v1/{name}/{kind}" for kind in ("heartbeat", "links", "addresses", "probe_reply")}
+    assert {key for key in tried if not verifier.judge(key, PAYLOAD, sealed[key], NOW_S, brought_by=name)} == reports
+    assert {key for key in tried if verifier.witness(key, PAYLOAD, sealed[key])} == reports, "nor if it is passed on"
+
+    term, leader = Term(epoch=7, leader="robot1", incarnation=2), Signer(credential("robot1"))
+    key, payload, _ = vote(name, term)
+    leader.hear_vote(*vote("base", term))
+    leader.hear_vote(key, payload, router.seal(key, payload, NOW_S))
+    assert verifier.judge(*order(leader), NOW_S) == "its sender was not elected by a majority"

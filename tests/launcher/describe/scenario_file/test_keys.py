@@ -123,3 +123,18 @@ def test_check_does_not_call_sound_what_only_one_command_takes(tmp_path: Path) -
     verdict = " ".join(sightline("check", file).split())
     assert "is for `sightline simulate` only: 2 robots. `sightline run` cannot run it: faults[0].kind" in verdict
     assert "is sound" not in verdict
+
+
+def test_a_router_never_runs_with_the_key_of_an_operator(tmp_path: Path) -> None:
+    file, folder = tmp_path / "trial.toml", tmp_path / "keys"
+    file.write_text(SCENARIO + 'keys = "keys"\n[routers.hall]\nposition = [3, 1]\n')
+    sightline("keys", "init", file)
+    assert "is for router hall" in sightline("keys", "add", "hall", folder), "a renewed key keeps its office"
+    assert "is for router router7" in sightline("keys", "add", "router7", folder)
+
+    file.write_text(file.read_text() + "[routers.stairs]\nposition = [4, 1]\n")
+    assert "is for operator stairs" in sightline("keys", "add", "stairs", folder)
+    with pytest.raises(ScenarioFault, match=f"no key for the router stairs; `sightline keys add stairs {file}` makes"):
+        with_keys(file, read_scenario(file), team())
+    assert "is for router stairs" in sightline("keys", "add", "stairs", file)
+    assert with_keys(file, read_scenario(file), team()).keys == str(folder)
