@@ -12,7 +12,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.leading.planner.tasks import drive_m
+from agents.leading.planner.tasks import drive_m, name_member
 from agents.policies.fleet import KEEPS_UP
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
@@ -35,7 +35,7 @@ FADES_M: Final = 1.0
 
 def send_back(robot: str, goal: Point, lost: str) -> RobotTask:
     """The task of a robot that goes back for the route of some member, which may be itself."""
-    whose = "its own link" if lost == robot else f"the link of {lost}"
+    whose = "its own link" if lost == robot else f"the link of {name_member(lost)}"
     return RobotTask(robot=robot, goal=goal, insists=True, source="return", reason=f"goes back for {whose}")
 
 

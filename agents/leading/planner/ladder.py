@@ -141,11 +141,14 @@ class _Ladder:
         if rung.name == "going_home":
             first = structs.replace(first, source="ladder", reason="seeks the base station")
         tasks, ahead = [first], rung.robot
-        for name in (one for one in self._by_nearness() if one != rung.robot):
+        names = self._by_nearness()
+        for name in (one for one in names if one != rung.robot):
             if name in given and (given[name].escorts or name in self._request.homeward):
                 tasks.append(given[name])
                 continue
             place = self._request.margins.good_places.get(ahead if rung.name == "going_home" else name)
+            if names.index(name) < names.index(rung.robot):  # it has come back into hearing, and is in front already
+                place = None
             tasks.append(RobotTask(robot=name, goal=place or self._robots[name], source="ladder", reason="closes up"))
             ahead = name
         left_m = self._way_m(rung.robot, rung.goal)

@@ -19,6 +19,7 @@ from agents.policies.fleet import KEEPS_UP, Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.tracking.target import Target
+from agents.wording import PERSON
 from protocol.messages import Plan, Point, RobotTask
 
 NEAR_M, FILE_M = 4.0, 2.0
@@ -115,9 +116,14 @@ def close_files(tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
     )
 
 
+def name_member(name: str) -> str:
+    """A member of the team as a task's reason calls them."""
+    return PERSON if name == "agent" else name
+
+
 def _explain(robot: str, plan: Plan) -> str:
     if served := [far for near, far in plan.edges if near == robot]:
-        return f"relays to {served[0]}"
+        return f"relays to {name_member(served[0])}"
     if robot in plan.second:
         return "holds the second chain"
     if plan.why is not None and plan.why.searches:
