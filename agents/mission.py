@@ -542,7 +542,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         voters = (self.base_station.name, *(robot.name for robot in self.robots))
         # Robots that steer themselves cannot retreat far, so two halves that lose contact must not both stand.
         breaks_ties = self.motion == "steering" and self.is_relayed
-        return Roster(voters, tuple(person.name for person in self.persons), breaks_ties)
+        return Roster(voters, tuple(person.name for person in self.persons), breaks_ties, tuple(self.router_traits))
 
     @property
     def base_station(self) -> RosterEntry:

@@ -35,6 +35,7 @@ from agents.sensing.ranging import Ranger
 from agents.situation.advice.advisor import Advisor
 from agents.situation.gap_watch import GapWatch
 from agents.situation.open_calls import OpenCalls
+from agents.situation.router_contact import RouterContact
 from agents.situation.situation_reports import SituationReports
 from agents.steering.driver_seat import WatchedPerson
 from agents.steering.held_ground import HeldGround
@@ -133,6 +134,7 @@ class VoterBuilder:
         self.orders = orders = StandingOrders(allegiance, began_s)
         self.reports = reports = LatestReports(allegiance, team.first_person.name, crew=starts, space=space)
         self.carried = CarriedRouters(team)
+        self.routers = RouterContact(team, name, lambda: self.carried.names) if team.routers else None
         self.team_map = TeamMap(factory.atlas, allegiance, reports, orders.book)
         self.senses = senses = {
             person: PersonSenses(briefing, one, name, self.tables, reports, incarnation, now_s, orders.is_calm)
@@ -176,6 +178,7 @@ class VoterBuilder:
         self.part_map = PartMap(self.team_map, direction)
         self.knowing: list[Part] = [allegiance, orders, reports]
         self.knowing += [self.carried] if self.carried.carriers else []
+        self.knowing += [] if self.routers is None else [self.routers]
         self.knowing += [self.team_map, self.silences, direction] if self.steers else []
         self.knowing += [part for one in senses.values() for part in one.parts]
         self.knowing += [self.attendance, self.meter, self.team_links, routes, self.calls]
@@ -405,7 +408,7 @@ class VoterBuilder:
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
             gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform, self.probes,
             self.calls.alarms, lambda: {person: one.at_limit_s for person, one in advisors.items()},
-            lambda: any(estimate.is_short for estimate in self.estimates.values()),
+            lambda: any(estimate.is_short for estimate in self.estimates.values()), self.routers,
         )  # fmt: skip
         self.margin_watch.holds = situation.holds
         advisors: dict[str, Advisor] = {

@@ -24,6 +24,9 @@ REMEMBERED_S: Final = 10.0
 TOGETHER_S: Final = 3.0
 """The signs of one failure begin within this time, because links, leases and presence each have their own timeout."""
 
+SILENCES: Final = ("robot_silent", "router_silent")
+"""The causes whose alarm also tells of its effects, if it names a peer."""
+
 EFFECTS: Final = {
     "out_of_reach": "the other robots do not reach {}",
     "chain_broken": "the chain to {} is broken",
@@ -31,7 +34,7 @@ EFFECTS: Final = {
     "nobody_leads": "no elected leader is reachable",
     "few_voters": "one more failure would prevent an election",
 }
-"""What a silent robot can cause, in the words of its alarm. That alarm also has the remedy of the first."""
+"""What a silent relay can cause, in the words of its alarm. That alarm also has the remedy of the first."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +50,7 @@ class Concern:
     patience_s: float = 2.0
     """For how long it has to last before it is worth an alarm."""
     follows_from: str | None = None
-    """The silent robot whose alarm tells of this concern too. The book sets it."""
+    """The silent relay whose alarm tells of this concern too. The book sets it."""
 
 
 Subject: TypeAlias = tuple[str, str | None]
@@ -84,7 +87,7 @@ class AlarmBook:
             entry.concern, entry.seen_s = concern, now_s
         present = [self._entries[subject] for subject in dict.fromkeys((one.cause, one.who) for one in concerns)]
         for entry in present:
-            if entry.concern.cause == "robot_silent":
+            if entry.concern.cause in SILENCES and entry.concern.who is not None:
                 _take_over(entry, _effects_of(entry, present), now_s)
         raised, ended = [], []
         for subject, entry in list(self._entries.items()):
@@ -117,7 +120,7 @@ class AlarmBook:
 
 
 def _effects_of(silent: _Entry, present: list[_Entry]) -> list[_Entry]:
-    """The concerns that began or came back with a robot's silence, and the later silence of a person cut off then."""
+    """The concerns that began or came back with a relay's silence, and the later silence of a person cut off then."""
     since = [one for one in present if one.returned_s >= silent.began_s - TOGETHER_S and not one.concern.follows_from]
     together = [
         one
@@ -130,7 +133,7 @@ def _effects_of(silent: _Entry, present: list[_Entry]) -> list[_Entry]:
 
 
 def _take_over(silent: _Entry, effects: list[_Entry], now_s: float) -> None:
-    """Let a silent robot's alarm tell of its effects. It is raised no later than the first of them."""
+    """Let a silent relay's alarm tell of its effects. It is raised no later than the first of them."""
     own = silent.concern
     for one in effects:
         one.concern = replace(one.concern, follows_from=own.who)

@@ -40,8 +40,9 @@ class BelievedLinks:
     Args:
         links: the link model on the present map.
         places: position of the base station, of each robot that is heard, and of each router that works; metres.
-        routers: the names of the routers.
+        routers: the names of the routers that are no peers, and so measure nothing.
         measured: says what has been measured of the link between two members; None: nothing.
+        unplaced: the routers that relay at an unknown position. Only their measured links count.
 
     Complexity: O(n²) lines of sight for n members.
     """
@@ -52,13 +53,15 @@ class BelievedLinks:
         places: Mapping[str, Point],
         routers: Collection[str],
         measured: Callable[[str, str], LinkFinding | None],
+        unplaced: Collection[str] = (),
     ) -> None:
-        self._links, self._places, self._names = links, places, list(places)
+        self._links, self._places, self._names = links, places, [*places, *unplaced]
+        self._measured = measured
         self._routers = [row for row, name in enumerate(places) if name in routers]
-        self._by_map = links.matrix(list(places.values()))
+        self._by_map = np.pad(links.matrix(list(places.values())), (0, len(unplaced)))
         self._costs = UNMEASURED_COST * self._by_map
         """(n, n): 0 where there is no link."""
-        for one, other in combinations(range(len(places)), 2):
+        for one, other in combinations(range(len(self._names)), 2):
             if (found := measured(self._names[one], self._names[other])) is not None:
                 self._costs[one, other] = self._costs[other, one] = self._cost(found, one, self._by_map[other])
 
@@ -76,16 +79,19 @@ class BelievedLinks:
             base: name of the base station.
             person: name of the person.
             position: where the person is likeliest; None: unknown.
-            link_of: says whether the base station or a robot, which is somewhere, has a link to the person.
+            link_of: says whether a peer, which is somewhere, has a link to the person.
             preferred: links that the route keeps unless others are clearly better.
         """
         count = len(self._names)
         by_map = np.zeros(count, dtype=np.bool_)
         if self._routers and position is not None:
-            by_map = self._links.between([position], list(self._places.values()))[0]
+            by_map[: len(self._places)] = self._links.between([position], list(self._places.values()))[0]
         names, costs = [*self._names, person], np.pad(self._costs, (0, 1))
-        for row, (name, place) in enumerate(self._places.items()):
-            found = LinkFinding(bool(by_map[row])) if row in self._routers else link_of(name, place)
+        for row, name in enumerate(self._names):
+            if (place := self._places.get(name)) is None:
+                found = self._measured(name, person) or LinkFinding(None)
+            else:
+                found = LinkFinding(bool(by_map[row])) if row in self._routers else link_of(name, place)
             costs[row, count] = costs[count, row] = self._cost(found, row, by_map)
         rows = [names.index(base)]
         if (separating := separating_nodes(costs > 0.0, rows[0], count)) is None:

@@ -8,7 +8,7 @@ Every voter watches, so that a new leader knows since when the chain is broken.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from itertools import combinations
+from itertools import combinations, filterfalse
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -69,7 +69,7 @@ class ChainWatch:
         self.dead: tuple[NamedEdge, ...] = ()
         """The planned links that are dead."""
         self.silent: tuple[str, ...] = ()
-        """Routers that pass nothing on."""
+        """Routers that do not run Sightline, and pass nothing on."""
         self._since: dict[frozenset[str], tuple[bool | None, float]] = {}
         """Link, or :data:`WHOLE`, → what was last found of it, and since when."""
 
@@ -89,6 +89,7 @@ class ChainWatch:
         now_s: float,
         agent_at: Point | None = None,
         probed: Probed | None = None,
+        unplaced: Sequence[str] = (),
     ) -> bool:
         """Look at all links; whether anything has changed.
 
@@ -99,6 +100,7 @@ class ChainWatch:
             now_s: the present time.
             agent_at: the position that the person announces, if anybody receives it, metres; None: nobody knows.
             probed: what the probes show; None: the team sends none.
+            unplaced: the routers that relay at an unknown position. Only their measured links count.
 
         Complexity: O(k) lines of sight for k planned links that hold, else O(n²) for n members.
         """
@@ -107,7 +109,7 @@ class ChainWatch:
         for ends in edges:
             found[frozenset(ends)] = self._sees(ends, places, sees_agent)
         self._link_watch.routers.look(edges, found, places, now_s, self._agent)
-        self.silent = tuple(sorted(self._link_watch.routers.silent(now_s)))
+        self.silent = tuple(sorted(filterfalse(self._link_watch.is_peer, self._link_watch.routers.silent(now_s))))
         if self.silent:
             found |= {frozenset(ends): False for ends in edges if not set(ends).isdisjoint(self.silent)}
             places = {name: place for name, place in places.items() if name not in self.silent}
@@ -124,7 +126,7 @@ class ChainWatch:
         if is_whole:
             self.holds, self.joined = True, frozenset(end for ends in edges for end in ends if end != self._agent)
         else:
-            self._search(places, known, sees_agent, now_s)
+            self._search(places, unplaced, known, sees_agent, now_s)
         self.lacks_probe = False
         if probed is not None and probed.has_peer and self.joined:
             if self._agent not in probed.peers:
@@ -153,7 +155,7 @@ class ChainWatch:
         places: Mapping[str, Point],
         now_s: float,
     ) -> list[LinkFinding]:
-        """Whether each planned link holds. A router measures nothing, but the members that it joins hear each other."""
+        """Whether each planned link holds. A router that is no peer is judged by the peers that it joins."""
         findings, is_peer = [], self._link_watch.is_peer
         for row, ends in enumerate(edges):
             near = next((one for one, _ in reversed(edges[: row + 1]) if is_peer(one)), ends[0])
@@ -171,16 +173,19 @@ class ChainWatch:
     def _search(
         self,
         places: Mapping[str, Point],
+        unplaced: Sequence[str],
         known: Mapping[str, Point],
         sees_agent: Callable[[str, Point], bool | None],
         now_s: float,
     ) -> None:
         """Look for any chain, while the planned one is not whole."""
-        self.joined, surely = self._join(places, now_s)
+        self.joined, surely = self._join(places, unplaced, now_s)
         ends: dict[str, LinkFinding] = {}
         for name in sorted(self.joined):
             found = self._measured(name, self._agent, now_s)
-            if found is None or found.rests_on == "heard":  # the planner learns of dead links here
+            if name not in places:
+                found = found or LinkFinding(None)
+            elif found is None or found.rests_on == "heard":  # the planner learns of dead links here
                 seen = sees_agent(name, places[name]) and not self._is_dead((name, self._agent), known, now_s)
                 found = found or LinkFinding(seen)
             ends[name] = found
@@ -209,12 +214,15 @@ class ChainWatch:
         known = one in places and other in places
         return known and self._link_watch.note(ends, (places[one], places[other]), now_s)
 
-    def _join(self, places: Mapping[str, Point], now_s: float) -> tuple[frozenset[str], frozenset[str]]:
+    def _join(
+        self, places: Mapping[str, Point], unplaced: Sequence[str], now_s: float
+    ) -> tuple[frozenset[str], frozenset[str]]:
         """The members that links join to the base station, and those of them that measured links alone do."""
         if self._base not in places:
             return frozenset(), frozenset()
         names = [self._base, *(name for name in places if name != self._base)]
-        linked = self._link_model().matrix([places[name] for name in names])
+        linked = np.pad(self._link_model().matrix([places[name] for name in names]), (0, len(unplaced)))
+        names += unplaced
         measured, is_heard = np.eye(len(names), dtype=np.bool_), False
         for one, other in combinations(range(len(names)), 2):
             ends = names[one], names[other]

@@ -100,7 +100,7 @@ def chain_concerns(
         remedy = "check that the base station is on and within network range; the robots continue without it"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
     elif chain.holds is False and last is not None:
-        near = min(chain.joined, key=lambda name: _nearness(places[name], last.center, rooms))
+        near = min(chain.joined & places.keys(), key=lambda name: _nearness(places[name], last.center, rooms))
         where = describe_position(places[near], rooms)
         remedy = f"ask {agent} to wait, or to go towards {near} {where}, which is in contact"
         broken = Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s)

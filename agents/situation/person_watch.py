@@ -51,7 +51,7 @@ class PersonWatch:
         team_links: TeamLinks | None,
         probes: Probes | None = None,
     ) -> None:
-        self._probes, self._peers = probes, team.peers
+        self._probes, self._peers, self._routers = probes, team.peers, team.routers
         self.name, self._in_view, self._team_links = person.name, in_view, team_links
         self._base, self._voters = team.base, team.voters.voters
         self._rooms = links().sight.rooms
@@ -67,20 +67,31 @@ class PersonWatch:
         """When that was."""
         self._route: tuple[str, ...] = ()
 
-    def look(self, order: DeploymentOrder | None, places: Mapping[str, Point], at: Point | None, now_s: float) -> bool:
+    def look(
+        self,
+        order: DeploymentOrder | None,
+        places: Mapping[str, Point],
+        at: Point | None,
+        now_s: float,
+        unplaced: Sequence[str] = (),
+    ) -> bool:
         """Look at the chain to the person, as :meth:`ChainWatch.look` does; whether anything has changed."""
         if order is not self._order:
             self._order, self._own = order, None if order is None else order.for_person(self.name)
         edges = () if self._own is None else self._own.edges
         probed = None
         if self._probes is not None:
-            peers = [peer for peer in self._peers if self._probes.came_back(peer, now_s)]
+            # A router answers no probe. It counts while it is reached.
+            peers = [peer for peer in self._peers if peer in self._routers or self._probes.came_back(peer, now_s)]
             probed = Probed(
                 peers, self.name in self._peers, self._team_links is not None and self._team_links.is_routed
             )
-        return self.chain.look(
-            edges, places, lambda name, place: self._in_view.seen_from(name, place, now_s), now_s, at, probed
-        )
+
+        def sees(name: str, place: Point) -> bool | None:
+            found = self._measured(name, self.name, now_s) if name in self._routers else None  # a router ranges nobody
+            return True if found is not None and found.holds else self._in_view.seen_from(name, place, now_s)
+
+        return self.chain.look(edges, places, sees, now_s, at, probed, unplaced)
 
     def locate(self, now_s: float) -> AgentRegion | None:
         """Where the person may be now. That is dear; it also notes where they were last."""

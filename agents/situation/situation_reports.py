@@ -34,6 +34,7 @@ from agents.situation.crew_contact import indispensable_to_any, outside, sum_up
 from agents.situation.gap_watch import GapWatch
 from agents.situation.map_report import describe_map
 from agents.situation.person_watch import PersonWatch
+from agents.situation.router_contact import RouterContact
 from agents.situation.standstill import Standstill
 from agents.team.allegiance import Allegiance
 from agents.team.latest_reports import LatestReports
@@ -132,6 +133,7 @@ class SituationReports:
         maydays: returns the alarms of the open calls for help at a time.
         at_limit_s: returns when this peer last told each person that they are at the team's limit.
         is_short: says whether this peer is short of processor time.
+        routers: knows which routers this peer reaches; None: no router runs Sightline.
     """
 
     hears = frozenset[str]()
@@ -158,7 +160,9 @@ class SituationReports:
         maydays: Callable[[float], Sequence[Alarm]] = lambda _: (),
         at_limit_s: Callable[[], Mapping[str, float]] = dict,
         is_short: Callable[[], bool] = lambda: False,
+        routers: RouterContact | None = None,
     ) -> None:
+        self._routers = routers
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
         self._environment = tables().nominal_links.sight
         """The plan, which has the rooms. Revisions of the map have none."""
@@ -217,12 +221,13 @@ class SituationReports:
         before, self._inside = self._inside, [one for one in self._watches.values() if self._is_inside(one.name, now_s)]
         self._looked_s, changed = now_s, before != self._inside
         latest, places = self._orders.latest, self._places()
-        everywhere = {**self._radio.known_routers(latest), **places}
+        routers, unplaced = self._relaying_routers()
+        everywhere = {**routers, **places}
         for watch in self._inside:
             if is_blind or watch not in before:
                 watch.chain.forget()
             intent = self._reports.intent(watch.name)
-            changed |= watch.look(latest, everywhere, None if intent is None else intent.position, now_s)
+            changed |= watch.look(latest, everywhere, None if intent is None else intent.position, now_s, unplaced)
         due = self._speaking.due(now_s)
         if not due and not changed and now_s < self._alarm_s:
             return effects
@@ -265,6 +270,13 @@ class SituationReports:
         places = {base: self._team.base_position} if there else {}
         return places | {robot: state.position for robot, state in self._states().items()}
 
+    def _relaying_routers(self) -> tuple[dict[str, Point], list[str]]:
+        """The routers that are neither carried nor out of reach: those with a known position, and the others."""
+        known = self._radio.known_routers(self._orders.latest)
+        relays = [] if self._routers is None else self._routers.relays
+        placed = {name: at for name, at in known.items() if name in relays or name not in self._team.routers}
+        return placed, [name for name in relays if name not in known]
+
     def _states(self) -> dict[str, State]:
         """The latest report of each robot that is heard."""
         states = {}
@@ -280,11 +292,12 @@ class SituationReports:
         in_contact, team_links = [watch for watch in self._inside if watch.chain.holds], self._team_links
         if not in_contact or self._base not in places:
             return {}
-        known, silent = self._radio.known_routers(self._orders.latest), self._link_watch.routers.silent(now_s)
+        known, unplaced = self._relaying_routers()
+        silent = self._link_watch.routers.silent(now_s).difference(self._team.routers)
         routers = {name: position for name, position in known.items() if name not in silent}
         believed = BelievedLinks(
-            self._inform(self._tables().nominal_links), {**routers, **places}, routers,
-            lambda one, other: None if team_links is None else team_links.between(one, other, now_s),
+            self._inform(self._tables().nominal_links), {**routers, **places}, routers.keys() - self._team.routers,
+            lambda one, other: None if team_links is None else team_links.between(one, other, now_s), unplaced,
         )  # fmt: skip
         return {watch.name: watch.connect(believed, now_s) for watch in in_contact}
 
@@ -362,6 +375,7 @@ class SituationReports:
             *blocked_concerns(self._states(), self._environment.rooms),
             *floor_concerns(self._leading.left_out, self._environment.rooms),
             *robot_concerns(stood, silent, lost, stuck, self._environment.rooms, gap),
+            *(() if self._routers is None else self._routers.concerns(everywhere, self._environment.rooms)),
             *split_concerns(name, cut_off, drives_in_parts=in_parts),
             *voter_concerns(
                 self._rates, self._team.voters, {self._base, *self._robots} - silent, led=led or not speaks,

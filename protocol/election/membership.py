@@ -87,6 +87,7 @@ class Membership:
     """
 
     def __init__(self, roster: Roster, name: str, heartbeat_s: float) -> None:
+        self._routers = roster.routers
         self.strangers = 0
         """Events of peers that are not on the roster."""
         self._roster = roster
@@ -192,6 +193,8 @@ class Membership:
         return [Changed(peer, before, presence, reason)] if presence is not before else []
 
     def _meet_stranger(self, peer: str) -> list[MembershipEffect]:
+        if peer in self._routers:
+            return []
         self.strangers += 1
         if self.strangers > 1:
             return []

@@ -32,6 +32,8 @@ class Roster:
     breaks_ties: bool = False
     """Whether of two equal halves the one without the first voter counts as a majority. Any two such halves share a
     voter, and so does each with every true majority."""
+    routers: tuple[str, ...] = ()
+    """Peers that only pass messages on. Election and membership ignore them."""
 
     def __post_init__(self) -> None:
         for name, count in Counter(self.names).items():
@@ -50,7 +52,7 @@ class Roster:
 
     @property
     def names(self) -> tuple[str, ...]:
-        """All peers, voters first."""
+        """All peers but the routers, voters first."""
         return self.voters + self.others
 
     @property

@@ -27,7 +27,7 @@ class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):
     """The quality of the sender's links to other peers, as far as the sender can measure it."""
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.VOTERS, "base station, robots",
+        Urgency.DRIVING, Audience.VOTERS, "base station, robots, routers",
         "with every change and every 1.5 s, if it measures any link", others_s=1.0, is_periodic=True, stands=True,
     )  # fmt: skip
 

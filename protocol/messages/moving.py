@@ -41,7 +41,7 @@ class Heartbeat(MessageBody, frozen=True, kw_only=True, tag="heartbeat"):
     )  # fmt: skip
 
     role: RoleName
-    """Whether the sender is the base station, a robot or a person."""
+    """Whether the sender is the base station, a robot, a person or a router."""
     mode: Mode
     """What the sender is doing."""
 

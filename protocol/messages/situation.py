@@ -241,7 +241,7 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``at_limit`` or ``mayday``. Later versions
     may add more."""
     who: Name | None = None
-    """The robot, person or base station that has the problem; null if the problem concerns the whole team."""
+    """The robot, router, person or base station that has the problem; null if the problem concerns the whole team."""
     text: Text
     """What is wrong. Numbers in it may change while the alarm lasts."""
     remedy: Text
@@ -252,8 +252,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     """True if the problem is absent at present, so that ``text`` is about the past. The alarm stays active for 2 s
     more, because the problem may come back."""
     follows_from: Name | None = None
-    """The robot that fell silent when this problem began, if one did. Its alarm ``robot_silent`` then tells of this
-    problem too, so show your user only that one."""
+    """The robot or router that fell silent when this problem began, if one did. Its alarm ``robot_silent`` or
+    ``router_silent`` then tells of this problem too, so show your user only that one."""
 
 
 class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):

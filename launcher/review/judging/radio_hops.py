@@ -8,7 +8,7 @@ import numpy as np
 
 from agents.peer.recording.recorder import RerunRecorder
 from agents.peer.recording.recorder_radio import Hops
-from launcher.review.judging.report import sample
+from launcher.review.judging.report import add_routers, sample
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import Point
 
@@ -21,8 +21,8 @@ def find_hops(trace: MissionTrace) -> Iterator[tuple[float, Hops]]:
     if not trace.hearings:
         return
     times_s = np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz)
-    there, places = sample(trace, times_s)
-    names = [trail.peer for trail in trace.trails]
+    there, places = add_routers(trace, *sample(trace, times_s), times_s)
+    names = [trail.peer for trail in (*trace.trails, *trace.routers)]
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     heard: dict[str, dict[str, str]] = {}
     """Who hears → whom → over which neighbour."""

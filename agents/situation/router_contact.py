@@ -1,0 +1,73 @@
+"""Which of the routers that run Sightline this peer reaches, and which of the others are worth an alarm.
+
+A router that dies also cuts off the routers behind it. So a silent router is blamed only if one of its last neighbours
+is still reached, and should therefore hear it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+
+from agents.briefing import Team
+from agents.role import Effect, Event, Heard
+from agents.situation.alarm_book import Concern
+from agents.wording import describe_place
+from planning.environment.named_rooms import Room
+from protocol.buses.bus import PeerAppeared, PeerVanished
+from protocol.messages import LinkReport, Point
+
+
+class RouterContact:
+    """Follows which routers one voter reaches.
+
+    Args:
+        team: has the routers.
+        name: of this voter.
+        carried: returns the routers that are still carried.
+    """
+
+    hears = frozenset({"links"})
+    next_s = math.inf
+
+    def __init__(self, team: Team, name: str, carried: Callable[[], Collection[str]]) -> None:
+        self._team, self._carried, self._reached = team, carried, {name}
+        self._neighbours: dict[str, set[str]] = {}
+        """Router that has ever been reached → the peers to which it has last reported a link."""
+
+    @property
+    def relays(self) -> list[str]:
+        """The routers that are reached and no longer carried, in roster order."""
+        return [name for name in self._team.routers if name in self._reached and name not in self._carried()]
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - the bus says who is gone
+        """Note who comes and goes, and the neighbours of each router."""
+        if isinstance(event, Heard):
+            sender, body = event.envelope.sender, event.envelope.body
+            if isinstance(body, LinkReport) and sender in self._team.routers:
+                self._neighbours[sender] = {link.to for link in body.links if link.delivery}
+        elif isinstance(event, PeerAppeared):
+            self._reached.add(event.peer)
+            if event.peer in self._team.routers:
+                self._neighbours.setdefault(event.peer, set())
+        elif isinstance(event, PeerVanished):
+            self._reached.discard(event.peer)
+        return ()
+
+    def concerns(self, positions: Mapping[str, Point], rooms: Sequence[Room] = ()) -> list[Concern]:
+        """One concern for each router that should be heard and is not, given the known positions in metres."""
+        concerns = []
+        for name in filter(self._is_missed, self._team.routers):
+            text = f"lost contact with {name}" if name in self._neighbours else f"no contact with {name} yet"
+            if name in positions:
+                text += f"; position of this router: {describe_place(positions[name], rooms)}"
+            concerns.append(Concern("router_silent", text, "check that the router has power and is in range", name))
+        return concerns
+
+    def _is_missed(self, router: str) -> bool:
+        if router in self._reached:
+            return False
+        if router in self._carried():
+            return self._team.routers[router].carried_by in self._reached
+        relays = self._neighbours.get(router, set()).difference(self._team.persons, self._carried())
+        return not relays or not relays.isdisjoint(self._reached)
