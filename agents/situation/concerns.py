@@ -13,6 +13,7 @@ from agents.mapping.areas import shape_of
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
+from agents.situation.nearest_radio import describe_nearest
 from agents.situation.situation_words import describe_region, describe_time
 from agents.wording import (
     building_of,
@@ -27,7 +28,7 @@ from agents.wording import (
 )
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
-from protocol.messages import DeploymentOrder, Gap, Instruction, MapArea, Plan, Point, State
+from protocol.messages import DeploymentOrder, Gap, Instruction, MapArea, NearestRadio, Plan, Point, State
 from protocol.relaying.reception import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
@@ -130,6 +131,18 @@ def chain_concerns(
     return concerns
 
 
+def unlocated_concerns(chain: ChainWatch, agent: str, nearest: NearestRadio | None, text: str) -> list[Concern]:
+    """As :func:`chain_concerns` for a team without a ranging kit, given the radio that last heard the person best."""
+    if chain.holds is not False:
+        return []
+    if nearest is None:
+        remedy = "check that their computer is on, has joined the mission, and is within network range"
+        return [Concern("agent_unheard", f"no signal from {agent}", remedy, patience_s=UNHEARD_S)]
+    text = f"the chain is {text}; {agent} was last heard by {describe_nearest(nearest)}"
+    remedy = f"their device tells {agent} to go back; if contact does not return, reach them by other means"
+    return [Concern("chain_broken", text, remedy, patience_s=UNPROVEN_S - HOLDS_S)]
+
+
 def _nearness(place: Point, person: Point, rooms: Sequence[Room]) -> tuple[float, float]:
     """Sorts places by how near they are to a person: by the height between their storeys, and then by distance."""
     if (building := building_of(rooms)) is None:
@@ -138,12 +151,15 @@ def _nearness(place: Point, person: Point, rooms: Sequence[Room]) -> tuple[float
     return abs(one_m - other_m), building.distance_m(place, person)
 
 
-def limit_concerns(agent: str, ago_s: float, instructions: Sequence[Instruction]) -> list[Concern]:
+def limit_concerns(
+    agent: str, ago_s: float, instructions: Sequence[Instruction], *, has_robots: bool = True
+) -> list[Concern]:
     """Whether a person has come to the team's limit, given how long ago their advice last said so."""
     if ago_s > AT_LIMIT_S:
         return []
     text = f"{agent} has come to the limit of the team's reach, and was advised to wait or turn back"
-    concern = Concern("at_limit", text, f"send more robots if {agent} has to go farther", patience_s=0.0)
+    remedy = f"{'send more robots' if has_robots else 'add a router'} if {agent} has to go farther"
+    concern = Concern("at_limit", text, remedy, patience_s=0.0)
     return [_under_orders(concern, [one for one in instructions if one.agent in (None, agent)])]
 
 

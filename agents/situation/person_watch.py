@@ -3,26 +3,35 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 from typing import Final
+
+from msgspec import structs
 
 from agents.briefing import Person, Team
 from agents.situation.agent_in_view import AgentInView, AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.believed_links import BelievedLinks, Connection
 from agents.situation.chain_watch import ChainWatch, Probed
-from agents.situation.concerns import chain_concerns, limit_concerns, priority_concerns, way_concerns
+from agents.situation.concerns import (
+    chain_concerns,
+    limit_concerns,
+    priority_concerns,
+    unlocated_concerns,
+    way_concerns,
+)
 from agents.situation.estimate_report import report_region, shortened
+from agents.situation.nearest_radio import choose_nearest
 from agents.situation.situation_words import describe_chain
-from agents.situation.whereabouts import reach_m
+from agents.situation.whereabouts import reach_m, tell_where
 from agents.team.link_watch import LinkWatch
 from agents.team.probes import Probes
 from agents.team.team_links import LinkFinding, TeamLinks
 from agents.wording import PERSON
 from planning.links.link_model import LinkModel
-from protocol.messages import DeploymentOrder, EstimateReport, Gap, Instruction, PersonContact, Point
+from protocol.messages import DeploymentOrder, EstimateReport, Gap, Instruction, NearestRadio, PersonContact, Point
 
 OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach", "at_limit"})
 """Causes of which each person of a crew can have an alarm."""
@@ -66,6 +75,8 @@ class PersonWatch:
         self._heard_s = -math.inf
         """When that was."""
         self._route: tuple[str, ...] = ()
+        self._has_robots, self._is_located = bool(team.robots), person.is_located
+        self._nearest: NearestRadio | None = None
 
     def look(
         self,
@@ -92,6 +103,17 @@ class PersonWatch:
             return True if found is not None and found.holds else self._in_view.seen_from(name, place, now_s)
 
         return self.chain.look(edges, places, sees, now_s, at, probed, unplaced)
+
+    def listen(self, radios: Collection[str], places: Mapping[str, Point], now_s: float) -> None:
+        """Note which of some fixed radios hears the person best, unless the team locates them."""
+        if self._is_located or self._team_links is None:
+            return
+        reported = self._team_links.reported(now_s) if self.chain.holds else ()
+        links = {peer: link for peer, link in reported if link.to == self.name and peer in radios}
+        if nearest := choose_nearest(links, places, self._rooms, self._nearest):
+            self._nearest, self._heard_s = nearest, now_s
+        elif self._nearest is not None:
+            self._nearest = structs.replace(self._nearest, age_s=round(max(now_s - self._heard_s, 0.0), 1))
 
     def locate(self, now_s: float) -> AgentRegion | None:
         """Where the person may be now. That is dear; it also notes where they were last."""
@@ -140,6 +162,8 @@ class PersonWatch:
 
     def report_estimate(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
         """The message of a region that :meth:`locate` has returned."""
+        if nearest := self._nearest:
+            return EstimateReport(epoch=epoch, agent=self.name, nearest=nearest, text=tell_where(None, nearest))
         if region is None:
             return EstimateReport(epoch=epoch, agent=self.name)
         return report_region(region, self._rooms, epoch, self.name)
@@ -163,10 +187,13 @@ class PersonWatch:
         scarce = [] if order is None or own_gap else priority_concerns(order, self.name)
         is_planned = order is not None and not scarce and (not order.branches or order.branch(self.name) is not None)
         plan = self._own if is_planned and not own_gap else None  # the robots that close a gap follow no deployment
-        found = chain_concerns(self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap)
+        if self._is_located:
+            found = chain_concerns(self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap)
+        else:
+            found = unlocated_concerns(self.chain, self._called, self._nearest, text)
         found += [*scarce, *self._in_view.concerns(now_s)]
         if not scarce:
-            found += limit_concerns(self._called, now_s - at_limit_s, instructions)
+            found += limit_concerns(self._called, now_s - at_limit_s, instructions, has_robots=self._has_robots)
         if self._called != PERSON:
             found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
         return [*found, *way_concerns(standing, order, self._called, last, rooms, instructions)]

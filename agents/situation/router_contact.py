@@ -15,7 +15,7 @@ from agents.situation.alarm_book import Concern
 from agents.wording import describe_place
 from planning.environment.named_rooms import Room
 from protocol.buses.bus import PeerAppeared, PeerVanished
-from protocol.messages import LinkReport, Point
+from protocol.messages import LinkReport, Point, RouterStatus
 
 
 class RouterContact:
@@ -53,6 +53,16 @@ class RouterContact:
         elif isinstance(event, PeerVanished):
             self._reached.discard(event.peer)
         return ()
+
+    def report(self, positions: Mapping[str, Point]) -> tuple[RouterStatus, ...]:
+        """The state of each router, given the known positions in metres."""
+        return tuple(
+            RouterStatus(
+                name=name, state="carried" if name in self._carried() else "put_down" if one.carried_by else "placed",
+                is_heard=name in self._reached, position=positions.get(name), carrier=one.carried_by,
+            )
+            for name, one in self._team.routers.items()
+        )  # fmt: skip
 
     def concerns(self, positions: Mapping[str, Point], rooms: Sequence[Room] = ()) -> list[Concern]:
         """One concern for each router that should be heard and is not, given the known positions in metres."""

@@ -11,7 +11,7 @@ import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final, Protocol
 
-from msgspec import structs
+from msgspec import UNSET, structs
 
 from agents.briefing import Rates, Team
 from agents.gap_words import describe_gap
@@ -228,6 +228,7 @@ class SituationReports:
                 watch.chain.forget()
             intent = self._reports.intent(watch.name)
             changed |= watch.look(latest, everywhere, None if intent is None else intent.position, now_s, unplaced)
+            watch.listen((*everywhere, *unplaced), everywhere, now_s)
         due = self._speaking.due(now_s)
         if not due and not changed and now_s < self._alarm_s:
             return effects
@@ -331,6 +332,7 @@ class SituationReports:
             indispensable=indispensable_to_any(persons),
             is_only_ranged=whole.is_only_ranged,
             route=whole.route,
+            routers=self._routers.report(self._radio.known_routers(self._orders.latest)) if self._routers else UNSET,
         )
 
     def _watch_alarms(

@@ -8,10 +8,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from agents.situation.nearest_radio import describe_nearest
 from agents.wording import LONGEST
 from planning.building import Building
 from planning.plane import beside, step_m
-from protocol.messages import EstimateReport, LikelyRoom, Point
+from protocol.messages import EstimateReport, LikelyRoom, NearestRadio, Point
 
 NEAR_M: Final = 1.0
 """A person who can have walked farther since the estimate may have left its rooms."""
@@ -112,11 +113,15 @@ def disc_at(
     return best and replace(best, age_s=discs[0].age_s if after and discs[0] else None)
 
 
-def tell_where(disc: PersonDisc | None) -> str:
-    """Where a person is, in sentences.
+def tell_where(disc: PersonDisc | None, nearest: NearestRadio | None = None) -> str:
+    """Where a person is, in sentences. Without a disc, they name the radio that hears the person best.
 
     For example: "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last range 2 s ago."
     """
+    if disc is None and nearest is not None:
+        how = "Heard by" if nearest.signal_dbm is None else "Nearest by signal:"
+        age = f" Last heard {nearest.age_s:.0f} s ago." if nearest.age_s >= 1.0 else ""
+        return f"Position unknown. {how} {describe_nearest(nearest)}.{age}"[:LONGEST]
     if disc is None:
         return "Position unknown."
     has_chances = bool(disc.likely) and disc.likely[0].chance >= A_GUESS and disc.walked_m <= NEAR_M

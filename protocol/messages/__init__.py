@@ -152,7 +152,9 @@ from protocol.messages.situation import (
     MapReport,
     MapRoom,
     MapStorey,
+    NearestRadio,
     PersonContact,
+    RouterStatus,
     UnheardRobot,
 )
 from protocol.messages.tree import (
@@ -303,6 +305,7 @@ __all__ = [
     "Mode",
     "Name",
     "NamedEdge",
+    "NearestRadio",
     "NewLink",
     "Offer",
     "OneSidedRegion",
@@ -336,6 +339,7 @@ __all__ = [
     "RoleName",
     "Router",
     "RouterDown",
+    "RouterStatus",
     "ScannedTile",
     "Seconds",
     "SensorAddress",

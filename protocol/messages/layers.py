@@ -139,7 +139,7 @@ def _visit_of(hint: Any) -> _Visit | None:
         return lambda value, convert: None if value is None else convert(value, marks)
     if isinstance(hint, type) and issubclass(hint, msgspec.Struct):
         return _visit_fields(hint)
-    if origin is Annotated or (origin in (Union, UnionType) and parts[1:] == (NoneType,)):
+    if origin is Annotated or (origin in (Union, UnionType) and parts[1:] in ((NoneType,), (msgspec.UnsetType,))):
         return _visit_of(parts[0])
     if origin is tuple:
         return _visit_each(parts[0]) if parts[-1] is ... else _visit_parts(parts)

@@ -26,6 +26,7 @@ from protocol.messages.wire_types import (
     Point,
     Seconds,
     Share,
+    Signal,
     Text,
 )
 
@@ -44,6 +45,21 @@ class LikelyRoom(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The name of the room's storey; empty for stairs, and on a single floor."""
     is_flight: bool = False
     """True for a flight of stairs."""
+
+
+class NearestRadio(msgspec.Struct, frozen=True, kw_only=True):
+    """The router or base station that hears a person best. Behind a wall, another radio may be nearer."""
+
+    name: Name
+    """The name of the router or the base station."""
+    signal_dbm: Signal | None = None
+    """The power with which it receives the person; null: its radio does not report that."""
+    position: Point | None = None
+    """Where that radio stands, which is not where the person is; null: unknown."""
+    room: Text = ""
+    """The name of the room in which that radio stands; empty if there is none."""
+    age_s: Seconds = 0.0
+    """How long the person has been out of contact since."""
 
 
 class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
@@ -84,6 +100,8 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     text: Text = ""
     """The estimate in words, such as "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last
     range 2 s ago." """
+    nearest: NearestRadio | msgspec.UnsetType = msgspec.UNSET
+    """The radio that hears the person best. Only a team without a ranging kit sends it, and ``center`` is then null."""
 
 
 class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
@@ -114,6 +132,21 @@ class UnheardRobot(msgspec.Struct, frozen=True, kw_only=True):
     is_cut_off: bool = False
     """True if the robot is beyond a break in the chain, and so may still work. False if no break explains why its
     messages have stopped."""
+
+
+class RouterStatus(msgspec.Struct, frozen=True, kw_only=True):
+    """The state of a router that runs Sightline."""
+
+    name: Name
+    """The router's name."""
+    state: Literal["placed", "carried", "put_down"]
+    """``placed``: it was set up before the mission. A router that is still ``carried`` is no relay."""
+    is_heard: bool
+    """False if the router has failed, or is beyond a break in the chain."""
+    position: Point | None = None
+    """Where the router stands; null while it is carried, or if it was put down at an unknown position."""
+    carrier: Name | None = None
+    """The person or robot that carries the router, or has put it down."""
 
 
 class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
@@ -216,6 +249,8 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """The names of the peers and routers along the best working links from the base station to the person, planned or
     not. Empty without contact, or if the team does not know which links carry the messages. With several persons it is
     empty, and each entry of ``persons`` has its own route."""
+    routers: Annotated[tuple[RouterStatus, ...], msgspec.Meta(max_length=64)] | msgspec.UnsetType = msgspec.UNSET
+    """Each router that runs Sightline. The field is missing if the team has none."""
 
     @property
     def routes(self) -> tuple[tuple[str, ...], ...]:

@@ -64,7 +64,11 @@ class PublishedDrawing:
 
     def estimate(self, time_s: float, report: EstimateReport) -> None:
         """Draw a person's region, its likeliest position, and its words."""
-        if report.agent not in self._labels or report.center is None or self._is_outranked(time_s, report):
+        if (
+            report.agent not in self._labels
+            or not (report.center or report.nearest)
+            or self._is_outranked(time_s, report)
+        ):
             return
         self._age_estimates(time_s)
         self._told[report.agent] = time_s, report
@@ -74,8 +78,9 @@ class PublishedDrawing:
             rings = space.shapes([(*ring, ring[0]) for ring in report.outline])
             file.gather(now_ns, f"{HOME}/{label}/outline", space.line_columns, rings)
             file.gather(now_ns, f"{HOME}/{label}/area", space.area_columns, report.outline)
-        file.gather(now_ns, f"{HOME}/{label}/center", space.point_columns, [space.point(report.center)])
-        self._draw_curves(now_ns, label, report.area_m2, report.age_s or 0.0)
+        if report.center is not None:
+            file.gather(now_ns, f"{HOME}/{label}/center", space.point_columns, [space.point(report.center)])
+            self._draw_curves(now_ns, label, report.area_m2, report.age_s or 0.0)
         if report.storeys:
             file.enter(f"{STOREY}/shown/{label}", " or ".join(report.storeys))
         self._words[report.agent] = report.text

@@ -84,7 +84,7 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person goes back until their link holds. They go on when the robots are better placed, and not before."""
     if (failure := now.failure) is None:
         return
-    is_repeated = len(failure.breaks_s) > 1 and now.in_contact
+    is_repeated = len(failure.breaks_s) > 1 and now.in_contact and failure.place is not None
     if not is_repeated and (now.margin_db is None or now.freed_s > failure.stopped_s):
         return
     if failure.state == "failing" and now.margin_db is not None:
@@ -122,7 +122,7 @@ def contact(now: AdviceSnapshot) -> Iterator[Advice]:
     is_astray = now.margin_db is None and now.request and not now.request.person.ranged_by
     if is_astray and now.request and now.failure and now.now_s > now.failure.began_s + IDLE_S:
         chosen = choose_return(now.breaks, now.request, now.failure.place)
-        yield make_advice(chosen.counsel, "no robot will reach the person soon", way=chosen.way)
+        yield make_advice(chosen.counsel, "no relay will reach the person soon", way=chosen.way)
 
 
 def margin(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -181,6 +181,8 @@ def _await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, hel
 
     Only this function finds the team at its limit. That stands while the person turns back, and the robots follow.
     """
+    if not now.has_robots:
+        return structs.replace(make_advice("wait", reason, words.OUT_OF_REACH), is_at_limit=True)
     if now.is_held:
         return make_advice("wait", f"{reason}, and an operator holds the robots", words.AT_THE_END)
     if (now.before and now.before.is_at_limit) or now.now_s >= max(since_s, now.late_s) + SETTLED_S:

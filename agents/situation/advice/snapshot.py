@@ -13,7 +13,7 @@ from protocol.messages import Advice, Gap, Point
 
 @dataclass(frozen=True, eq=False, kw_only=True)
 class AdviceSnapshot:
-    """The defaults describe a team without robots, and a person without a position."""
+    """The defaults describe a team whose robots do nothing, and a person without a position."""
 
     now_s: float
     breaks: BreaksAhead
@@ -28,6 +28,8 @@ class AdviceSnapshot:
     """The gap that has cut the person off."""
     is_cut_off: bool = False
     """Whether there is such a gap, or the advisor does not hear the base station."""
+    has_robots: bool = True
+    """False if the mission has none at all, so that waiting gains nothing."""
     is_held: bool = False
     """Whether an operator keeps the robots from following."""
     branch: str = "kept"

@@ -40,6 +40,9 @@ SHARES: Final = ("share of time", "whole run", "since first deployment")
 CHANGES: Final = ("time", "decision", "reason", "cost", "lower bound")
 """Heads of the columns of :func:`tell_changes`."""
 
+OF_ROBOTS: Final = ("first deployment", "distance driven", "planning", "decisions", "tree", "motion")
+"""Rows that say nothing about a team without robots, besides those that name robots."""
+
 LIVE_LOGS: Final = "the recording and logs/ have all lines"
 SIMULATED_LOGS: Final = "a recording (--record FILE) has all lines"
 
@@ -55,7 +58,7 @@ def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
     """How long who was connected by links that truly held."""
     who, everybody = ("all persons", "all persons ") if metrics.persons else ("person", "")
     rows: list[tuple[str, Metrics | PersonFigures, str]] = [
-        (f"{who} visible to a robot or the base", metrics, "agent_visible"),
+        (f"{who} visible to {'a robot or ' * bool(metrics.robots)}the base", metrics, "agent_visible"),
         (f"{everybody}in contact (chain connected)", metrics, "chain_connected"),
         *((f"{name} in contact", one, "chain_connected") for name, one in metrics.persons.items()),
         ("whole team connected", metrics, "team_connected"),
@@ -73,7 +76,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         log: says where its warnings and errors can be read.
     """
     who = "a person" if metrics.persons else "the person"
-    return [
+    rows = [
         *(("mayday", f"{describe_mayday(call)}: “{printable(call.text)}”") for call in metrics.maydays),
         *(("incident", one.text) for one in metrics.setbacks),
         ("duration", f"{metrics.duration_s:.1f} s"),
@@ -131,6 +134,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *(("error", text) for text in metrics.first_errors),
         *(("warning", describe_kind(kind)) for kind in metrics.warning_kinds),
     ]
+    return [(title, text) for title, text in rows if metrics.robots or not ("robots" in title or title in OF_ROBOTS)]
 
 
 def tell_changes(metrics: Metrics) -> list[tuple[str, str, str, str, str]]:

@@ -81,7 +81,8 @@ class RunPage:
     def _summary(self) -> Iterator[str]:
         mission, metrics = self._run.mission, self._metrics
         begun = datetime.fromtimestamp(mission.epoch_unix_s, UTC)
-        yield f"<header><h1>{escape(self._name)}</h1><p>The task of {counted(metrics.robots, 'robot')} was to keep a "
+        team = counted(metrics.robots, "robot") if metrics.robots else "the team"
+        yield f"<header><h1>{escape(self._name)}</h1><p>The task of {team} was to keep a "
         crew = f"each person of a crew: {escape(', '.join(metrics.persons))}"
         chain = "chain of radio links" if mission.radio.links == "radio" else "line-of-sight chain"
         yield f"{chain} between a base station and {crew if metrics.persons else 'a walking person'}."
@@ -144,7 +145,8 @@ class RunPage:
         took = [one.took_s for one in metrics.takeovers if one.took_s is not None]
         if took:
             yield f"{max(took):.2f} s", "longest time from the loss of a leader until all followed the next"
-        yield f"{metrics.total_distance_m:.0f} m", "driven by all robots"
+        if metrics.robots:
+            yield f"{metrics.total_distance_m:.0f} m", "driven by all robots"
 
     # --- How it went
 
@@ -169,6 +171,8 @@ class RunPage:
                 yield "Shown: the storey that the team named; grey while it could not rule out others."
         if self._trace.estimates:
             yield f"Region: the area of the team's estimate of {who}'s position."
+        elif not self._run.mission.ranging.kit:
+            yield f"The team had no ranging kit, so it knew only which radio heard {who} best."
         elif self._run.mission.announces:
             yield f"{who.capitalize()} announced their position, so the team needed no estimate."
         else:
@@ -195,7 +199,7 @@ class RunPage:
             yield "Squares and thick lines: persons."
         if self._breaks:
             yield "Crosses: where the person was when the chain broke."
-        if not self._trace.are_persons_known:
+        if not self._trace.are_persons_known and self._run.mission.ranging.kit:
             yield "Dashed: the person's estimated path."
         yield "</p></section>"
 

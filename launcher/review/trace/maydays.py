@@ -7,6 +7,7 @@ from typing import Final
 
 import msgspec
 
+from agents.situation.nearest_radio import nearest_at
 from agents.situation.whereabouts import PersonDisc, disc_at, tell_where
 from agents.wording import space_of
 from launcher.review.trace.mission_trace import MissionTrace
@@ -77,6 +78,9 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
     for at_s, caller, text, reached_s in sorted(calls, key=lambda call: call[0]):
         if not is_answer(text):
             disc = _locate(trace, caller, at_s, space.building)
+            nearest = (
+                None if disc else nearest_at([one for one in trace.told_estimates if one[1].agent == caller], at_s)
+            )
             room = disc and room_at(rooms, disc.center)
             later_s = min((reached_s or at_s) + LATER_S, trace.duration_s)
             later = _locate(trace, caller, later_s, space.building)
@@ -86,7 +90,7 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
                     caller=caller, at_s=at_s, text=text, center=space.in_frame(disc.center) if disc else None,
                     storey=space.name_level(disc.center) if disc else "",
                     within_m=disc.radius_m if disc else None, room=room.name if room else None,
-                    where=tell_where(disc), arrived_s=reached_s,
+                    where=tell_where(disc, nearest), arrived_s=reached_s,
                     later_s=later_s if is_news else None, where_later=tell_where(later) if is_news else "",
                     acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
                     ended_s=answered_s(ending_of, caller, at_s),

@@ -344,7 +344,10 @@ class MissionTrace:
             logs=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, LogLine)),
             failed_jobs=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, JobFailure)),
             lateness=kept.lateness,
-            persons={name: PersonTrace.of(ordered, name, traits) for name, traits in mission.person_traits.items()},
+            persons={
+                name: PersonTrace.of(ordered, name, traits, has_kit=mission.ranging.kit)
+                for name, traits in mission.person_traits.items()
+            },
             control_hz=mission.control_hz,
             planning_period_s=mission.planning_period_s,
             duration_s=duration_s,

@@ -35,7 +35,9 @@ class PersonTrace:
         return (self.inside_s[0] <= times_s) & (times_s < self.inside_s[1])
 
     @classmethod
-    def of(cls, ordered: Sequence[tuple[float, str, AnyRecord]], name: str, traits: PersonTraits) -> PersonTrace:
+    def of(
+        cls, ordered: Sequence[tuple[float, str, AnyRecord]], name: str, traits: PersonTraits, *, has_kit: bool = True
+    ) -> PersonTrace:
         """Pick a person's records from all records (mission time, peer, record) that are sorted by time."""
         own = [(time_s, record) for time_s, peer, record in ordered if peer == name]
         passages = [(time_s, record.inside) for time_s, record in own if isinstance(record, Attended)]
@@ -49,5 +51,5 @@ class PersonTrace:
             heeded=tuple((time_s, record) for time_s, record in own if isinstance(record, Heeded)),
             hindered=tuple((time_s, record) for time_s, record in own if isinstance(record, Hindered)),
             postures=traits.manners.postures,
-            is_ranged=not traits.announces,
+            is_ranged=has_kit and not traits.announces,
         )

@@ -36,6 +36,7 @@ from protocol.messages import (
     Heartbeat,
     Intent,
     MalformedMessage,
+    NearestRadio,
     OpenCall,
     Point,
     ReliefReport,
@@ -115,12 +116,16 @@ class Status:
     """The calls for help that were open when the base station was last heard."""
     alarms: tuple[Alarm, ...] = ()
     """Those that the team has lately reported."""
+    nearest: NearestRadio | None = None
+    """The radio that hears the person best, in a team without a ranging kit."""
 
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
         """Each person, with or without a crew."""
         route = self.chain.route if self.chain and self.contact and self.contact.holds else ()
-        return self.crew or (PersonStatus(AGENT, self.goal, self.whereabouts, self.contact, route=route),)
+        return self.crew or (
+            PersonStatus(AGENT, self.goal, self.whereabouts, self.contact, route=route, nearest=self.nearest),
+        )
 
     @property
     def up(self) -> int:
@@ -285,6 +290,7 @@ class TeamView:
         return Status(
             peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
             self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt), crew, relief, chain, self._calls, alarms,
+            persons[0].nearest,
         )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:

@@ -6,10 +6,11 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Final
 
+from agents.situation.nearest_radio import nearest_at
 from agents.situation.whereabouts import PersonDisc, disc_around
 from launcher.run.live.contact_doubts import ContactDoubts
 from planning.building import Building
-from protocol.messages import AlarmReport, ChainReport, EstimateReport, Point, ReliefReport
+from protocol.messages import AlarmReport, ChainReport, EstimateReport, NearestRadio, Point, ReliefReport
 
 SILENT_AFTER_S: Final = 2.0
 """A peer that is silent for longer counts as down, even if its token is there."""
@@ -52,6 +53,7 @@ class PersonStatus:
     """As in the latest report of the chain."""
     route: tuple[str, ...] = ()
     """The names from the base station to the person; empty unless ``contact`` holds."""
+    nearest: NearestRadio | None = None
 
 
 class ContactView:
@@ -147,7 +149,10 @@ class PersonView:
         contact = self._contact.at(now_s, base_is_lost=base_is_lost, doubt=doubt)
         whereabouts = None if self._announces else self.locate(now_s)
         route = self._contact.chain[0].route if self._contact.chain and contact and contact.holds else ()
-        return PersonStatus(self._name, self.goal, whereabouts, contact, own[0].state if own else "kept", route)
+        nearest = nearest_at([(self._estimate[1], self._estimate[0])], now_s) if self._estimate else None
+        return PersonStatus(
+            self._name, self.goal, whereabouts, contact, own[0].state if own else "kept", route, nearest
+        )
 
     def locate(self, now_s: float) -> PersonDisc | None:
         """Where the person is now, also if they announce it; None: the team has not found them."""

@@ -114,6 +114,8 @@ def _where(
         text += "" if goal is None else f"; walks to {describe_place(goal, rooms)}"
     elif person.whereabouts is not None:
         position, goal, text = person.whereabouts.center, None, tell_where(person.whereabouts)
+    elif not mission.ranging.kit:
+        return tell_where(None, person.nearest), person.nearest and person.nearest.name
     else:  # the first report of contact can arrive before the first estimate
         return "not located yet" if person.contact is not None and person.contact.holds else "not found yet", None
     if position is None:

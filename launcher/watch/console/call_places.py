@@ -7,6 +7,7 @@ from collections import deque
 from collections.abc import Iterable
 
 from agents.mission import Mission
+from agents.situation.nearest_radio import nearest_at
 from agents.situation.whereabouts import disc_at, tell_where
 from launcher.watch.console.frames import CallsFrame, TextLine
 from planning.building import Building
@@ -33,7 +34,11 @@ class CallPlaces:
         """Take in the next messages."""
         for envelope in said:
             estimate, time_s = envelope.body, envelope.sent_at_s - self._mission.epoch_unix_s
-            if isinstance(estimate, EstimateReport) and estimate.center is not None and estimate.agent in self._told:
+            if (
+                isinstance(estimate, EstimateReport)
+                and (estimate.center or estimate.nearest)
+                and estimate.agent in self._told
+            ):
                 told = self._told[estimate.agent]
                 if not told or time_s >= told[-1][0]:
                     told.append((time_s, estimate))
@@ -49,9 +54,11 @@ class CallPlaces:
                 continue
             told, speed_m_s = self._told[person], self._mission.person_traits[person].speed_m_s
             is_forgotten = bool(told) and line.at_s < told[0][0] and line.id in self.frame.where
-            where[line.id] = (
-                self.frame.where[line.id] if is_forgotten else tell_where(disc_at(told, line.at_s, speed_m_s, building))
-            )
+            if is_forgotten:
+                where[line.id] = self.frame.where[line.id]
+            else:
+                disc = disc_at(told, line.at_s, speed_m_s, building)
+                where[line.id] = tell_where(disc, None if disc else nearest_at(told, line.at_s))
         if where == self.frame.where:
             return []
         self.frame = CallsFrame(where=where)

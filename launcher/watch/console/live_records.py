@@ -84,6 +84,8 @@ class LiveRecords:
                 yield speaker, Told(body=body)
                 if not self._persons[agent].announces:
                     yield self._mission.base_station.name, _estimate(body, center)
+            case EstimateReport() if body.nearest:
+                yield speaker, Told(body=body)
             case BatteryReport():
                 yield speaker, Charge(charge=body.charge, endurance_s=body.endurance_s, charging=body.charging)
             case AlarmReport(alarms=alarms):

@@ -30,7 +30,7 @@ UNKNOWN: Final = "9999999.0"
 """Stands for a height or an error that is not known."""
 
 TYPES: Final = {"tracked_agent": "a-f-G-U-C", "base_station": "a-f-G-I", "robot": "a-f-G-E-V", "router": "a-f-G-E"}
-"""Friendly, on the ground: a unit, an installation, a vehicle."""
+"""Friendly, on the ground: a unit, an installation, a vehicle, equipment."""
 
 _CONTACT: Final = {True: ("IN CONTACT", 0x00A040), False: ("NO CONTACT", 0xE02020), None: ("CONTACT UNKNOWN", 0xE0A000)}
 
@@ -77,7 +77,12 @@ def describe_status(
     ``calling`` names the persons whose mayday stands. In a ``building``, remarks name the storey.
     """
     places = {peer.name: peer.position for peer in status.peers if peer.up and peer.position is not None}
-    errors_m = {robot.name: mission.build_of(robot.name).pose_error_m for robot in mission.robots}
+    errors_m: dict[str, float | None] = {
+        robot.name: mission.build_of(robot.name).pose_error_m for robot in mission.robots
+    }
+    routers = (status.chain.routers or ()) if status.chain else ()
+    places |= {one.name: one.position for one in routers if one.is_heard and one.position is not None}
+    errors_m |= {one.name: None for one in routers if one.state == "put_down"}
     labels = {name: name_of(mission, name) for name in places}
     for person in status.persons:
         if person.state == "outside":
@@ -86,6 +91,11 @@ def describe_status(
             places[person.name], errors_m[person.name] = person.whereabouts.center, person.whereabouts.radius_m
         mayday = "MAYDAY, " * (person.name in calling)
         labels[person.name] = f"{name_of(mission, person.name)}: {mayday}{_in_words(person)}"
+        if person.nearest is not None and person.state != "outside":  # a mark of their own would claim a position
+            radio = person.nearest.name
+            if (mark := radio if radio in places else mission.base_station.name) in places:
+                verb = "is" if person.contact and person.contact.holds else "was"
+                labels[mark] += f"; {radio} {verb} nearest to {labels[person.name]}"
     events, discs = [], {person.name: person.whereabouts for person in status.persons}
     for name, place in places.items():
         kind, error_m = TYPES[mission.entry(name).role], errors_m.get(name, 0.0)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 import uuid
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final
 from xml.etree.ElementTree import Element, SubElement
 
@@ -18,6 +18,7 @@ from launcher.watch.tak.events import TYPES, as_document, make_event, name_of, o
 from planning.building import Building
 from protocol.carrying.channels import MAYDAY
 from protocol.keys import AGENT
+from protocol.messages import NearestRadio
 
 LASTS_S: Final = 3600.0
 """An emergency or a text goes stale after so long. So an emergency stays on the map if this program dies."""
@@ -52,19 +53,28 @@ class TalkEvents:
         """Who has a mayday that no operator has ended."""
         return {caller for caller, calls in self._maydays(lines).items() if not all(call.ending for call in calls)}
 
-    def due(self, lines: Sequence[TextLine], locate: Callable[[str], PersonDisc | None], unix_s: float) -> list[bytes]:
+    def due(
+        self,
+        lines: Sequence[TextLine],
+        locate: Callable[[str], PersonDisc | None],
+        unix_s: float,
+        nearest: Mapping[str, NearestRadio | None] | None = None,
+    ) -> list[bytes]:
         """The events to be sent now, each an XML document: every emergency that stands, and what is new.
 
         Args:
             lines: the texts at the base station, the oldest first.
             locate: returns where a person is now.
             unix_s: the present time.
+            nearest: the radio that hears each person best, in a team without a ranging kit.
         """
         events = []
         for caller, calls in self._maydays(lines).items():
             if standing := [call for call in calls if not call.ending]:
                 self._cancels[caller] = 0
-                events.append(self._emergency(caller, standing[-1], locate(caller), unix_s))
+                events.append(
+                    self._emergency(caller, standing[-1], locate(caller), (nearest or {}).get(caller), unix_s)
+                )
             elif (sent := self._cancels.get(caller, 0)) < CANCELS:
                 self._cancels[caller] = sent + 1
                 events.append(self._cancel(caller, locate(caller), unix_s))
@@ -94,13 +104,15 @@ class TalkEvents:
         event = make_event(uid, kind, on_globe(self._anchor, center, self._building), error_m, unix_s, LASTS_S)
         return event, event[-1]
 
-    def _emergency(self, caller: str, call: TextLine, disc: PersonDisc | None, unix_s: float) -> Element:
+    def _emergency(
+        self, caller: str, call: TextLine, disc: PersonDisc | None, nearest: NearestRadio | None, unix_s: float
+    ) -> Element:
         uid, name = uid_of(self._mission, caller), name_of(self._mission, caller)
         event, detail = self._event(f"{uid}-9-1-1", "b-a-o-tbl", disc, unix_s)
         SubElement(detail, "link", uid=uid, type=TYPES["tracked_agent"], relation="p-p")
         SubElement(detail, "contact", callsign=f"{name}: MAYDAY{', position unknown' * (disc is None)}")
         SubElement(detail, "emergency", type="911 Alert").text = name
-        where = tell_where(disc) + " This mark is at the base station." * (disc is None)
+        where = tell_where(disc, nearest) + " This mark is at the base station." * (disc is None)
         called, now = (time_text(at_s)[11:19] for at_s in (self._wall_s(call.at_s), unix_s))
         answer = "acknowledged" if call.acknowledgement else "not acknowledged"
         remarks = f"Mayday at {called} UTC, {answer}. At {now} UTC: {where} {call.text}"

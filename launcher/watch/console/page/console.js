@@ -200,7 +200,9 @@ export class OperatorConsole {
       this.latest = null;
     }
     if (!this.latest || source !== "live") this.talk.reset();
-    [this.mission, this.source, this.may, this.playing] = [mission, source, orders, null];
+    const hasRobots = mission.roster.some(({ role }) => role === "robot");
+    const may = orders.filter((kind) => hasRobots || kind !== "order");
+    [this.mission, this.source, this.may, this.playing] = [mission, source, may, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
     [this.revisions, this.reach, this.simulatorStands] = [new Revisions(), null, false];
     this.chart.underlays.clear();
@@ -209,7 +211,8 @@ export class OperatorConsole {
     this.startCrew(mission.crew);
     this.heard_ms = performance.now();
     part("player").hidden = true;
-    part("team-tools").hidden = !orders.includes("order");
+    part("team-tools").hidden = !this.may.includes("order");
+    part("linked").hidden = !hasRobots;
   }
 
   /** Show the parts of the page that only a crew has, or hide them. @param {Mission["crew"]} crew */

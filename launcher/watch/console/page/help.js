@@ -6,7 +6,7 @@ import { drawStub } from "./map/elsewhere.js";
 import { drawGapMark } from "./map/gap_marks.js";
 import { drawGround, drawIntention } from "./map/intentions.js";
 import { drawCabin, drawSteps } from "./map/joints.js";
-import { drawBase, drawLink, drawPerson, drawRobot } from "./map/marks.js";
+import { drawBase, drawLink, drawPerson, drawRobot, drawRouter } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 
 /** @import {Palette} from "./map/palette.js" */
@@ -44,6 +44,7 @@ const SIGNS = [
     "robot without contact, beyond a gap, or not localised",
     (context, colours) => drawRobot(context, [32, 16], { ...robot, there: false, mode: null }, colours),
   ],
+  ["router", (context, colours) => drawRouter(context, [32, 16], colours)],
   ["robot that the chain cannot do without", marked("indispensable", true)],
   ["silent robot, where it was last heard", marked("silent", false)],
   ["robot that closes a gap", marked("closes", true)],

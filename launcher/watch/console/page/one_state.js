@@ -86,6 +86,8 @@ export function isGone(peer) {
  * @returns {Peer}
  */
 function asTheTeamHears(peer, { alarms, chain }) {
+  const router = chain?.routers?.find(({ name }) => name === peer.name);
+  if (router) return { ...peer, up: router.is_heard, absence: router.is_heard ? undefined : "silent" };
   const isLost = alarms.some(({ cause, who, abated }) => cause === "robot_silent" && who === peer.name && !abated);
   if (peer.up && !isLost) return peer;
   const unheard = chain?.unheard?.find(({ robot }) => robot === peer.name);

@@ -5,6 +5,7 @@ import { describeDriving, escortOf } from "./driving.js";
 import { absenceOf, closingOf, indispensableOf, listRobots } from "./gap.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
+import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
 import { whereIs } from "./whereabouts.js";
 import { ADVICE, isWithheld, lasting, MODES, reasonOf, shortened } from "./words.js";
 
@@ -55,7 +56,7 @@ function describeLeader({ chain, peers }, led_s) {
  */
 function describeIndispensable({ chain }) {
   if (!chain?.indispensable) return ["–", chain?.holds === false ? "there is no chain" : "not known"];
-  if (!chain.indispensable.length) return ["nobody", "contact depends on no single robot"];
+  if (!chain.indispensable.length) return ["nobody", "contact depends on no single relay"];
   return [listRobots(chain.indispensable), "if one of these fails, contact breaks"];
 }
 
@@ -88,9 +89,12 @@ export function showFacts(list, moment, led_s, calling) {
   const facts = [
     ["The person’s position", whereIs(persons[0]), ""],
     ["Advice to the person", ...describeAdvice(persons[0].advice, calling.length > 0)],
-    ["Leader", ...describeLeader(moment, led_s)],
-    ["Robots", `${there.length} of ${robots.length} available`, roles.filter((words) => words).join(", ")],
   ];
+  if (robots.length) {
+    facts.push(["Leader", ...describeLeader(moment, led_s)]);
+    facts.push(["Robots", `${there.length} of ${robots.length} available`, roles.filter((words) => words).join(", ")]);
+  }
+  if (chain?.routers) facts.push(["Routers", ...countRouters(chain.routers)]);
   if (isCrew) facts.splice(0, 2); // the list of persons has these
   if (outlook) facts.push(["Batteries", ...outlook]);
   facts.push(["Cannot do without", ...describeIndispensable(moment)]);
@@ -119,7 +123,8 @@ export function showFacts(list, moment, led_s, calling) {
  * @param {string | null} selected
  * @param {(peer: Peer, button: HTMLElement) => void} choose
  */
-export function showPeers(list, { peers, relays, chain, alarms }, rooms, holdUps, selected, choose) {
+export function showPeers(list, moment, rooms, holdUps, selected, choose) {
+  const { peers, relays, chain, alarms } = moment;
   const rank = (/** @type {Peer} */ { name, role }) => (role === "base_station" ? 0 : relays.has(name) ? 1 : 2);
   const team = [...peers.values()].filter((peer) => peer.role !== "tracked_agent");
   team.sort((one, other) => rank(one) - rank(other));
@@ -132,6 +137,9 @@ export function showPeers(list, { peers, relays, chain, alarms }, rooms, holdUps
     (entry, peer) => {
       if (!entry.children.length) entry.append(document.createElement("button"));
       const button = /** @type {HTMLButtonElement} */ (entry.children[0]);
+      button.ariaPressed = String(peer.name === selected);
+      button.onclick = () => choose(peer, button);
+      if (peer.role === "router") return showRouter(button, moment, peer, rooms);
       const [{ name, up }, fixed] = [peer, peer.role === "base_station"];
       const mode = fixed
         ? "base station"
@@ -154,10 +162,21 @@ export function showPeers(list, { peers, relays, chain, alarms }, rooms, holdUps
       showCharge(/** @type {HTMLElement} */ (button.children[2]), peer.battery);
       const kind = fixed ? "base" : relays.has(name) ? "relay" : "spare";
       button.className = isThere(peer) ? kind : peer.absence === "silent" ? "away silent" : "away";
-      button.ariaPressed = String(name === selected);
-      button.onclick = () => choose(peer, button);
     },
   );
+}
+
+/** @param {HTMLElement} button @param {Moment} moment @param {Peer} router @param {Rooms} rooms */
+function showRouter(button, moment, { name, absence }, rooms) {
+  const [status, position] = [statusOf(moment, name), moment.routers.get(name)];
+  const where = position ? rooms.describe(position) : status?.state === "put_down" ? "position unknown" : "";
+  const needed = indispensableOf(moment.chain).includes(name) ? "indispensable" : "";
+  fill(button, [
+    ["b", shortened(name, 18)],
+    ["span", describeRouter(status)],
+    ["small", [describeNearness(moment, name), where, needed].filter(Boolean).join(" · ")],
+  ]);
+  button.className = absence ? "router silent" : "router";
 }
 
 /** @param {HTMLElement} gauge @param {Peer["battery"]} battery */

@@ -49,8 +49,9 @@ export class PersonNews {
 
   /** The team's bound, and what the person can have walked since. @param {number} now_s */
   #bound(now_s) {
-    if (!this.estimate?.body.center) return { within_m: null, walked_m: 0, untold_s: 0 };
-    const [{ within_m, outline, age_s }, untold_s] = [this.estimate.body, now_s - this.estimate.time_s];
+    const untold_s = now_s - (this.estimate?.time_s ?? now_s);
+    if (!this.estimate?.body.center) return { within_m: null, walked_m: 0, untold_s };
+    const { within_m, outline, age_s } = this.estimate.body;
     // The team lets a region grow until it reports it. An announced position stays a point.
     const walked_m = this.#speed_m_s * (untold_s + (outline.length ? 0 : (age_s ?? 0)));
     return { within_m: (within_m ?? 0) + walked_m, walked_m, untold_s };

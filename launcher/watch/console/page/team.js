@@ -60,7 +60,7 @@ export class Team {
     this.#epoch_unix_s = mission.epoch_unix_s;
     this.#isByRadio = mission.links === "radio";
     for (const { name, role, start } of mission.roster) {
-      const place = role === "tracked_agent" ? null : start;
+      const place = role === "tracked_agent" || role === "router" ? null : start;
       const unknown = { mode: null, heading_rad: null, driving: null, ground: [], battery: null };
       this.#peers.set(name, { name, role, up: false, lost: false, place, path: [], ...unknown });
       if (role === "tracked_agent") {
@@ -105,7 +105,7 @@ export class Team {
   #heard() {
     const untold_s = this.#chain && this.#time_s - this.#chain.time_s;
     const placements = this.#deployment?.placements ?? [];
-    const nodes = this.#deployment?.nodes ?? [];
+    const nodes = [...(this.#deployment?.nodes ?? []), ...(this.#chain?.body.routers ?? [])];
     const chain = untold_s !== null && untold_s < OLD_S ? (this.#chain?.body ?? null) : null;
     const relief = this.#relief && this.#time_s < this.#relief.time_s + OLD_S ? this.#relief.body : null;
     const peers = [...this.#peers.values()].map((peer) => {
@@ -120,7 +120,7 @@ export class Team {
       relays: new Set(placements.filter((placement) => !placement.spare).map((placement) => placement.robot)),
       routers: new Map([
         ...this.#routers,
-        ...nodes.map(({ name, position }) => /** @type {const} */ ([name, position])),
+        ...nodes.flatMap(({ name, position }) => (position ? [/** @type {const} */ ([name, position])] : [])),
       ]),
       contact: null,
       chain,
@@ -152,7 +152,7 @@ export class Team {
   /** @param {Envelope} envelope @param {number} time_s from which it counts */
   #hear({ sender, body }, time_s) {
     const peer = this.#peers.get(sender);
-    if (!peer) return;
+    if (!peer || peer.role === "router") return; // the report of the chain has all about routers
     this.#heard_s.set(sender, time_s);
     if (body.kind === "state" || body.kind === "intent") {
       const [x, y] = body.velocity;

@@ -3,7 +3,7 @@
 /** In a building, a position is a point of the plane of building.js. */
 export type Point = [number, number];
 export type Mode = "arrived" | "holding" | "moving" | "retreating" | "waiting" | "yielding";
-export type Role = "base_station" | "robot" | "tracked_agent";
+export type Role = "base_station" | "robot" | "router" | "tracked_agent";
 
 export interface Mission {
   team: string;
@@ -187,6 +187,8 @@ export interface Estimate {
   rooms: string[];
   /** The region is at most this far from the centre. */
   within_m: number | null;
+  /** The radio that hears the person best; only without a ranging kit. */
+  nearest?: { name: string; age_s: number };
   /** Where the person is, in the words of all views. */
   text: string;
   /** Those on which the person may be, that of the centre first; empty on a single floor. */
@@ -252,6 +254,16 @@ export interface Chain {
   unheard?: { robot: string; position: Point | null; is_cut_off: boolean }[];
   /** The robots and routers that the chain cannot do without; null: unknown. */
   indispensable?: string[] | null;
+  routers?: RouterStatus[];
+}
+
+/** Of a router that runs Sightline. */
+export interface RouterStatus {
+  name: string;
+  state: "placed" | "carried" | "put_down";
+  is_heard: boolean;
+  position: Point | null;
+  carrier: string | null;
 }
 
 export interface Alarm {

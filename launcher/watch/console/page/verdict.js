@@ -23,7 +23,8 @@ export function judge(moment) {
   const since = lasting(Math.max(0, moment.time_s - moment.contact.since_s));
   if (!chain) {
     const detail = `The team has not reported on the chain for ${lasting(moment.untold_s ?? 0)}.`;
-    const remedy = "Check that the base station and most robots are on and within network range.";
+    const hasRobots = [...moment.peers.values()].some(({ role }) => role === "robot");
+    const remedy = `Check that the base station ${hasRobots ? "and most robots are" : "is"} on and within network range.`;
     return holds === false
       ? {
           standing: "broken",
@@ -164,9 +165,9 @@ function counted(many, what) {
  * @param {Moment} moment
  * @param {Chain} chain
  */
-function over({ routers }, { route }) {
+function over({ routers, peers }, { route }) {
   if (!route.length) return "via other links than planned";
-  const standing = route.filter((name) => routers.has(name)).length;
+  const standing = route.filter((name) => routers.has(name) || peers.get(name)?.role === "router").length;
   const relays = [counted(route.length - 2 - standing, "robot"), counted(standing, "router")].filter((text) => text);
   return relays.length ? `via ${relays.join(" and ")}` : "directly";
 }

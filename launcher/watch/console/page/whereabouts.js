@@ -23,7 +23,8 @@ export function isSpread({ estimate, within_m, walked_m }) {
 
 /** The team's sentences, with a warning before them if they are old. @param {Person} person */
 export function whereIs({ estimate, within_m, untold_s }) {
-  if (!estimate || within_m === null) return "Position unknown.";
+  if (!estimate || (within_m === null && !estimate.nearest)) return "Position unknown.";
   if (untold_s < CURRENT_S) return estimate.text;
+  if (within_m === null) return `No news for ${lasting(untold_s)}. Then: ${estimate.text}`;
   return `No news for ${lasting(untold_s)}; by now up to ${within(within_m)} from this point. Then: ${estimate.text}`;
 }

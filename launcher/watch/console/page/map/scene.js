@@ -5,6 +5,7 @@ import { priorityOf, standingOf } from "../crew.js";
 import { escortOf } from "../driving.js";
 import { absenceOf, closingOf, indispensableOf } from "../gap.js";
 import { linesOf } from "../links.js";
+import { describeNearness, statusOf } from "../routers.js";
 import { isSpread } from "../whereabouts.js";
 import { called, distance_m, lasting, MODES, shortened, within } from "../words.js";
 import { placeSigns } from "./apart.js";
@@ -84,8 +85,7 @@ export function drawScene(context, view, colours, moment, extras) {
   notes.unshift(...inside.flatMap((person) => (screen(person.name) ? [] : noteRegion(view, colours, person))));
   for (const [name, router] of moment.routers) {
     const at = shown(router);
-    if (at) drawRouter(context, at, colours);
-    if (at && indispensableOf(moment.chain).includes(name)) drawGapMark(context, at, 7, "indispensable", colours);
+    if (at) notes.push(markRouter(context, colours, moment, name, at));
   }
   for (const at of (moment.chain?.instructions ?? []).map(({ place }) => shown(place))) {
     if (at) drawFlag(context, at, colours);
@@ -102,6 +102,25 @@ export function drawScene(context, view, colours, moment, extras) {
   for (const at of extras.truth ? inside.map(({ truth }) => shown(truth)) : []) if (at) drawTruth(context, at, colours);
   if (extras.target) drawTarget(context, view.toScreen(extras.target), colours);
   return signs;
+}
+
+/**
+ * Draw a router. Only its label says that it is nearest to a person, because a ring would pass for their position.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Palette} colours
+ * @param {Moment} moment
+ * @param {string} name
+ * @param {Point} at pixels
+ * @returns {Label}
+ */
+function markRouter(context, colours, moment, name, at) {
+  const [isSilent, near] = [statusOf(moment, name)?.is_heard === false, describeNearness(moment, name)];
+  drawRouter(context, at, colours);
+  if (isSilent) drawGapMark(context, at, 8, "silent", colours);
+  else if (indispensableOf(moment.chain).includes(name)) drawGapMark(context, at, 7, "indispensable", colours);
+  const text = [shortened(name, 18), isSilent ? "no contact" : "", near].filter(Boolean).join(" · ");
+  const [needed, colour] = [isSilent || near !== "", isSilent ? colours.broken : near ? colours.person : colours.soft];
+  return { text, at, gap: 15, colour, weight: needed ? 700 : 450, needed };
 }
 
 /**
@@ -328,7 +347,8 @@ function drawPeers(context, view, colours, moment, extras, { signs, screen, radi
     const at = base.role === "base_station" && signs.get(base.name);
     if (!at) continue;
     drawBase(context, at, colours);
-    const text = `${shortened(base.name, 18)}${isThere(base) ? "" : " · no contact"}`;
+    const note = isThere(base) ? describeNearness(moment, base.name) : "no contact";
+    const text = `${shortened(base.name, 18)}${note && ` · ${note}`}`;
     labels.unshift({ text, at, gap: 15, colour: colours.ink, weight: 600, needed: true });
   }
   for (const person of moment.persons) {
