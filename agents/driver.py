@@ -12,15 +12,17 @@ from abc import abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from random import Random
-from typing import Final, Protocol, TypeAlias, runtime_checkable
+from typing import TYPE_CHECKING, Final, Protocol, TypeAlias, runtime_checkable
 
 from agents.hardware.localisation import Localisation
 from agents.hardware.scanned import Scanned
-from agents.hardware.simulated_scanner import SimulatedScanner
 from agents.hardware.wheel_limits import WheelLimits as WheelLimits
 from agents.records import LogLine, Mishap
-from planning.environment import Environment
 from protocol.messages import Point, Slant
+
+if TYPE_CHECKING:
+    from agents.hardware.simulated_scanner import SimulatedScanner
+    from planning.environment import Environment
 
 CLEARANCE_M: Final = 1e-3
 """Bodies may come nearer to walls than their paths do by this, so that rounding never stops them."""

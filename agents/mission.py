@@ -28,6 +28,7 @@ from agents.briefing import (
 )
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.plug_ins import DriverChoice, PolicyChoice, SensorChoice
+from agents.radio import Radio
 from agents.scanner_limits import ScannerLimits
 from agents.simulated.person.manners import Manners
 from planning.footprint import Footprint
@@ -608,8 +609,6 @@ def brief(mission: Mission | Briefing) -> Briefing:
     Raises:
         RosterFault: the roster is invalid.
     """
-    from agents.radio import Radio  # it needs numpy, which commands that only print do not load
-
     if isinstance(mission, Briefing):
         return mission
     robots = {robot.name: _traits_of(mission, robot.name) for robot in mission.robots}

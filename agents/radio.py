@@ -1,4 +1,7 @@
-"""The team's radio as its peers believe it to be, and the link models that follow from it."""
+"""The team's radio as its peers believe it to be, and the link models that follow from it.
+
+The methods import the link models themselves, because a router's process has a briefing and loads no kernels.
+"""
 
 from __future__ import annotations
 
@@ -6,13 +9,15 @@ import math
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from typing import TYPE_CHECKING
 
-from planning.environment import Environment
-from planning.links.link_model import LinkModel
-from planning.links.radio_links import KEPT, PLANNED, Caution, RadioLinks
 from planning.radio.radio_model import RadioModel
-from planning.radio.reach import nominal_reach_m, reliable_reach_m
 from protocol.messages import DeploymentOrder, Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
+    from planning.links.link_model import LinkModel
+    from planning.links.radio_links import Caution
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -42,6 +47,9 @@ class Radio:
     @cached_property
     def planned_reach_m(self) -> float:
         """The greatest length of a planned link. It holds wherever both ends are within their margins."""
+        from planning.links.radio_links import PLANNED, RadioLinks
+        from planning.radio.reach import reliable_reach_m
+
         reach_m = reliable_reach_m(self.model, weighed=self.weighs_links)
         if self.links_by_radio:
             reach_m = min(self.model.max_link_m or math.inf, RadioLinks(self.model, self.model.known, PLANNED).reach_m)
@@ -49,17 +57,27 @@ class Radio:
 
     def planned_links(self, sight: Environment) -> LinkModel:
         """The links that plans, motions and trees rely on, on a map whose walls are grown by a margin."""
+        from planning.links.link_model import LinkModel
+        from planning.links.radio_links import PLANNED
+
         if self.links_by_radio:
             return self._radio_links(sight, PLANNED, 2.0 * self.margin_m)
         return LinkModel(sight, self.planned_reach_m, tuple(self.routers.items()))
 
     def nominal_links(self, floor: Environment) -> LinkModel:
         """The links that are expected to carry anything, on the map as drawn. Reports and estimates go by them."""
+        from planning.links.link_model import LinkModel
+        from planning.links.radio_links import KEPT
+        from planning.radio.reach import nominal_reach_m
+
         if self.links_by_radio:
             return self._radio_links(floor, KEPT, 0.0)
         return LinkModel(floor, nominal_reach_m(self.model), tuple(self.routers.items()))
 
     def _radio_links(self, floor: Environment, caution: Caution, shorter_m: float) -> LinkModel:
+        from planning.links.link_model import LinkModel
+        from planning.links.radio_links import RadioLinks
+
         longest_m = (self.model.max_link_m or math.inf) - shorter_m
         radio = RadioLinks(self.model, self.model.known, caution)
         return LinkModel(floor, longest_m, tuple(self.routers.items()), radio=radio)

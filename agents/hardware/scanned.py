@@ -8,7 +8,6 @@ from functools import cached_property
 from typing import Final
 
 import numpy as np
-from scipy.ndimage import maximum_filter1d, minimum_filter1d
 
 from agents.hardware.frames import Place, carried
 from planning.arrays import Floats
@@ -87,6 +86,8 @@ class Scanned:
         if self.hides_failures and (inner & ~np.roll(inner, 1)).sum() > MOST_OPENINGS:
             share = FAILED_RUN_RAD / max(float(np.ptp(self.angles_rad)), FAILED_RUN_RAD)
             rays = round(share * len(blank)) | 1
+            from scipy.ndimage import maximum_filter1d, minimum_filter1d  # a router's process does without scipy
+
             inner &= maximum_filter1d(minimum_filter1d(blank, rays, mode="wrap"), rays, mode="wrap")
         return np.asarray(self.angles_rad[inner & np.isinf(self.ranges_m)])
 

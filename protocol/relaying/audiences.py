@@ -19,6 +19,9 @@ from protocol.relaying.routes import Routes
 EARLY_S: Final = 0.06
 """A new message takes a turn that would come so soon. Otherwise the one before it would."""
 
+FOR_ROUTERS: Final = frozenset({"addresses", "deployment", "map"})
+"""Of the kinds that go to all peers, routers get only these. Any other would take airtime for nothing."""
+
 
 class Said:
     """The latest message of this peer under one key."""
@@ -83,15 +86,18 @@ class Audiences:
             case Audience.BASE:
                 return members.base
             case Audience.EVERYBODY:
-                return members.everybody
+                return self._everybody(address.kind)
             case Audience.PROGRAMS:
                 return 0
+
+    def _everybody(self, kind: str) -> Peers:
+        return self._members.everybody & ~(0 if kind in FOR_ROUTERS else self._members.routers)
 
     def _tell(self, said: Said, to: Peers, due_s: float, now_s: float) -> Peers:
         handling = said.handling
         assert handling.address is not None
         watchers = self._routes.watchers.get(handling.address.kind, 0)
-        others = self._members.everybody if handling.others_s < math.inf and not said.repeats else 0
+        others = self._everybody(handling.address.kind) if handling.others_s < math.inf and not said.repeats else 0
         if others and due_s >= said.others_s:
             to, said.others_s = others, now_s + handling.others_s
         if watchers and (due_s >= said.programs_s or not watchers & ~to or handling.address.kind not in PERIODIC_KINDS):

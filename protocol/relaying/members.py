@@ -36,7 +36,8 @@ class Members:
         self.own = self.numbers[name]
         self.everybody, self.base = self.among(names), self.among((base,))
         self.forwarders = self.everybody & ~self.among(persons)
-        self.voters = self.forwarders & ~self.among(routers)
+        self.routers = self.among(routers)
+        self.voters = self.forwarders & ~self.routers
 
     def among(self, names: Iterable[str]) -> Peers:
         """The set of those of some names that are peers."""
