@@ -32,9 +32,9 @@ class Heeding:
         self.steps_back = False
         """Whether the last advice to go back was to let a robot out of a door, and not to retrace their steps."""
         self.leaves = False
-        """Whether it was to take the shortest way out."""
+        """Whether the person has been told to take the shortest way out, and has not walked on since."""
         self.returns_to: Point | None = None
-        """The place that it named, metres."""
+        """The place that the last advice to go back named, metres."""
         self._has_turned = False
         self.counsel: Counsel = "wait"
         """What the person follows now."""
@@ -80,7 +80,10 @@ class Heeding:
         advised: Counsel = "go" if self._has_turned else self._advised()
         if advised == "back":
             text = "" if (shown := self._shown()) is None else shown.text
-            self.steps_back, self.leaves, self.returns_to = text == STEP_BACK, text == WAY_OUT, self._waits_at()
+            self.steps_back, self.returns_to = text == STEP_BACK, self._waits_at()
+            self.leaves |= text == WAY_OUT
+        elif self.pace:
+            self.leaves = False
         if advised != self._latest:
             self._latest = advised
             self._coming.append((now_s + REACTS_S, advised))

@@ -244,7 +244,7 @@ class TrackedAgent:
             self._follower.stop()
             self._rest(position, now_s)
         if heeding.counsel == "back" and not heeding.steps_back:
-            end = self._trail.entrance if heeding.leaves else heeding.returns_to
+            end = heeding.returns_to or (self._trail.entrance if heeding.leaves else None)
             return self._steer(self._trail.back(position, end), position, now_s)
         if (place := heeding.waits_at()) is not None and self._mode == "moving":
             return self._steer(self._trail.towards(position, place), position, now_s)

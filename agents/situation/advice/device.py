@@ -66,6 +66,8 @@ class Device:
         self._escorted_s, self._linked_s = -math.inf, now_s
         self._by_radio, self._is_failing = by_radio, False
         """Whether links are by radio, and whether the best one that this device measures loses most of its frames."""
+        self._is_leaving = False
+        """Whether the person has been sent towards the entrance. A link that flickers must not turn them round."""
         self._beats = not person.simulated
         """Whether it shows that this peer is alive. A simulated person does so itself."""
         self._name, self._voters = person.name, frozenset(team.voters.voters)
@@ -112,13 +114,15 @@ class Device:
         self._linked_s = self._linked_s if is_alone and self._by_radio else now_s
         if is_alone:
             was_cut_off = self._by_radio and self._given is not None and self._given.source == "gap"
-            self.advice, ends_s = _STRANDED if was_cut_off or now_s > self._linked_s + RETRACES_S else _ALONE, math.inf
+            self._is_leaving |= was_cut_off or now_s > self._linked_s + RETRACES_S
+            self.advice, ends_s = _STRANDED if self._is_leaving else _ALONE, math.inf
         elif now_s >= silent_s:
             self.advice, ends_s = _SILENT, silent_s + found_s
         elif self._given is None or now_s >= self._void_s:
             self.advice, ends_s = _NO_BASE if now_s > self._base_s + 2.0 * self._silent_s else _UNLED, silent_s
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
+        self._is_leaving &= not words.PACES[self.advice.what]
         effects: list[Effect] = []
         is_news = self.advice.text != before.text and self.advice.text in _NEWS
         is_news |= self.advice.text.startswith(CLOSING) and not before.text.startswith(CLOSING)

@@ -40,3 +40,8 @@ def test_by_radio_a_person_whom_going_back_has_not_helped_is_sent_out():
         device.handle(Woken((0.0, 0.0)), now_s)
         shown.append(device.advice.text)
     assert shown[1:] == [OUT_OF_CONTACT, OUT_OF_CONTACT, WAY_OUT] and device.advice.source == "device"
+    state = State(position=(1.0, 1.0), velocity=(0.0, 0.0), mode="waiting")
+    envelope = Envelope(sender="robot1", incarnation=0, sequence=0, sent_at_s=5.0, body=state)
+    device.handle(Heard(Address("team", "robot1", "state"), envelope), 5.0)
+    device.handle(Woken((0.0, 0.0)), 6.0)
+    assert device.advice.text == WAY_OUT, "one packet does not turn the person round"
