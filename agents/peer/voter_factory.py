@@ -152,8 +152,9 @@ class VoterBuilder:
         self.team_links = TeamLinks(name, self.meter)
         self.known_radio = KnownRadio(radio, team.voters.voters, now_s)
         self.link_watch = LinkWatch(
-            [*team.starts], reports.neighbours, self.team_links.between, self.known_radio.inform
-        )
+            [*team.starts], reports.neighbours, self.team_links.between, self.known_radio.inform,
+            tuple if self.routers is None else self.routers.missed,
+        )  # fmt: skip
         routes = DataRoutes(team, radio, briefing.channels, name)
         self.calls = OpenCalls(team, name, routes.past_texts)
         self.probes = Probes(team, name) if radio.is_relayed else None
@@ -167,7 +168,7 @@ class VoterBuilder:
         sensitivity_dbm = radio.model.sensitivity_dbm if radio.links_by_radio else None
         self.margin_watch = MarginWatch(
             team, sensitivity_dbm, self.team_links, self.silences, self.position_of,
-            lambda: bool(radio.known_routers(orders.latest)), self.locate, space,
+            lambda: radio.known_routers(orders.latest), self.locate, space, lambda: self.carried.names,
         )  # fmt: skip
         for person, one in senses.items():
             if isinstance(one.tracker, RangedTracker) and radio.links_by_radio:

@@ -64,10 +64,14 @@ class RouterContact:
             for name, one in self._team.routers.items()
         )  # fmt: skip
 
+    def missed(self) -> list[str]:
+        """The routers that should be heard and are not."""
+        return [*filter(self._is_missed, self._team.routers)]
+
     def concerns(self, positions: Mapping[str, Point], rooms: Sequence[Room] = ()) -> list[Concern]:
         """One concern for each router that should be heard and is not, given the known positions in metres."""
         concerns = []
-        for name in filter(self._is_missed, self._team.routers):
+        for name in self.missed():
             text = f"lost contact with {name}" if name in self._neighbours else f"no contact with {name} yet"
             if name in positions:
                 text += f"; position of this router: {describe_place(positions[name], rooms)}"

@@ -19,10 +19,11 @@ import numpy as np
 from scipy.spatial.distance import cdist
 from scipy.special import expit
 
-from agents.team.link_margins import AMPLE_DB, GOOD_DB, Margins
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB, MOVED_M, Margins
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
+from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 from planning.links.nearest_links import find_nearest_links
 from planning.links.radio_links import NOTHING_DB
@@ -115,6 +116,18 @@ class LinkBelief:
         margins_db = self.drawn.expected_margins_db(radios[:, None], spots)
         return np.asarray(SURE * expit((margins_db - AMPLE_DB) / SPREAD_DB) * (margins_db > NOTHING_DB))
 
+    @cached_property
+    def router_groups(self) -> list[Floats]:
+        """The positions (r, 2) of each group of working routers that are joined to each other."""
+        routers = np.reshape([*self.links.working_routers.values()], (-1, 2))
+        labels = component_labels(self.between(routers, routers).sure_db >= FAILING_DB) if len(routers) else np.empty(0)
+        return [routers[labels == label] for label in np.unique(labels)]
+
+    def reach_routers_db(self, points: Floats) -> Floats:
+        """The sure margin (g, m) from each group of routers to each of some points (m, 2)."""
+        found = [self.between(group, points).sure_db.max(axis=0) for group in self.router_groups]
+        return np.reshape(found, (-1, len(points)))
+
     def _doubt_model(self, points: Floats, others: Floats, model_db: Floats) -> Floats:
         """The doubt grows with the number of walls, which is read off the loss that the distance does not explain."""
         if (radio := self.links.radio) is None:
@@ -132,6 +145,7 @@ class LinkBelief:
         p, q = ends[:, :, 0], ends[:, :, 1]
         # A report is up to a second old, so it is no surprise if the model explains it anywhere on that stretch.
         model_db, most_db = self.predict_db(p, q), self.drawn.expected_margins_db(p, q).max(axis=1)
+        most_db = np.where(np.ptp(ends, axis=1).max(axis=(1, 2)) > MOVED_M, most_db, model_db.max(axis=1))
         known_db = np.where(np.equal(measured_db, math.inf), most_db.clip(WHOLE_DB), measured_db).clip(NOTHING_DB)
         surprises_db = known_db - known_db.clip(model_db.min(axis=1), most_db)
         tells = (known_db > NOTHING_DB) | (surprises_db < 0.0)

@@ -45,6 +45,8 @@ class GoodRoute(NamedTuple):
 
     robots: Mapping[str, Point]
     """Where the robots on it were, from the base station outward; metres, map frame."""
+    stops: Mapping[str, Point]
+    """The same together with the base station and the routers."""
     margins_db: tuple[float, ...]
     """Of each link."""
     failed_s: float = math.inf

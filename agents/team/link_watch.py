@@ -58,6 +58,7 @@ class LinkWatch:
         hears: says whom a peer hears straight; None: it has not said so.
         measured: says what has been measured of the link between two peers by a time; None: nothing.
         inform: gives a link model what the team has learned of its radio.
+        missed: returns the routers that run Sightline, should be heard, and are not.
     """
 
     def __init__(
@@ -66,7 +67,9 @@ class LinkWatch:
         hears: Callable[[str], frozenset[str] | None],
         measured: Callable[[str, str, float], LinkFinding | None] = lambda *_: None,
         inform: Callable[[LinkModel], LinkModel] = lambda links: links,
+        missed: Callable[[], Collection[str]] = tuple,
     ) -> None:
+        self._missed = missed
         self._peers, self._hears, self._measured, self._inform = frozenset(peers), hears, measured, inform
         self.routers = RouterWatch(peers, hears)
         self._silences: dict[frozenset[str], _Silence] = {}
@@ -110,7 +113,8 @@ class LinkWatch:
     def measure(self, links: LinkModel, routers: Mapping[str, Point], now_s: float) -> LinkModel:
         """A link model with these routers and what is measured now; the same object, with its tables, if it has all."""
         links = self._inform(links)
-        known = tuple(routers.items()), self.places(now_s), self.routers.silent(now_s)
+        silent = self.routers.silent(now_s).union(routers.keys() & self._missed())
+        known = tuple(routers.items()), self.places(now_s), silent
         if known == (links.routers, links.dead, links.silent_routers):
             return links
         return replace(links, routers=known[0], dead=known[1], silent_routers=known[2])

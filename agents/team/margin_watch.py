@@ -37,7 +37,7 @@ KEPT_S, MOST_KEPT = 40.0, 100
 
 class _Look(NamedTuple):
     places: Mapping[str, Point]
-    """Where the base station is, and where each robot was last heard."""
+    """Where the base station is, and where each robot and router was last heard."""
     margins: Margins
 
 
@@ -50,9 +50,10 @@ class MarginWatch:
         links: has the peers' reports.
         silences: knows who is unheard.
         position_of: says where a robot is; None if it is absent or lost.
-        has_routers: says whether any router or dropped node may pass messages on.
+        routers: returns the position of each router that stands at a known one.
         locate: says where a person is at a time, if that is known, and whether any member sees them.
         space: measures distances.
+        carried: returns the routers that are still carried. Their links do not count.
     """
 
     hears = frozenset[str]()
@@ -60,18 +61,18 @@ class MarginWatch:
 
     def __init__(
         self, team: Team, sensitivity_dbm: float | None, links: TeamLinks, silences: Silences,
-        position_of: Callable[[str], Point | None], has_routers: Callable[[], bool],
+        position_of: Callable[[str], Point | None], routers: Callable[[], Mapping[str, Point]] = dict,
         locate: Callable[[str, float], tuple[Point | None, bool]] = lambda *_: (None, False),
-        space: Space = ONE_FLOOR,
+        space: Space = ONE_FLOOR, carried: Callable[[], Set[str]] = frozenset,
     ) -> None:  # fmt: skip
         self.margins = Margins(team.base)
         self.holds: Callable[[str], bool | None] = lambda _: None
         """Says whether the chain to a person holds, which stands in for a margin that is not measured."""
-        self._locate, self._space = locate, space
+        self._locate, self._space, self._carried = locate, space, carried
         self._joined: set[str] = set()
         """The persons who have ever had a link."""
         self._team, self._sensitivity_dbm, self._links, self._silences = team, sensitivity_dbm, links, silences
-        self._position_of, self._has_routers, self._looking = position_of, has_routers, Rhythm(LOOK_S, 0.0)
+        self._position_of, self._routers, self._looking = position_of, routers, Rhythm(LOOK_S, 0.0)
         self._read: dict[tuple[str, str], tuple[MeasuredLink, float]] = {}
         """One end and the other → the last report of that link, and the smoothed margin."""
         self._down_s: dict[tuple[str, str], float] = {}
@@ -90,6 +91,9 @@ class MarginWatch:
     def _look(self, now_s: float) -> None:
         team, unheard = self._team, set(self._silences.names(now_s))
         heard = {name: at for name in team.robots if (at := self._position_of(name)) is not None}
+        if team.routers:
+            unheard |= team.routers.keys() - {end for end, _ in self._links.reported(now_s)}
+            heard |= {name: at for name, at in self._routers().items() if name in team.routers.keys() - unheard}
         measured = Margins(team.base, self._measure(unheard, now_s), persons=frozenset(team.persons))
         self._looks.append(_Look({**self._looks[-1].places, **heard}, measured))
         then, steady = self._looks[0], set()
@@ -101,7 +105,7 @@ class MarginWatch:
             if self._good_looks[name] * LOOK_S >= STEADY_S:
                 steady.add(name)
                 places |= {name: then.places[name]} if name in then.places else {}
-                routes |= {name: route} if (route := _find_route(then, name)) else {}
+                routes |= {name: route} if (route := _find_route(then, name, team)) else {}
             elif route_db < FAILING_DB and name in routes and routes[name].failed_s == math.inf:
                 routes[name] = routes[name]._replace(failed_s=now_s)
         self.margins = replace(
@@ -121,7 +125,7 @@ class MarginWatch:
         self._joined |= {name} if link_db > FAILING_DB else set()
         if name not in self._joined or (last is None and link_db >= WEAK_DB):
             return None
-        if link_db == -math.inf and route and unheard & {self._team.base, *route.robots}:
+        if link_db == -math.inf and route and unheard & route.stops.keys():
             return None
         if link_db == -math.inf and last is None and max(measured.of(name).values(), default=0.0) >= GOOD_DB:
             return None
@@ -156,12 +160,13 @@ class MarginWatch:
         if self._sensitivity_dbm is None:
             return {}
         found: dict[frozenset[str], float] = {}
+        carried, has_mute_routers = self._carried(), not self._routers().keys() <= self._team.routers.keys()
         for end, link in self._links.reported(now_s):
-            if end in unheard or link.by == "ranged":
+            if end in unheard or end in carried or link.to in carried or link.by == "ranged":
                 continue
             before, smoothed_db = self._read.get((end, link.to), (None, math.inf))
             if before is None or (link.delivery, link.signal_dbm) != (before.delivery, before.signal_dbm):
-                new_db = margin_db(link, self._sensitivity_dbm, has_routers=self._has_routers())
+                new_db = margin_db(link, self._sensitivity_dbm, has_routers=has_mute_routers)
                 is_alike = abs(new_db - smoothed_db) < JUMP_DB
                 smoothed_db = smoothed_db + SMOOTHED * (new_db - smoothed_db) if is_alike else new_db
                 self._read[end, link.to] = link, smoothed_db
@@ -176,10 +181,11 @@ class MarginWatch:
         return found
 
 
-def _find_route(look: _Look, member: str) -> GoodRoute | None:
+def _find_route(look: _Look, member: str, team: Team) -> GoodRoute | None:
     if (route := look.margins.fewest_hops.get(member)) is None:
         return None
     if not {*route} <= look.places.keys() | look.margins.persons:
         return None
-    robots = {name: look.places[name] for name in route[1:] if name in look.places}
-    return GoodRoute(robots, tuple(look.margins.links_db[frozenset(ends)] for ends in pairwise(route)))
+    stops = {name: look.places[name] for name in route if name in look.places}
+    robots = {name: at for name, at in stops.items() if name in team.robots}
+    return GoodRoute(robots, stops, tuple(look.margins.links_db[frozenset(ends)] for ends in pairwise(route)))

@@ -57,8 +57,8 @@ def has_driven_out(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
     places = {**request.onset.places, **{name: one.position for name, one in request.unheard.items()}}
     if (route := request.margins.good_routes.get(member)) is None:  # nothing is known of its links
         return math.dist(places[member], request.margins.good_places.get(member, places[member])) > MOVED_M
-    then = np.array([roadmap.team.base_position, *route.robots.values()])
-    now = np.array([then[0], *(places.get(name, at) for name, at in route.robots.items())])
+    then = np.array([*route.stops.values()])
+    now = np.array([places.get(name, at) for name, at in route.stops.items()])
     has_moved = np.hypot(*(now - then).T) > MOVED_M
     if member in roadmap.team.persons:
         return bool(has_moved.any()) and request.unheard.keys().isdisjoint(route.robots)

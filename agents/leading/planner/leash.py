@@ -11,7 +11,7 @@ import numpy as np
 from agents.leading.planner.tasks import locate
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.team.link_margins import GOOD_DB
+from agents.team.link_margins import FAILING_DB, GOOD_DB
 from planning.arrays import Floats
 from planning.paths.polyline import walk
 from protocol.messages import Point, RobotTask
@@ -42,8 +42,9 @@ def hold_on_leash(
     names, belief, held = [*heard], request.belief, {}
     here = np.array([*heard.values(), *request.links.working_routers.values()])
     margins_db, base = belief.between(here, here).margins_db, names.index(roadmap.team.base)
-    least_db = np.minimum(GOOD_DB, _find_routes_db(margins_db[None], base)[0, : len(names)] - SLACK_DB)
-    covers = [belief.cover(here, one) for one in persons]
+    now_db = _find_routes_db(margins_db[None], base)[0]
+    least_db = np.minimum(GOOD_DB, now_db[: len(names)] - SLACK_DB)
+    covers, is_member = [belief.cover(here, one) for one in persons], np.arange(len(here)) < len(names)
     relays = {*relays, *(name for one in request.targets for name in request.margins.fewest_hops.get(one.name, ()))}
     for task in tasks:
         if task.robot not in heard or task.robot in request.sent or task.source == "return":
@@ -53,16 +54,22 @@ def hold_on_leash(
         trials_db = np.repeat(margins_db[None], len(ahead), axis=0)
         added_db = (believed.doubts_db - believed.doubts_db[0]).clip(0.0)
         trials_db[:, row] = trials_db[:, :, row] = believed.margins_db - carries * added_db
-        is_weak = _find_routes_db(trials_db, base)[:, : len(names)] < least_db
+        routes_db = _find_routes_db(trials_db, base)
+        is_weak = routes_db[:, : len(names)] < least_db
+        # A robot that has just overrun the end of its link is not free to go on, while the reports lag behind.
+        is_weak[:, row] |= (routes_db[:, row] < FAILING_DB) & (
+            request.margins.routes_db.get(task.robot, 0.0) >= GOOD_DB
+        )
         is_barred = np.asarray(is_weak.any(axis=1))
         for person, cover in () if task.escorts else zip(persons, covers, strict=True):
-            kept = np.maximum(np.delete(cover, row, axis=0).max(axis=0), belief.cover(ahead, person)).mean(axis=1)
-            is_barred |= kept < cover.max(axis=0).mean() - LOST_COVER
+            others = (is_member | (routes_db >= FAILING_DB)) & (np.arange(len(here)) != row)  # a router needs a route
+            kept = np.maximum((others[:, :, None] * cover).max(axis=1), belief.cover(ahead, person)).mean(axis=1)
+            is_barred |= kept < kept[0] - LOST_COVER
         steps = 1 + int(np.append(is_barred[1:], True).argmax())
         if steps < len(ahead):
             weak = [name for name, one in zip(names, is_weak[steps], strict=True) if one]
             kept_link = "its own link" if task.robot in weak else f"the link of {weak[0] if weak else 'the person'}"
-            goal = _find_wait(roadmap, task.robot, ahead[:steps])
+            goal = _find_wait(roadmap, task.robot, ahead[: max(steps - 1, 1)])  # it may overrun by a step
             held[task.robot] = RobotTask(robot=task.robot, goal=goal, source="leash", reason=f"keeps {kept_link}")
         # The robots that follow must not count on a link that this one is about to give up.
         worse_db = np.minimum(margins_db, np.minimum.accumulate(trials_db[:steps]))

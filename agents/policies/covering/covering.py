@@ -15,7 +15,7 @@ import math
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import accumulate, pairwise, takewhile
+from itertools import accumulate, compress, pairwise, takewhile
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -196,7 +196,7 @@ class Covering:
         homes = {name: at for name, at in request.homeward.items() if name in situation.robots}
         robots = {name: at for name, at in situation.robots.items() if name not in homes}
         posts = self._choose(situation, robots, tables, memory) if robots else {}
-        plan = read_tree(self._team, request, tables, demands, posts | homes)
+        plan = read_tree(self._team, request, demands, posts | homes)
         return PlannedPosts.of(plan, memory=replace(memory, posts=posts), attended=[*demands])
 
     def _choose(
@@ -258,11 +258,17 @@ class Covering:
         """The needs of one person: cover ahead, cover where they are, and ranges. ``own`` are the first stops."""
         tables, cover = self._tables_of(request), request.belief.cover
         from_own = cover(own, self._roadmap.destinations.places)
-        from_own[0] = cover(tables.fixed, self._roadmap.destinations.places).max(axis=0)
-        columns = np.argsort(demand.weights * (from_own[0] - 1.0))[:SPOTS]
+        groups, reaches = request.belief.router_groups, _reach_routers(request, stops, GOOD_DB)
+        of_groups = [cover(one, self._roadmap.destinations.places).max(axis=0) for one in groups]
+        given = np.max([from_own[0], *compress(of_groups, reaches[:, 0])], axis=0)
+        columns = np.argsort(demand.weights * (given - 1.0))[:SPOTS]
         ahead = np.vstack([from_own[:, columns], tables.posts_cover(columns)])
         here, ranges = cover(stops, demand.guesses), _price_ranging(tables, stops, demand.guesses)
-        here[0] = cover(tables.fixed, demand.guesses).max(axis=0)
+        # Routers cover for the base station if they reach it, and otherwise for any robot that joins them to it.
+        for group, of_group, rows in zip(groups, of_groups, reaches, strict=True):
+            served = [0] if rows[0] else rows
+            ahead[served] = np.maximum(ahead[served], of_group[columns])
+            here[served] = np.maximum(here[served], cover(group, demand.guesses).max(axis=0))
         covers, each = np.hstack([ahead, here, ranges]), np.full(len(demand.guesses), 1.0 / len(demand.guesses))
         ranged = 0.0 if person.announced_path else CALLED if person.has_called else RANGED
         weights = np.concatenate([demand.weights[columns], HERE * each, ranged * each]) * (1.0 - covers[0])
@@ -279,7 +285,8 @@ class Covering:
             path = paths.path(paths.nearest(position), paths.nearest(posts[name]))
             steps.append(walk(path, np.arange(0.0, length(path) + STEP_M, STEP_M)))
         stops, rows = np.vstack(steps), [range(*ends) for ends in pairwise(accumulate(map(len, steps)))]
-        linked = request.links.add_routers(request.belief.between(stops, stops).sure_db >= FAILING_DB, stops, stops)
+        reaches = _reach_routers(request, stops, FAILING_DB)
+        linked = (request.belief.between(stops, stops).sure_db >= FAILING_DB) | (reaches.T @ reaches)
         left, name, end = max(
             (own[-1] - end, name, end) for name, own, end in zip(robots, rows, drive_joined(linked, rows), strict=True)
         )
@@ -301,7 +308,8 @@ class Covering:
         believed = request.belief.between(stops, stops, model_db)
         linked = believed.holds & (believed.sure_db >= needed_db)
         linked[:own, :own] |= believed.sure_db[:own, :own] >= needed_db - KEPT_DB
-        return request.links.add_routers(linked, stops, stops)
+        reaches = _reach_routers(request, stops, needed_db - KEPT_DB * (np.arange(len(stops)) < own))
+        return np.asarray(linked | (reaches.T @ reaches))
 
     def _measure_ways_m(self, robot: str, start: Floats, own: Floats, request: PlanRequest) -> Floats:
         """How far a robot has to drive to some positions (m, 2), and then to each post of the floor; inf: it cannot."""
@@ -327,6 +335,11 @@ def _is_linked(person: Target, request: PlanRequest) -> bool:
     if request.links.radio is None:
         return bool(person.ranged_by or person.announced_path)
     return request.margins.routes_db.get(person.name, -math.inf) >= FAILING_DB
+
+
+def _reach_routers(request: PlanRequest, stops: Floats, needed_db: Floats | float) -> Bools:
+    """Which groups of routers reach which stops (g, s). Stop 0, the base station, cannot move and needs no reserve."""
+    return request.belief.reach_routers_db(stops) >= np.where(np.arange(len(stops)), needed_db, FAILING_DB)
 
 
 def _all_stand(request: PlanRequest) -> bool:

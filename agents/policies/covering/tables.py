@@ -67,12 +67,6 @@ class CoverTables:
         return found
 
     @cached_property
-    def fixed(self) -> Floats:
-        """(f, 2): the base station, and the routers that are joined to it without a robot."""
-        radios = np.array([self._base, *self.links.working_routers.values()])
-        return np.asarray(radios[count_links(self.links.matrix(radios), np.arange(len(radios)) == 0) >= 0])
-
-    @cached_property
     def robots_needed(self) -> int:
         """How many robots make a chain whose last one stands almost anywhere."""
         hops = self._hops

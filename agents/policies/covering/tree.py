@@ -12,7 +12,6 @@ import numpy as np
 
 from agents.briefing import Team
 from agents.policies.covering.demand import Demand
-from agents.policies.covering.tables import CoverTables
 from agents.policies.request import PlanRequest
 from protocol.messages import Branch, ChainReason, Placement, Plan, Point, Router
 
@@ -26,9 +25,7 @@ COVERED: Final = 0.1
 """Posts leave a person out if they cover them with a smaller chance."""
 
 
-def read_tree(
-    team: Team, request: PlanRequest, tables: CoverTables, demands: Mapping[str, Demand], goals: Mapping[str, Point]
-) -> Plan:
+def read_tree(team: Team, request: PlanRequest, demands: Mapping[str, Demand], goals: Mapping[str, Point]) -> Plan:
     """The plan whose chains are the routes that will lose least. A chain changes only for a better one.
 
     ``goals`` are metres in the map frame. A robot that has to charge relays from where it is, while no other can.
@@ -50,7 +47,7 @@ def read_tree(
     order = (*relays, *(name for name in goals if name not in relays))
 
     def state_of(name: str) -> Literal["kept", "at_risk", "given_up"]:
-        radios = np.vstack([tables.fixed, [*goals.values()]])
+        radios = np.array([team.base_position, *goals.values(), *routers.values()])
         if (
             name == request.targets[0].name
             or request.belief.cover(radios, demands[name].guesses).max(axis=0).mean() >= COVERED

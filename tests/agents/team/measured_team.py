@@ -17,7 +17,7 @@ class MeasuredTeam:
             SimpleNamespace(reported=lambda _: self._reports),
             SimpleNamespace(names=lambda _: self.unheard),
         )
-        self._watch = MarginWatch(team, SENSITIVITY_DBM, links, silences, self.places.get, lambda: False)
+        self._watch = MarginWatch(team, SENSITIVITY_DBM, links, silences, self.places.get)
 
     def measure(self, for_s, links_db, unheard=(), **places):
         """The margins after robots have stood at some places for a time. Links are named as in "base robot1"."""

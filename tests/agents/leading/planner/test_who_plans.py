@@ -123,3 +123,10 @@ def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position,
     margins = watch.measure(1.0, {"robot2 robot1": GONE_DB}, unheard, robot2=position)
     assert has_driven_out(team.roadmap, ask(team, watch, margins, unheard=unheard), "robot2") == has
     assert not margins.readings, "the silent robot may be dead, so its place is not a bad one"
+
+
+def test_a_robot_that_has_overrun_the_end_of_its_link_does_not_drive_on(team):
+    watch = MeasuredTeam(team.roadmap.team)
+    watch.measure(3.0, {"base robot1": 25.0}, robot1=(22.5, 2.5))
+    request = ask(team, watch, watch.measure(0.25, {"base robot1": 25.0}, robot1=(22.5, 4.0)))
+    assert hold_on_leash(team.roadmap, request, [structs.replace(ONWARD, goal=GOAL)], ())[0].source == "leash"
