@@ -30,10 +30,10 @@ from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
     from agents.mission import Mission
-    from agents.peer.composition import Casting
+    from agents.peer.composition import Casting, PeerBody
     from agents.peer.recording.recorder import Recorder
     from agents.peer.worker import Worker
-    from agents.role import Called, JobDone, Written
+    from agents.role import Called, JobDone, Role, Written
     from protocol.buses.bus import BusEvent
     from protocol.buses.inbox import Inbox
 
@@ -97,17 +97,18 @@ def call_oneself(name: str) -> None:
     ctypes.CDLL(None).prctl(_PR_SET_NAME, name.encode(), 0, 0, 0)
 
 
-def import_all() -> None:
+def import_all(*, routers_only: bool = False) -> None:
     """Import everything that a peer needs, so that forks have it already. The recorder alone takes half a second."""
     for module in (
-        "agents.peer.composition",
+        *(() if routers_only else ("agents.peer.composition", "agents.peer.sliced_mind")),
+        "agents.peer.equipment",
         "agents.peer.live_relay",
         "agents.peer.peer_loop",
         "agents.peer.recording.recorder",
         "agents.peer.shell",
-        "agents.peer.sliced_mind",
         "agents.peer.user_data",
         "agents.peer.worker",
+        "agents.team.router",
         "protocol.buses.inbox",
         "protocol.buses.zenoh_bus",
     ):
@@ -134,10 +135,12 @@ def live(
         casting: the team's, if one exists already; else the map is read from the folder.
         serve: has the main thread run the peer's worker.
     """
+    from agents.driver import DiscDriver
     from agents.hardware.checked_driver import CheckedDriver
     from agents.hardware.simulated_battery import SimulatedBattery
     from agents.mind import Mind
-    from agents.peer.composition import Casting
+    from agents.mission import brief
+    from agents.peer.equipment import Equipment
     from agents.peer.live_relay import LiveRelay
     from agents.peer.load import LoadGauge
     from agents.peer.mission_clock import MissionClock
@@ -145,13 +148,13 @@ def live(
     from agents.peer.peer_loop import LaterRecords, PeerLoop
     from agents.peer.right_of_way import RightOfWay
     from agents.peer.shell import PeerShell
-    from agents.peer.sliced_mind import SlicedMind
     from agents.peer.team_identity import identity_of
     from agents.peer.user_data import carry_data
     from agents.peer.voter_file import VoterFile
     from agents.peer.worker import Worker
     from agents.role import Called
     from agents.simulated.body_places import BODIES, BodyPlaces
+    from agents.team.router import router_parts
     from protocol.buses.inbox import Inbox
     from protocol.buses.link_faults import LINKS, RADIO_LINKS, LinkFilter, LinkTable
     from protocol.buses.zenoh_bus import ZenohBus
@@ -162,25 +165,37 @@ def live(
     clock = MissionClock(folder, mission.epoch_unix_s, mission.real_time_factor)
     now = clock.now_s
     identity = identity_of(mission, name, clock.unix_s)
-    casting = Casting.load(mission, folder) if casting is None else casting.recast(mission)
     bodies = BodyPlaces(folder / BODIES, mission.bodies) if (folder / BODIES).exists() else None
     peers = [entry.name for entry in mission.roster]
     table = LinkTable(folder / LINKS, peers) if (folder / LINKS).exists() else None
-    casting = casting.staged(
-        now,
-        lambda body: None if bodies is None else bodies.get(body),
-        has_radio=lambda peer: table is None or table.has_radio(peer),
-    )
-    casting.simulator = clock.simulator
     voter_file = VoterFile(folder, name)
-    promise = voter_file.read(team=mission.team, incarnation=incarnation) if name in mission.voters.voters else None
-    equipment = casting.equipment(name, folder)
     right_of_way, load = RightOfWay(), LoadGauge()
-    role, driver = casting.cast(
-        name, incarnation=incarnation, promise=promise, instructed=voter_file.instructed, now_s=now(),
-        witness=None if identity is None else identity.witness, equipment=equipment, load=load.share,
-    )  # fmt: skip
-    role = SlicedMind(role.parts, now) if isinstance(role, Mind) else role
+    is_router = name in mission.router_traits
+    driver: PeerBody
+    if is_router and mission.meeting:  # its radio is real, so it needs neither a map nor the imports of a planner
+        casting, equipment = None, Equipment(mission, name, None, folder)
+        address_book = [] if equipment.sensors is None else [equipment.sensors.address_book]
+        role: Role = Mind([*router_parts(brief(mission), name, now()), *address_book])
+        driver = DiscDriver(mission.entry(name).start, 0.0)
+    else:
+        from agents.peer.composition import Casting
+        from agents.peer.sliced_mind import SlicedMind
+
+        casting = (Casting.load(mission, folder) if casting is None else casting.recast(mission)).staged(
+            now,
+            lambda body: None if bodies is None else bodies.locate(body, mission.carriers),
+            has_radio=lambda peer: table is None or table.has_radio(peer),
+            put_down_at=lambda router: None if bodies is None else bodies.get(router),
+        )
+        casting.simulator = clock.simulator
+        votes = name in mission.voters.voters
+        promise = voter_file.read(team=mission.team, incarnation=incarnation) if votes else None
+        equipment = casting.equipment(name, folder)
+        role, driver = casting.cast(
+            name, incarnation=incarnation, promise=promise, instructed=voter_file.instructed, now_s=now(),
+            witness=None if identity is None else identity.witness, equipment=equipment, load=load.share,
+        )  # fmt: skip
+        role = SlicedMind(role.parts, now) if isinstance(role, Mind) else role
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
 
@@ -198,7 +213,7 @@ def live(
     links = None
     if table is not None:
         radio = LinkTable(folder / RADIO_LINKS, peers) if (folder / RADIO_LINKS).exists() else None
-        is_remote = mission.entry(name).role == "robot"
+        is_remote = mission.entry(name).role in ("robot", "router")
         links = LinkFilter(table, name, arrive, mission.seed, is_remote=is_remote, radio=radio)
     bus = ZenohBus.open(
         mission.team, name, mission.entry(name).endpoint, () if mission.is_relayed else mission.endpoints,
@@ -213,7 +228,8 @@ def live(
             passes=(lambda _: True) if links is None else links.passes, wait_s=clock.wait_s, right_of_way=right_of_way,
         )  # fmt: skip
 
-    data = carry_data(
+    # A router only relays users' data, and takes none from programs.
+    data = None if is_router else carry_data(
         mission, folder, role, bus, incarnation=incarnation, identity=identity, links=links, now=now,
         record=records.record, called=lambda person: inbox.put(Called(person)), relay=relaying,
     )  # fmt: skip
@@ -228,8 +244,8 @@ def live(
     def wake() -> None:
         if bodies is not None:
             driver.pace = bodies.pace(name)
-        shell.wake(scans=not (isinstance(role, SlicedMind) and role.is_interrupted))
-        if bodies is not None:
+        shell.wake(scans=not getattr(role, "is_interrupted", False))
+        if bodies is not None and name not in mission.carriers:  # its carrier puts a carried router down
             bodies.put(name, driver.place)
             if battery is not None:
                 bodies.set_charge(name, battery.charge)
@@ -248,14 +264,14 @@ def live(
             record=records.record,
             execute=worker.execute,
             persist=voter_file.write,
-            truth=lambda: driver.place,
+            truth=None if is_router else lambda: driver.place,
             drop=lambda node: None if bodies is None else bodies.put(node, driver.place),
             hears=lambda: None if relaying is None else relaying.neighbours,
             repeat=(relaying or bus).repeat,
             delivery=lambda: None if relaying is None else relaying.delivery,
-            send_data=data.put,
+            send_data=lambda channel, payload: None if data is None else data.put(channel, payload),
             battery=battery,
-            building=casting.environment.building,
+            building=None if casting is None else casting.environment.building,
             sensors=equipment.sensors,
         )
         shell.start()
@@ -297,7 +313,7 @@ def _read_mission(file: Path, name: str, position: str | None) -> Mission:
     return structs.replace(mission, roster=tuple(moved if entry.name == name else entry for entry in mission.roster))
 
 
-def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, casting: Casting) -> Recorder:
+def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, casting: Casting | None) -> Recorder:
     """The recorder of a peer. That of the base station also draws the map and sets the recording's layout.
 
     Drawing takes a third of a second. It runs in a separate thread, and only in the first process of the base station.
@@ -315,6 +331,9 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
         )
     try:
         recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name, indexed=False)
+        if casting is None:
+            recorder.know(mission)
+            return recorder
         recorder.know(mission, casting.environment)
         recorder.know_truth(mission, casting.true_floor, draws=name == mission.base_station.name and incarnation == 0)
     except (OSError, RuntimeError) as problem:  # rerun raises the latter when the disk is full

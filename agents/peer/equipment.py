@@ -33,11 +33,13 @@ class Equipment:
     Args:
         mission: has the lines of all sensors.
         name: of the peer.
-        play: returns what feeds the stand-in of a sensor in a role.
+        play: returns what feeds the stand-in of a sensor in a role; None for a router, which has no kit.
         folder: of the run.
     """
 
-    def __init__(self, mission: Mission, name: str, play: Callable[[str, Role], PlayedKit], folder: Path) -> None:
+    def __init__(
+        self, mission: Mission, name: str, play: Callable[[str, Role], PlayedKit] | None, folder: Path
+    ) -> None:
         own = mission.sensors.get(name, {})
         choices = {sensor: one for sensor, one in own.items() if mission.meeting or one.driver not in OF_THE_NETWORK}
         is_simulated = all(person.simulated for person in mission.person_traits.values())
@@ -49,7 +51,7 @@ class Equipment:
         self._stand_ins: list[StandIn] = []
         for sensor in [sensor for sensor, one in choices.items() if one.driver in KITS and is_simulated]:
             choice = choices.pop(sensor)
-            if self.plays_kits and choice.options.get("port"):
+            if play is not None and self.plays_kits and choice.options.get("port"):
                 port = folder.absolute() / PORTS / f"{name}.{len(self.played)}"
                 port.parent.mkdir(exist_ok=True)
                 role = role_of(KITS[choice.driver], name, sensor_team(mission, sensor))

@@ -11,7 +11,7 @@ from __future__ import annotations
 import math
 import mmap
 import struct
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -57,6 +57,10 @@ class BodyPlaces:
         """The last place of a body; None if none was ever stored."""
         x, y = _PLACE.unpack_from(self._cells, self._index[name] * _SIZE)
         return None if math.isnan(x) else (x, y)
+
+    def locate(self, name: str, carriers: Mapping[str, str]) -> Point | None:
+        """As :meth:`get`, but a router that has not been put down is where its entry in ``carriers`` is."""
+        return self.get(name) or self.get(carriers.get(name, name))
 
     def set_pace(self, name: str, pace: float) -> None:
         """Let a body drive this share of the speed that its mind commands."""

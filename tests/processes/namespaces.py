@@ -28,7 +28,7 @@ class HostNetwork:
     def __init__(self, leads_s: Sequence[int]) -> None:
         if os.geteuid() != 0 or shutil.which("ip") is None:
             raise NoNamespaces("needs root and iproute2")
-        self._leads_s = leads_s
+        self._leads_s = list(leads_s)
         self._name = f"sightline{os.getpid()}"
         self._made: list[str] = []
         try:
@@ -58,6 +58,10 @@ class HostNetwork:
             lead = str(self._leads_s[host - 1])
             inside += ["unshare", "--time", "--boottime", lead, "--monotonic", lead, "--fork", "--kill-child"]
         return [*inside, *command]
+
+    def reboot(self, host: int) -> None:
+        """Set a host's clock back for its later commands, as a reboot does. The caller ends its processes."""
+        self._leads_s[host - 1] //= 2
 
     def link(self, host: int, *, holds: bool) -> None:
         """Cut the link between a host and the next one, or heal it. Neither is told."""

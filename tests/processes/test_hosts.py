@@ -1,4 +1,4 @@
-"""A team on four hosts in a row. Each reaches only its neighbours and has clocks of its own, and one link is cut."""
+"""Teams on four hosts in a row. Each host reaches only its neighbours, and has clocks of its own."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 
 import msgspec
@@ -22,6 +23,7 @@ from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.recordings import read_records
 from launcher.review.judging.report import Metrics
 from launcher.review.trace.mission_trace import MissionTrace
+from planning.environment import Environment
 from protocol.carrying.notices import digest_of
 from tests.places import ROOT
 from tests.processes.namespaces import HostNetwork, NoNamespaces
@@ -66,7 +68,7 @@ def start(network: HostNetwork, tmp_path: Path) -> Iterator[Callable[..., subpro
 
         def start_on(host: int, name: str, *words: str | Path) -> subprocess.Popen[bytes]:
             home = tmp_path / name
-            home.mkdir()
+            home.mkdir(exist_ok=True)
             output = stack.enter_context((home / "output.txt").open("wb"))
             process = subprocess.Popen(
                 network.command(host, *map(str, words)), cwd=home, stdin=subprocess.PIPE, stdout=output, stderr=output,
@@ -77,6 +79,15 @@ def start(network: HostNetwork, tmp_path: Path) -> Iterator[Callable[..., subpro
             return process
 
         yield start_on
+
+
+def output_of(folder: Path, name: str = "run") -> str:
+    return (folder / name / "output.txt").read_text()
+
+
+def heard_by(folder: Path, program: str, part: str) -> list[str]:
+    """The payloads that a program has got under keys with this part."""
+    return [payload for key, payload in map(json.loads, output_of(folder, program).split("\n")[:-1]) if part in key]
 
 
 def prepare_hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -114,12 +125,7 @@ def test_a_team_on_four_hosts_in_a_row_gets_over_a_cut(
     run = start(1, "run", SIGHTLINE, "run", tmp_path / "trial.toml", "--name", "trial")
     files = RunFolder(tmp_path / "run" / "runs" / "trial")
 
-    def said(name: str = "run") -> str:
-        return (tmp_path / name / "output.txt").read_text()
-
-    def heard(program: str, part: str) -> list[str]:
-        """The payloads that a program has got under keys with this part."""
-        return [payload for key, payload in map(json.loads, said(program).split("\n")[:-1]) if part in key]
+    said, heard = partial(output_of, tmp_path), partial(heard_by, tmp_path)
 
     def contact() -> tuple[bool | None, str] | None:
         chains = [json.loads(payload)["body"] for payload in heard("at_base", "/chain")[-1:]]
@@ -186,3 +192,102 @@ def test_a_team_on_four_hosts_in_a_row_gets_over_a_cut(
         time_s + mission.epoch_unix_s - order.sent_at_s for time_s, _, order in records if isinstance(order, Taken)
     ]
     assert min(took_s) > -mission.ranging.clock_bound_s, "no order comes before it is given: clocks agree"
+
+
+ROUTERS = """
+map = "corridor.json"
+[base]
+position = [2.0, 1.5]
+[agent]
+start = [28.0, 1.5]
+simulated = false
+device = true
+[robots]
+count = 0
+[ranging]
+kit = false
+[radio]
+model = "path-loss"
+links = "radio"
+[routers.hall]
+position = [10.0, 1.5]
+[routers.stairs]
+position = [20.0, 1.5]
+sensors.mesh = { driver = "mesh_adapter:Adapter" }
+[network]
+keys = "keys"
+kind = "ad-hoc"
+address = "10.77.0.1"
+hosts = { hall = "10.77.0.2", stairs = "10.77.0.3", agent = "10.77.0.4" }
+"""
+ADAPTER = """
+class Adapter:
+    def __init__(self, name): ...
+    def signal_strengths(self): return {"hall": -57.0, "agent": -63.0}
+"""
+
+
+@pytest.mark.long
+def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_reboot(
+    network: HostNetwork, start: Callable[..., subprocess.Popen[bytes]], tmp_path: Path
+) -> None:
+    scenario, prepared, cache = tmp_path / "trial.toml", tmp_path / "prepared", tmp_path / "cache of the routers"
+    scenario.write_text(ROUTERS)
+    (tmp_path / "mesh_adapter.py").write_text(ADAPTER)
+    Environment([(0, 0), (30, 0), (30, 3), (0, 3)]).save(tmp_path / "corridor.json")
+    for command in (("keys", "init", scenario), ("prepare", scenario, prepared)):
+        done = CliRunner().invoke(app, [*map(str, command)])
+        assert done.exit_code == 0, done.output
+    assert [file.name for file in (prepared / "stairs").rglob("*.service")] == ["sightline.service"]
+    assert [file.name for file in (prepared / "stairs").rglob("*.key")] == ["stairs.key"]
+    said, heard = partial(output_of, tmp_path), partial(heard_by, tmp_path)
+
+    def boot(host: int, router: str) -> subprocess.Popen[bytes]:
+        return start(host, router, "env", f"NUMBA_CACHE_DIR={cache}", SIGHTLINE, "join", prepared / router, router)
+
+    def latest(kind: str) -> dict:
+        return next((json.loads(payload)["body"] for payload in heard("at_base", kind)[-1:]), {})
+
+    def state() -> tuple:
+        """Whether the team reports contact, over which route, and which routers it hears."""
+        chain = latest("/chain")
+        routers = [one["name"] for one in chain.get("routers", ()) if one["is_heard"]]
+        return chain.get("holds"), chain.get("route"), routers
+
+    def is_heard(voice: str) -> bool:
+        person.stdin.write(f"{voice}\n".encode())  # again and again, because a late voice is dropped
+        return heard("at_base", "/data/agent/voice").count(voice) >= 10
+
+    hall, stairs = boot(2, "hall"), boot(3, "stairs")
+    start(4, "agent", SIGHTLINE, "join", prepared / "agent", "agent")
+    run = start(1, "run", SIGHTLINE, "run", scenario, "--name", "trial")
+    wait_for(lambda: "Processes: " in said() or run.poll() is not None, "the run to begin", PATIENT_S)
+    assert run.poll() is None, said()
+    files = RunFolder(tmp_path / "run" / "runs" / "trial")
+    mission = files.read_mission()
+    program = "env", f"PYTHONPATH={ROOT}", sys.executable, "-m", "tests.processes.talking_program", mission.team
+    start(1, "at_base", *program, mission.entry("base").endpoint, tmp_path / "keys", "launcher", "v1/stairs/links")
+    person = start(4, "at_person", *program, mission.entry("agent").endpoint, tmp_path / "keys", "agent")
+    whole = True, ["base", "hall", "stairs", "agent"], ["hall", "stairs"]
+    wait_for(lambda: heard("at_person", "/capacity/") and "4/4 up" in said() and state() == whole, "contact")
+    wait_for(lambda: is_heard("voice before"), "the voice")
+    person.stdin.write(b"before\n")
+    wait_for(lambda: heard("at_base", "/data/agent/text"), "the text")
+    wait_for(lambda: {one["signal_dbm"] for one in latest("/links").get("links", ())} >= {-57.0, -63.0}, "the signals")
+
+    stairs.kill()
+    network.reboot(3)
+    wait_for(lambda: state() == (False, [], ["hall"]), "the team to report the break, and the dead router")
+    wait_for(lambda: "stairs has failed" in said(), "the alarm")
+    person.stdin.write(b"meanwhile\n")
+
+    stairs = boot(3, "stairs")
+    wait_for(lambda: len(heard("at_base", "/data/agent/text")) > 1, "the text that has waited", PATIENT_S)
+    wait_for(lambda: is_heard("voice after") and state() == whole, "the voice and contact again")
+    run.send_signal(signal.SIGINT)
+    wait_for(lambda: None not in (run.poll(), hall.poll(), stairs.poll()), "the end of the run", PATIENT_S)
+    assert (run.returncode, hall.returncode, stairs.returncode) == (130, 0, 0), said()
+    assert heard("at_base", "/data/agent/text") == ["before", "meanwhile"]
+    assert {peer for _, peer, _ in read_records(files.recording)} >= {"hall", "stairs"}
+    assert not [log for log in files.path.glob("logs/*.log") if "may not publish" in log.read_text()]
+    assert not cache.exists() and not (prepared / "stairs" / "kernels").exists(), "routers have no kernels"

@@ -136,14 +136,14 @@ class RunFolder:
         self,
         scenario_file: Path,
         mission: Mission,
-        environment: Environment,
+        environment: Environment | None,
         true_floor: Environment | None = None,
         scenery: Scenery = NO_SCENERY,
         scenario_text: str | None = None,
     ) -> None:
         """Write what the peers read and what documents the run; point ``latest`` to it.
 
-        ``scenario_text`` is kept instead of the file's content, if it is given.
+        ``scenario_text`` is kept instead of the file's content, if it is given. A router's host has no ``environment``.
 
         Raises:
             ScenarioFault: writing failed; the folder is removed again.
@@ -153,7 +153,8 @@ class RunFolder:
         try:
             scenario = scenario_file.read_bytes() if scenario_text is None else scenario_text.encode()
             (self.path / "scenario.toml").write_bytes(scenario)
-            save_floors(self.path, mission, environment, true_floor, scenery)
+            if environment is not None:
+                save_floors(self.path, mission, environment, true_floor, scenery)
             write_mission(self.mission_file, mission)
             (self.path / "versions.json").write_text(json.dumps(versions, indent=1) + "\n", encoding="utf-8")
         except OSError as problem:

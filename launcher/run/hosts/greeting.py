@@ -46,8 +46,8 @@ def describe_deaf(mission: Mission, unheard: Sequence[tuple[str, str]]) -> tuple
     name, other = next(pair for pair in unheard if (pair[0] in apart) != (pair[1] in apart))
     return (
         f"no path leads from {mission.base_station.name} to {', '.join(apart)} ({name} gets no answer from {other})",
-        f"bring each host into range of a robot or of the base station, and {_open_ports(mission)}; if small packets "
-        "pass and large ones do not, lower the MTU",
+        f"bring each host into range of a robot, a router or the base station, and {_open_ports(mission)}; if small "
+        "packets pass and large ones do not, lower the MTU",
     )
 
 

@@ -18,11 +18,10 @@ from agents.mission import RULES, Mission, read_mission, write_mission
 from agents.peer.floor_files import save_floors
 from agents.peer.sensor_loading import BUILT_IN as BUILT_IN_SENSORS
 from agents.peer.sensor_loading import load_sensor
-from agents.policies.loading import SOCKET, check_policy
 from agents.simulated.scenery import NO_SCENERY, Scenery
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.driver_files import driver_files, installed_package
-from launcher.run.hosts.places import elsewhere, hosts_of
+from launcher.run.hosts.places import are_routers, elsewhere, hosts_of
 from maps.compilation.digest import digest
 from protocol.credentials.holders import KeyFault
 from protocol.credentials.key_folder import KeyFolder
@@ -32,6 +31,8 @@ if TYPE_CHECKING:
 
 MISSION: Final = "mission.json"
 SCENARIO: Final = "scenario.toml"
+BARE_MAP: Final = "bare_map.json"
+"""The map as it enters the digest. Routers compare these bytes, since reading a map takes kernels."""
 DRIVERS: Final = "drivers"
 KEYS: Final = "keys"
 
@@ -70,6 +71,8 @@ def write_host_folders(
             home.mkdir(parents=True, exist_ok=True)
             (home / SCENARIO).write_bytes(scenario.read_bytes())
             save_floors(home, mission, environment, true_floor, scenery)
+            if any(are_routers(mission, [name]) for name in names):
+                (home / BARE_MAP).write_bytes(_bare_map(environment))
             own = _take_plug_ins(mission, names, home / DRIVERS)
             if mission.keys:
                 KeyFolder(Path(mission.keys)).hand_out(names, home / KEYS)
@@ -85,11 +88,13 @@ def write_host_folders(
 
 def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]:
     """Packages of the policy and of these peers' drivers that no host's folder holds: they are installed here."""
+    from agents.policies.loading import SOCKET  # a router's host loads no planner
+
     choices = [mission.drivers[name] for name in names if name in mission.drivers]
     named = [(choice.folder, choice.driver) for choice in choices if choice.driver not in BUILT_IN]
     sensors = [choice for name in names for choice in mission.sensors.get(name, {}).values()]
     named += [(choice.folder, choice.driver) for choice in sensors if choice.driver not in BUILT_IN_SENSORS]
-    if mission.policy is not None and mission.policy.policy not in SOCKET.built_in:
+    if mission.policy is not None and mission.policy.policy not in SOCKET.built_in and not are_routers(mission, names):
         named.append((mission.policy.folder, mission.policy.policy))
     return sorted({installed_package(Path(folder), plug_in.partition(":")[0]) for folder, plug_in in named} - {""})
 
@@ -150,13 +155,31 @@ def check_keys(mission: Mission, names: Sequence[str]) -> None:
 
 def digest_mission(mission: Mission, environment: Environment) -> str:
     """Stands for all that the hosts of a run must agree on: the mission without what each run sets, and the map."""
+    return digest(_common_part(mission), _bare_map(environment))
+
+
+def digest_router_folder(mission: Mission, folder: Path) -> str:
+    """The same as :func:`digest_mission`, on a router's host. Raises ScenarioFault if its folder lacks the map."""
+    try:
+        return digest(_common_part(mission), (folder / BARE_MAP).read_bytes())
+    except OSError as problem:
+        raise ScenarioFault(
+            f"{folder / BARE_MAP} cannot be read ({problem.strerror}): copy the whole folder that `sightline prepare` "
+            "has written for this router"
+        ) from problem
+
+
+def _common_part(mission: Mission) -> bytes:
     mission = mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=""))
     radio = dataclasses.replace(mission.radio)  # msgspec does not write a field of a dataclass that its file lacked
     common = msgspec.structs.replace(mission, epoch_unix_s=0.0, duration_s=None, radio=radio, keys="", rules=RULES)
-    common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as a file would say it
+    return msgspec.json.encode(msgspec.json.decode(msgspec.json.encode(common), type=Mission))  # as a file would say it
+
+
+def _bare_map(environment: Environment) -> bytes:
     with TemporaryDirectory(prefix="sightline-") as place:
         environment.with_plan(None).save(Path(place) / "map.json")  # only the console uses the picture
-        return digest(msgspec.json.encode(common), (Path(place) / "map.json").read_bytes())
+        return (Path(place) / "map.json").read_bytes()
 
 
 def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Mission:
@@ -165,6 +188,8 @@ def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Miss
     Returns:
         The mission that refers to the copies.
     """
+    from agents.policies.loading import check_policy  # a router's host loads no planner
+
     shutil.rmtree(folder, ignore_errors=True)
     here, policy = str(folder.absolute()), mission.policy
     for robot, choice in mission.drivers.items():

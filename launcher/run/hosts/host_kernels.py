@@ -11,8 +11,8 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from launcher.describe.scenario_file.preparation import kernel_parts
 from launcher.kernels import are_compiled, read_compiled, warm_up
+from launcher.run.hosts.places import are_routers
 from maps.compilation.host_kind import host_kind
 from maps.compilation.kernel_files import cache_folder, kernel_folders, other_folders, write_file
 
@@ -23,14 +23,20 @@ if TYPE_CHECKING:
 KERNELS: Final = "kernels"
 
 MAP_PARTS: Final = ("planning.maps",)
-"""Every host needs these parts, to read its map."""
+"""A host needs these parts to read its map."""
 
 
 def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) -> Sequence[str]:
     """The parts of :mod:`launcher.kernels` that the host of these peers needs.
 
-    A robot needs all those of the mission, since it may have to lead. A real person's device only reads the map.
+    A robot needs all those of the mission, since it may have to lead. A real person's device only reads the map, and
+    a router needs none.
     """
+    from launcher.describe.scenario_file.preparation import kernel_parts  # a router's host loads no planner
+
+    names = [name for name in names if not are_routers(mission, [name])]
+    if not names:
+        return ()
     real_persons = {name for name, person in mission.person_traits.items() if not person.simulated}
     return MAP_PARTS if real_persons.issuperset(names) else kernel_parts(mission, floor)
 

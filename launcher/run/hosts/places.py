@@ -102,6 +102,11 @@ def launcher_endpoints(mission: Mission, names: Sequence[str]) -> tuple[str | No
     return None, doors
 
 
+def are_routers(mission: Mission, names: Sequence[str]) -> bool:
+    """Whether a host with these peers runs routers only. Such a host reads no map, and needs no kernels."""
+    return all(mission.entry(name).role == "router" for name in names)
+
+
 def elsewhere(mission: Mission) -> tuple[str, ...]:
     """Names of the peers that `sightline join` runs on other hosts."""
     return tuple(name for names in list(hosts_of(mission).values())[1:] for name in names)

@@ -96,6 +96,7 @@ class Chaos:
     ) -> None:
         self._names = [entry.name for entry in mission.roster]
         self._peers = [entry.name for entry in mission.processes]
+        self._carried = mission.carriers.keys()
         self._nodes = mission.bodies[len(mission.roster) :]
         self._processes, self._sleep = processes, sleep
         self._links = links
@@ -132,7 +133,7 @@ class Chaos:
             return self._leader() if who == LEADER else who
         running = [name for name in self._peers if self._processes.has_process(name) and name not in self._paused]
         places = {name: place for name in (*running, *self._nodes) if (place := self._bodies.get(name)) is not None}
-        if not places.keys() >= set(running):
+        if not places.keys() >= set(running) - self._carried:  # a carried router has no place of its own
             return None  # the order in which processes start must not decide
         return self._roles.find(who, person, TrueState(self._now(), places, self._broken))
 

@@ -19,11 +19,13 @@ import signal
 import socket
 import time
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
-from agents.peer.composition import Casting
 from agents.runtime import call_oneself, tie_to
 from launcher.run.live.processes import be_peer, leave_launcher
+
+if TYPE_CHECKING:
+    from agents.peer.composition import Casting
 
 NAME: Final = "sightline-forks"
 """Name of the process in ``ps``; the kernel keeps 15 characters."""
@@ -44,13 +46,13 @@ class ForkServer:
     """The launcher's end. Create it after the first peers have been forked, so that none of them holds it open.
 
     Args:
-        casting: the team's, for all peers.
+        casting: the team's, for all peers; None on a router's host.
 
     Raises:
         OSError: the launcher cannot adopt peers, or the system has no process left.
     """
 
-    def __init__(self, casting: Casting) -> None:
+    def __init__(self, casting: Casting | None) -> None:
         libc = ctypes.CDLL(None, use_errno=True)
         if libc.prctl(_PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0:
             raise OSError(ctypes.get_errno(), "the launcher cannot adopt processes")
@@ -97,7 +99,7 @@ class ForkServer:
         os.waitpid(self.pid, 0)
 
 
-def _serve(asked: socket.socket, launcher: int, casting: Casting) -> None:
+def _serve(asked: socket.socket, launcher: int, casting: Casting | None) -> None:
     """Fork peers until the launcher is gone or a fork fails."""
     while packet := asked.recv(_MOST_BYTES):
         log, *arguments = json.loads(packet)

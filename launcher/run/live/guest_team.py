@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from msgspec import structs
 from rich.console import Console
 
 from agents.mission import Mission
-from agents.peer.composition import Casting
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.led_clock import LED_CLOCK, LedClock
 from agents.peer.mission_clock import MissionClock, since_start_s
@@ -21,6 +21,9 @@ from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.journal import OBSERVER, Journal
 from launcher.run.live.supervisor import Supervisor
 from protocol.buses.link_faults import LINKS, LinkTable
+
+if TYPE_CHECKING:
+    from agents.peer.composition import Casting
 
 
 class GuestTeam:
@@ -34,7 +37,7 @@ class GuestTeam:
         clock: that of the other host.
         console: to print on.
         forks: forks the peers.
-        casting: the team's.
+        casting: the team's; None on a router's host.
 
     Raises:
         ScenarioFault: the run's folder cannot be written.
@@ -49,7 +52,7 @@ class GuestTeam:
         clock: ClockMatch,
         console: Console,
         forks: ForkServer,
-        casting: Casting,
+        casting: Casting | None,
     ) -> None:
         self.run = begins.run
         self.done = 0
@@ -63,7 +66,8 @@ class GuestTeam:
         again = files.mission_file.is_file() and files.read_mission().recording_id == self._mission.recording_id
         if not again:
             files = RunFolder.create(files.path.name, mission.team)
-            files.write(home / "scenario.toml", self._mission, *load_floors(home, mission), load_scenery(home))
+            floors = (None, None) if casting is None else load_floors(home, mission)
+            files.write(home / "scenario.toml", self._mission, *floors, load_scenery(home))
         roster = [entry.name for entry in mission.roster]
         self._bodies = BodyPlaces(self.folder / BODIES, mission.bodies, create=not again)
         self._links = LinkTable(self.folder / LINKS, roster, create=True)

@@ -17,26 +17,30 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from importlib.metadata import version
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 import msgspec
 from rich.console import Console
 
 from agents.hardware.loading import NEEDED, RANGES, check
 from agents.mission import Mission
-from agents.peer.composition import Casting
 from agents.peer.floor_files import load_floors
 from agents.peer.mission_clock import since_start_s
 from agents.peer.peer_sensors import sensor_team
 from agents.peer.sensor_loading import check_sensor
 from agents.plug_ins import UnfitPlugIn
 from agents.runtime import import_all
-from launcher.describe.scenario_file.preparation import rehearse_planning
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.kernels import load, warm_up
 from launcher.run.hosts.clock_match import ClockMatch
-from launcher.run.hosts.host_folder import check_keys, digest_mission, find_host_folder, read_host_folder
+from launcher.run.hosts.host_folder import (
+    check_keys,
+    digest_mission,
+    digest_router_folder,
+    find_host_folder,
+    read_host_folder,
+)
 from launcher.run.hosts.host_kernels import MAP_PARTS, compile_lacking, parts_of_host, use_kernels
 from launcher.run.hosts.host_messages import (
     ANSWER_WITHIN_S,
@@ -52,14 +56,16 @@ from launcher.run.hosts.host_messages import (
 from launcher.run.hosts.kit.surveyor import Surveyor
 from launcher.run.hosts.knocking import SILENT_S, distrust
 from launcher.run.hosts.parcels import parcel_key, send
-from launcher.run.hosts.places import address_of, elsewhere
+from launcher.run.hosts.places import address_of, are_routers, elsewhere
 from launcher.run.hosts.sounding import Sounding
 from launcher.run.hosts.uplink import Uplink
 from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.guest_team import GuestTeam
 from launcher.terminal import busy, tell
-from planning.environment import Environment
 from protocol.buses.zenoh_settings import BusUnavailable
+
+if TYPE_CHECKING:
+    from agents.peer.composition import Casting
 
 LATE_S = 10.0
 """Who hears nothing of the end of a run waits so long beyond its duration."""
@@ -98,6 +104,20 @@ def join_team(
                 check_sensor(line, name, sensor_team(mission, sensor))
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the sensor {sensor} of {name} {problem}") from problem
+    casting = None if are_routers(mission, names) else _load_casting(home, mission, names, console)
+    import_all(routers_only=casting is None)
+    forks = ForkServer(casting)  # before there are threads
+    try:
+        return asyncio.run(_Guest(home, mission, casting, names, console, beside).take_part(forks))
+    finally:
+        forks.close()
+
+
+def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: Console) -> Casting:
+    """Read the map, and load the kernels and planners that these peers need. A router is spared even their imports."""
+    from agents.peer.composition import Casting
+    from launcher.describe.scenario_file.preparation import rehearse_planning
+
     warm_up(lambda text: tell(text, console), MAP_PARTS)
     parts = parts_of_host(mission, load_floors(home, mission)[0], names)
     compile_lacking(home, parts, lambda text: tell(text, console))
@@ -105,13 +125,8 @@ def join_team(
         casting = Casting.load(mission, home)
         if parts != MAP_PARTS:  # else no peer here ever plans
             rehearse_planning(mission, casting)
-        import_all()
         load(parts)
-    forks = ForkServer(casting)  # before there are threads
-    try:
-        return asyncio.run(_Guest(home, mission, casting.environment, names, console, beside).take_part(forks, casting))
-    finally:
-        forks.close()
+    return casting
 
 
 class _Guest:
@@ -121,21 +136,22 @@ class _Guest:
         self,
         home: Path,
         mission: Mission,
-        environment: Environment,
+        casting: Casting | None,
         names: Sequence[str],
         console: Console,
         beside: Beside,
     ) -> None:
         self._home, self._accompany = home, beside
-        self._mission = mission
+        self._mission, self._casting = mission, casting
         self._names = names
         self._console = console
         self._joined = secrets.token_hex(8)
-        self._digest = digest_mission(mission, environment)
+        floor = None if casting is None else casting.environment
+        self._digest = digest_router_folder(mission, home) if floor is None else digest_mission(mission, floor)
         self._clock = ClockMatch()
         self._team: GuestTeam | None = None
         self._sounding: Sounding | None = None
-        self._surveyor = Surveyor(mission, environment, names)
+        self._surveyor = Surveyor(mission, floor, names)
         self._uplink: Uplink | None = None
         self._meeting, self._reports = "", 0
         self._answered_s = self._changed_s = -math.inf
@@ -147,7 +163,7 @@ class _Guest:
         self._beside = contextlib.ExitStack()
         """What accompanies the peers."""
 
-    async def take_part(self, forks: ForkServer, casting: Casting) -> int:
+    async def take_part(self, forks: ForkServer) -> int:
         """Wait for the run, take part in it, and return the exit status."""
         stop = asyncio.Event()
         loop = asyncio.get_running_loop()
@@ -169,7 +185,7 @@ class _Guest:
                 if self._sounding is not None:
                     self._sounding.rest(word is None or word.gauges)
                     self._gauge(self._sounding, word, asked_s)
-                if word is not None and await self._obey(word, forks, casting):
+                if word is not None and await self._obey(word, forks):
                     return 0
                 if word is None and self._team is None and asked_s > knocks_s:
                     knocks_s = asked_s + SILENT_S
@@ -241,7 +257,7 @@ class _Guest:
             await asyncio.get_running_loop().run_in_executor(None, self._ask)
         await work
 
-    async def _obey(self, word: HostWord, forks: ForkServer, casting: Casting) -> bool:
+    async def _obey(self, word: HostWord, forks: ForkServer) -> bool:
         """Do what the launcher of the run says. Return whether the run is over."""
         if word.refused:
             if self._team is not None:  # this is another run
@@ -257,7 +273,7 @@ class _Guest:
             self._sounding.close()  # its ports are those of the peers
             self._sounding = None
             self._team = GuestTeam(
-                self._mission, word.begins, self._names, self._home, self._clock, self._console, forks, casting
+                self._mission, word.begins, self._names, self._home, self._clock, self._console, forks, self._casting
             )
             self._team.launch()
             self._tell(f"The run has begun, with {' and '.join(self._names)} here, for {self._team.folder}.")

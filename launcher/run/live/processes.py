@@ -15,10 +15,12 @@ import sys
 import time
 from functools import partial
 from pathlib import Path
-from typing import NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 from agents import runtime
-from agents.peer.composition import Casting
+
+if TYPE_CHECKING:
+    from agents.peer.composition import Casting
 
 _LOOK_S = 0.05
 """Time between two looks whether a process has ended, where the system does not tell."""
@@ -33,13 +35,13 @@ def age_s() -> float:
     return time.clock_gettime(time.CLOCK_BOOTTIME) - started / os.sysconf("SC_CLK_TCK")
 
 
-def fork_peer(arguments: list[str], log: Path, casting: Casting) -> int:
+def fork_peer(arguments: list[str], log: Path, casting: Casting | None) -> int:
     """Fork a peer into a session of its own. It writes only to the log. Return its process id.
 
     Args:
         arguments: of :func:`agents.runtime.main`.
         log: is appended to.
-        casting: the team's, with everything that the launcher has built.
+        casting: the team's, with everything that the launcher has built; None on a router's host.
     """
     sys.stdout.flush()
     sys.stderr.flush()
@@ -49,7 +51,7 @@ def fork_peer(arguments: list[str], log: Path, casting: Casting) -> int:
     return pid
 
 
-def be_peer(arguments: list[str], log: Path, casting: Casting) -> NoReturn:
+def be_peer(arguments: list[str], log: Path, casting: Casting | None) -> NoReturn:
     """Be a peer until it ends, in a process that has just been forked. Arguments as of :func:`fork_peer`."""
     try:
         leave_launcher(log)

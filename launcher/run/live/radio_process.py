@@ -77,7 +77,7 @@ def _follow(mission: Mission, truth: GroundTruth, folder: Path, table: LinkTable
     pairs = np.triu_indices(len(mission.roster), 1)
     lost = np.zeros((len(mission.roster),) * 2, dtype=np.int64)
     while True:
-        by_name = {entry.name: bodies.get(entry.name) or entry.start for entry in mission.roster}
+        by_name = {entry.name: bodies.locate(entry.name, mission.carriers) or entry.start for entry in mission.roster}
         places = np.array([*by_name.values()])
         coverage = coverage.among([place for node in nodes if (place := bodies.get(node)) is not None])
         coverage = truth.changing.cover(coverage, clock.now_s()).facing(facing.note(by_name))

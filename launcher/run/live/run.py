@@ -144,7 +144,8 @@ def run(
         simulator = ClockProcess(domain, folder.path, Puppeteer(mission, casting.truth, folder.path))
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
     persons = [in_prose(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"]
-    team = ", ".join(("base station", *persons, counted(len(mission.robots), "robot")))
+    counts = {"robot": len(mission.robots), "router": len(mission.router_traits)}
+    team = ", ".join(("base station", *persons, *(counted(count, what) for what, count in counts.items() if count)))
     tell(
         f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",
         console,
@@ -363,7 +364,7 @@ async def _take_orders(
 def _note_obedience(status: Status, mission: Mission, outcome: RunOutcome, console: Console) -> None:
     """Print once how long it took until all robots followed a deployment."""
     robots = {entry.name for entry in mission.robots}
-    if outcome.obeyed_after_s is None and all(peer.obeying for peer in status.peers if peer.name in robots):
+    if robots and outcome.obeyed_after_s is None and all(peer.obeying for peer in status.peers if peer.name in robots):
         outcome.obeyed_after_s = age_s()
         tell(f"First deployment obeyed {outcome.obeyed_after_s:.1f} s after the command.", console)
 

@@ -19,10 +19,9 @@ from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from time import monotonic
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from agents.mission import Mission
-from agents.peer.composition import Casting
 from agents.peer.voter_file import VoterFile
 from agents.runtime import WOULD_JOIN_WRONGLY
 from launcher.describe.scenario_file.run_folder import RECORDINGS
@@ -30,6 +29,9 @@ from launcher.run.live.fork_server import ForkServer, ServerGone
 from launcher.run.live.precedence import give_way, is_crowded
 from launcher.run.live.processes import fork_peer, spawn, wait_for_end
 from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from agents.peer.composition import Casting
 
 RESTARTS = 3
 """A peer that crashes more often within :data:`STEADY_S` seconds is given up."""
@@ -101,7 +103,7 @@ class Supervisor:
     Args:
         mission: with endpoints.
         folder: of the run; holds ``mission.json``.
-        casting: the team's, for forks.
+        casting: the team's, for forks; None on a router's host.
         announce: takes other messages about peers.
         crashed: takes the name of a peer that crashed, and a sentence on what follows.
         find: returns where a peer's body is. A restarted process takes over that body.
@@ -116,7 +118,7 @@ class Supervisor:
         self,
         mission: Mission,
         folder: Path,
-        casting: Casting,
+        casting: Casting | None,
         announce: Callable[[str], None],
         crashed: Callable[[str, str], None],
         find: Callable[[str], Point | None],

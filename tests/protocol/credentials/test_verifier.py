@@ -17,6 +17,7 @@ from protocol.election.roster import Roster
 from protocol.keys import Address
 from protocol.messages import BODY_MESSAGES, Envelope, Heartbeat, Term, Vote, encode, kind_of
 from protocol.messages.examples import EXAMPLES
+from protocol.relaying.parcels import NEIGHBOURS
 
 NOW_S = 1_800_000_000.0
 VOTERS = ("base", "robot1", "robot2", "robot3")
@@ -216,8 +217,9 @@ def test_a_router_can_neither_steer_nor_vote_whatever_its_name(name: str, verifi
     tried = {f"office/v1/{speaker}/{kind_of(body)}" for speaker in speakers for body in EXAMPLES}
     tried |= {f"body/v1/{robot}/{kind}" for robot in (name, "robot1") for kind in BODY_MESSAGES}
     tried |= {f"office/v1/{name}/vote/robot1", f"office/data/{name}/mayday", f"office/data/{name}/links"}
+    tried.add(f"office/v1/{name}/{NEIGHBOURS}")
     sealed = {key: router.seal(key, PAYLOAD, NOW_S) for key in tried}
-    reports = {f"office/v1/{name}/{kind}" for kind in ("heartbeat", "links", "addresses", "probe_reply")}
+    reports = {f"office/v1/{name}/{kind}" for kind in ("heartbeat", "links", "addresses", "probe_reply", NEIGHBOURS)}
     assert {key for key in tried if not verifier.judge(key, PAYLOAD, sealed[key], NOW_S, brought_by=name)} == reports
     assert {key for key in tried if verifier.witness(key, PAYLOAD, sealed[key])} == reports, "nor if it is passed on"
 

@@ -12,7 +12,6 @@ from agents.driver import Pose
 from agents.hardware.checked_answers import RangeCheckpoint, Wrong, said
 from agents.hardware.loading import build, follows_clock, load
 from agents.mission import Mission, brief
-from agents.ros2.ros2_driver import Ros2Driver
 from agents.sensor import SlantRange
 from launcher.run.hosts.kit.devices import Device
 from protocol.messages import Point
@@ -31,6 +30,8 @@ class DriverSensor:
     """
 
     def __init__(self, mission: Mission, device: Device, start: Point) -> None:
+        from agents.ros2.ros2_driver import Ros2Driver  # large, and every host imports this module
+
         choice = mission.drivers[device.peer]
         made = cast("type[Any]", load(choice, ()))
         if made.__init__ is Ros2Driver.__init__ or (issubclass(made, Ros2Driver) and "command_topic" in choice.options):

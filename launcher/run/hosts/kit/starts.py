@@ -53,6 +53,7 @@ class Starts:
         here, there, rise_m = space.in_frame(here), space.in_frame(there), high_m - low_m
         unknown = [f"{in_prose(name)} enters later" for name in ends if not self.is_there(name)]
         unknown += [UNSTATED for robot in mission.robots if robot.name in ends and not self.has_robots]
+        unknown += [f"{name} may not be in its place yet" for name in ends if mission.entry(name).role == "router"]
         return Apart(
             level_m=math.dist(here, there),
             rise_m=rise_m,

@@ -39,11 +39,11 @@ class Surveyor:
 
     Args:
         mission: names their sensors and drivers.
-        environment: its map.
+        environment: its map; None on a router's host.
         names: of the peers of this launcher.
     """
 
-    def __init__(self, mission: Mission, environment: Environment, names: Sequence[str]) -> None:
+    def __init__(self, mission: Mission, environment: Environment | None, names: Sequence[str]) -> None:
         self._mission, self._environment, self._names = mission, environment, names
         self._ends = threading.Event()
         self._thread: threading.Thread | None = None
@@ -87,7 +87,8 @@ class Surveyor:
 
     def _errand(self, name: str) -> listening.Errand:
         start = self._mission.entry(name).start
-        start = OwnLayer(self._environment, start, climbs=False).out_of_plane(start)
+        if self._environment is not None:
+            start = OwnLayer(self._environment, start, climbs=False).out_of_plane(start)
         return listening.Errand(
             launcher=os.getpid(), mission=self._mission, peer=name, start=start, settles_s=SETTLES_S, window_s=WINDOW_S
         )

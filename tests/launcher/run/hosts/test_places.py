@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import pytest
+from msgspec import structs
 
+from agents.mission import RosterEntry
 from launcher.describe.scenario_file.network_table import HOSTS_PORT, Network, misplaced
 from launcher.run.hosts.places import address_of, elsewhere, endpoint, hosts_of, spread
 from tests.missions import make_mission
@@ -20,6 +22,12 @@ def test_each_peer_listens_at_the_address_of_its_host_at_a_port_of_its_own() -> 
     assert [port for _, port in places] == list(range(HOSTS_PORT, HOSTS_PORT + 6))
     assert places[-1][0] == "10.0.0.10"
     assert hosts_of(MISSION) == {}
+
+
+def test_a_router_moves_no_other_port() -> None:
+    network, hall = Network(hosts={"robot1": "127.0.0.2"}), RosterEntry(name="hall", role="router", start=(5.0, 0.0))
+    before, after = spread(MISSION, network), spread(structs.replace(MISSION, roster=(*MISSION.roster, hall)), network)
+    assert (after.endpoints, after.meeting) == ([*before.endpoints, "tcp/127.0.0.1:17453"], before.meeting)
 
 
 def test_the_address_of_this_machine_is_found() -> None:
