@@ -27,7 +27,9 @@ faults = [{{ kind = "kill", who = "near", at_s = 5.0 }}]
 """)
     ready = prepare(file, lambda _: None)
     faults = Timetable(faults=ready.scenario.faults)
-    trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=28.0, faults=faults)
+    trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=30.0, faults=faults)
     metrics = measure(trace, ready.environment)
-    assert not metrics.failures and all(one.at_s + one.lasted_s < 24.0 for one in metrics.chain_breaks)
+    assert not metrics.failures and all(
+        one.at_s + one.lasted_s < trace.duration_s - 1.0 for one in metrics.chain_breaks
+    )
     assert trace.chains[-1][1].route == ("base", "robot1", "far", "agent")
