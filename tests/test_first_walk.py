@@ -58,10 +58,10 @@ def test_a_robot_notices_a_fall_a_metre_away(tmp_path):
     assert fall.at_s < min(at_s for at_s, _, line in trace.logs if "has a low tag" in line.text) < lies_s
 
 
-def real_scenario():
+def real_scenario(name="lab"):
     """The packaged scenario with the page's changes."""
-    lines, place = find_scenario("lab").read_text(encoding="utf-8").splitlines(), 0
-    for change in re.search(r"```diff\n(.*?)```", PAGE, re.DOTALL)[1].splitlines():
+    lines, place = find_scenario(name).read_text(encoding="utf-8").splitlines(), 0
+    for change in re.search(rf"as `{name}.toml`.*?```diff\n(.*?)```", PAGE, re.DOTALL)[1].splitlines():
         sign, line = change[0], change[1:]
         if sign != "+":
             place = lines.index(line, place)
@@ -72,10 +72,20 @@ def real_scenario():
     return "\n".join(lines)
 
 
-def test_the_changes_for_real_hardware_give_a_folder_that_each_host_can_check(tmp_path, monkeypatch):
-    def sightline(*words):
-        return " ".join(CliRunner().invoke(app, words, catch_exceptions=False).output.split())
+def sightline(*words):
+    return " ".join(CliRunner().invoke(app, words, catch_exceptions=False).output.split())
 
+
+def test_the_changes_for_real_laptops_give_two_folders_and_no_warning(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "laptops.toml").write_text(real_scenario("laptops").replace('"10.0.0.', '"127.0.0.'))
+    sightline("keys", "init", "laptops.toml")
+    said = sightline("check", "laptops.toml") + sightline("prepare", "laptops.toml", "prepared")
+    assert "Warning" not in said
+    assert {folder.name for folder in (tmp_path / "prepared").iterdir()} == {"hall", "agent"}
+
+
+def test_the_changes_for_real_hardware_give_a_folder_that_each_host_can_check(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "lab.toml").write_text(real_scenario().replace('"10.0.0.', '"127.0.0.'))
     (tmp_path / "map.yaml").write_text(MAP)

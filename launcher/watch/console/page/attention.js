@@ -16,6 +16,7 @@ const ENDED = {
   agent_unheard: (who) => `The team has located ${who}`,
   agent_in_way: (who) => `The person no longer blocks ${who}`,
   robot_silent: (who) => `${who} is heard again`,
+  router_silent: (who) => `${who === "the person" ? "The router" : who} is heard again`,
   robot_lost: (who) => `${who} is localised again`,
   team_split: () => "The team is no longer split",
   nobody_leads: () => "The team has a leader again",
