@@ -64,6 +64,8 @@ def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoi
             raise ScenarioFault(f"{place} '{choice.driver}' {problem}") from problem
         if offers(made, "ranges") and peer in scenario.routers:
             raise ScenarioFault(f"{place} measures ranges, and a router locates nobody; remove that line")
+        if offers(made, "ranges") and not scenario.ranging.kit:
+            raise ScenarioFault(f"{place} measures ranges, and ranging.kit is false; remove one of the two")
         if offers(made, "ranges") and choice.height_m is None:
             raise ScenarioFault(f"{place} measures distances in space and lacks height_m; {_WANTED['height_m']}")
         for key in () if offers(made, "ranges") else sorted(line.keys() & {"height_m", "offset_m"}):

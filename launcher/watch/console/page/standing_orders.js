@@ -36,8 +36,8 @@ export function showOrders(section, { chain, peers }, rooms, takeBack) {
   const orders = ordersOf(chain);
   section.hidden = !orders.length;
   const freed = orders.filter(({ order }) => order.what === "free").map(({ order }) => order.robot);
-  const voters = [...peers.values()].filter(({ role }) => role === "base_station" || role === "robot");
-  const team = voters.filter(({ name }) => !freed.includes(name));
+  const members = [...peers.values()].filter(({ role }) => role === "base_station" || role === "robot");
+  const team = members.filter(({ name }) => !freed.includes(name));
   const voters = team.map(({ name }) => name);
   const inWords = (/** @type {OrderInForce} */ { order, area }) => {
     const place = order.place ?? area?.[0];
