@@ -210,9 +210,11 @@ class VoterBuilder:
         return self.known_radio.inform(self.tables().nominal_links)
 
     def planned_links(self) -> LinkModel:
-        """The links that plans rely on, likewise, with the routers and the nodes."""
+        """The links that plans rely on, likewise, with the routers that are not known to have failed."""
         links = self.tables().roadmap.links
-        routers = tuple(self.briefing.radio.known_routers(self.orders.latest).items())
+        known = self.briefing.radio.known_routers(self.orders.latest)
+        missed = () if self.routers is None else self.routers.missed()
+        routers = tuple((name, position) for name, position in known.items() if name not in missed)
         return self.known_radio.inform(links if routers == links.routers else replace(links, routers=routers))
 
     def margins(self) -> Margins:
@@ -403,7 +405,8 @@ class VoterBuilder:
         """The components that tell the operator and the persons how the mission stands."""
         team, radio, attendance = self.briefing.team, self.briefing.radio, self.attendance
         silences = self.silences if self.steers and radio.is_relayed else None
-        gaps = GapWatch(team, self.allegiance, self.orders, self.reports, self.direction, silences)
+        failures_s = tuple if self.routers is None else self.routers.failures_s
+        gaps = GapWatch(team, self.allegiance, self.orders, self.reports, self.direction, silences, failures_s)
         situation = SituationReports(
             team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,

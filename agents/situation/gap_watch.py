@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 from agents.briefing import Team
@@ -28,6 +28,7 @@ class GapWatch:
         reports: has the last position of each robot.
         direction: says who acts, and has the gap.
         silences: knows which voters should be heard; None: no gap stops messages, or nobody keeps that account.
+        router_failures_s: returns when each failed router fell silent.
     """
 
     def __init__(
@@ -38,10 +39,11 @@ class GapWatch:
         reports: LatestReports,
         direction: Direction,
         silences: Silences | None,
+        router_failures_s: Callable[[], Sequence[float]] = tuple,
     ) -> None:
         self.drives_in_parts = direction.drives_in_parts
         self._team, self._allegiance, self._orders, self._reports = team, allegiance, orders, reports
-        self._direction, self._silences = direction, silences
+        self._direction, self._silences, self._router_failures_s = direction, silences, router_failures_s
 
     def acts_for_base(self, now_s: float) -> bool:
         """Whether this voter acts as the leader of the base station's part."""
@@ -64,7 +66,8 @@ class GapWatch:
         """The robots with which contact is lost, except those that an operator has taken out."""
         left = {order.robot for order in self._orders.instructions if order.what in ("leave", "free")}
         silent = [robot for robot in self._team.robots if robot not in left and self._is_silent(robot)]
-        cut_off = find_cut_off(self._silences.unheard(now_s)) if silent and self._silences is not None else ()
+        unheard = self._silences.unheard(now_s) if silent and self._silences is not None else {}
+        cut_off = find_cut_off(unheard, self._router_failures_s())
         return tuple(
             UnheardRobot(robot=robot, position=self._reports.heard_at(robot), is_cut_off=robot in cut_off)
             for robot in silent
@@ -74,11 +77,11 @@ class GapWatch:
         return voter != self._allegiance.name and self._allegiance.presence(voter) is not Presence.PRESENT
 
 
-def find_cut_off(unheard: Mapping[str, Unheard]) -> set[str]:
+def find_cut_off(unheard: Mapping[str, Unheard], router_failures_s: Sequence[float] = ()) -> set[str]:
     """The unheard voters whose silence a gap explains: they are not missed, and did not fall silent alone."""
+    times_s = [*(one.heard_s for one in unheard.values()), *router_failures_s]
     return {
         name
         for name, one in unheard.items()
-        if not one.missed_from
-        and any(other != name and abs(its.heard_s - one.heard_s) < TOGETHER_S for other, its in unheard.items())
+        if not one.missed_from and sum(abs(time_s - one.heard_s) < TOGETHER_S for time_s in times_s) > 1
     }

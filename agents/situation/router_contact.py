@@ -16,6 +16,7 @@ from agents.wording import describe_place
 from planning.environment.named_rooms import Room
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.messages import LinkReport, Point, RouterStatus
+from protocol.relaying.reception import HOLDS_S
 
 
 class RouterContact:
@@ -34,13 +35,15 @@ class RouterContact:
         self._team, self._carried, self._reached = team, carried, {name}
         self._neighbours: dict[str, set[str]] = {}
         """Router that has ever been reached → the peers to which it has last reported a link."""
+        self._silent_s: dict[str, float] = {}
+        """Peer → about when it last fell silent. Its links hold for a moment longer."""
 
     @property
     def relays(self) -> list[str]:
         """The routers that are reached and no longer carried, in roster order."""
         return [name for name in self._team.routers if name in self._reached and name not in self._carried()]
 
-    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - the bus says who is gone
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note who comes and goes, and the neighbours of each router."""
         if isinstance(event, Heard):
             sender, body = event.envelope.sender, event.envelope.body
@@ -52,6 +55,7 @@ class RouterContact:
                 self._neighbours.setdefault(event.peer, set())
         elif isinstance(event, PeerVanished):
             self._reached.discard(event.peer)
+            self._silent_s[event.peer] = now_s - HOLDS_S
         return ()
 
     def report(self, positions: Mapping[str, Point]) -> tuple[RouterStatus, ...]:
@@ -67,6 +71,10 @@ class RouterContact:
     def missed(self) -> list[str]:
         """The routers that should be heard and are not."""
         return [*filter(self._is_missed, self._team.routers)]
+
+    def failures_s(self) -> list[float]:
+        """When each missed router that was a relay fell silent."""
+        return [self._silent_s[one] for one in self.missed() if one in self._silent_s and one not in self._carried()]
 
     def concerns(self, positions: Mapping[str, Point], rooms: Sequence[Room] = ()) -> list[Concern]:
         """One concern for each router that should be heard and is not, given the known positions in metres."""

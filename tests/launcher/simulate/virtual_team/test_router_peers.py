@@ -34,11 +34,11 @@ def with_routers(mission: Mission, **placed: Point) -> Mission:
 
 
 @cache
-def reboot(router: str) -> tuple[MissionTrace, list[AlarmReport]]:
+def reboot(router: str, *robots: Point) -> tuple[MissionTrace, list[AlarmReport]]:
     """The person stands behind two corners, and one of the routers at these is dead from 6 s to 10 s."""
     says = Remark(at_s=2.0, text="Here."), Remark(at_s=7.0, text="Help!", mayday=True)
-    alone = make_mission((1.0, 1.0), (12.0, 2.0), [], behaviour=OnDemand(), announces=False, says=says, talks=True)
-    mission = with_routers(alone, near=(4.1, 7.0), far=(9.1, 1.0))
+    team = make_mission((1.0, 1.0), (12.0, 2.0), robots, behaviour=OnDemand(), announces=False, says=says, talks=True)
+    mission = with_routers(team, near=(4.1, 7.0), far=(9.1, 1.0))
     records: list[tuple[float, str, AnyRecord]] = []
     faults = Timetable(faults=(Kill(who=router, at_s=6.0, for_s=4.0),))
     SimulatedTeam(mission, Casting(mission, SNAKE), lambda *one: records.append(one), faults=faults).time.run_until(
@@ -75,6 +75,13 @@ def test_one_alarm_names_the_dead_router_and_none_behind_it(router: str) -> None
     shown = {(one.cause, one.who) for report in reports for one in report.alarms if not one.follows_from}
     assert {one for one in shown if one[0] not in ("mayday", "agent_unheard")} == {("router_silent", router)}
     assert all(one.cause != "router_silent" for one in reports[-1].alarms)
+
+
+@pytest.mark.long
+def test_a_robot_behind_a_dead_router_is_not_blamed() -> None:
+    _, reports = reboot("near", (13.5, 1.0))
+    silent = {one.who for report in reports for one in report.alarms if one.cause in ("robot_silent", "router_silent")}
+    assert silent == {"near"}
 
 
 def test_judges_count_no_dead_router() -> None:
