@@ -167,6 +167,8 @@ class MarginWatch:
             before, smoothed_db = self._read.get((end, link.to), (None, math.inf))
             if before is None or (link.delivery, link.signal_dbm) != (before.delivery, before.signal_dbm):
                 new_db = margin_db(link, self._sensitivity_dbm, has_routers=has_mute_routers)
+                if before is not None and before.signal_dbm and not link.signal_dbm:
+                    self._down_s[end, link.to] = now_s  # the signal is gone before the count of packets shows it
                 is_alike = abs(new_db - smoothed_db) < JUMP_DB
                 smoothed_db = smoothed_db + SMOOTHED * (new_db - smoothed_db) if is_alike else new_db
                 self._read[end, link.to] = link, smoothed_db

@@ -20,7 +20,10 @@ class MeasuredTeam:
         self._watch = MarginWatch(team, SENSITIVITY_DBM, links, silences, self.places.get)
 
     def measure(self, for_s, links_db, unheard=(), **places):
-        """The margins after robots have stood at some places for a time. Links are named as in "base robot1"."""
+        """The margins after robots have stood at some places for a time. Links are named as in "base robot1".
+
+        An infinite margin stands for a report without a signal strength.
+        """
         self.places |= places
         self.unheard, self._reports = unheard, [_report(*ends.split(), db) for ends, db in links_db.items()]
         for _ in range(round(for_s / LOOK_S)):
@@ -31,4 +34,9 @@ class MeasuredTeam:
 
 def _report(one, other, margin_db):
     delivery = round(math.exp(-(10.0 ** (-margin_db / 10.0))), 2)
-    return one, MeasuredLink(to=other, by="heard", delivery=delivery, signal_dbm=SENSITIVITY_DBM + margin_db)
+    return one, MeasuredLink(
+        to=other,
+        by="heard",
+        delivery=delivery,
+        signal_dbm=None if margin_db == math.inf else SENSITIVITY_DBM + margin_db,
+    )

@@ -11,6 +11,7 @@ from agents.leading.planner.leash import hold_on_leash
 from agents.leading.planner.who_plans import STAYS_S
 from agents.peer.composition import Casting
 from agents.policies.request import PlanMemory
+from agents.team.link_margins import FAILING_DB
 from agents.team.silences import Unheard
 from planning.radio.radio_model import RadioModel
 from protocol.messages import RobotTask
@@ -130,3 +131,9 @@ def test_a_robot_that_has_overrun_the_end_of_its_link_does_not_drive_on(team):
     watch.measure(3.0, {"base robot1": 25.0}, robot1=(22.5, 2.5))
     request = ask(team, watch, watch.measure(0.25, {"base robot1": 25.0}, robot1=(22.5, 4.0)))
     assert hold_on_leash(team.roadmap, request, [structs.replace(ONWARD, goal=GOAL)], ())[0].source == "leash"
+
+
+def test_a_link_whose_signal_has_just_vanished_is_not_taken_for_perfect(team):
+    watch, steps = MeasuredTeam(team.roadmap.team), ((3.0, 20.0), (0.5, math.inf), (1.0, math.inf))
+    found_db = [watch.measure(for_s, {"base agent": db}).routes_db["agent"] for for_s, db in steps]
+    assert found_db == [20.0, FAILING_DB, math.inf]
