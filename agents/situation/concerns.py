@@ -139,7 +139,7 @@ def unlocated_concerns(chain: ChainWatch, agent: str, nearest: NearestRadio | No
         remedy = "check that their computer is on, has joined the mission, and is within network range"
         return [Concern("chain_broken", f"no signal from {agent}", remedy, patience_s=UNHEARD_S)]
     text = f"the chain is {text}; {agent} was last heard by {describe_nearest(nearest)}"
-    remedy = f"their device tells {agent} to go back; if contact does not return, reach them by other means"
+    remedy = f"reach {agent} by other means unless they walk back into contact"
     return [Concern("chain_broken", text, remedy, patience_s=UNPROVEN_S - HOLDS_S)]
 
 

@@ -182,6 +182,9 @@ def _await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, hel
     Only this function finds the team at its limit. That stands while the person turns back, and the robots follow.
     """
     if not now.has_robots:
+        is_sure = (now.before and now.before.is_at_limit) or now.now_s >= since_s + SETTLED_S
+        if not is_sure and (now.margin_db or 0.0) >= AMPLE_DB:  # a router may just have come back
+            return make_advice("wait", reason)
         return structs.replace(make_advice("wait", reason, words.OUT_OF_REACH), is_at_limit=True)
     if now.is_held:
         return make_advice("wait", f"{reason}, and an operator holds the robots", words.AT_THE_END)

@@ -146,7 +146,7 @@ def _list_remedies(
     trace: MissionTrace, found: BreakDiagnosis, ends: Sequence[str], failed: Sequence[str]
 ) -> Iterator[str]:
     """The remedies that fit a break, the most specific first. The last one fits every break."""
-    person = in_prose(trace.first_person)
+    person, has_robots = in_prose(trace.first_person), any(one.role == "robot" for one in trace.trails)
     for name in failed:
         is_robot = any(one.peer == name and one.role == "robot" for one in trace.trails)
         backup = ", or keep a backup chain with spare robots and redundancy = 2" * (is_robot and trace.redundancy < 2)
@@ -158,7 +158,7 @@ def _list_remedies(
             yield f"add a robot that relieves {one.robot} while it charges"
     is_last_link = trace.first_person in ends
     if is_last_link and found.advice and found.advice.what in ("wait", "back") and (found.advised_s or 0.0) >= REACTS_S:
-        yield f"have {person} follow the advice; to reach farther, add a robot or a router"
+        yield f"have {person} follow the advice; to reach farther, add {'a robot or ' * has_robots}a router"
     for one in found.robots:
         if one.activity == "stuck":
             yield f"clear the floor where {one.robot} was stuck"
@@ -168,7 +168,8 @@ def _list_remedies(
         yield "put a router near this place, where a strong link failed at once, as it does behind a thick wall"
     if is_last_link and any(one.activity == "driving" for one in found.robots):
         yield f"have {person} walk more slowly here, or use faster robots"
-    yield f"add a robot, or put a router {'between the ends of this link' if ends else 'near this place'}"
+    where = "between the ends of this link" if ends else "near this place"
+    yield f"{'add a robot, or ' * has_robots}put a router {where}"
 
 
 def describe_diagnosis(found: BreakDiagnosis, *, is_brief: bool = False) -> list[str]:

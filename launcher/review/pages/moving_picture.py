@@ -195,7 +195,7 @@ class MovingPicture:
             return _RED, title, f"The chain broke: {describe_cause(one)}."
         made_s = self._run.metrics.chain_made_s
         if made_s is None or moment.time_s < made_s:
-            return _GREY, f"{title} yet", "The numbered discs are robots."
+            return _GREY, f"{title} yet", "The numbered discs are robots." * bool(self._run.metrics.robots)
         return _RED, title, ""
 
     # --- Shapes

@@ -221,7 +221,9 @@ class RunPage:
         yield "<div class='cards'>"
         yield from (self._card(number, one) for number, one in enumerate(self._breaks, 1) if one in pictured)
         storeys = f" {STOREY_KEY}" if self._run.environment.building else ""
-        yield f"</div><p class='note'>{CREW_KEY if self._metrics.persons else KEY}{storeys}</p>"
+        key = CREW_KEY if self._metrics.persons else KEY
+        key = key if self._metrics.robots else key.replace("Numbers: robots.", "Others: routers.")
+        yield f"</div><p class='note'>{key}{storeys}</p>"
         if len(pictured) < len(self._breaks):
             yield f"<details><summary>{counted(len(self._breaks) - len(pictured), 'shorter break')}</summary><ul>"
             for number, one in enumerate(self._breaks, 1):

@@ -8,6 +8,8 @@ import time
 from collections.abc import Callable, Collection, Iterable
 from typing import Final, NamedTuple
 
+from msgspec import structs
+
 from agents.mission import Mission
 from launcher.watch.console.frames import ReachFrame
 from planning.environment import Environment
@@ -29,17 +31,20 @@ class Means(NamedTuple):
     robots: frozenset[str]
     learned: LearnedRadio | None = None
     """None: the radio is as the mission says."""
+    silent: frozenset[str] = frozenset()
+    """The routers that have failed."""
 
 
 def find_means(mission: Mission, latest: Collection[Envelope]) -> Means:
     """The robots that still serve and the learned radio, by the latest message of each speaker and kind."""
-    robots = {robot.name for robot in mission.robots}
+    robots, silent = {robot.name for robot in mission.robots}, frozenset[str]()
     if isinstance(report := _in_force(latest, AlarmReport), AlarmReport):
         robots -= {alarm.who for alarm in report.alarms if alarm.who and alarm.cause in OUT_OF_SERVICE}
+        silent = frozenset(alarm.who for alarm in report.alarms if alarm.who and alarm.cause == "router_silent")
     if isinstance(chain := _in_force(latest, ChainReport), ChainReport):
         robots -= {order.robot for order in chain.instructions if order.robot and order.what in ("leave", "free")}
     learned = (one.body.learned for one in latest if isinstance(one.body, CoverageReport))
-    return Means(frozenset(robots), max(learned, key=lambda one: one.readings, default=None))
+    return Means(frozenset(robots), max(learned, key=lambda one: one.readings, default=None), silent)
 
 
 def _in_force(latest: Iterable[Envelope], kind: type[AlarmReport | ChainReport]) -> AlarmReport | ChainReport | None:
@@ -61,6 +66,7 @@ def find_beyond(mission: Mission, plan: Environment, means: Means) -> ReachFrame
 
     if plan.unwalled is not None:
         return ReachFrame()
+    mission = structs.replace(mission, roster=tuple(one for one in mission.roster if one.name not in means.silent))
     strips = find_unreached(mission, plan, means.robots, means.learned)
     return ReachFrame(pitch_m=strips.pitch_m, beyond=strips.rows)
 
@@ -88,7 +94,8 @@ class ExpectedReach:
             return []
         told, self.frame = self.frame, self._found
         last, means = self._means, find_means(self._mission, latest)
-        if last is None or means.robots != last.robots or (means != last and time.monotonic() > self._rested_s):
+        has_changed = last is None or (means.robots, means.silent) != (last.robots, last.silent)
+        if has_changed or (means != last and time.monotonic() > self._rested_s):
             self._means = means
             self._thread = threading.Thread(target=self._work_out, args=(means,), name="console reach", daemon=True)
             self._thread.start()

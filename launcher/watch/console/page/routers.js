@@ -30,8 +30,8 @@ export function countRouters(routers) {
 /** Whom a radio hears best, in a team without a ranging kit; empty if nobody. @param {Moment} moment @param {string} radio */
 export function describeNearness({ persons }, radio) {
   const near = persons.filter(({ estimate, outside }) => !outside && estimate?.nearest?.name === radio);
-  const words = near.map(({ name, estimate, untold_s }) => {
-    const isOld = (estimate?.nearest?.age_s ?? 0) + untold_s > HEARS_S;
+  const words = near.map(({ name, estimate, untold_s, contact }) => {
+    const isOld = contact?.holds === false || (estimate?.nearest?.age_s ?? 0) + untold_s > HEARS_S;
     return `${isOld ? "was nearest" : "nearest"} to ${called(name)}`;
   });
   return words.join(", ");
