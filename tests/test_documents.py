@@ -24,6 +24,7 @@ from launcher.api import simulate_scenario
 from launcher.cli import app
 from launcher.describe.scenario_file.fault_timetable import Fault, timetable_of
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.router_tables import RouterTable
 from launcher.describe.scenario_file.scenario import Scenario
 from tests.places import ROOT
 
@@ -209,7 +210,9 @@ def _misread_toml(text: str) -> str:
         raw = tomllib.loads(text)
         for name, value in raw.items():
             keys = set(value) if isinstance(value, dict) else set()
-            if wrong := {name} - _scenario_keys()[""] or keys - _scenario_keys().get(name, frozenset()):
+            if name == "routers":  # users choose these names
+                msgspec.convert(value, dict[str, RouterTable])
+            elif wrong := {name} - _scenario_keys()[""] or keys - _scenario_keys().get(name, frozenset()):
                 return f"scenarios have no key {wrong.pop()}"
         timetable_of({"faults": raw.get("faults", [])})
         if "map" in raw:

@@ -96,8 +96,13 @@ class Trail:
     """(n,) float, counter-clockwise from the x axis; NaN where a record has none."""
     footprint: Footprint = ()
     """Its outline within ``radius_m``; empty for a disc."""
-    is_peer: bool = True
-    """False for a router that does not run Sightline. Its one record says where it stands from then on."""
+    is_recording_router: bool = False
+    """Whether it is a router that runs Sightline. Any other router has one record, and stands there from then on."""
+
+    @property
+    def is_peer(self) -> bool:
+        """Whether it is present only while it records."""
+        return self.role != "router" or self.is_recording_router
 
     @property
     def hull(self) -> Hull:
@@ -406,11 +411,11 @@ def _router_trails(
             stands.setdefault(node.name, (time_s, node.position))
     for name, (since_s, place) in stands.items():
         if name not in peers:
-            yield Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]), space=space, is_peer=False)
+            yield Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]), space=space)
     for name, traits in peers.items():
         times_s, positions, _ = _poses(kept.tracks[name])
         if len(times_s) or traits.position is not None:
-            yield Trail(name, "router", 0.0, 0.0, times_s, positions, space=space)
+            yield Trail(name, "router", 0.0, 0.0, times_s, positions, space=space, is_recording_router=True)
 
 
 def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:

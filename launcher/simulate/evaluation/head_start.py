@@ -51,7 +51,7 @@ def share_at_most(
         return 1.0
     starts = [drives.nearest(trail.positions[0]) for trail in trace.trails if trail.role == "robot"]
     agent = [trail.role for trail in trace.trails].index("tracked_agent")
-    standing = np.reshape([*starts, *(router.positions[0] for router in trace.routers)], (-1, 2))
+    standing = np.reshape([*starts, *(at for router in trace.routers for at in router.positions[:1])], (-1, 2))
     missed = 0
     for time_s, places in zip(times_s, sample(trace, times_s)[1], strict=True):
         eyes = np.concatenate([np.delete(places, agent, axis=0), standing])
