@@ -4,9 +4,11 @@ import re
 from xml.etree.ElementTree import fromstring
 
 import pytest
+import shapely
 
 from agents.mission import GeographicAnchor
 from agents.situation.nearest_radio import choose_nearest
+from agents.situation.shown_coverage import covered_floor
 from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
@@ -77,6 +79,14 @@ def test_nothing_speaks_of_robots_searches_or_ranges(walk):
     assert {alarm.cause for alarm in alarms} == {"mayday", "router_silent"}
     texts = [*(getattr(one.body, "text", "") for _, one in said), *alarms, *tell_figures(metrics)]
     assert not [text for text in texts if re.search("robot|search|ranging|range to", str(text))]
+
+
+def test_the_coverage_shrinks_when_the_router_dies(walk):
+    def covered_m2(at_s):
+        *_, report = (one.body for time_s, one in walk[1] if one.kind == "coverage" and time_s <= at_s)
+        return covered_floor(report, shapely.box(-5.0, -5.0, 40.0, 25.0)).area
+
+    assert covered_m2(16.0) < 0.9 * covered_m2(10.0)
 
 
 def test_fading_does_not_change_the_nearest_radio():

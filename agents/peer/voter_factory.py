@@ -217,6 +217,12 @@ class VoterBuilder:
         routers = tuple((name, position) for name, position in known.items() if name not in missed)
         return self.known_radio.inform(links if routers == links.routers else replace(links, routers=routers))
 
+    def working_links(self) -> LinkModel:
+        """The planned links without those of the routers that this voter does not reach."""
+        links, relays = self.planned_links(), () if self.routers is None else self.routers.relays
+        silent = frozenset(name for name, _ in links.routers if name in self.briefing.team.routers).difference(relays)
+        return replace(links, silent_routers=silent) if silent else links
+
     def margins(self) -> Margins:
         """What is measured of the links at present."""
         return self.margin_watch.margins
@@ -350,7 +356,7 @@ class VoterBuilder:
         parts += [self.map_maker, batteries, relief] if self.steers else []
         if radio.links_by_radio:
             survey = RadioSurvey(
-                team, radio, allegiance, self.known_radio, self.meter, self.planned_links,
+                team, radio, allegiance, self.known_radio, self.meter, self.working_links,
                 lambda: self.tables().nominal_links.sight, self.position_of,
             )  # fmt: skip
             parts.append(survey)

@@ -63,6 +63,8 @@ def _verdict(file: Path, preparation: Preparation) -> str:
         not_virtual = str(problem).removeprefix(f"{file}: ")
     driven = sum(robot.name in mission.drivers for robot in mission.robots)
     team = counted(len(mission.robots), "robot") + (f", {driven} of them with drivers" if driven else "")
+    if routers := mission.router_traits:
+        team += f", {counted(len(routers), 'router')}"
     if not_live and not_virtual:
         raise ScenarioFault(f"{file} can be neither run nor simulated: {not_live}. Also, {not_virtual}")
     if not_live:

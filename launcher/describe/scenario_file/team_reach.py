@@ -82,6 +82,8 @@ def describe_share(roadmap: Roadmap) -> str:
         storeys = ((one.name, free.space.are_on_storey(spots, n)) for n, one in enumerate(free.building.storeys))
         shares = (f"{_in_words(reached[own])} of '{name}'" for name, own in storeys if own.any())
         text += f" ({', '.join(shares)})"
+    if not roadmap.briefing.ranging.kit:
+        return text
     ranged = _in_words(are_in_reach(roadmap, team.robots, spots, is_ranged=True))
     return text if ranged == _in_words(reached) else f"{text} by radio, but {ranged} with the person in sight"
 

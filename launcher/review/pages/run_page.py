@@ -172,7 +172,7 @@ class RunPage:
         if self._trace.estimates:
             yield f"Region: the area of the team's estimate of {who}'s position."
         elif not self._run.mission.ranging.kit:
-            yield f"The team had no ranging kit, so it knew only which radio heard {who} best."
+            yield f"Nearest: the radio that heard {who} best. The team had no ranging kit, and knew no position."
         elif self._run.mission.announces:
             yield f"{who.capitalize()} announced their position, so the team needed no estimate."
         else:
@@ -195,6 +195,8 @@ class RunPage:
             yield f"<p><b>The map may differ from its plan:</b> {escape('; '.join(doubts))}.</p>"
         yield f"<figure>{picture.draw(self._breaks)}</figure>{found.key() if found else ''}"
         yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."
+        if any(len(router.times_s) for router in self._trace.routers):
+            yield "Grey: routers."
         if self._metrics.persons:
             yield "Squares and thick lines: persons."
         if self._breaks:

@@ -9,7 +9,7 @@ import math
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
-from itertools import compress, groupby
+from itertools import compress, groupby, pairwise
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -68,6 +68,9 @@ class Timeline:
                 yield from self._storeys(name, estimates)
         if regions := {name: estimates for name, estimates in regions.items() if estimates}:
             yield _row("region", self._region(regions), "tall")
+        for name in self._trace.persons:
+            if name not in regions and (boxes := "".join(self._nearest(name))):
+                yield _row("nearest", boxes, colour=self._colours[name] if is_named(name) else "")
         if metrics.batteries:
             yield _row("charge", "".join(self._charges()), "tall")
         if self._metrics.reigns:
@@ -136,6 +139,15 @@ class Timeline:
             )
             if boxes:
                 yield _row(title, boxes, colour=self._colours[name] if whose else "")
+
+    def _nearest(self, name: str) -> Iterator[str]:
+        """The radio that heard a person best, while any did. Only a team without a ranging kit reports that."""
+        told = ((at_s, one.nearest) for at_s, one in self._trace.told_estimates if one.agent == name and one.nearest)
+        states = ((at_s, "" if nearest.age_s else nearest.name) for at_s, nearest in told)
+        changes = [next(same) for _, same in groupby(states, lambda state: state[1])]
+        for (at_s, radio), (end_s, _) in pairwise([*changes, (self._duration_s, "")]):
+            if radio:
+                yield self._box("storey", at_s, end_s, f"{radio}, from {at_s:.1f} s", radio)
 
     def _region(self, regions: Mapping[str, list[tuple[float, Estimate]]]) -> str:
         """The area of the set in which each person was known to be, on a logarithmic scale."""

@@ -63,7 +63,8 @@ class WaysPicture:
             if not view.are_persons_known and view.estimates
         }
         """Where the team took each person to be whose position nobody knew."""
-        ways = [*(trail.positions for trail in self._trails), *self._believed.values()]
+        self._routers = [trail for trail in trace.routers if len(trail.times_s)]
+        ways = [*(trail.positions for trail in (*self._trails, *self._routers)), *self._believed.values()]
         west, south, east, north = environment.bounds
         places = np.concatenate(ways or [np.array([(west, south), (east, north)])])
         self._sheets: Sequence[MapSheet]
@@ -91,8 +92,10 @@ class WaysPicture:
             parts.append(f'<path class="believed" style="--c:{self._colours[name]}" d="{sheet.way(way)}"/>')
             if sheet.has(way[-1]):
                 parts.append(draw_peer(name, sheet.point(way[-1]), "agent gone", self._colours[name]))
+        routers = (one for one in self._routers if sheet.has(one.positions[-1]))
+        parts += [draw_peer(one.peer, sheet.point(one.positions[-1]), "router", "grey") for one in routers]
         broken = [self._persons[one.agent].position_at(one.at_s) for one in breaks]
-        marked = [*broken, *(trail.positions[-1] for trail in self._trails)]
+        marked = [*broken, *(trail.positions[-1] for trail in (*self._trails, *self._routers))]
         symbols = [Box(*sheet.point(place), RADIUS, RADIUS) for place in marked if sheet.has(place)]
         layout = LabelLayout(sheet.width, sheet.height, [*sheet.written(self._environment), *symbols])
         parts += [*self._marks(sheet, breaks, layout), *self._times(sheet, layout)]

@@ -79,9 +79,9 @@ def judge_links(
     if needs > carried_bit_s:
         yield Finding("radio", f"{text}, and does not fit", "use a free channel, faster radios, or fewer robots")
     elif needs > TIGHT * carried_bit_s:
-        advice = "try a voice before you rely on it, since rates fall as the robots spread out"
+        advice = "try a voice before you rely on it, since rates fall as the team spreads out"
         yield Finding("radio", f"{text}, which is tight; {advice}", careful=True)
     elif lost > LOSSY:
         yield Finding("radio", f"{text}, and fits, but voice may stutter", careful=True)
     else:
-        yield Finding("radio", f"{text}, and fits here; rates fall as the robots spread out")
+        yield Finding("radio", f"{text}, and fits here; rates fall as the team spreads out")
