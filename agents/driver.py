@@ -323,6 +323,14 @@ class BumpingDriver(Protocol):
 
 
 @runtime_checkable
+class TurningBody(Protocol):
+    """A body that may turn on the spot while it is lost."""
+
+    def may_turn(self, for_s: float) -> None:
+        """Stand, or turn on the spot for at most so long if that may improve the pose."""
+
+
+@runtime_checkable
 class RidingBody(Protocol):
     """A simulated body that a lift can carry."""
 

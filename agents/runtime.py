@@ -22,7 +22,7 @@ import threading
 import time
 import traceback
 from collections.abc import Callable, Sequence
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from importlib import import_module
 from pathlib import Path
 from queue import SimpleQueue
@@ -136,7 +136,6 @@ def live(
         serve: has the main thread run the peer's worker.
     """
     from agents.driver import DiscDriver
-    from agents.hardware.checked_driver import CheckedDriver
     from agents.hardware.simulated_battery import SimulatedBattery
     from agents.mind import Mind
     from agents.mission import brief
@@ -172,12 +171,14 @@ def live(
     right_of_way, load = RightOfWay(), LoadGauge()
     is_router = name in mission.router_traits
     driver: PeerBody
+    devices = ExitStack()
     if is_router and mission.meeting:  # its radio is real, so it needs neither a map nor the imports of a planner
         casting, equipment = None, Equipment(mission, name, None, folder)
         address_book = [] if equipment.sensors is None else [equipment.sensors.address_book]
         role: Role = Mind([*router_parts(brief(mission), name, now()), *address_book])
         driver = DiscDriver(mission.entry(name).start, 0.0)
     else:
+        from agents.hardware.checked_driver import CheckedDriver
         from agents.peer.composition import Casting
         from agents.peer.sliced_mind import SlicedMind
 
@@ -196,6 +197,8 @@ def live(
             witness=None if identity is None else identity.witness, equipment=equipment, load=load.share,
         )  # fmt: skip
         role = SlicedMind(role.parts, now) if isinstance(role, Mind) else role
+        if isinstance(driver, CheckedDriver):
+            devices.callback(driver.close)
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
 
@@ -282,8 +285,7 @@ def live(
             loop.turn(poll, bus.poll_every_s, ending.wished.is_set)
         time.sleep(LINGER_S)
     finally:
-        if isinstance(driver, CheckedDriver):
-            driver.close()
+        devices.close()
         equipment.close()
         if relaying is not None:
             relaying.close()

@@ -10,7 +10,7 @@ it has no room (:mod:`agents.hardware.turning_room`).
 from __future__ import annotations
 
 import math
-from typing import Final, Protocol, runtime_checkable
+from typing import Final
 
 from agents.briefing import RobotTraits
 from agents.driver import Pose
@@ -38,14 +38,6 @@ NEW_ESTIMATE: Final = 1.5
 
 SCAN_S: Final = 1.0
 """A scan shows for so long that the robot has room."""
-
-
-@runtime_checkable
-class TurningBody(Protocol):
-    """A body that may turn on the spot while it is lost."""
-
-    def may_turn(self, for_s: float) -> None:
-        """Stand, or turn on the spot for at most so long if that may improve the pose."""
 
 
 class LocalisingTurn:

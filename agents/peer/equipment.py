@@ -9,16 +9,18 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
 from agents.mission import Mission
 from agents.peer.peer_sensors import PeerSensors, sensor_team
 from agents.peer.stand_in import StandIn
-from agents.simulated.kits.played_kit import PlayedKit
 from agents.uwb.kit import Role
 from agents.uwb.kits import KITS, role_of
+
+if TYPE_CHECKING:
+    from agents.simulated.kits.played_kit import PlayedKit
 
 PORTS: Final = "ports"
 """The folder of a run that holds the ports of the stand-ins."""

@@ -6,13 +6,15 @@ The mission does not name the true floor, because all peers know the mission.
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
 from agents.mission import Mission
 from agents.simulated.scenery import NO_SCENERY, Scenery
-from planning.environment import Environment
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 TRUE_FLOOR: Final = "world.json"
 SCENERY: Final = "scenery.json"
@@ -39,6 +41,8 @@ def save_floors(
 
 def load_floors(folder: Path, mission: Mission) -> tuple[Environment, Environment | None]:
     """The team's map, and the true floor or None. Raises ValueError if the map is missing, or a file is damaged."""
+    from planning.environment import Environment  # not on a router, which has no map
+
     true_file = folder / TRUE_FLOOR
     return Environment.load(folder / mission.map_path), Environment.load(true_file) if true_file.exists() else None
 

@@ -26,10 +26,10 @@ from agents.driver import (
     RidingBody,
     RobotDriver,
     SensingDriver,
+    TurningBody,
     VelocityDriver,
     WayDriver,
 )
-from agents.hardware.localising_turn import TurningBody
 from agents.hardware.simulated_battery import SimulatedBattery
 from agents.peer.bump_watch import BumpWatch
 from agents.peer.peer_sensors import PeerSensors

@@ -9,7 +9,6 @@ from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Final, NoReturn
 
-from agents.leading.leadership import PLANNING
 from agents.peer.right_of_way import RightOfWay
 from agents.records import LogLine
 from agents.role import Compute, JobDone
@@ -89,6 +88,8 @@ class Worker:
             patience *= 2
             text = f"the job '{running.job}' has run for {looks * LOOK_S:g} s, and this peer's other jobs wait for it"
             self._record(self._now(), LogLine(level="warning", text=text))
+            from agents.leading.leadership import PLANNING  # not on a router, which has no jobs
+
             if running.job == PLANNING and (main := threading.main_thread().ident) is not None:
                 self._overdue = running
                 signal.pthread_kill(main, GIVE_UP)  # a true signal also ends a wait for a socket or a lock

@@ -8,15 +8,17 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from agents.briefing import Team
 from agents.role import Effect, Event, Woken
-from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
 from planning.space import Space
 from protocol.messages import Point, RobotTask
+
+if TYPE_CHECKING:
+    from agents.team.direction import Direction
 
 NEAR_M: Final = 8.0
 """Two robots that are farther apart do not meet within the time for which each plans its motion."""

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 import shapely
-
-from planning.environment import Environment
 
 NO_PLAN: Final = "no plan"
 """The name of such a map."""
@@ -18,6 +19,8 @@ FARTHEST_M: Final = 500.0
 
 def start_floor(positions: Sequence[tuple[float, float]], clear_m: float) -> Environment:
     """The convex floor that is taken to be free within ``clear_m`` of some positions (metres, map frame)."""
+    from planning.environment import Environment  # it imports numba, and a router's recorder imports this module
+
     around = shapely.buffer(shapely.convex_hull(shapely.multipoints(positions)), 1.1 * clear_m, quad_segs=2)
     x, y = positions[0]
     corners = [(x + u * FARTHEST_M, y + v * FARTHEST_M) for u, v in ((-1, -1), (1, -1), (1, 1), (-1, 1))]

@@ -27,7 +27,7 @@ from planning.environment import Environment
 from protocol.carrying.notices import digest_of
 from tests.places import ROOT
 from tests.processes.namespaces import HostNetwork, NoNamespaces
-from tests.processes.test_run import IN_SIGHT, ROOMS, SCENARIO, SIGHTLINE, wait_for
+from tests.processes.test_run import IN_SIGHT, ROOMS, SCENARIO, SIGHTLINE, processes_of, wait_for
 
 pytestmark = [pytest.mark.processes, pytest.mark.timeout(400)]
 
@@ -231,7 +231,7 @@ class Adapter:
 def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_reboot(
     network: HostNetwork, start: Callable[..., subprocess.Popen[bytes]], tmp_path: Path
 ) -> None:
-    scenario, prepared, cache = tmp_path / "trial.toml", tmp_path / "prepared", tmp_path / "cache of the routers"
+    scenario, prepared = tmp_path / "trial.toml", tmp_path / "prepared"
     scenario.write_text(ROUTERS)
     (tmp_path / "mesh_adapter.py").write_text(ADAPTER)
     Environment([(0, 0), (30, 0), (30, 3), (0, 3)]).save(tmp_path / "corridor.json")
@@ -242,8 +242,8 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     assert [file.name for file in (prepared / "stairs").rglob("*.key")] == ["stairs.key"]
     said, heard = partial(output_of, tmp_path), partial(heard_by, tmp_path)
 
-    def boot(host: int, router: str) -> subprocess.Popen[bytes]:
-        return start(host, router, "env", f"NUMBA_CACHE_DIR={cache}", SIGHTLINE, "join", prepared / router, router)
+    def boot(host: int, peer: str) -> subprocess.Popen[bytes]:
+        return start(host, peer, SIGHTLINE, "join", prepared / peer, peer)
 
     def latest(kind: str) -> dict:
         return next((json.loads(payload)["body"] for payload in heard("at_base", kind)[-1:]), {})
@@ -259,7 +259,7 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
         return heard("at_base", "/data/agent/voice").count(voice) >= 10
 
     hall, stairs = boot(2, "hall"), boot(3, "stairs")
-    start(4, "agent", SIGHTLINE, "join", prepared / "agent", "agent")
+    boot(4, "agent")
     run = start(1, "run", SIGHTLINE, "run", scenario, "--name", "trial")
     wait_for(lambda: "Processes: " in said() or run.poll() is not None, "the run to begin", PATIENT_S)
     assert run.poll() is None, said()
@@ -274,6 +274,8 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     person.stdin.write(b"before\n")
     wait_for(lambda: heard("at_base", "/data/agent/text"), "the text")
     wait_for(lambda: {one["signal_dbm"] for one in latest("/links").get("links", ())} >= {-57.0, -63.0}, "the signals")
+    libraries = Path(f"/proc/{processes_of(tmp_path / 'stairs')['stairs']}/maps").read_text()
+    assert "llvmlite" not in libraries and not (prepared / "stairs" / "kernels").exists(), "a router has no kernels"
 
     stairs.kill()
     network.reboot(3)
@@ -290,4 +292,3 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     assert heard("at_base", "/data/agent/text") == ["before", "meanwhile"]
     assert {peer for _, peer, _ in read_records(files.recording)} >= {"hall", "stairs"}
     assert not [log for log in files.path.glob("logs/*.log") if "may not publish" in log.read_text()]
-    assert not cache.exists() and not (prepared / "stairs" / "kernels").exists(), "routers have no kernels"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Sequence
-from typing import Any, Final, TypeAlias
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
 import numpy as np
 import rerun as rr
@@ -21,9 +21,11 @@ from agents.peer.recording.recorder_columns import (
 from agents.records import Track
 from planning.arrays import Floats
 from planning.building import Building
-from planning.environment import Environment
 from planning.space import Space
 from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 Place: TypeAlias = tuple[float, ...]
 """Metres in the map's frame: x and y, and in a building the elevation."""

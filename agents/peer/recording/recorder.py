@@ -26,7 +26,6 @@ import rerun as rr
 from numpy.typing import NDArray
 
 from agents.mission import Mission
-from agents.peer.recording.corrections_picture import draw_corrections
 from agents.peer.recording.drawn_space import BuildingSpace, space_of
 from agents.peer.recording.located_records import with_locations
 from agents.peer.recording.map_picture import draw_map
@@ -380,6 +379,8 @@ class RerunRecorder:
         return person if person in self._crew else "person"
 
     def _draw_revision(self, plan: Environment, found: MapCorrections) -> None:
+        from agents.peer.recording.corrections_picture import draw_corrections  # not on a router, which has no map
+
         if not found.areas:
             self._log(FOUND, rr.Clear(recursive=True))
             return

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable, Mapping, Sequence
 from textwrap import wrap
-from typing import Final, Literal, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Final, Literal, NamedTuple, TypeAlias
 
 import numpy as np
 import rerun as rr
@@ -18,9 +18,11 @@ from agents.peer.recording.recorder_layout import CHAIN, EVENTS, LIMIT, TASK, TE
 from agents.peer.recording.recorder_map import MOST_LABELS
 from agents.peer.recording.recorder_style import CUT_OFF, DOWN, IN_SIGHT, LEVELS, MAYDAY, colours_of, style_lane
 from agents.peer.recording.storey_marks import frame_bounds
-from planning.environment import Environment
 from planning.environment.room_labels import find_spaces
 from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 Condition: TypeAlias = Literal["linked", "cut off", "down"]
 """Whether links truly join a peer to the base station; ``down``: its process records nothing."""

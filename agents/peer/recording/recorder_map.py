@@ -3,25 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import numpy as np
 import rerun as rr
 import shapely
 
-from agents.mapping.areas import seen_walls
 from agents.peer.recording.drawn_space import Line
 from agents.peer.recording.map_picture import MapPicture
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_style import AREA_COLOURS, COVERED, FRONTIER, LOSSY, WALL, faded
 from agents.situation.shown_coverage import covered_floor, lossy_floor
-from agents.situation.shown_floor import ShownFloor
 from planning.arrays import Floats
 from planning.building import OVERLAP_M
-from planning.environment import Environment
 from planning.environment.room_labels import find_spaces
 from planning.space import Space
 from protocol.messages import CoverageReport, MapArea
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 FOUND: Final = "world/map/found"
 RADIO: Final = "world/map/radio"
@@ -43,6 +43,8 @@ def draw_picture(file: RecordingFile, entity: str, picture: MapPicture, order: f
 
 def draw_borders(file: RecordingFile, plan: Environment) -> Sequence[Line]:
     """Draw the plan's walls, and where its floor borders on unexplored space. Return the walls as they are drawn."""
+    from agents.situation.shown_floor import ShownFloor  # not on a router, which has no map
+
     walls = [np.vstack([ring, ring[:1]]) for ring in plan.rings]
     if plan.unwalled is not None:
         shown = ShownFloor(plan)
@@ -82,6 +84,8 @@ def draw_rooms(file: RecordingFile, plan: Environment) -> None:
 
 def draw_found_lines(file: RecordingFile, areas: Sequence[MapArea]) -> None:
     """Replace the walls and the outlines of the corrections."""
+    from agents.mapping.areas import seen_walls  # not on a router, which has no map
+
     walls = np.concatenate([np.empty((0, 2, 2)), *(seen_walls(area) for area in areas if area.walls)])
     file.log(f"{FOUND}/walls", file.space.lines(file.space.shapes([*walls]), colors=WALL, radii=-1.0, order=-3.0))
     marked = [

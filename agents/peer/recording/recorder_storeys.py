@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import numpy as np
 import rerun as rr
 import shapely
 
-from agents.mapping.areas import ADDS_FLOOR
 from agents.peer.recording.drawn_space import BuildingSpace
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_map import FOUND, ROOM
 from agents.peer.recording.recorder_style import AREA_COLOURS, GAINED, LIFT, STAIRS, TITLE, WALL, faded
 from agents.peer.recording.storey_marks import find_treads, frame_bounds, mark_storey
 from planning.arrays import Floats
-from planning.environment import Environment
 from protocol.messages import MapArea
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 FLOOR: Final = 0x6B7A9430
 """Floors and walls are transparent, so that the storeys below show."""
@@ -51,6 +52,8 @@ def raise_walls(file: RecordingFile, walls: Sequence[Floats]) -> None:
 
 def draw_found_areas(file: RecordingFile, areas: Sequence[MapArea], space: BuildingSpace) -> None:
     """Replace the faces of the corrections."""
+    from agents.mapping.areas import ADDS_FLOOR  # not on a router, which has no map
+
     file.log(f"{FOUND}/areas", rr.Clear(recursive=True))
     for kind, colour in (dict.fromkeys(ADDS_FLOOR, GAINED) | AREA_COLOURS).items():
         if faces := [space.face([area.outline, *area.holes], 0.02) for area in areas if area.kind == kind]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 import numpy as np
 import shapely
@@ -11,8 +11,10 @@ from shapely.affinity import translate
 
 from planning.arrays import Floats
 from planning.building import Building, Flight
-from planning.environment import Environment
 from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 TREAD_M: Final = 0.3
 """Between two steps that are drawn."""

@@ -43,7 +43,6 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
     elif radio.options:
         raise ScenarioFault(f"{file}: base.options are given and base.driver is not; add driver, or remove them")
     real = [table for table, person in scenario.person_tables.items() if not person.simulated]
-    real = real if scenario.ranging.kit else []  # without a kit, nobody has to range them
     somebody_ranges = not (real and scenario.ranging.kit)
     lack, remedy = "no driver has ranges()", "add it to a driver"
     for peer, (driver, options) in drivers.items():

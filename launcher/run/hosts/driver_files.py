@@ -7,8 +7,6 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from maps.compilation.digest import digest
-
 _OURS: Final = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
 """Every host has these packages."""
 
@@ -37,6 +35,8 @@ def installed_package(folder: Path, module: str) -> str:
 def driver_state(folder: Path) -> str:
     """Stands for the content of these files; empty if there are none. Raises OSError."""
     parts = [part for name, content in read_driver_files(folder) for part in (name.encode(), content)]
+    from maps.compilation.digest import digest  # it imports numba, which a router does not need
+
     return digest(*parts) if parts else ""
 
 

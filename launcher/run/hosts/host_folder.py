@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import hashlib
 import os
 import shutil
 import time
@@ -22,7 +23,6 @@ from agents.simulated.scenery import NO_SCENERY, Scenery
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.driver_files import driver_files, installed_package
 from launcher.run.hosts.places import are_routers, elsewhere, hosts_of
-from maps.compilation.digest import digest
 from protocol.credentials.holders import KeyFault
 from protocol.credentials.key_folder import KeyFolder
 
@@ -155,13 +155,13 @@ def check_keys(mission: Mission, names: Sequence[str]) -> None:
 
 def digest_mission(mission: Mission, environment: Environment) -> str:
     """Stands for all that the hosts of a run must agree on: the mission without what each run sets, and the map."""
-    return digest(_common_part(mission), _bare_map(environment))
+    return _digest(mission, _bare_map(environment))
 
 
 def digest_router_folder(mission: Mission, folder: Path) -> str:
     """The same as :func:`digest_mission`, on a router's host. Raises ScenarioFault if its folder lacks the map."""
     try:
-        return digest(_common_part(mission), (folder / BARE_MAP).read_bytes())
+        return _digest(mission, (folder / BARE_MAP).read_bytes())
     except OSError as problem:
         raise ScenarioFault(
             f"{folder / BARE_MAP} cannot be read ({problem.strerror}): copy the whole folder that `sightline prepare` "
@@ -169,11 +169,12 @@ def digest_router_folder(mission: Mission, folder: Path) -> str:
         ) from problem
 
 
-def _common_part(mission: Mission) -> bytes:
+def _digest(mission: Mission, bare_map: bytes) -> str:
     mission = mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=""))
     radio = dataclasses.replace(mission.radio)  # msgspec does not write a field of a dataclass that its file lacked
     common = msgspec.structs.replace(mission, epoch_unix_s=0.0, duration_s=None, radio=radio, keys="", rules=RULES)
-    return msgspec.json.encode(msgspec.json.decode(msgspec.json.encode(common), type=Mission))  # as a file would say it
+    common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as a file would say it
+    return hashlib.blake2b(msgspec.json.encode(common) + bare_map, digest_size=16).hexdigest()
 
 
 def _bare_map(environment: Environment) -> bytes:

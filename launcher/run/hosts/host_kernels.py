@@ -11,6 +11,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from launcher.describe.scenario_file.preparation import kernel_parts
 from launcher.kernels import are_compiled, read_compiled, warm_up
 from launcher.run.hosts.places import are_routers
 from maps.compilation.host_kind import host_kind
@@ -32,8 +33,6 @@ def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) ->
     A robot needs all those of the mission, since it may have to lead. A real person's device only reads the map, and
     a router needs none.
     """
-    from launcher.describe.scenario_file.preparation import kernel_parts  # a router's host loads no planner
-
     names = [name for name in names if not are_routers(mission, [name])]
     if not names:
         return ()

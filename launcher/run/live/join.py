@@ -41,7 +41,6 @@ from launcher.run.hosts.host_folder import (
     find_host_folder,
     read_host_folder,
 )
-from launcher.run.hosts.host_kernels import MAP_PARTS, compile_lacking, parts_of_host, use_kernels
 from launcher.run.hosts.host_messages import (
     ANSWER_WITHIN_S,
     ASK_EVERY_S,
@@ -87,12 +86,26 @@ def join_team(
         BusUnavailable: a port is taken, or the address is not this machine's.
     """
     home = find_host_folder(folder, names[0])
-    use_kernels(home)
     mission = read_host_folder(home)
     for name in names:
         if name not in elsewhere(mission):
             raise ScenarioFault(f"{name} is not a peer of another host: choose one of {', '.join(elsewhere(mission))}")
     check_keys(mission, names)
+    if are_routers(mission, names):
+        _check_plug_ins(home, mission, names)
+        casting = None
+    else:
+        casting = _load_casting(home, mission, names, console)
+    import_all(routers_only=casting is None)
+    forks = ForkServer(casting)  # before there are threads
+    try:
+        return asyncio.run(_Guest(home, mission, casting, names, console, beside).take_part(forks))
+    finally:
+        forks.close()
+
+
+def _check_plug_ins(home: Path, mission: Mission, names: Sequence[str]) -> None:
+    """Raise ScenarioFault if a driver or a sensor of these peers cannot be used on this host."""
     for name in names:
         if (choice := mission.drivers.get(name)) is not None:
             try:
@@ -104,20 +117,16 @@ def join_team(
                 check_sensor(line, name, sensor_team(mission, sensor))
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the sensor {sensor} of {name} {problem}") from problem
-    casting = None if are_routers(mission, names) else _load_casting(home, mission, names, console)
-    import_all(routers_only=casting is None)
-    forks = ForkServer(casting)  # before there are threads
-    try:
-        return asyncio.run(_Guest(home, mission, casting, names, console, beside).take_part(forks))
-    finally:
-        forks.close()
 
 
 def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: Console) -> Casting:
     """Read the map, and load the kernels and planners that these peers need. A router is spared even their imports."""
     from agents.peer.composition import Casting
     from launcher.describe.scenario_file.preparation import rehearse_planning
+    from launcher.run.hosts.host_kernels import MAP_PARTS, compile_lacking, parts_of_host, use_kernels
 
+    use_kernels(home)
+    _check_plug_ins(home, mission, names)
     warm_up(lambda text: tell(text, console), MAP_PARTS)
     parts = parts_of_host(mission, load_floors(home, mission)[0], names)
     compile_lacking(home, parts, lambda text: tell(text, console))

@@ -13,7 +13,6 @@ from launcher.run.hosts.places import address_of, elsewhere
 from launcher.terminal import err, tell
 from launcher.watch.console.door import LOOPBACK, is_own_address
 from launcher.watch.device.phone_door import PhoneDoor
-from launcher.watch.device.phone_page import page_served
 from launcher.wording import in_prose
 from protocol.credentials.certificate_files import CertificateBundle
 from protocol.credentials.holders import KeyFault, is_exposed
@@ -31,6 +30,8 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
         folder: of the run on this host.
         certificate: the user's own; None: the one that the pages had before.
     """
+    from launcher.watch.device.phone_page import page_served  # not on a router, which serves no page
+
     mission = folder.read_mission()
     with contextlib.ExitStack() as stack:
         for person in mission.persons:

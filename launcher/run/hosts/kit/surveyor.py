@@ -10,17 +10,18 @@ import threading
 from collections.abc import Sequence
 from contextlib import suppress
 from time import monotonic
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
-from agents.hardware.own_layer import OwnLayer
 from agents.mission import Mission
 from launcher.run.hosts.kit import listening
 from launcher.run.hosts.kit.devices import devices_of
 from launcher.run.hosts.kit.processor import survey_processor
 from launcher.run.hosts.kit.survey import DeviceSurvey, HostSurvey, ProcessorSurvey
-from planning.environment import Environment
+
+if TYPE_CHECKING:
+    from planning.environment import Environment
 
 SETTLES_S: Final = 5.0
 """A kit is set up within this time, and DDS has found its robot."""
@@ -88,6 +89,8 @@ class Surveyor:
     def _errand(self, name: str) -> listening.Errand:
         start = self._mission.entry(name).start
         if self._environment is not None:
+            from agents.hardware.own_layer import OwnLayer  # not on a router, which has no map
+
             start = OwnLayer(self._environment, start, climbs=False).out_of_plane(start)
         return listening.Errand(
             launcher=os.getpid(), mission=self._mission, peer=name, start=start, settles_s=SETTLES_S, window_s=WINDOW_S

@@ -205,3 +205,19 @@ def test_prepared_hosts_with_empty_caches_join_without_compiling(tmp_path: Path)
         done = subprocess.run(command, cwd=ROOT, env=settings, capture_output=True, text=True, check=False)
         assert (done.returncode, done.stdout) == (0, ""), done.stderr
     assert not (tmp_path / "cache").exists()
+
+
+ROUTER_IMPORTS = """
+import sys
+import launcher.cli, launcher.run.live.join, launcher.watch.device.beside
+from agents.runtime import import_all
+
+import_all(routers_only=True)
+print(*{"numba", "scipy", "networkx"} & sys.modules.keys())
+"""
+
+
+def test_the_host_of_a_router_does_not_even_import_the_compiler() -> None:
+    """These libraries would take a third of its memory. `python -X importtime` shows which module brings one in."""
+    done = subprocess.run([sys.executable, "-c", ROUTER_IMPORTS], cwd=ROOT, capture_output=True, text=True, check=True)
+    assert done.stdout.split() == []
