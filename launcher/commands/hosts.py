@@ -51,6 +51,9 @@ def prepare(
         for warning in (*preparation.warnings, *warn_of_doors(preparation)):
             tell(f"Warning: {warning}", style="yellow")
         mission = on_network(file, preparation)
+        for router in sorted(mission.router_traits.keys() - network.hosts.keys()):
+            text = f"the router {router} will run on this machine, where it adds no reach; add it to network.hosts"
+            tell(f"Warning: {text}", style="yellow")
         kinds: set[str] = set()
         for name, peers in write_host_folders(
             folder, file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery
