@@ -104,11 +104,11 @@ def import_all(*, routers_only: bool = False) -> None:
         "agents.peer.equipment",
         "agents.peer.live_relay",
         "agents.peer.peer_loop",
+        "agents.peer.real_router",
         "agents.peer.recording.recorder",
         "agents.peer.shell",
         "agents.peer.user_data",
         "agents.peer.worker",
-        "agents.team.router",
         "protocol.buses.inbox",
         "protocol.buses.zenoh_bus",
     ):
@@ -135,16 +135,15 @@ def live(
         casting: the team's, if one exists already; else the map is read from the folder.
         serve: has the main thread run the peer's worker.
     """
-    from agents.driver import DiscDriver
     from agents.hardware.simulated_battery import SimulatedBattery
     from agents.mind import Mind
-    from agents.mission import brief
     from agents.peer.equipment import Equipment
     from agents.peer.live_relay import LiveRelay
     from agents.peer.load import LoadGauge
     from agents.peer.mission_clock import MissionClock
     from agents.peer.passing_on import heard_kinds
     from agents.peer.peer_loop import LaterRecords, PeerLoop
+    from agents.peer.real_router import compose_router
     from agents.peer.right_of_way import RightOfWay
     from agents.peer.shell import PeerShell
     from agents.peer.team_identity import identity_of
@@ -153,7 +152,6 @@ def live(
     from agents.peer.worker import Worker
     from agents.role import Called
     from agents.simulated.body_places import BODIES, BodyPlaces
-    from agents.team.router import router_parts
     from protocol.buses.inbox import Inbox
     from protocol.buses.link_faults import LINKS, RADIO_LINKS, LinkFilter, LinkTable
     from protocol.buses.zenoh_bus import ZenohBus
@@ -170,13 +168,12 @@ def live(
     voter_file = VoterFile(folder, name)
     right_of_way, load = RightOfWay(), LoadGauge()
     is_router = name in mission.router_traits
+    role: Role
     driver: PeerBody
     devices = ExitStack()
     if is_router and mission.meeting:  # its radio is real, so it needs neither a map nor the imports of a planner
         casting, equipment = None, Equipment(mission, name, None, folder)
-        address_book = [] if equipment.sensors is None else [equipment.sensors.address_book]
-        role: Role = Mind([*router_parts(brief(mission), name, now()), *address_book])
-        driver = DiscDriver(mission.entry(name).start, 0.0)
+        role, driver = compose_router(mission, name, equipment.sensors, now())
     else:
         from agents.hardware.checked_driver import CheckedDriver
         from agents.peer.composition import Casting

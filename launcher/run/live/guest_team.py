@@ -66,8 +66,8 @@ class GuestTeam:
         again = files.mission_file.is_file() and files.read_mission().recording_id == self._mission.recording_id
         if not again:
             files = RunFolder.create(files.path.name, mission.team)
-            floors = (None, None) if casting is None else load_floors(home, mission)
-            files.write(home / "scenario.toml", self._mission, *floors, load_scenery(home))
+            plan, true_floor = (None, None) if casting is None else load_floors(home, mission)
+            files.write(home / "scenario.toml", self._mission, plan, true_floor, load_scenery(home))
         roster = [entry.name for entry in mission.roster]
         self._bodies = BodyPlaces(self.folder / BODIES, mission.bodies, create=not again)
         self._links = LinkTable(self.folder / LINKS, roster, create=True)

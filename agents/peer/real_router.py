@@ -1,0 +1,16 @@
+"""Composes a router whose radio is real. Unlike :mod:`agents.peer.composition`, it needs no map and no planner."""
+
+from __future__ import annotations
+
+from agents.driver import DiscDriver
+from agents.mind import Mind
+from agents.mission import Mission, brief
+from agents.peer.peer_sensors import PeerSensors
+from agents.team.router import router_parts
+
+
+def compose_router(mission: Mission, name: str, sensors: PeerSensors | None, now_s: float) -> tuple[Mind, DiscDriver]:
+    """The mind of a router that starts at the mission time ``now_s``, and a body that never moves."""
+    parts = router_parts(brief(mission), name, now_s)
+    parts += [] if sensors is None else [sensors.address_book]
+    return Mind(parts), DiscDriver(mission.entry(name).start, 0.0)
