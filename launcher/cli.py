@@ -22,6 +22,7 @@ from launcher.commands import (
     keys,
     live,
     new,
+    place,
     plan,
     review,
     rviz,
@@ -58,6 +59,7 @@ app.command(rich_help_panel=_PLAN)(new.new)
 app.command(rich_help_panel=_PLAN, name="map")(describe_map.show)
 app.command(rich_help_panel=_PLAN)(check.check)
 app.command(rich_help_panel=_PLAN)(size.size)
+app.command(rich_help_panel=_PLAN)(place.place)
 app.command(rich_help_panel=_PLAN)(plan.plan)
 
 app.command(rich_help_panel=_SET_UP)(doctor.doctor)

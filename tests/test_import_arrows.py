@@ -133,7 +133,7 @@ MAY_USE = {
     "launcher/simulate/gazebo": "agents agents/hardware agents/simulated planning planning/environment"
     " protocol/messages agents/ros2",
     "launcher/simulate/rules": "agents agents/* protocol protocol/*",
-    "launcher/simulate/sizing": "agents agents/peer planning/* protocol/messages",
+    "launcher/simulate/sizing": "agents agents/policies planning/* protocol/messages",
     "launcher/simulate/studies": "agents agents/* planning/* estimation/* protocol protocol/messages",
     "launcher/simulate/virtual_team": "agents agents/* planning/environment planning/radio protocol protocol/*",
     "launcher/simulate/workers": "agents agents/* planning/environment",

@@ -92,11 +92,7 @@ class Roadmap:
         """
         if self.placement_kind == "cells":
             return self.deployments.graph
-        graph = self._compiled.point_placements(self.spacing_m)
-        is_in_mouth = self.mouths.contain(graph.positions)
-        if not is_in_mouth.any() or is_in_mouth.all():
-            return graph
-        return self._compiled.placements_at(self.mouths.place_outside(graph.positions, graph.free, graph.environment))
+        return self.mouths.clear_placements(self._compiled, self.spacing_m)
 
     @cached_property
     def mouths(self) -> DoorMouths:
@@ -158,11 +154,11 @@ class Roadmap:
             self._deployments = self._plan_chains(self)
         return self._deployments
 
-    def relays_needed(self, points: ArrayLike, among: Bools | bool = True, *, is_ranged: bool = True) -> Ints:
+    def relays_needed(self, points: ArrayLike, among: Bools | bool = True, *, is_ranged: bool | None = None) -> Ints:
         """The fewest relays for a person at each of ``points`` (m, 2), metres: (m,) int; NO_CHAIN if none will do.
 
         Relays stand only at the placements ``among`` (N,) of :attr:`graph`. Without ``is_ranged``, a link by radio
-        to the person suffices, and nobody has to see them.
+        to the person suffices, and nobody has to see them. By default, :attr:`ends_in_sight` decides that.
         """
         positions = np.array(points, dtype=np.float64).reshape(-1, 2)
         if self._robots.margin_m:  # a person may be nearer to a wall than sight is planned
@@ -173,20 +169,30 @@ class Roadmap:
         """The fewest relays that suffice wherever the person goes, as far as chains reach."""
         return int(self._count_relays(self.graph.probes).max())
 
-    def _count_relays(self, positions: Floats, among: Bools | bool = True, is_ranged: bool = True) -> Ints:
-        """A chain by radio to a person who announces nothing ends at a member that sees the person, and ranges them."""
-        graph, base = self._linked_graph, self.team.base_position
-        if self.links.radio is None or self.team.all_announce or not is_ranged:
-            return graph.relays_to(base, positions, among=among)
-        return limit_links(self.graph, self.links.in_sight).relays_to(base, positions, over=graph, among=among)
+    def _count_relays(self, positions: Floats, among: Bools | bool = True, is_ranged: bool | None = None) -> Ints:
+        in_sight = self.ends_in_sight if is_ranged is None else is_ranged and not self.team.all_announce
+        last = self.sighted_graph if in_sight else self.linked_graph
+        return last.relays_to(self.team.base_position, positions, over=self.linked_graph, among=among)
+
+    @property
+    def ends_in_sight(self) -> bool:
+        """Whether a chain is counted up to a robot that sees the person, and so ranges them.
+
+        It is not if the persons announce their routes, or if routers can serve their devices without locating them.
+        """
+        has_device = not self.team.persons.keys().isdisjoint(self.team.peers)
+        return not (self.team.all_announce or (self._radio.routers and has_device and self.has_default_policy))
 
     @cached_property
-    def _linked_graph(self) -> PlacementGraph:
-        graph = limit_links(self.graph, self.links)
-        if not self._radio.routers:
-            return graph
-        served = None if self.team.all_announce else self.team.base_position
-        return link_over_routers(graph, [*self._radio.routers.values()], served=served)
+    def linked_graph(self) -> PlacementGraph:
+        """The placements with all planned links, also those over the placed routers."""
+        graph, routers = limit_links(self.graph, self.links), [*self._radio.routers.values()]
+        return link_over_routers(graph, routers) if routers else graph
+
+    @cached_property
+    def sighted_graph(self) -> PlacementGraph:
+        """The placements with the direct links that have a line of sight."""
+        return limit_links(self.graph, self.links.in_sight)
 
     @cached_property
     def _compiled(self) -> CompiledMap:

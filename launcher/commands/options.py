@@ -34,6 +34,7 @@ RadioOption = Annotated[
         show_default="sight",
     ),
 ]
+Climbs = Annotated[bool, typer.Option("--climbs", help="For the bare map of a building: the robots take stairs.")]
 Resolution = Annotated[
     float | None, typer.Option("--resolution", help="For a picture of a floor plan: metres per pixel.")
 ]

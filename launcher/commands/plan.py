@@ -219,6 +219,9 @@ def plan(
         form = "normalised" if weights == "radio" else weights
         weighting = Weighting(form, distance_weight, area_weight, area_cost, _read_penalty(robot_penalty))
         places = read_places(name, base, agent or ())
+        # A certified motion is one of exact discs, and the search for two chains knows only one kind of link.
+        is_own = (placements, weighting, redundancy) == ("points", Weighting(), 1) and not starts
+        is_own &= all(option is None for option in (radius_m, spacing_m, radio, budget_db))
         lanes = places.lanes if radius_m is None and not starts else ()  # a certified motion is one of discs
         radius_m = places.radius_m if radius_m is None else radius_m
         present = read_links(link, len(places.agents), len(starts), idle) if link else ()
@@ -243,13 +246,14 @@ def plan(
             tuple(read_point(text, "--router") for text in router or ()) or places.radio.routers,
             redundancy,
             places.names,
+            places.scenario if is_own else None,
         )
         request.check()
         check_picture(picture)
         if diagram is not None:
             check_picture(diagram[1], "--diagram")
         _answer(request, as_json)
-        if (longest_m := table.max_link_m) is not None and by_radio is None:
+        if (longest_m := table.max_link_m) is not None and by_radio is None and request.team is None:
             tell(
                 f"Warning: this plan ignores the scenario's max_link_m = {longest_m:g}; sightline size applies it.",
                 err,

@@ -17,6 +17,7 @@ import typer
 
 from launcher.commands.options import (
     AsJson,
+    Climbs,
     ClusterOption,
     ProfileOption,
     RadioOption,
@@ -77,9 +78,7 @@ def size(
     checks: Annotated[int | None, typer.Option(hidden=True, help="Has no effect.")] = None,  # noqa: ARG001
     seed: Annotated[int | None, typer.Option(help="Seed of the tours, instead of the scenario's.")] = None,
     radio: RadioOption = None,
-    climbs: Annotated[
-        bool, typer.Option("--climbs", help="For the bare map of a building: the robots take stairs.")
-    ] = False,
+    climbs: Climbs = False,
     cluster: ClusterOption = None,
 ) -> None:
     """Say how many robots a floor needs and where contact breaks, from simulated tours, and write a report."""
@@ -94,7 +93,7 @@ def size(
         check_page(report)
         named = at_resolution(scenario, resolution_m)
         with busy("Reading the floor ..."):
-            opened = _open(named, profile, radio, position, seed, climbs=climbs)
+            opened = open_with_options(named, profile, radio, position, seed, climbs=climbs)
             from launcher.simulate.sizing.search import SizeSearch
 
             search = SizeSearch(opened, aim / 100.0, fixed)
@@ -152,9 +151,20 @@ def _read_teams(text: str) -> dict[int, int]:
     return teams
 
 
-def _open(
-    named: str, profile: str | None, radio: RadioName | None, base: Point | None, seed: int | None, *, climbs: bool
+def open_with_options(
+    named: str,
+    profile: str | None,
+    radio: RadioName | None,
+    base: Point | None,
+    seed: int | None = None,
+    *,
+    climbs: bool,
 ) -> OpenedScenario:
+    """Read a scenario or a bare map, and apply the options of these names.
+
+    Raises:
+        ValueError: the file is faulty, or an option does not fit it.
+    """
     from launcher.describe.starter.first_scenario import is_bare_map, open_scenario
     from launcher.describe.starter.kinds import GENERIC, KINDS
 
@@ -250,17 +260,21 @@ def _tell_start(assumed: dict[str, list[str]], answer: SizeAnswer) -> None:
     tell(answer.headline, style="bold")
     for remark in answer.remarks:
         tell(f"  {remark}")
+    if answer.with_routers:
+        tell(f"  {answer.with_routers}")
 
 
 def _tell_end(answer: SizeAnswer, report: Path) -> None:
     from launcher.simulate.sizing.sentences import describe_weak_place, explain_rough
 
     tell("")
-    if answer.teams:
+    if answer.teams or answer.unfinished:
         tell(answer.headline, style="bold")
     told = [] if answer.teams else list(explain_rough(answer.rough))
     for remark in answer.remarks[len(told) :]:
         tell(f"  {remark}" if answer.teams else remark)
+    if answer.teams and answer.with_routers:
+        tell(f"  {answer.with_routers}")
     if answer.weak_places:
         tell(f"Weak places, with {answer.robots} or more robots")
     for place in answer.weak_places:

@@ -362,6 +362,7 @@ class SizingLine(Struct, frozen=True):
     robots: int | None = None
     headline: str = ""
     remarks: tuple[str, ...] = ()
+    with_routers: str = ""
     weak_places: tuple[WeakSpot, ...] = ()
     places: tuple[BasePlace, ...] = ()
     remedies: tuple[Remedy, ...] = ()

@@ -16,6 +16,7 @@ from planning.map_files.storeys.stacking import find_bounds
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+    from matplotlib.figure import Figure
 
     from planning.building import Building
     from planning.environment.building_floor import BuildingFloor
@@ -32,9 +33,19 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
     Raises:
         BadPicture: the file is no PNG, PDF or SVG by its suffix, or cannot be written.
     """
+    from matplotlib.patches import Patch
+
+    figure, _ = draw_storeys(floor, file, title)
+    kinds = ((SIGHT, "stairs or ramp up"), (BASE, "down"), (RELAY, "persons only"), (AGENT, "in doubt"))
+    patches = [Patch(facecolor=(colour, 0.5), label=label) for colour, label in kinds]
+    figure.legend(handles=patches, loc="outside lower center", ncols=4, frameon=False, fontsize=8)
+    write_picture(figure, file)
+
+
+def draw_storeys(floor: BuildingFloor, file: Path, title: str) -> tuple[Figure, dict[int, Axes]]:
+    """Make the figure for a file, and return it with the panel of each storey by its number."""
     check_format(file)
     from matplotlib.figure import Figure
-    from matplotlib.patches import Patch
 
     building = floor.building
     left, low, right, high = np.add(find_bounds(floor), (-1.0, -1.0, 1.0, 1.0)).tolist()
@@ -44,8 +55,10 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
     columns = min(max(round(math.sqrt(1.6 * count * height_in / width_in)), 1), count)
     rows = math.ceil(count / columns)
     figure = Figure(figsize=(columns * width_in, rows * height_in + 0.6), layout="constrained")
+    panels = {}
     for place, number in enumerate(sorted(range(count), key=lambda it: building.storeys[it].elevation_m), 1):
         axes, storey = figure.add_subplot(rows, columns, place), building.storeys[number]
+        panels[number] = axes
         axes.set(xlim=(left, right), ylim=(low, high), aspect="equal", facecolor=_SOLID)
         axes.set_title(
             printable(f"{storey.name}, at {storey.elevation_m:g} m"), fontsize=10, loc="left", parse_math=False
@@ -63,10 +76,7 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
             _fill(axes, doubt.shape, (AGENT, 0.5))
             axes.annotate(f"?{index}", doubt.position, (3, 3), textcoords="offset points", fontsize=_TEXT_PT)
     figure.suptitle(printable(f"{title}; x and y in metres"), fontsize=11, parse_math=False)
-    kinds = ((SIGHT, "stairs or ramp up"), (BASE, "down"), (RELAY, "persons only"), (AGENT, "in doubt"))
-    patches = [Patch(facecolor=(colour, 0.5), label=label) for colour, label in kinds]
-    figure.legend(handles=patches, loc="outside lower center", ncols=4, frameon=False, fontsize=8)
-    write_picture(figure, file)
+    return figure, panels
 
 
 def _draw_joints(axes: Axes, building: Building, storey: int) -> None:

@@ -5,19 +5,23 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+import numpy as np
+
 from launcher.describe.scenario_file.ground import Ground
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.plan.offline_plan import Need, NoPlan, Terminals, TreePlan
-from launcher.plan.placements import Weighting, place
+from launcher.plan.placements import Weighting
 from launcher.plan.plan_facts import RedeploymentFacts, RelayDemand, SentRobot, TreeFacts, find_crowds, name_agents
 from launcher.plan.plan_request import Request, check_robots, check_two_ways
 from launcher.plan.planned_motion import CertifiedMotion
 from launcher.plan.present_tree import name_links
 from launcher.plan.second_way import plan_two_ways
 from launcher.plan.sent_robots import move_team, present_tree, send_robots
+from launcher.plan.team_placements import find_placements
 from planning.arrays import Floats
 from planning.cells.decomposition import Cells
 from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
 from planning.environment.narrow_doors import find_reach
 from planning.placements.edge_weights import NORMALISED_PENALTY
 from planning.placements.placement_graph import PlacementGraph
@@ -53,14 +57,18 @@ def make_plan(request: Request, ground: Ground, announce: Callable[[str], None])
     check_places(request, ground)
     for assumption in (*ground.environment.assumptions, *ground.environment.describe_doubts()):
         announce(f"{file.name}: {assumption}")
-    plain, cells = place(file, ground.environment, request.placements, request.base, announce)
+    plain, cells, in_sight = find_placements(request, ground.environment, announce)
+    persons = request.agents
+    if request.team is not None:  # a person may be nearer to a wall than the team plans its links
+        persons = tuple((x, y) for x, y in pulled_inside(plain.environment, np.array(persons)).tolist())
     usual = request.placements.weighting == Weighting() and request.placements.budget_db is None
     robot = NORMALISED_PENALTY if usual else 0.0
     graph = link_over_routers(plain, request.routers, robot) if request.routers else plain
-    terminals = Terminals(graph, [request.base, *request.agents])
+    terminals = Terminals(graph, [request.base, *persons], in_sight)
     if lost := terminals.unreachable():
         x, y = request.agents[lost[0]]
-        if doors := find_reach(ground.environment, plain.free, plain.radius_m, 0.0, (x, y)).doors:
+        clear_m = plain.radius_m if request.team is None else request.team.clear_radius_m
+        if doors := find_reach(ground.environment, plain.free, clear_m, 0.0, (x, y)).doors:
             raise ScenarioFault(
                 f"{file}: no chain of robots joins --agent {x:g},{y:g} to --base, because the door at "
                 f"{ground.roughly(doors[0].middle)} is too narrow: it is {doors[0].width_m:.2f} m wide; check the door "

@@ -95,13 +95,15 @@ class Terminals:
     Args:
         graph: the placements.
         places: (t, 2) metres: the base station, then the agents.
+        last: the same placements with the links that can end at an agent; None: every link can.
     """
 
-    def __init__(self, graph: PlacementGraph, places: Sequence[Point]) -> None:
+    def __init__(self, graph: PlacementGraph, places: Sequence[Point], last: PlacementGraph | None = None) -> None:
         self._graph = graph
         self._places: list[Point] = [(float(x), float(y)) for x, y in places]
-        self.links: Floats = np.array([graph.link_weights(place) for place in places])
-        direct = np.array([graph.direct_weights(place, places) for place in places])
+        last = graph if last is None else last
+        self.links: Floats = np.array([graph.link_weights(places[0]), *map(last.link_weights, places[1:])])
+        direct = np.array([last.direct_weights(place, places) for place in places])
         self.direct: Floats = np.minimum(direct, direct.T)
         self.weights: Floats = join_terminals(graph.weights, self.links, self.direct)
         """(N + t, N + t) float: weights of all links."""

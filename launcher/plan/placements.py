@@ -91,6 +91,8 @@ def place(
     options: PlacementOptions,
     containing: Point | None,
     announce: Callable[[str], None],
+    *,
+    parks: bool = False,
 ) -> tuple[PlacementGraph, Cells | None]:
     """Make the placements, and the cells that they stand for; None for points. `CompiledMap` keeps both on disk.
 
@@ -100,6 +102,7 @@ def place(
         options: without contradictions.
         containing: robots are in the part of the map at this point; None: in the largest.
         announce: is told before anything that takes long, and if results cannot be kept.
+        parks: whether robots are to stay at the points, which then lie outside the mouths of doors.
 
     Raises:
         ScenarioFault: the map has too many cells for a mutual visibility graph.
@@ -107,13 +110,17 @@ def place(
     """
     from planning.placements.compiled_map import CompiledMap
     from planning.world.door_lanes import door_lanes
+    from planning.world.door_mouths import DoorMouths
 
     compiled = CompiledMap(
         environment, options.decomposition, options.radius_m, options.max_bitangent_m,
         containing=containing, announce=announce, lanes=door_lanes(environment, options.lanes),
     )  # fmt: skip
     if options.kind == "points":
-        points = compiled.point_placements(options.spacing_m)
+        if parks:
+            points = DoorMouths(environment, options.radius_m, 0.0).clear_placements(compiled, options.spacing_m)
+        else:
+            points = compiled.point_placements(options.spacing_m)
         return _link_points(points, options), None
     from planning.cells.forecast import forecast_cells
     from planning.cells.mutual_visibility import MOST_CELLS

@@ -7,11 +7,20 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from msgspec import structs
+
 import maps
 from launcher.describe.scenario_file.person_tables import Agent
 from launcher.describe.scenario_file.radio_table import Radio
 from launcher.describe.scenario_file.robot_tables import Robots
-from launcher.describe.scenario_file.scenario import ScenarioFault, find_map, find_scenario, packaged, read_scenario
+from launcher.describe.scenario_file.scenario import (
+    Scenario,
+    ScenarioFault,
+    find_map,
+    find_scenario,
+    packaged,
+    read_scenario,
+)
 from launcher.terminal import read_point
 from launcher.wording import printable
 from planning.world.door_radii import LaneSize
@@ -34,6 +43,7 @@ class PlanPlaces:
     tolerance_m: float | None = None
     lanes: tuple[LaneSize, ...] = ()
     """Of the scenario's robots, if their footprints pass doors that stop their discs."""
+    scenario: Scenario | None = None
 
 
 def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlaces:
@@ -68,7 +78,10 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
     places = _places(find_map(scenario.map, file.parent, f"{file}: map: "), position, given)
     if scenario.door_width_m < 2.0 * scenario.robot_radius_m:
         places = replace(places, lanes=scenario.door_radii.lanes(scenario.clear_radius_m))
-    return replace(places, radio=scenario.radio, radius_m=scenario.robot_radius_m, tolerance_m=scenario.map_tolerance_m)
+    radio = structs.replace(scenario.radio, routers=tuple(scenario.placed_routers.values()))
+    return replace(
+        places, scenario=scenario, radio=radio, radius_m=scenario.robot_radius_m, tolerance_m=scenario.map_tolerance_m
+    )
 
 
 def refuse_building(file: Path) -> ScenarioFault:

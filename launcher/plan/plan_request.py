@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
-from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.plan.placements import PlacementOptions
 from launcher.plan.present_tree import TreeEdges
 from launcher.wording import counted
@@ -95,6 +95,8 @@ class Request:
     """Number of ways to the agent that share no relay: 1 or 2."""
     names: tuple[str, ...] = ()
     """Of the persons, in the order of ``agents``; empty if they have none."""
+    team: Scenario | None = None
+    """The scenario whose own placements and links count, instead of those of ``placements``."""
 
     def check(self) -> None:
         """Raise if options contradict each other.

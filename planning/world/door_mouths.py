@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import numpy as np
 from scipy.spatial.distance import cdist
@@ -12,6 +12,10 @@ from planning.environment.connectivity import component_labels
 from planning.environment.environment import Environment
 from planning.segments import find_clear
 from planning.world.doorways import PASSES_M, find_doors
+
+if TYPE_CHECKING:
+    from planning.placements.compiled_map import CompiledMap
+    from planning.placements.placement_graph import PlacementGraph
 
 OUTSIDE_M: Final = 0.1
 """A post that is moved lies so far outside the mouth, because a robot does not stop exactly at its post."""
@@ -51,6 +55,14 @@ class DoorMouths:
             if fits.any():
                 moved[row] = rim[fits.argmax()]
         return moved
+
+    def clear_placements(self, compiled: CompiledMap, spacing_m: float | None) -> PlacementGraph:
+        """The placements on points of a map, moved out of the mouths unless all of them lie in one."""
+        graph = compiled.point_placements(spacing_m)
+        is_in_mouth = self.contain(graph.positions)
+        if not is_in_mouth.any() or is_in_mouth.all():
+            return graph
+        return compiled.placements_at(self.place_outside(graph.positions, graph.free, graph.environment))
 
     def place_outside(self, placements: Floats, free: Environment, sight: Environment) -> Floats:
         """Placements (m, 2) outside all mouths, instead of some others (n, 2).

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import math
 import shlex
 
 import pytest
@@ -101,7 +102,9 @@ def test_plan_takes_the_scenarios_radius_and_routers_and_says_what_it_ignores(tm
     assert answer("plan corner.toml")["relays"] == answer(f"{bare} --radius 0.35")["relays"] != answer(bare)["relays"]
     (tmp_path / "corner.toml").write_text(SCENARIO + "radio = { routers = [[8.5, 2.0]], max_link_m = 9.0 }")
     assert answer("plan corner.toml")["relays"] == []
-    assert "ignores the scenario's max_link_m = 9" in printed("plan corner.toml")
+    assert "ignores the scenario's max_link_m = 9" in printed("plan corner.toml --radius 0.3")
+    (tmp_path / "corner.toml").write_text(SCENARIO + "radio = { max_link_m = 4.0 }")
+    assert max(math.dist(*link) for link in answer("plan corner.toml")["links"]) <= 4.0
 
 
 def test_size_takes_the_scenarios_speeds_and_says_that_it_chooses_the_routes():

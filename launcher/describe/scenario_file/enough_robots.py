@@ -10,7 +10,7 @@ from agents.mission import Mission, brief
 from agents.policies.roadmap import Roadmap
 from launcher.describe.scenario_file.ground import Ground, named
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
-from launcher.describe.scenario_file.team_reach import describe_share
+from launcher.describe.scenario_file.team_reach import count_carried, describe_share
 from launcher.wording import counted, text_of
 from planning.environment.narrow_doors import find_reach
 from planning.trees.deployment import NO_CHAIN
@@ -44,7 +44,7 @@ def check_robots_suffice(
     file, count = ground.file, scenario.robot_count
     if not count:
         return ()
-    most_relays, there_are = count * (1 + scenario.robots.nodes), f"there {'is' if count == 1 else 'are'} {count}"
+    most_relays, there_are = count + count_carried(roadmap.team), f"there {'is' if count == 1 else 'are'} {count}"
     is_limited = brief(mission).radio.planned_reach_m < math.inf
     at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
     places: dict[str, Point] = {}
@@ -75,7 +75,7 @@ def check_robots_suffice(
                 f"{file}: {where} cannot be connected to base.position by any chain of robots"
                 f"{at_reach}; move it{or_longer}, or make robots.radius_m smaller"
             )
-        if needed > most_relays and not place.endswith(".start"):
+        if needed > count and not is_refused:
             beyond = beyond or f"{where} needs {counted(needed, 'robot')}"
         elif needed > most_relays:
             enough = math.ceil(needed / (1 + scenario.robots.nodes))
@@ -86,17 +86,18 @@ def check_robots_suffice(
             )
     most = roadmap.most_relays_needed()
     apart = sum(not person.stays_with for person in scenario.persons.values())
-    if not beyond and most <= most_relays < most * apart:
+    if not beyond and most <= count < most * apart:
         return (
             f"{apart} persons who go their own ways can need up to {counted(most * apart, 'robot')}{at_reach}, and "
             f"{there_are}: if these are too few, the team keeps the persons of higher priority",
         )
-    if not beyond and most <= most_relays:
+    if not beyond and most <= count:
         return ()
     beyond = beyond or f"some positions on this map need {counted(most, 'robot')}"
+    unless = ", unless carried routers are put down in time" * (most_relays > count)
     return (
         f"{beyond}{at_reach}, and {there_are}: the team reaches {describe_share(roadmap)}, and the chain "
-        "will break if the person goes farther",
+        f"will break if the person goes farther{unless}",
     )
 
 

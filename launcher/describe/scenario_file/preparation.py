@@ -38,6 +38,7 @@ from agents.policies import constants
 from agents.policies.loading import DEFAULT, policy_of
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
 from agents.sensing.rehearsal import rehearse
 from agents.tracking.target import Target
 from launcher.describe.scenario_file.battery_checks import check_batteries
@@ -327,6 +328,12 @@ def make_mission(
     if scenario.is_mixed:
         mission = mission.with_fleet(_fleet_of(scenario, drivers))
     return mission.with_crew(crew) if scenario.agents else mission
+
+
+def roadmap_of(scenario: Scenario, world: World) -> Roadmap:
+    """The roadmap on which a scenario's relays are counted, as if all robots started at the base station."""
+    starts = (scenario.base.position,) * scenario.robot_count
+    return roadmap_for(brief(make_mission(scenario, starts, None, {}, None)), world)
 
 
 def count_relays(scenario: Scenario, environment: Environment) -> int:

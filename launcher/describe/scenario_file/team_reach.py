@@ -11,11 +11,13 @@ import numpy as np
 import shapely
 from msgspec import structs
 
+from agents.briefing import Team
 from agents.mission import Mission, brief
 from agents.peer.planners import roadmap_for
 from agents.policies.roadmap import Roadmap
 from agents.team.known_radio import map_of
 from launcher.describe.scenario_file.storey_reach import are_driven
+from launcher.wording import counted
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.environment.narrow_doors import find_reach
@@ -37,20 +39,28 @@ _STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
 """Of Roberts' R2 sequence, which spreads points evenly and, unlike a grid, never lines up with walls."""
 
 
-def are_in_reach(roadmap: Roadmap, robots: Collection[str], points: Floats, *, is_ranged: bool = False) -> Bools:
+def count_carried(team: Team) -> int:
+    """The routers that the robots and the persons of a team carry at the start."""
+    return len(team.robots) * team.nodes_per_robot + sum(one.position is None for one in team.routers.values())
+
+
+def are_in_reach(
+    roadmap: Roadmap, robots: Collection[str], points: Floats, carried: int = 0, *, is_ranged: bool = False
+) -> Bools:
     """Which positions (n, 2), metres, map frame, a chain of some of the team's robots reaches: (n,) bool.
 
-    The answer errs towards reach. A relay may stand wherever any of these robots gets to from its start, and the nodes
-    of the other robots count, as they may have been left behind. If the person ``is_ranged``, or carries no peer,
-    the chain's last member has to see a person who announces nothing.
+    The chain may also have some ``carried`` routers. A relay may stand wherever any of these robots gets to from its
+    start, or anywhere if a person carries routers. If the person ``is_ranged``, or carries no peer, the chain's last
+    member has to see a person who announces nothing.
 
     Raises:
         ValueError: the map cannot be planned on.
     """
     team = roadmap.team
     is_ranged |= team.persons.keys().isdisjoint(team.peers)
-    relays = roadmap.relays_needed(points, are_driven(roadmap, robots), is_ranged=is_ranged)
-    return np.asarray((relays != NO_CHAIN) & (relays <= len(robots) + len(team.robots) * team.nodes_per_robot))
+    by_hand = carried > 0 and any(one.carried_by in team.persons for one in team.routers.values())
+    relays = roadmap.relays_needed(points, by_hand or are_driven(roadmap, robots), is_ranged=is_ranged)
+    return np.asarray((relays != NO_CHAIN) & (relays <= len(robots) + carried))
 
 
 def find_unreached(
@@ -67,7 +77,8 @@ def find_unreached(
         briefing = replace(briefing, radio=replace(briefing.radio, model=model))
     roadmap = roadmap_for(briefing, World(plan, briefing.team.base_position))
     walked = roadmap.world.space(briefing.team.person_radius_m, briefing.team.first_person.start).free
-    return find_strips(walked, lambda points: ~are_in_reach(roadmap, robots, points), SQUARES)
+    carried = count_carried(briefing.team)  # also those of other robots, which may have left them behind
+    return find_strips(walked, lambda points: ~are_in_reach(roadmap, robots, points, carried), SQUARES)
 
 
 def describe_share(roadmap: Roadmap) -> str:
@@ -88,10 +99,22 @@ def describe_share(roadmap: Roadmap) -> str:
     return text if ranged == _in_words(reached) else f"{text} by radio, but {ranged} with the person in sight"
 
 
+def describe_carried(roadmap: Roadmap) -> str:
+    """A sentence on what the carried routers can add to :func:`describe_share`; empty if they add nothing."""
+    if not (carried := count_carried(roadmap.team)):
+        return ""
+    spots = spread_spots(roadmap.destinations.geodesics.environment)
+    without, at_best = (_in_words(are_in_reach(roadmap, roadmap.team.robots, spots, more)) for more in (0, carried))
+    return (
+        f"With {counted(carried, 'carried router')}, the first walk out can at best reach {at_best}. A router stays "
+        "where it is put down, and may be of no use for the next goal."
+    ) * (at_best != without)
+
+
 def _in_words(reached: Bools) -> str:
     if reached.all():
         return "practically all"
-    return f"about {np.clip(100.0 * reached.mean(), 1.0, 99.0):.0f} %" if reached.any() else "none"
+    return f"about {max(1, 100 * int(reached.sum()) // len(reached))} %" if reached.any() else "none"
 
 
 def spread_spots(free: Environment) -> Floats:

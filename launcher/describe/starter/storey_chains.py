@@ -7,15 +7,11 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from agents.mission import brief
-from agents.peer.planners import roadmap_for
-from launcher.describe.scenario_file.preparation import make_mission
+from launcher.describe.scenario_file.preparation import roadmap_of
 from launcher.describe.scenario_file.storey_reach import are_reached
 from launcher.describe.starter.storey_ways import find_arrivals, on_wheels
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import pulled_inside
-from planning.placements.limited_links import limit_links
-from planning.placements.router_links import link_over_routers
 from planning.space import Space
 from planning.trees.deployment import NO_CHAIN
 from planning.world.world import World
@@ -48,15 +44,9 @@ class StoreyChains:
         self._building, self._base = floor.building, np.array(scenario.base.position)
         self.climbs = len(on_wheels(scenario)) < scenario.robot_count
         self.storeys = [*find_arrivals(floor.building, scenario.base.position)]
-        self._nodes = scenario.robots.nodes
-        roadmap = roadmap_for(brief(make_mission(scenario, (), None, {}, None)), World(floor, scenario.base.position))
-        self._graph = roadmap.graph
-        self._sight, graph = roadmap.links.sight, limit_links(roadmap.graph, roadmap.links)
-        if routers := [*scenario.placed_routers.values()]:
-            graph = link_over_routers(graph, routers, served=None if scenario.announces else self._base)
-        # The last member of a chain by radio has to see a person who announces nothing.
-        is_ranged = roadmap.links.radio is not None and not scenario.announces
-        self._last = limit_links(roadmap.graph, roadmap.links.in_sight) if is_ranged else graph
+        roadmap = roadmap_of(scenario, World(floor, scenario.base.position))
+        self._graph, self._sight, graph = roadmap.graph, roadmap.links.sight, roadmap.linked_graph
+        self._last = roadmap.sighted_graph if roadmap.ends_in_sight else graph
         left = self._find_open(scenario, floor, graph.positions)
         own = np.eye(len(floor.building.storeys), dtype=np.int64)[
             [floor.building.storey_of((x, y)) for x, y in graph.positions.tolist()]
@@ -86,7 +76,7 @@ class StoreyChains:
         """
         most = self._by_storey(self._probes)[0].max(axis=0, initial=1)
         served = [one for one in self.storeys if self.climbs or one == self.storeys[0] or self._relays[:, one].any()]
-        return {storey: -(-int(most[storey]) // (1 + self._nodes)) for storey in served}
+        return {storey: int(most[storey]) for storey in served}
 
     @cached_property
     def by_stairs(self) -> set[int]:

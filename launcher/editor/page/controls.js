@@ -246,7 +246,7 @@ function showWork({ busy, compiling, folder, saved, in_the_way, mission, sizing,
   part("finish").hidden = !sizing.progress; // before the first tour begins, there is no search to end
   part("progress").setAttribute("value", String(sizing.progress));
   setText(part("headline"), sizing.headline || "Looking at the floor …");
-  showLines("remarks", sizing.remarks);
+  showLines("remarks", [sizing.with_routers, ...sizing.remarks].filter(Boolean));
   const [moves, differs] = [Boolean(betterPlace(sizing, team)), sizing.robots !== team?.count];
   part("adopt").hidden = !sizing.finished || !sizing.robots || !(moves || differs);
   const number = `Take ${sizing.robots}, not ${team?.count}${moves ? ", and that position" : ""}`;

@@ -112,6 +112,7 @@ export interface Sizing {
   robots: number | null;
   headline: string;
   remarks: string[];
+  with_routers: string;
   weak_places: { number: number; position: Point; storey: string }[];
   places: { position: Point; start: Point; suggested: boolean; chosen: boolean; storey?: string }[];
   remedies: Remedy[];

@@ -95,6 +95,16 @@ class TourResult(Struct, frozen=True, kw_only=True):
     death: Death | None = None
 
 
+class UnfinishedTour(Struct, frozen=True, kw_only=True):
+    """The part of a tour that was simulated when the time ran out."""
+
+    robots: int
+    done: float
+    """The share of the tour."""
+    counted_s: float
+    contact: float
+
+
 class TeamGain(Struct, frozen=True, kw_only=True):
     """How much more contact a team had than a smaller one, on the tours that both made."""
 
@@ -197,6 +207,15 @@ class Remedy(Struct, frozen=True, kw_only=True):
     """For ``time``: how much."""
 
 
+class TeamMix(Struct, frozen=True, kw_only=True):
+    """Robots, and routers at the positions that ``sightline place`` proposes."""
+
+    robots: int
+    routers: int
+    coverage: float
+    """The expected share of the person's floor that is in contact."""
+
+
 class SizeAnswer(Struct, frozen=True, kw_only=True):
     """The answer so far."""
 
@@ -240,3 +259,9 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
     """Of a building, with the recommended team."""
     base_storey: str | UnsetType = UNSET
+    mixes: tuple[TeamMix, ...] = ()
+    """Those that are expected to reach the aim, the fewest robots first. The scenario's own routers do not count."""
+    with_routers: str = ""
+    """The mixes in words."""
+    unfinished: tuple[UnfinishedTour, ...] = ()
+    """First tours that outlasted the time. They count for no team, because a tour begins with its easiest part."""

@@ -132,8 +132,10 @@ def _radio(scenario: Scenario, building: Building | None, *, is_bare: bool) -> I
         yield f"Each floor between two storeys takes {radio.floor_db:g} dB."
     if true := scenario.world.radio.differences:
         yield f"That is the team's belief. The true radio has {', '.join(f'{key} = {true[key]:g}' for key in true)}."
-    if radio.routers:
-        yield f"Routers stand at {', '.join(text_of(router, building) for router in radio.routers)}."
+    if routers := scenario.placed_routers.values():
+        yield f"Routers stand at {', '.join(text_of(router, building) for router in routers)}."
+    if carriers := [f"{one.carried_by} carries {name}" for name, one in scenario.routers.items() if one.carried_by]:
+        yield f"At the start of each tour, {', '.join(carriers)}."
     if not scenario.announces and ranging.tag is not None:
         yield (
             f"Ranges to a tag on the person's {ranging.tag} come {ranging.rate_hz:g} times a second. They pass walls, "

@@ -10,10 +10,8 @@ import numpy as np
 import shapely
 from msgspec import UNSET, UnsetType, structs
 
-from agents.mission import brief
-from agents.peer.planners import roadmap_for
 from launcher.describe.scenario_file.enough_robots import check_reach
-from launcher.describe.scenario_file.preparation import make_mission
+from launcher.describe.scenario_file.preparation import make_mission, roadmap_of
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.scenario_file.starts import checked_starts, explores
@@ -23,6 +21,7 @@ from launcher.describe.starter.storey_chains import StoreyChains
 from launcher.describe.starter.storey_starts import share_robots, with_starts
 from launcher.describe.starter.storey_ways import on_wheels
 from launcher.simulate.sizing.answer import RoughAnswer, StoreyFacts
+from launcher.simulate.sizing.router_plan import RouterPlanner
 from planning.arrays import Bools, Floats, Ints
 from planning.placements.limited_links import limit_links
 from planning.space import Space
@@ -60,8 +59,9 @@ class ChainReach:
         scenario = structs.replace(opened.scenario, robots=structs.replace(opened.scenario.robots, count=1, starts=()))
         truth = read_true_floor(file, scenario)
         checked_starts(scenario, ground, truth)
-        mission = make_mission(opened.scenario, (), None, {}, None)
-        check_reach(file, mission)
+        check_reach(
+            file, make_mission(opened.scenario, (scenario.base.position,) * opened.scenario.robot_count, None, {}, None)
+        )
         self.floor: Environment = (truth or ground).environment
         """The floor on which the missions take place."""
         world = World(self.floor, scenario.base.position)
@@ -82,12 +82,14 @@ class ChainReach:
         """(n, 2) float, metres, map frame."""
         if truth is not None and scenario.map is not None and not explores(scenario, ground):
             world = World(ground.environment, scenario.base.position)
-        roadmap = roadmap_for(brief(mission), world)
+        self._roadmap = roadmap = roadmap_of(opened.scenario, world)
         self.graph = limit_links(roadmap.graph, roadmap.links)
         """Where relays can stand, and their links without routers."""
-        relays = (self.chains or roadmap).relays_needed(self.spots)
-        self.robots: Ints = np.where(relays == NO_CHAIN, NO_CHAIN, -(-relays // (1 + scenario.robots.nodes)))
-        """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it."""
+        self.robots: Ints = (self.chains or roadmap).relays_needed(self.spots)
+        """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it.
+
+        Carried routers do not count, because they serve only the walk on which they are put down.
+        """
         self._persons = sum(not person.stays_with for person in scenario.persons.values())
 
     def answer_roughly(self) -> RoughAnswer:
@@ -112,6 +114,10 @@ class ChainReach:
             standing=standing or UNSET,
             storeys=self.describe_storeys(robots),
         )
+
+    def plan_routers(self) -> RouterPlanner:
+        """Build the tables for placing routers on this floor."""
+        return RouterPlanner(self._scenario, self._roadmap, self.spots)
 
     def describe_storeys(self, robots: int) -> tuple[StoreyFacts, ...] | UnsetType:
         """The storeys of a building with a team of so many robots; unset for a single floor."""

@@ -59,7 +59,7 @@ def write_report(search: SizeSearch, command: str) -> str:
         "<i>in contact</i> while that chain is whole.</p>",
         *_teams(answer),
         "<ul>",
-        *(f"<li>{_text(remark)}</li>" for remark in answer.remarks),
+        *(f"<li>{_text(remark)}</li>" for remark in (*answer.remarks, answer.with_routers) if remark),
         "</ul></section>",
         *_floor(search),
         *_curve(search),

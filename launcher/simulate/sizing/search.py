@@ -11,6 +11,7 @@ import gc
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from statistics import fmean
 from typing import TYPE_CHECKING, Final, Literal, NamedTuple
 
@@ -20,16 +21,17 @@ from msgspec import structs
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.sizing.allocation import LEAST_TOURS, TourAllocation, recommend, suffices
-from launcher.simulate.sizing.answer import BasePlace, SizeAnswer, TourResult
+from launcher.simulate.sizing.answer import BasePlace, SizeAnswer, TourResult, UnfinishedTour
 from launcher.simulate.sizing.bases import BaseSite, choose_site, find_sites, may_try_others
 from launcher.simulate.sizing.budget import SITE_TOURS, SITES_AFTER, TimeBudget
 from launcher.simulate.sizing.contact import compare_teams, sum_up
 from launcher.simulate.sizing.in_frame import locate
+from launcher.simulate.sizing.mixes import describe_mixes, find_mixes
 from launcher.simulate.sizing.purchase import explain_order, state_order
 from launcher.simulate.sizing.radio_load import judge_load
 from launcher.simulate.sizing.reach import shortest_chain
 from launcher.simulate.sizing.remedies import find_remedies
-from launcher.simulate.sizing.sentences import explain_answer, state_answer
+from launcher.simulate.sizing.sentences import explain_answer, name_whole, state_answer
 from launcher.simulate.sizing.spare_team import VICTIMS, SpareTrials
 from launcher.simulate.sizing.tours import prepare_team, rehearse_tour, run_tour
 from launcher.simulate.sizing.weak_places import find_weak_places
@@ -64,7 +66,7 @@ class _Tour(NamedTuple):
     number: int
 
 
-_Pool = MissionPool[_Tour, TourResult]
+_Pool = MissionPool[_Tour, TourResult | UnfinishedTour]
 
 
 class SizeSearch:
@@ -91,6 +93,8 @@ class SizeSearch:
                 raise ScenarioFault(
                     f"{opened.file}: {table}.simulated is false, but tours need a simulated person; remove it"
                 )
+        if not opened.scenario.robot_count:
+            raise ScenarioFault(f"{opened.file} has no robots; add [robots], or ask `sightline place` about routers")
         self._teams = teams
         self._given = site = BaseSite(opened)
         self.opened, self.reach = opened, site.reach
@@ -119,7 +123,7 @@ class SizeSearch:
 
         Args:
             seconds: the time to spend, from when the first tours are under way. Tours that are not finished by then
-                do not count.
+                count for no team, but the first ones report how far they came.
             tell: gets the answer so far, with its progress, about twice a second.
             is_cancelled: is asked as often. If it says so, the search ends with the answer so far.
             machines: on which the tours run.
@@ -145,7 +149,7 @@ class SizeSearch:
                     tour_cost_s=self._tour_cost_s(pool),
                 )  # fmt: skip
                 tell(self.answer)
-        is_open = bool(self._running) or self._propose_team() is not None or self._is_short_of_teams()
+        is_open = bool(self._running or self.answer.unfinished or self._propose_team()) or self._is_short_of_teams()
         ended_by = "answer" if not is_open else "user" if is_cancelled() else "time"
         breaks = [lost for one in self.answer.tours if one.robots >= self.answer.robots for lost in one.breaks]
         rooms = self.reach.floor.rooms or self.opened.ground.environment.rooms
@@ -160,7 +164,7 @@ class SizeSearch:
         """Begin the first tours, and start the clock when all of them move, or one has ended."""
         self._begun_s = time.monotonic()
         self._fill(pool)
-        ended: list[tuple[_Tour, TourResult, float]] = []
+        ended: list[tuple[_Tour, TourResult | UnfinishedTour, float]] = []
         while not (ended or all(share for share, _ in pool.progress) or self._spent_s > LOADING_S or is_cancelled()):
             ended = pool.wait(TELL_S)
             tell()
@@ -197,6 +201,8 @@ class SizeSearch:
         if scenario.radio.links == "radio":
             # Chains are planned with a reserve of signal, so one robot fewer may still keep contact.
             guess, least = rough.persons * least, least if waits else max(1, least - 1)
+        carried = sum(one.position is None for one in scenario.routers.values())
+        least = max(1, -((carried - least) // (1 + scenario.robots.nodes)))  # only tours show what these are worth
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
         self._site, self._allocation = site, TourAllocation(guess, sizes, aim, self._teams)
         self._spares = SpareTrials(aim, MOST_ROBOTS)
@@ -209,7 +215,9 @@ class SizeSearch:
             if (ready := self._prepare(tour)) is None:
                 continue
             victim = VICTIMS[tour.number] if tour.purpose == "death" else ""
-            pool.begin(tour, Job(run_tour, ready, (tour.number, self._routes(tour), victim)))
+            # Later tours begin only if they are expected to end in time.
+            run = partial(run_tour, within_s=self._budget.seconds) if self._budget.tour_s is None else run_tour
+            pool.begin(tour, Job(run, ready, (tour.number, self._routes(tour), victim)))
             self._running.add(tour)
             if tour.purpose == "team":
                 self._allocation.begin(tour.robots)
@@ -290,8 +298,12 @@ class SizeSearch:
 
     # --- What the tours show
 
-    def _take(self, tour: _Tour, result: TourResult, took_s: float) -> None:
+    def _take(self, tour: _Tour, result: TourResult | UnfinishedTour, took_s: float) -> None:
         self._running.remove(tour)
+        if isinstance(result, UnfinishedTour):
+            self._budget.note(took_s / result.done, self._work(tour))
+            self.answer = structs.replace(self.answer, unfinished=(*self.answer.unfinished, result))
+            return
         self._budget.note(took_s, self._work(tour))
         if tour.purpose == "site":
             self._at_sites[tour.site].append(result)
@@ -338,6 +350,10 @@ class SizeSearch:
     def _worded(self, answer: SizeAnswer) -> SizeAnswer:
         answer = structs.replace(answer, storeys=self.reach.describe_storeys(answer.robots))
         answer = structs.replace(answer, remedies=tuple(find_remedies(answer, self.opened.scenario)))
+        if self.opened.scenario.map is not None:
+            mixes = find_mixes(self.reach, answer.aim)
+            in_words = describe_mixes(mixes, answer.aim, name_whole(answer.rough))
+            answer = structs.replace(answer, mixes=mixes, with_routers=in_words)
         remarks = tuple(explain_answer(answer, self.opened.scenario))
         if not answer.teams:
             return structs.replace(answer, headline=state_answer(answer), remarks=remarks)

@@ -131,7 +131,7 @@ def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts]) -> Iterator[str]
 def state_answer(answer: SizeAnswer) -> str:
     """The answer: the team that is recommended and a larger one."""
     if not answer.teams:
-        return state_rough(answer.rough)
+        return state_rough(answer.rough) + _state_unfinished(answer)
     team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
     best = find_best(answer.teams, answer.aim)
     who = "somebody who walks" if answer.rough.persons == 1 else "a whole crew that walks"
@@ -155,6 +155,17 @@ def state_answer(answer: SizeAnswer) -> str:
     if best != team:
         text += ", but these tours cannot tell the two teams apart"
     return f"{text}."
+
+
+def _state_unfinished(answer: SizeAnswer) -> str:
+    """What the longest unfinished tour of each team has shown."""
+    longest = {one.robots: one for one in sorted(answer.unfinished, key=lambda one: (one.robots, one.done))}
+    parts = [
+        f"{counted(one.robots, 'robot')} kept contact {percent(one.contact)} of the time in the first "
+        f"{percent(one.done)} of a tour"
+        for one in longest.values()
+    ]
+    return f" In a first simulation, {', and '.join(parts)}. The rest of a tour is usually harder." if parts else ""
 
 
 def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import time
 from collections.abc import Callable, Iterator, Mapping
 from typing import TYPE_CHECKING, Final
 
@@ -17,7 +18,7 @@ from launcher.describe.scenario_file.preparation import Preparation, kernel_part
 from launcher.describe.starter.storey_starts import with_starts
 from launcher.kernels import warm_up
 from launcher.review.judging.report import Metrics, measure
-from launcher.simulate.sizing.answer import Death, LostContact, TourResult
+from launcher.simulate.sizing.answer import Death, LostContact, TourResult, UnfinishedTour
 from launcher.simulate.sizing.contact import APART_S
 from launcher.simulate.sizing.reach import find_chains
 from launcher.simulate.sizing.routes import PAUSE_S, TourRoute
@@ -44,6 +45,9 @@ HEEDING_PATIENCE: Final = 4.0
 
 DIES_AFTER: Final = 0.3
 """The share of a tour after which a robot dies, if one does. The team has spread out by then, and has time to heal."""
+
+CUT_AFTER: Final = 0.9
+"""The share of its time after which a tour is ended if it is behind. The rest of the time is for judging it."""
 
 REHEARSED_S: Final = 1.0
 """Mission time within which a team has planned and begun to drive."""
@@ -76,6 +80,9 @@ def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
         scenario, agent=next(iter(persons.values())), agents=persons if scenario.agents else {}, faults=(),
         robots=structs.replace(scenario.robots, count=robots, starts=()), duration_s=None,
     )  # fmt: skip
+    carriers = {None, *scenario.persons, *scenario.by_robot}  # a smaller team lacks some robots, and what they carry
+    routers = {name: one for name, one in scenario.routers.items() if one.carried_by in carriers}
+    scenario = structs.replace(scenario, routers=routers)
     if (chains := find_chains(opened)) is not None:
         scenario = with_starts(scenario, opened.ground, chains.wanted)
     ready = prepare(opened.file, lambda _: None, (scenario, opened.ground))
@@ -98,7 +105,8 @@ def run_tour(
     routes: Mapping[str, TourRoute],
     victim: str,
     tell: Callable[[float], None],
-) -> TourResult:
+    within_s: float = math.inf,
+) -> TourResult | UnfinishedTour:
     """Simulate until each person has reached their last goal.
 
     Args:
@@ -107,16 +115,24 @@ def run_tour(
         routes: by the names of the persons who choose their own way.
         victim: the role of a robot that is killed for good on the way; empty: none is.
         tell: is told again and again which share of the tour is done.
+        within_s: the wall-clock time for the tour. A tour that would outlast it is ended just before.
     """
     mission = _with_routes(ready.mission, routes)
     walks = {name: _Walk(route, ready.environment.space) for name, route in routes.items()}
 
+    cut_at = 0.0
+
     def conduct(team: SimulatedTeam, ends_s: float) -> float:
+        nonlocal cut_at
+        begun_s = time.monotonic()
         while team.time.now_s < ends_s and not all(walk.has_ended for walk in walks.values()):
             team.time.run_until(min(team.time.now_s + STEP_S, ends_s))
             for name, walk in walks.items():
                 walk.note(team.peers[name].place)
-            tell(max(team.time.now_s / ends_s, min(walk.share for walk in walks.values())))
+            tell(done := max(team.time.now_s / ends_s, min(walk.share for walk in walks.values())))
+            if done < CUT_AFTER and time.monotonic() - begun_s > CUT_AFTER * within_s:
+                cut_at = done
+                break
         return team.time.now_s
 
     dies_s, person = DIES_AFTER * max(route.seconds for route in routes.values()), next(iter(routes))
@@ -127,6 +143,9 @@ def run_tour(
     )  # fmt: skip
     metrics = measure(trace, ready.environment)
     shares = metrics.since_first_deployment or metrics.whole_run
+    if cut_at:
+        contact = shares.chain_connected or 0.0
+        return UnfinishedTour(robots=metrics.robots, done=cut_at, counted_s=shares.seconds, contact=contact)
     waiting = [one.waiting for one in metrics.persons.values()] or [metrics.waiting]
     return TourResult(
         robots=metrics.robots, tour=tour, counted_s=shares.seconds, contact=shares.chain_connected or 0.0,

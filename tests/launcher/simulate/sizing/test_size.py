@@ -11,7 +11,9 @@ import re
 import shlex
 import time
 from collections.abc import Callable
+from itertools import count
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -99,7 +101,7 @@ def make_up_tours(monkeypatch: pytest.MonkeyPatch, share: Callable[[int, Point],
             raise ScenarioFault("no room")
         return robots, opened.scenario.base.position
 
-    def run(ready: tuple[int, Point], tour: int, _routes: object, victim: str, _tell: object) -> TourResult:
+    def run(ready: tuple[int, Point], tour: int, _routes: object, victim: str, _tell: object, **_: float) -> TourResult:
         contact = share(*ready)
         lost = range(round(200 * (1.0 - contact)))
         breaks = tuple(LostContact(at_s=20.0 * n, lasted_s=5.0, position=(7.0, 5.0)) for n in lost)
@@ -181,7 +183,7 @@ def test_the_options_and_keys_of_quick_tours_stay_and_mean_nothing(monkeypatch: 
 
 
 def test_a_tour_that_outlasts_the_time_is_ended_and_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
-    def run(*arguments: Any) -> None:
+    def run(*arguments: Any, **_: float) -> None:
         arguments[-1](0.01)
         time.sleep(60.0)
 
@@ -325,3 +327,15 @@ def test_the_answer_is_for_the_radio_that_the_user_has() -> None:
     assert "--radio 2.4ghz" in by_sight["assumed"]["radio"][1]
     assert "--radio 5ghz" in high["command"]
     assert "12 dB" in high["assumed"]["radio"][1]
+
+
+def test_a_machine_that_finishes_no_tour_reports_the_part_that_it_has_simulated(monkeypatch) -> None:
+    clock = count(step=30.0)  # each step of a tour takes half a minute
+    monkeypatch.setattr("launcher.simulate.sizing.tours.time", SimpleNamespace(monotonic=lambda: next(clock)))
+    machine = ReplayedMachine(lambda job: (job(lambda _: None), 110.0))
+    search = SizeSearch(open_scenario("<i>.toml"), 0.95, {2: 1})
+    monkeypatch.setattr("launcher.simulate.sizing.search.time", machine)
+    answer = search.run(120.0, machines=machine)
+    (part,) = answer.unfinished
+    assert (answer.kind, answer.teams, answer.ended_by) == ("rough", (), "time") and 0.0 < part.done < 0.5
+    assert "In a first simulation, 2 robots kept contact 100 % of the time in the first" in answer.headline

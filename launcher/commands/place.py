@@ -1,0 +1,123 @@
+"""``place`` says where routers should lie, for a team with any number of robots."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from launcher.commands.options import (
+    AsJson,
+    Climbs,
+    ProfileOption,
+    RadioOption,
+    Resolution,
+    ScenarioOrMap,
+    at_resolution,
+    check_picture,
+)
+from launcher.commands.size import USUAL_AIM, open_with_options
+from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.simulate.sizing.router_facts import RouterProposal, state_proposal, write_tables
+from launcher.terminal import busy, check_option, err, plainly, print_json, read_point, tell
+from launcher.wording import counted, text_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from launcher.describe.starter.first_scenario import OpenedScenario
+
+USUAL_PICTURE = Path("runs/routers.png")
+
+
+def place(
+    scenario: ScenarioOrMap,
+    routers: Annotated[
+        int | None, typer.Option(help="Number of routers.", show_default="the fewest that reach --aim")
+    ] = None,
+    robots: Annotated[
+        int | None, typer.Option(help="Number of robots; may be 0.", show_default="the scenario's; 0 for a bare map")
+    ] = None,
+    aim: Annotated[float, typer.Option(help="Percentage of the floor that you want covered.")] = USUAL_AIM,
+    base: Annotated[
+        str | None, typer.Option(metavar="X,Y", help="Position of the base station, in metres; else the scenario's.")
+    ] = None,
+    radio: RadioOption = None,
+    profile: ProfileOption = None,
+    climbs: Climbs = False,
+    resolution_m: Resolution = None,
+    picture: Annotated[Path, typer.Option(help="Draw the coverage in this file (.png, .svg or .pdf).")] = USUAL_PICTURE,
+    as_json: AsJson = False,
+) -> None:
+    """Propose positions for routers, draw their coverage, and print the lines for the scenario."""
+    with plainly():
+        check_option("--routers", routers, 0, MOST_ROUTERS)
+        check_option("--robots", robots, 0, MOST_ROBOTS)
+        check_option("--aim", aim, 50, 100, "percent")
+        position = None if base is None else read_point(base, "--base")
+        if picture == USUAL_PICTURE:
+            picture.parent.mkdir(exist_ok=True)
+        check_picture(picture)
+        with busy("Placing routers ..."):
+            opened = open_with_options(at_resolution(scenario, resolution_m), profile, radio, position, climbs=climbs)
+            team, floor = opened.scenario, opened.ground.environment
+            if team.map is None:
+                raise ScenarioFault(f"{opened.file}: the scenario has no map to place routers on; name a map instead")
+            from launcher.simulate.sizing.reach import ChainReach
+            from launcher.simulate.sizing.router_picture import draw_routers
+
+            if robots is None:
+                robots = team.robot_count if opened.text is None else 0
+            planner = ChainReach(opened).plan_routers()
+            plan = planner.reach_aim(robots, aim / 100.0) if routers is None else None
+            plan = plan or planner.place(robots, MOST_ROUTERS if routers is None else routers)
+            carried = [name for name, one in team.routers.items() if one.position is None]
+            proposal = state_proposal(plan, floor.space, [*carried, *team.persons])
+            headline = _state_coverage(proposal, "floor" if floor.building is None else "building")
+            draw_routers(plan, floor, picture, headline.removesuffix("."))
+        for doubt in (*floor.assumptions, *floor.describe_doubts()):
+            tell(f"{Path(team.map).name}: {doubt}", err)
+        if as_json:
+            print_json(proposal, {"picture": str(picture)})
+            return
+        tell(headline, style="bold")
+        for remark in _explain(proposal, opened, routers, aim):
+            tell(f"  {remark}")
+        tell(f"Picture  {picture}")
+        if proposal.routers:
+            is_replacing = bool(team.radio.routers) or len(carried) < len(team.routers)
+            tell(f"Add these lines at the end of the scenario{', and remove its placed routers' * is_replacing}:")
+            typer.echo("\n".join(["", *write_tables(proposal)]))
+
+
+def _state_coverage(proposal: RouterProposal, whole: str) -> str:
+    from launcher.simulate.sizing.sentences import percent
+
+    mix = f"{counted(len(proposal.routers), 'router')} and {counted(proposal.robots, 'robot')}"
+    return f"With {mix}, {percent(proposal.coverage)} of the {whole} is expected to be covered."
+
+
+def _explain(proposal: RouterProposal, opened: OpenedScenario, asked: int | None, aim: float) -> Iterator[str]:
+    """What the coverage rests on, and where the proposal differs from what was asked."""
+    from launcher.simulate.sizing.sentences import percent
+
+    scenario, building = opened.scenario, opened.ground.environment.building
+    if proposal.robots:
+        alone = percent(proposal.coverage_without_robots)
+        yield f"Without robots, it is {alone}. Floor that needs robots counts less, because they may be late."
+        if building is not None and not scenario.robots.climbs:
+            yield "The robots take no stairs, and are taken to stay on the storey of the base station."
+    if len(proposal.routers) < (asked or 0):
+        yield "Further routers would add nothing, or find no position by a wall that has a link."
+    if proposal.coverage < aim / 100.0:
+        yield f"That misses the aim of {aim:g} %."
+    yield f"The base station stands at {text_of(scenario.base.position, building)}."
+    if (radio := scenario.radio).links == "radio":
+        wall_db = (radio.learned or radio).wall_db
+        yield f"This is not simulated, and holds only if each wall takes about {wall_db:.3g} dB. Measure your walls."
+    else:
+        remedy = 'set model = "path-loss" and links = "radio"' if opened.text is None else "add --radio 2.4ghz"
+        yield f"This is not simulated, and each link needs a line of sight. For Wi-Fi, {remedy}."

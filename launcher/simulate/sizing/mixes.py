@@ -1,0 +1,42 @@
+"""The mixes of robots and routers that are expected to cover a floor. No tour tests them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import lru_cache
+from typing import TYPE_CHECKING, Final
+
+from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
+from launcher.simulate.sizing.answer import TeamMix
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.simulate.sizing.reach import ChainReach
+
+MOST_MIXED: Final = 3
+"""The robots of the largest mix. A longer chain of robots is so often late that it saves no router."""
+
+
+@lru_cache(maxsize=1)
+def find_mixes(reach: ChainReach, aim: float) -> tuple[TeamMix, ...]:
+    """For 0, 1, 2 ... robots, the fewest routers that cover a share of the floor, if the last robot saves any."""
+    planner, mixes = reach.plan_routers(), list[TeamMix]()
+    for robots in range(MOST_MIXED + 1):
+        plan = planner.reach_aim(robots, aim)
+        if plan is not None and (not mixes or plan.routers < mixes[-1].routers):
+            mixes.append(TeamMix(robots=robots, routers=plan.routers, coverage=plan.coverage))
+    return tuple(mixes)
+
+
+def describe_mixes(mixes: Sequence[TeamMix], aim: float, whole: str) -> str:
+    """The mixes that have routers in words; empty if the base station suffices. ``whole`` is floor or building."""
+    share = f"{100.0 * aim:g} % of the {whole}"
+    if not mixes:
+        return f"No mix of up to {MOST_MIXED} robots and {MOST_ROUTERS} routers is expected to cover {share}."
+    teams = [
+        f"{counted(mix.routers, 'router')} and {counted(mix.robots, 'robot') if mix.robots else 'no robot'}"
+        for mix in mixes
+        if mix.routers
+    ]
+    text = f"With routers placed beforehand, not simulated: {', or '.join(teams)}, are expected to cover {share}."
+    return f"{text} Routers do not locate the person. `sightline place` says where they go." if teams else ""

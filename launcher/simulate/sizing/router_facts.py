@@ -1,0 +1,66 @@
+"""What ``sightline place`` answers, for programs and as lines of a scenario."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterator
+from itertools import count
+from typing import TYPE_CHECKING
+
+from msgspec import UNSET, Struct, UnsetType
+
+from launcher.describe.scenario_file.scenario import BASE
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from launcher.simulate.sizing.router_plan import RouterPlan
+    from planning.space import Space
+
+
+class ProposedRouter(Struct, frozen=True, kw_only=True):
+    """One router of a proposal."""
+
+    name: str
+    position: Point
+    """Metres, in the frame of the map or of the building."""
+    storey: str | UnsetType = UNSET
+    linked_to: str
+    """The next member towards the base station."""
+
+
+class RouterProposal(Struct, frozen=True, kw_only=True):
+    """The answer. Coverage is the expected share of the person's floor that is in contact, from 0 to 1."""
+
+    robots: int
+    routers: tuple[ProposedRouter, ...]
+    """From the base station outwards."""
+    coverage: float
+    coverage_without_robots: float
+
+
+def state_proposal(plan: RouterPlan, space: Space, taken: Collection[str]) -> RouterProposal:
+    """A plan with the positions that users know, and with names that are not ``taken``."""
+    stems = ("placed_" * more + "router" for more in count())
+    stem = next(one for one in stems if not any(f"{one}{row + 1}" in taken for row in range(plan.routers)))
+    routers = []
+    for row, (parent, place) in enumerate(zip(plan.parents, plan.members[1:].tolist(), strict=True), 1):
+        x, y = space.in_frame(place)
+        router = ProposedRouter(
+            name=f"{stem}{row}", position=(round(x, 2), round(y, 2)), storey=space.name_storey(place) or UNSET,
+            linked_to=f"{stem}{parent}" if parent else BASE,
+        )  # fmt: skip
+        routers.append(router)
+    return RouterProposal(
+        robots=plan.robots,
+        routers=tuple(routers),
+        coverage=plan.coverage,
+        coverage_without_robots=float(plan.chances.mean()),
+    )
+
+
+def write_tables(proposal: RouterProposal) -> Iterator[str]:
+    """The lines for the end of a scenario file."""
+    for router in proposal.routers:
+        position = [*router.position, router.storey] if router.storey else [*router.position]
+        yield f"[routers.{router.name}]"
+        yield f"position = {json.dumps(position, ensure_ascii=False)}  # linked to {router.linked_to}"

@@ -1,0 +1,129 @@
+"""Proposes the positions of routers for a team with any number of robots.
+
+The routers are joined to the base station without any robot. A spot of the floor counts with the chance c that a router
+or the base station reaches it. Where that link fails, a chain of k robots from there may serve the spot, but each
+robot is in time only with a chance t. So the spot's value is c + (1 − c) tᵏ, from its best router.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import islice
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+from scipy.sparse.csgraph import breadth_first_order
+from scipy.spatial.distance import cdist
+
+from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.describe.scenario_file.storey_reach import are_reached
+from launcher.simulate.sizing.router_sites import find_router_sites
+from planning.environment.certain_sight import pulled_inside
+from planning.links.fixed_links import find_link_chances, find_trunk_links
+from planning.links.router_cover import count_relays_between, grow_cover
+
+if TYPE_CHECKING:
+    from agents.policies.roadmap import Roadmap
+    from launcher.describe.scenario_file.scenario import Scenario
+    from planning.arrays import Floats, Ints
+
+IN_TIME: Final = 0.8
+"""The chance t for a robot that keeps up with the person. Chosen. For a slower robot it falls with the speed."""
+
+OFF_STARTS_M: Final = 1.5
+"""No router lies so near to the base station, or to a start that the scenario states."""
+
+NO_GAIN: Final = 0.001
+"""A share of the floor for which nobody would buy a router."""
+
+SEARCHED_SPOTS: Final = 1000
+"""The search looks at about so many of the spots. The figures of its result are of all spots."""
+
+
+@dataclass(frozen=True, eq=False)
+class RouterPlan:
+    """The positions of r routers, and what they do for n spots. Positions are metres in the map frame."""
+
+    robots: int
+    members: Floats
+    """(1 + r, 2): the base station, and then the routers from there outwards."""
+    parents: tuple[int, ...]
+    """For each router, the row of the member through which it is joined."""
+    spots: Floats
+    """(n, 2): they stand for equal areas of the person's floor."""
+    chances: Floats
+    """(n,): that the best of the members has a link to each spot."""
+    values: Floats
+    """(n,): the same with what the robots add."""
+
+    @property
+    def routers(self) -> int:
+        """Their number r."""
+        return len(self.parents)
+
+    @property
+    def coverage(self) -> float:
+        """The expected share of the floor on which a person is in contact."""
+        return float(self.values.mean())
+
+
+class RouterPlanner:
+    """The tables from which the plans for all mixes of robots and routers on one floor follow.
+
+    Args:
+        scenario: gives the kind of robots, and the persons. Its routers and the number of its robots do not count.
+        roadmap: of that scenario.
+        spots: (n, 2) metres, map frame: spread evenly over the person's floor.
+    """
+
+    def __init__(self, scenario: Scenario, roadmap: Roadmap, spots: Floats) -> None:
+        self._scenario, self._roadmap, self._spots = scenario, roadmap, spots
+        world, base, persons = roadmap.world, scenario.base.position, scenario.persons.values()
+        clear_m = max(scenario.clear_radius_m, *(one.radius_m for one in persons))
+        sites = find_router_sites(world.drivable or world.free, clear_m, roadmap.team.envelope.margin_m)
+        starts = [base, *scenario.robots.starts, *(one.start for one in persons)]
+        fits = roadmap.links.sight.contains(sites) & (cdist(sites, starts).min(axis=1) > OFF_STARTS_M)
+        self._sites = np.vstack([base, sites[fits]])
+        self._linked = find_trunk_links(roadmap.links, self._sites)
+        self._chances = find_link_chances(roadmap.briefing.radio.nominal_links(world.free), self._sites, spots)
+        paces = [scenario.robots.speed_m_s / one.speed_m_s for one in persons if not one.heeds]
+        self._in_time = IN_TIME * min([1.0, *paces])
+
+    def place(self, robots: int, routers: int) -> RouterPlan:
+        """The plan for so many routers, or for fewer if the others add nothing or cannot be joined."""
+        plans = [*islice(self._grow(robots), routers + 1)]
+        return next(plan for plan in plans if plan.coverage > plans[-1].coverage - NO_GAIN)
+
+    def reach_aim(self, robots: int, aim: float) -> RouterPlan | None:
+        """The plan with the fewest routers that covers a share of the floor; None if a team cannot have so many."""
+        return next((plan for plan in islice(self._grow(robots), MOST_ROUTERS + 1) if plan.coverage >= aim), None)
+
+    def _grow(self, robots: int) -> Iterator[RouterPlan]:
+        """The plans for 0, 1, 2 ... routers."""
+        values = self._chances
+        if robots:
+            in_time = np.zeros(MOST_ROBOTS + 1)
+            in_time[1 : robots + 1] = self._in_time ** np.arange(1, robots + 1)
+            values = values + (1.0 - values) * in_time[self._relays]
+        searched = values[:, :: max(1, round(len(self._spots) / SEARCHED_SPOTS))].copy()
+        for choice, _ in grow_cover(self._linked, searched):
+            order, before = breadth_first_order(self._linked[np.ix_(choice, choice)], 0)
+            rows, parents = np.array(choice)[order], np.argsort(order)[before[order[1:]]]
+            yield RouterPlan(
+                robots, self._sites[rows], tuple(parents.tolist()), self._spots,
+                self._chances[rows].max(axis=0), values[rows].max(axis=0),
+            )  # fmt: skip
+
+    @cached_property
+    def _relays(self) -> Ints:
+        """(sites, spots): the robots of a planned chain, which all set out from the base station; 0 without one."""
+        links, graph, base = self._roadmap.links, self._roadmap.graph, self._scenario.base.position
+        posts = graph.positions
+        if (building := links.sight.building) is not None:
+            on_storey = links.sight.space.are_on_storey(posts, building.storey_of(base))
+            posts = posts[are_reached(graph, [base]) & (on_storey | self._scenario.robots.climbs)]
+        last = links.between(posts, pulled_inside(links.sight, self._spots))
+        return count_relays_between(links.between(self._sites, posts), links.matrix(posts), last, MOST_ROBOTS)

@@ -1,0 +1,58 @@
+"""What can be said before a mission of the links of radios that do not move. Positions are metres in the map frame."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+import numpy as np
+from scipy.special import ndtr
+
+from planning.arrays import Bools, Floats
+from planning.links.link_model import LinkModel
+from planning.links.radio_links import Caution
+from planning.radio.coverage import LIVE_SHARE, PLANNED_SHARE
+
+WORST_WALLS: Final = 3.0
+"""Standard deviations of the loss in walls and floors that a link between routers has to bear.
+
+A robot moves when its link turns out weak, and a router cannot. With this reserve, walls that were never measured may
+lose nearly twice as much as stated, as concrete does in the place of an office wall.
+"""
+
+_HOPELESS_DB: Final = 30.0
+"""A link that lacks so much has no chance. The kernels give margins only above zero, so they get this much more."""
+
+
+def find_trunk_links(links: LinkModel, sites: Floats) -> Bools:
+    """Which sites (s, 2) have a planned link that also holds through much worse walls: (s, s) bool."""
+    if links.radio is None:
+        return links.matrix(sites)
+    known = links.radio.known
+    worse = replace(
+        known,
+        wall_db=known.wall_db + WORST_WALLS * known.wall_doubt_db,
+        floor_db=known.floor_db + WORST_WALLS * known.floor_doubt_db,
+    )
+    at_worst = replace(links, radio=replace(links.radio, known=worse, caution=Caution(PLANNED_SHARE, 0.0)))
+    return links.matrix(sites) & at_worst.matrix(sites)
+
+
+def find_link_chances(links: LinkModel, sites: Floats, spots: Floats) -> Floats:
+    """The chance (s, n) that the link from each site (s, 2) to each spot (n, 2) delivers half of its packets.
+
+    The error of the path loss is taken to be normal (:mod:`planning.radio.radio_map`). By sight, a chance is 0 or 1.
+    """
+    if links.radio is None:
+        return links.between(sites, spots).astype(np.float64)
+    known = replace(links.radio.known, offset_db=links.radio.known.offset_db - _HOPELESS_DB)
+    median, lucky = (
+        replace(links, radio=replace(links.radio, known=known, caution=Caution(LIVE_SHARE, deviations)))
+        for deviations in (0.0, -1.0)
+    )
+    spare_db = median.spare_db(sites[:, None], spots)
+    rows, columns = np.nonzero((spare_db >= 0.0) & links.carries(sites[:, None], spots))
+    doubts_db = lucky.spare_db(sites[rows], spots[columns]) - spare_db[rows, columns]
+    chances = np.zeros_like(spare_db)
+    chances[rows, columns] = ndtr((spare_db[rows, columns] - _HOPELESS_DB) / np.maximum(doubts_db, 1e-9))
+    return chances

@@ -1,0 +1,119 @@
+"""``place`` proposes routers, and ``check``, ``plan`` and ``size`` agree on what a team reaches."""
+
+import json
+import re
+import shutil
+from pathlib import Path
+
+import numpy as np
+import pytest
+import shapely
+from typer.testing import CliRunner
+
+import launcher
+from launcher.cli import app
+from launcher.describe.starter.first_scenario import open_scenario
+from launcher.simulate.sizing.reach import ChainReach
+from launcher.simulate.sizing.router_sites import find_router_sites
+from planning.environment import Environment
+from tests.yardstick.without_robots import true_radio
+
+DOORS = [(6.0 * number, 1.5 if number % 2 else 4.5) for number in range(1, 6)]
+WALLS = [shapely.box(x - 0.1, 0, x + 0.1, 6) - shapely.box(x - 1, y - 0.45, x + 1, y + 0.45) for x, y in DOORS]
+ROOMS = shapely.box(0, 0, 36, 6) - shapely.union_all(WALLS)
+"""Six rooms in a row."""
+
+SCENARIO = """map = "rooms.json"
+base.position = [1.0, 3.0]
+agent = { start = [4.0, 3.0], behaviour = "script", goals = [[35.0, 5.0]], announces = false }
+radio = { model = "path-loss", links = "radio", wall_db = 20 }
+[robots]
+count = 1
+profile = "jackal"
+scanner = true
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("rooms.json").write_text(json.dumps({"outer": ROOMS.exterior.coords[:-1]}))
+    Path("team.toml").write_text(SCENARIO)
+
+
+def run(command: str, status: int = 0):
+    done = CliRunner().invoke(app, command.split())
+    assert done.exit_code == status, done.output
+    return json.loads(done.stdout) if "--json" in command else done.output
+
+
+def add_proposal(options: str) -> str:
+    told, lines = run(f"place team.toml {options}").split("scenario:\n")
+    Path("team.toml").write_text(Path("team.toml").read_text() + lines)
+    return told
+
+
+def test_sites_lie_by_a_wall_and_neither_at_a_door_nor_in_a_narrow_passage():
+    floor = ROOMS | shapely.box(35, 2, 44, 3)
+    sites = find_router_sites(Environment(floor.exterior.coords[:-1]), 0.45, 0.1)
+    assert shapely.contains_xy(floor, *sites.T).all() and set(sites[:, 0] // 6) == set(range(6))
+    assert shapely.distance(floor.boundary, shapely.points(sites)) == pytest.approx(0.2, abs=0.01)
+    assert shapely.distance(shapely.MultiPoint(DOORS), shapely.points(sites)).min() > 1.0
+
+
+@pytest.mark.long
+def test_the_printed_lines_give_the_promised_coverage_under_the_simulated_radio():
+    promised = int(re.search(r"(\d+) % of the floor", add_proposal("--robots 0 --routers 1"))[1])
+    scenario, ground = open_scenario("team.toml").read
+    spots, routers = np.mgrid[0.5:36, 0.5:6].reshape(2, -1).T, [*scenario.placed_routers.values()]
+    airs = [true_radio(scenario, ground.environment, seed).among(routers) for seed in range(20)]
+    held = np.mean([air.shares(np.tile((1.0, 3.0), (len(spots), 1)), spots) >= 0.5 for air in airs])
+    assert promised < 90 and promised == pytest.approx(100.0 * held, abs=10.0)
+    assert Path("runs/routers.png").read_bytes().startswith(b"\x89PNG")
+
+
+def test_each_mix_of_size_is_the_smallest_that_place_finds_enough():
+    answer, planner = run("size team.toml --time 0 --json"), ChainReach(open_scenario("team.toml")).plan_routers()
+    assert (
+        len(answer["mixes"]) > 1 and f"{answer['mixes'][0]['routers']} routers and no robot" in answer["with_routers"]
+    )
+    for mix in answer["mixes"]:
+        fewer, enough = (planner.place(mix["robots"], mix["routers"] - less).coverage for less in (1, 0))
+        assert fewer < 0.95 <= enough == mix["coverage"]
+
+
+@pytest.mark.parametrize("more", ["", "nodes = 2", "[routers.hall]\nposition = [7.0, 3.0]"])
+def test_check_plan_and_size_count_alike(more):
+    Path("team.toml").write_text(SCENARIO + more)
+    checked, plan = " ".join(run("check team.toml").split()), run("plan team.toml --json")
+    assert f"[35, 5] needs {plan['relays_needed']} robots" in checked
+    reach = ChainReach(open_scenario("team.toml"))
+    share = f"about {int(100.0 * reach.answer_roughly().reached[1])} %"
+    assert (f"to reach {share} of the floor" if "hall" in more else f"{share} with the person in sight") in checked
+    assert ("2 carried routers" in checked) == ("nodes" in more)
+    for robots, row in zip(*np.unique(reach.robots, return_index=True), strict=True):
+        x, y = reach.spots[row]
+        assert run(f"plan team.toml --agent {x},{y} --json")["relays_needed"] == robots
+
+
+@pytest.mark.parametrize("asked", ["team.toml", "rooms.json --base 1,3 --agent 35,5"])
+def test_plan_parks_no_relay_in_a_door(asked):
+    relays = shapely.MultiPoint(run(f"plan {asked} --json")["relays"])
+    assert relays.distance(shapely.MultiPoint(DOORS)) > 0.8
+
+
+@pytest.mark.long
+def test_a_team_without_robots_takes_the_lines():
+    Path("team.toml").write_text(SCENARIO.partition("[robots]")[0] + "ranging.kit = false\n")
+    assert "sightline place" in run("size team.toml", status=2)
+    assert "0 robots" in add_proposal("") and "is sound" in run("check team.toml")
+
+
+@pytest.mark.long
+def test_in_a_building_the_lines_name_their_storeys():
+    scenarios = Path(launcher.__file__).parent / "scenarios"
+    shutil.copytree(scenarios / "townhouse", "townhouse")
+    shutil.copy(scenarios / "storeys.toml", "team.toml")
+    add_proposal("--robots 0 --routers 1")
+    scenario, ground = open_scenario("team.toml").read
+    assert ground.environment.space.name_storey(scenario.routers["router1"].position) == "first"  # the middle one
