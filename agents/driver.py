@@ -208,6 +208,10 @@ class Driver(Protocol):
         """Whether a bumper or a cliff sensor has just stopped the robot. The team then maps an obstacle ahead of it."""
         return False
 
+    def drop_router(self, name: str) -> None:
+        """Release the named router where the robot is, and return at once. Raise an exception if that fails."""
+        raise NotImplementedError(f"this driver cannot drop {name}")
+
 
 @runtime_checkable
 class ClockedDriver(Driver, Protocol):
@@ -328,6 +332,17 @@ class TurningBody(Protocol):
 
     def may_turn(self, for_s: float) -> None:
         """Stand, or turn on the spot for at most so long if that may improve the pose."""
+
+
+@runtime_checkable
+class DroppingDriver(Protocol):
+    """A body that may take time to drop a router, or fail to."""
+
+    def drop_router(self, name: str) -> None:
+        """Begin to drop a router."""
+
+    def take_dropped(self) -> Sequence[str]:
+        """The routers that have been dropped since the last call."""
 
 
 @runtime_checkable

@@ -58,6 +58,8 @@ class Woken(msgspec.Struct, frozen=True):
     """Peer → the delivery of its direct link by a sensor, or 0 without one. Of other peers the sensors know nothing."""
     bumped: bool = False
     """Whether the body has just met something that no scanner shows (:meth:`agents.driver.Driver.bumped`)."""
+    dropped: tuple[tuple[str, Point], ...] = ()
+    """The routers that the body has dropped since the last wake-up, each with the body's position at that time."""
 
 
 class Heard(msgspec.Struct, frozen=True):
@@ -119,6 +121,8 @@ class DropNode(msgspec.Struct, frozen=True):
     """Leave the node or the carried router of this name where the body is."""
 
     name: str
+    position: Point | None = None
+    """For a simulated person: the true position within their reach at which they put it instead."""
 
 
 class SendData(msgspec.Struct, frozen=True):

@@ -265,7 +265,7 @@ def live(
             execute=worker.execute,
             persist=voter_file.write,
             truth=None if is_router else lambda: driver.place,
-            drop=lambda node: None if bodies is None else bodies.put(node, driver.place),
+            drop=lambda node: None if bodies is None else bodies.put(node.name, node.position or driver.place),
             hears=lambda: None if relaying is None else relaying.neighbours,
             repeat=(relaying or bus).repeat,
             delivery=lambda: None if relaying is None else relaying.delivery,

@@ -180,6 +180,7 @@ class CheckedDriver:
         self._command: _Command | None = None
         """None: stand."""
         self._obeys: Future[None] | None = None
+        self._drops: dict[str, Future[Any]] = {}
         self._troubles = Troubles(name)
         self._turn = LocalisingTurn(robot, name, self._troubles)
         self._refusal = ""
@@ -271,6 +272,19 @@ class CheckedDriver:
             self._obeys = self._thread.call(self._obey)
             if self._virtual and self._look is None:
                 wait([self._obeys], VIRTUALLY_HANGS_S)
+
+    def drop_router(self, name: str) -> None:
+        """Have the driver release a router."""
+        if name not in self._drops and hasattr(self._driver, "drop_router"):
+            self._drops[name] = self._thread.call(self._try, "drop_router", name)
+
+    def take_dropped(self) -> Sequence[str]:
+        """The routers that the driver has released since the last call."""
+        answers = {name: self._drops.pop(name).result() for name, call in [*self._drops.items()] if call.done()}
+        for name, answer in answers.items():
+            wrong = f"{answer}; {name} counts as still carried" if isinstance(answer, Wrong) else ""
+            self._troubles.judge("drop", wrong, self._now_s)
+        return [name for name, answer in answers.items() if not isinstance(answer, Wrong)]
 
     def close(self) -> None:
         """Have the body stand, as its peer ends."""

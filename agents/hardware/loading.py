@@ -116,6 +116,11 @@ def can_range(made: DriverClass) -> bool:
     return getattr(made, "ranges", Driver.ranges) is not Driver.ranges
 
 
+def can_drop(made: DriverClass) -> bool:
+    """Whether a driver can drop a router."""
+    return getattr(made, "drop_router", Driver.drop_router) is not Driver.drop_router
+
+
 def range_targets(made: DriverClass, choice: DriverChoice, robot: str) -> Collection[str] | None:
     """The names of those to whom a driver measures ranges with its options; None if it does not say that.
 

@@ -1,53 +1,65 @@
-"""When a relay leaves a node behind, and is free again.
+"""The leader's list of the routers that have been put down, and its decision that a robot drops one.
 
-A node is a small router that a robot carries. It does what a standing relay does, so it saves a robot where the chain
-needs one for long. Nobody knows how long that will be. But who has stood for a while mostly stays, where the chain goes
-round a corner on the way back. So if no robot is to spare, the relay next to the base station that has stood for
-:data:`LONG_S` leaves a node, and the next plan does without the robot.
-
-The leader counts with a node once the robot has heard the order to drop it, which it does at once. Orders name all
-nodes, so the next leader knows them.
+A router does what a standing relay does. So when the plan has no robot left to follow the person, the relay next to
+the fixed radios drops a router, and the next plan sends that robot on. Plans count on a router once its carrier has
+reported it down. Orders name all these routers, so the next leader knows them.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from agents.leading.orders import has_heard
-from protocol.messages import Authority, DeploymentOrder, Plan, Point, Router, State
+import numpy as np
 
-LONG_S: Final = 8.0
-"""Time for which a relay has stood. Chosen: in that time the person gets as far as plans look ahead."""
+from agents.briefing import Briefing
+from agents.leading.request_maker import RequestMaker
+from agents.policies.covering.covering import is_left_behind
+from agents.policies.request import PlanRequest
+from agents.team.link_margins import AMPLE_DB, GOOD_DB
+from planning.world.router_spots import ROUTER_RADIUS_M, WALKS_M, bars_path, choose_spots
+from protocol.messages import DeploymentOrder, Plan, Point, RobotTask, Router
 
-STILL_M: Final = 0.02
-"""A robot counts as standing while each reported position is within this distance of the one before."""
+THERE_M: Final = 0.5
+"""A robot that is so near to its goal has arrived."""
 
-APART_M: Final = 1.0
-"""A node does not stand nearer to another router."""
+APART_M: Final = 2.0
+"""A router is not dropped nearer to another one."""
+
+STRETCHED_DB: Final = AMPLE_DB + 8.0
+"""A relay whose link has more margin can still move up, so a router in its place would be wasted."""
+
+ANSWERS_S, RETRY_S = 3.0, 30.0
+"""A robot that has not reported a drop within the first time is not asked again for the second."""
+
+OBEYS_S: Final = 20.0
+"""A person who confirms a router so soon after the request has not walked on meanwhile."""
+
+EXACT_M, UNKNOWN_M = 0.3, 10.0
+"""The least error of the position at which a person has put a router down, and the greatest that is of any use."""
 
 
 class NodeDrops:
-    """Decides when a relay leaves a node behind.
+    """Keeps the list, and decides on drops. Positions are metres in the map frame.
 
     Args:
-        nodes_per_robot: how many each robot carries at the start.
-        routers: name → position of those on the map.
+        briefing: has the team, and the routers that were placed beforehand.
+        requests: has what this peer believes of floor, persons and routers.
         order: the last one, of whatever leader.
     """
 
-    def __init__(self, nodes_per_robot: int, routers: Mapping[str, Point], order: DeploymentOrder) -> None:
-        self._carried, self._fixed = nodes_per_robot, routers
-        self._nodes, self._drops = order.nodes, order.drops
-        self._asked: Authority | None = None
-        """The first order of this leader to drop the node."""
-        self._stood: dict[str, tuple[Point, float]] = {}
-        """Robot → where it stands, and since when."""
+    def __init__(self, briefing: Briefing, requests: RequestMaker, order: DeploymentOrder) -> None:
+        self._team, self._fixed = briefing.team, briefing.radio.routers
+        self._requests, self._carried = requests, requests.carried
+        self._nodes, self._known = order.nodes, {node.name for node in order.nodes}
+        self._drops: Router | None = None
+        self._asked_s: dict[str, float] = {}
+        """Router → when its robot was last told to drop it."""
 
     @property
     def news(self) -> dict[str, Any]:
-        """What orders have to say of nodes."""
+        """What orders have to say of routers."""
         return {"nodes": self._nodes, "drops": self._drops}
 
     @property
@@ -55,48 +67,76 @@ class NodeDrops:
         """All routers to plan with."""
         return {**self._fixed} | {node.name: node.position for node in self._nodes}
 
-    def note_order(self, authority: Authority) -> None:
-        """Note the authority under which the leader has just given an order."""
-        if self._asked is None and self._drops is not None:
-            self._asked = authority
+    def look(self, now_s: float) -> bool:
+        """Take in the routers that are down; return whether there is something new to order."""
+        before = self._nodes, self._drops
+        for name in sorted(self._carried.down.keys() - self._known):
+            self._known.add(name)
+            self._nodes += (node,) if (node := self._place(name, now_s)) else ()
+        if self._drops and (self._drops.name in self._known or now_s > self._asked_s[self._drops.name] + ANSWERS_S):
+            self._drops = None
+        return before != (self._nodes, self._drops)
 
-    def look(self, plan: Plan | None, states: Mapping[str, State], now_s: float) -> bool:
-        """Look who could leave a node, or has; whether there is something new to order.
-
-        Args:
-            plan: the one that stands.
-            states: latest report of each robot that takes part.
-            now_s: the present time.
-        """
-        if not self._carried:
-            return False
-        for robot, state in states.items():
-            place, _ = self._stood.get(robot, (None, 0.0))
-            if place is None or math.dist(place, state.position) > STILL_M:
-                self._stood[robot] = state.position, now_s
-        if self._drops is None:
-            self._drops = self._choose(plan, now_s)
-            return self._drops is not None
-        dropper = states.get(self._drops.name.rpartition("_")[0])
-        if dropper is not None and (self._asked is None or not has_heard(dropper, self._asked)):
-            return False
-        if dropper is not None:  # otherwise nobody knows whether the node is there
-            self._nodes += (self._drops,)
-        self._drops = self._asked = None
-        return True
-
-    def _choose(self, plan: Plan | None, now_s: float) -> Router | None:
-        """The node to drop next."""
-        if plan is None or any(placement.spare for placement in plan.placements):
+    def _place(self, name: str, now_s: float) -> Router | None:
+        """A router that is down, at the position of its carrier; None if that is unknown."""
+        (down_s, position), carrier = self._carried.down[name], self._carried.carriers[name]
+        if position is not None:
+            return Router(name=name, position=position)
+        person = self._requests.tracker.latest(carrier, now_s) if carrier in self._team.persons else None
+        if person is None or (guess := person.best_guess) is None:
             return None
-        for relay in plan.relays:
-            place, since_s = self._stood.get(relay.robot, (relay.position, now_s))
-            dropped = sum(node.name.startswith(f"{relay.robot}_node") for node in self._nodes)
-            if (
-                now_s - since_s > LONG_S
-                and dropped < self._carried
-                and math.dist(place, relay.position) < APART_M
-                and all(math.dist(place, router) > APART_M for router in self.routers.values())
-            ):
-                return Router(name=f"{relay.robot}_node{dropped + 1}", position=place)
-        return None
+        (x, y), error_m = guess
+        error_m += abs((person.track.time_s if person.track else now_s) - down_s) * self._team.person_speed_m_s
+        asked_s, asked = self._carried.asked.get(name, (-math.inf, person))
+        is_sure = person.track is None or (len(person.ranged_by) >= 2 and error_m <= 2.0 * EXACT_M)
+        error_m = error_m if is_sure else math.hypot(error_m, WALKS_M)
+        if not is_sure and down_s < asked_s + OBEYS_S and (guess := asked.best_guess):
+            # Without good ranges the track walks on while the person stops, so the estimate at the request is better.
+            spots = choose_spots(self._requests.world.likely, np.array([guess[0]]), asked.trail)
+            (x, y), error_m = spots.positions[0].tolist(), math.hypot(guess[1], WALKS_M)
+        if error_m > UNKNOWN_M:
+            return None
+        return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(max(error_m, EXACT_M), 1))
+
+    def consider(self, request: PlanRequest, plan: Plan, tasks: Sequence[RobotTask], now_s: float) -> None:
+        """Have a robot drop a router if a new plan, made for a request, needs that robot elsewhere."""
+        offers = {
+            relay.robot: name
+            for relay in plan.relays
+            if (name := self._carried.next_of(relay.robot)) and now_s > self._asked_s.get(name, -math.inf) + RETRY_S
+        }
+        if not offers or self._drops or dict(request.links.routers) != self.routers:
+            return
+        if any(one.spare for one in plan.placements):
+            return
+        is_urgent = not plan.serves or any(one.source == "leash" for one in tasks) or _has_weak_link(request)
+        if not is_urgent and not any(is_left_behind(request, one.position) for one in request.targets if one.position):
+            return
+        goals = {one.robot: one.position for one in plan.relays} | {one.robot: one.goal for one in tasks}
+        for robot, name in offers.items():
+            if self._is_replaceable(robot, request, plan, goals, is_urgent=is_urgent):
+                self._drops, self._asked_s[name] = Router(name=name, position=request.onset.places[robot]), now_s
+                return
+
+    def _is_replaceable(
+        self, robot: str, request: PlanRequest, plan: Plan, goals: Mapping[str, Point], *, is_urgent: bool
+    ) -> bool:
+        """Whether a router would do a relay's work where that relay is, and leave room to pass."""
+        team, position = self._team, request.onset.places.get(robot)
+        fixed = {team.base: team.base_position, **self.routers}
+        parent = next((near for near, far in plan.edges if far == robot), None)
+        if position is None or parent not in fixed or math.dist(position, goals[robot]) > THERE_M:
+            return False
+        if any(math.dist(position, one) < APART_M for one in fixed.values()):
+            return False
+        link_db = request.belief.between(np.array([fixed[parent]]), np.array([position])).margins_db.item()
+        if link_db < GOOD_DB or (request.links.radio and link_db > STRETCHED_DB and not is_urgent):
+            return False
+        clear_m = team.envelope.clear_radius_m
+        free = request.world.space(clear_m, team.starts[robot]).free
+        return not free.space.is_on_stairs(position) and not bars_path(free, position, ROUTER_RADIUS_M + clear_m)
+
+
+def _has_weak_link(request: PlanRequest) -> bool:
+    links_db = (request.margins.joining_db(one.name) for one in request.targets)
+    return any(link_db is not None and link_db < AMPLE_DB for link_db in links_db)

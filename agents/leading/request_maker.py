@@ -11,6 +11,7 @@ from agents.policies.request import PlanRequest
 from agents.radio import Radio
 from agents.records import LogLine
 from agents.role import Effect, Record
+from agents.team.carried_routers import CarriedRouters
 from agents.team.link_margins import Margins
 from agents.team.link_watch import LinkWatch
 from agents.tracking.crew_tracker import CrewTracker
@@ -34,6 +35,7 @@ class RequestMaker:
         tracker: follows the persons.
         link_watch: knows which links and routers were measured to carry nothing.
         margins: returns what is measured of the links at present.
+        carried: knows which routers have been put down; None: none ever is.
     """
 
     def __init__(
@@ -44,8 +46,11 @@ class RequestMaker:
         tracker: CrewTracker,
         link_watch: LinkWatch,
         margins: Callable[[], Margins] = Margins,
+        carried: CarriedRouters | None = None,
     ) -> None:
-        self._margins = margins
+        self._margins, self.carried = margins, carried or CarriedRouters(team)
+        self.last: PlanRequest | None = None
+        """The request that was made last."""
         self.tracker, self._world, self._link_watch = tracker, world, link_watch
         self._robots, self._margin_m = team.robots, radio.margin_m
         self._links = self._explained = radio.planned_links(world().sight(radio.margin_m))
@@ -62,7 +67,7 @@ class RequestMaker:
         if (sight := self.world.sight(self._margin_m)) is not self._links.sight:
             self._links = replace(self._links, sight=sight)
         self._links = self._link_watch.measure(self._links, routers, now_s)
-        return PlanRequest(
+        self.last = PlanRequest(
             world=self.world,
             links=self._links,
             targets=targets,
@@ -71,6 +76,7 @@ class RequestMaker:
             time_s=now_s,
             margins=self._margins(),
         )
+        return self.last
 
     @property
     def rooms(self) -> Sequence[Room]:

@@ -89,7 +89,7 @@ class SteeredTerm(TermOfOffice):
         self._stuck_s = before._stuck_s
 
     def _mind_tree(self, now_s: float) -> None:
-        if self._nodes.look(self._plan, self._states, now_s):
+        if self._nodes.look(now_s):
             self._urgent, self._order_at_s = True, now_s
         self._settle(now_s)
 

@@ -92,7 +92,7 @@ class TermOfOffice(ABC):
         last = first_order(term.leader) if orders.latest is None else orders.latest
         self._order = structs.replace(last, authority=Authority(epoch=term.epoch, leader=term.leader, sequence=0))
         """The last order given, or the next one."""
-        self._nodes, self._memory = NodeDrops(self._team.nodes_per_robot, briefing.radio.routers, last), PlanMemory()
+        self._nodes, self._memory = NodeDrops(briefing, requests, last), PlanMemory()
         self._plan: Plan | None = last if last.decision else None
         """The plan whose tree is in force, also if another leader made it."""
         self._pending: PendingPlan | None = None
@@ -167,6 +167,8 @@ class TermOfOffice(ABC):
         # The first position of each robot stands for all, or the noise of its pose would fill the log.
         self._left_out = {name: self._left_out.get(name, place) for name, place in result.left_out.items()}
         self._complain("warning", "excluded from the plan: ", describe_left_out(self._left_out, self._requests.rooms))
+        if result.gap is None and self._requests.last is not None:
+            self._nodes.consider(self._requests.last, result.plan, result.tasks, now_s)
         return result
 
     def _propose(self, plan: Plan, motion: OrderedMotion | None, planning_s: float, now_s: float) -> None:
@@ -204,7 +206,6 @@ class TermOfOffice(ABC):
         )  # fmt: skip
         if self._standing.give(order, now_s):
             return False
-        self._nodes.note_order(authority)
         self._order, self._ordered_s, self._order_at_s = order, now_s, now_s + REPEAT_S
         return True
 

@@ -38,7 +38,9 @@ from agents.simulated.physics import Physics
 from agents.simulated.scenery import NO_SCENERY, Scenery
 from agents.simulated.stage import Stage
 from agents.situation.advice.device import Device
+from agents.situation.advice.router_taps import RouterTaps
 from agents.team.allegiance import Allegiance
+from agents.team.carried_routers import CarriedRouters
 from agents.team.data_routes import DataRoutes
 from agents.team.probes import Probes
 from agents.team.router import router_parts
@@ -164,7 +166,9 @@ class Casting:
         if (person := team.persons.get(name)) is not None:
             parts = self._person_parts(briefing, person, incarnation, now_s, has_kit=has_kits)
             parts += [Probes(team, name)] if radio.is_relayed else []
-            parts.append(DataRoutes(team, radio, briefing.channels, name))
+            parts.append(routes := DataRoutes(team, radio, briefing.channels, name))
+            if (carried := CarriedRouters(team)).next_of(name):
+                parts += [RouterTaps(name, carried, routes.past_texts), carried]
         elif name in team.routers:
             signals = partial(self.truth.signal_strengths, mission, name)
             parts = router_parts(briefing, name, now_s, partial(self.truth.put_down_at, name), signals)

@@ -31,7 +31,10 @@ def build_steered_robot(
     ``observe`` takes what the scans add to the map, and ``measure`` adds to a link model what is known at a time.
     """
     team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
-    seat = DriverSeat(briefing, name, lambda: team_map.tables, held, watched, needs_scans=own.scanner, measure=measure)
+    seat = DriverSeat(
+        briefing, name, lambda: team_map.tables, held, watched, needs_scans=own.scanner, measure=measure,
+        put_down=lambda: () if orders.latest is None else orders.latest.nodes,
+    )  # fmt: skip
     robot = SteeredRobot(own, rates, name, seat, direction, silences, orders, lambda: team_map.revision, now_s)
     bodies = KnownBodies(team, rates, briefing.radio, name, reports, [one.located for one in senses])
     surveyor = Surveyor(own, lambda: team_map.tables, bodies, seat.scans, robot, observe, lambda: seat.strangers.names)

@@ -21,6 +21,7 @@ from msgspec import structs
 
 from agents.driver import (
     BumpingDriver,
+    DroppingDriver,
     FallibleDriver,
     MeasuringDriver,
     RidingBody,
@@ -143,7 +144,7 @@ class PeerShell:
             ``persist`` returns.
         truth: where a simulated body truly is, or where a real one says that it is. That is recorded as its track, and
             its simulated radio is there. None: what the role says is recorded.
-        drop: leaves a node of this name where the body truly is.
+        drop: leaves a router in the simulated world.
         hears: whom this peer has heard straight within the last second; None: radio reaches everybody.
         read: :func:`read`; in simulation a cached version that all peers share.
         repeat: publishes for programs that watch, and not for the other peers; None: the bus publishes for all.
@@ -170,7 +171,7 @@ class PeerShell:
         execute: Callable[[Compute], None],
         persist: Callable[[Persist], None],
         truth: Callable[[], Point] | None = None,
-        drop: Callable[[str], None] = lambda _: None,
+        drop: Callable[[DropNode], None] = lambda _: None,
         hears: Callable[[], tuple[str, ...] | None] = lambda: None,
         read: Callable[[Received], Heard | Refusal] = read,
         repeat: Callable[[str, bytes], None] | None = None,
@@ -194,6 +195,8 @@ class PeerShell:
         self._measuring = driver if isinstance(driver, MeasuringDriver) else None
         self._sensing = driver if isinstance(driver, SensingDriver) else None
         self._bumping = driver if isinstance(driver, BumpingDriver) else None
+        self._dropping = driver if isinstance(driver, DroppingDriver) else None
+        self._dropped: list[tuple[str, Point]] = []
         self._bumps = BumpWatch()
         self._turning = driver if isinstance(driver, TurningBody) else None
         self._delivery, self._send_data, self._battery = delivery, send_data, battery
@@ -272,6 +275,10 @@ class PeerShell:
             woken, ranges, mishaps = self._sensors.add_to(woken, ranges, now_s)
             for mishap in mishaps:
                 self._record(now_s, mishap)
+        for router in () if self._dropping is None else self._dropping.take_dropped():
+            self._note_drop(DropNode(router))
+        if self._dropped:
+            woken, self._dropped = structs.replace(woken, dropped=tuple(self._dropped)), []
         for ranged in ranges:
             self._tell(ranged, now_s)
         if scans and self._sensing is not None and (scan := self._sensing.scan()) is not None:
@@ -389,11 +396,21 @@ class PeerShell:
             elif type(effect) is Compute:
                 self._execute(effect)
             elif type(effect) is DropNode:
-                self._drop(effect.name)
+                self._drop_router(effect)
             elif type(effect) is SendData:
                 self._send_data(effect.channel, effect.payload)
             elif type(effect) is Persist:
                 self._persist(effect)
+
+    def _drop_router(self, drop: DropNode) -> None:
+        if self._dropping is None:
+            self._note_drop(drop)
+        else:
+            self._dropping.drop_router(drop.name)
+
+    def _note_drop(self, drop: DropNode) -> None:
+        self._drop(drop)
+        self._dropped.append((drop.name, self._driver.pose()))
 
     def _drive(self, command: Drive, now_s: float) -> None:
         if self._battery is not None and self._battery.charge <= 0.0:

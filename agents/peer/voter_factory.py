@@ -240,6 +240,8 @@ class VoterBuilder:
         """How well the members hear a person's radio; None if none does, since the radio may then be off."""
         team, heard_db = self.briefing.team, self.margins().of(person)
         places = {name: team.base_position if name == team.base else self.position_of(name) for name in heard_db}
+        routers = self.briefing.radio.known_routers(self.orders.latest)
+        places |= {name: routers[name] for name in heard_db if name in routers}
         margins_db = {at: heard_db[name] for name, at in places.items() if at is not None}
         return (
             HeardSignals(self.nominal_links(), margins_db)
@@ -305,11 +307,9 @@ class VoterBuilder:
                 each.scanned = surveyor.empty_floor
         for each in sightings:
             each.watch(self.robot)
-        return [
-            *parts,
-            *([NodeDropper(name, self.orders, self.tables().world.free.rooms)] if team.nodes_per_robot else []),
-            self.robot,
-        ]
+        if self.carried.next_of(name):
+            parts.append(NodeDropper(name, self.orders, self.carried, self.tables().world.free.rooms))
+        return [*parts, self.robot]
 
     def _steered_robot(self, held: HeldGround, watched: dict[str, WatchedPerson]) -> tuple[SteeredRobot, Surveyor]:
         radio, orders = self.briefing.radio, self.orders
@@ -344,7 +344,7 @@ class VoterBuilder:
             auctioneer = Auctioneer(allegiance, PresentLots(lambda: tables().planner), team.base)
             parts.append(auctioneer)
         crew = CrewTracker(team.persons, {person: one.tracker for person, one in self.senses.items()}, self.attendance)
-        requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch, self.margins)
+        requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch, self.margins, self.carried)
         batteries, rooms = BatteryWatch(team.robots, name), tables().nominal_links.sight.rooms
         relief = ReliefDesk(
             team, allegiance, orders, batteries, self.position_of, lambda: tables().roadmap, rooms, self.direction
@@ -425,7 +425,7 @@ class VoterBuilder:
             person: Advisor(
                 team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,
                 self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
-                self.known_radio.inform, self.direction, self.margins,
+                self.known_radio.inform, self.direction, self.margins, carried=self.carried,
             )
             for person, one in self.senses.items()
             if advised is None or person in advised

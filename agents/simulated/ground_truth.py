@@ -35,6 +35,7 @@ from agents.simulated.person.passing import Passing
 from agents.simulated.person.postures import TrailingBody
 from agents.simulated.person.remarks import Remarks
 from agents.simulated.person.replayed_agent import ReplayedAgent
+from agents.simulated.person.router_errand import RouterErrand
 from agents.simulated.person.tracked_agent import TrackedAgent
 from agents.simulated.person_ranges import PersonRanges
 from agents.simulated.physics import Physics
@@ -250,6 +251,9 @@ class GroundTruth:
             walking = [ReplayedAgent(person, briefing.rates, person.behaviour, now_s, heeding)]
         else:
             walking = self._walker(briefing, name, person, now_s, heeding)
+        if person.manners.puts_routers_down and name in mission.carriers.values():
+            walker = next((one for one in walking if isinstance(one, TrackedAgent)), None)
+            walking.insert(0, RouterErrand(self.floor, shown, walker))
         talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s)] if person.says else []
         radio: list[Part] = [] if person.announces or has_kit or not mission.is_ranged else [self._tag(mission, name)]
         radio += self.barometer(mission, name) if person.barometer else []

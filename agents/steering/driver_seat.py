@@ -18,6 +18,7 @@ from agents.briefing import Briefing
 from agents.hardware.wheel_limits import WheelLimits
 from agents.role import Drive, Woken
 from agents.scene.body import LASTS_PERIODS, SteeredBody
+from agents.scene.floor_routers import FloorRouters
 from agents.scene.fresh_track import FreshTrack
 from agents.scene.hazards import HazardFinder
 from agents.scene.measured_motion import MotionWatch
@@ -42,7 +43,7 @@ from planning.guard.body import BodyState
 from planning.guard.scene import Scene
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
-from protocol.messages import RobotTask, State
+from protocol.messages import RobotTask, Router, State
 
 TURNS_S: Final = 0.5
 """A robot without a pose may turn on the spot for so long on one command."""
@@ -96,6 +97,7 @@ class DriverSeat:
         persons: by name.
         needs_scans: whether the robot may not drive before its first scan.
         measure: adds to a link model the nodes, dead links and silent routers that are known at a time.
+        put_down: returns the routers that lie on the floor.
     """
 
     def __init__(
@@ -108,7 +110,9 @@ class DriverSeat:
         *,
         needs_scans: bool = False,
         measure: Callable[[LinkModel, float], LinkModel] = lambda links, _: links,
+        put_down: Callable[[], Sequence[Router]] = tuple,
     ) -> None:
+        self._routers = FloorRouters(put_down)
         team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
         self._name, self._tables, self._held, self._measure = name, tables, held, measure
         self.space = tables().steered_floor(name).possible.space
@@ -174,6 +178,9 @@ class DriverSeat:
         motion = motions.miss(position, now_s) if woken.lost else motions.see(woken.position, heading_rad, now_s, shift)
         body, floor = motions.body, self._find_floor(now_s)
         task = None if woken.lost or is_held else next((one for one in tasks if one.robot == self._name), None)
+        self._routers.look(floor.possible, floor.routes.environment, body, position)
+        if task and (moved := self._routers.move_off(task.goal, floor.routes.environment, body)) != task.goal:
+            task = structs.replace(task, goal=moved)
         is_led, retreats = lease_s > 0.0 and not woken.lost, False
         if not is_led:
             held.decline()
@@ -242,6 +249,8 @@ class DriverSeat:
         if (rest := self._pilot.rest(task, now_s)) is not None:
             return rest[0]._replace(drive=self._commander.brake(now_s), track=None), rest[1]
         around = self._scenes.surround(bare, body, near, now_s)
+        if (walls := self._routers.add_to(around.scene.walls)) is not around.scene.walls:
+            around = around._replace(scene=replace(around.scene, walls=walls))
         silent = self._held.silent
         if self._drives_in_parts:
             scene = self.strangers.guard(around.scene, near, self._path, is_wary=part.is_wary)

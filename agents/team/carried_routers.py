@@ -7,11 +7,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from agents.briefing import Team
 from agents.role import Effect, Event, Heard, Publish
 from protocol.messages import DeploymentOrder, Point, RouterDown
+
+if TYPE_CHECKING:
+    from agents.tracking.target import Target
 
 SOON_S, REPEAT_S = 0.5, 3.0
 """A carrier repeats a new report at the first interval, and at the second when it is older than that."""
@@ -35,6 +38,8 @@ class CarriedRouters:
         """Router → who carries it at the start."""
         self.carriers |= {f"{robot}_node{number}": robot for robot in team.robots for number in numbers}
         self.down: dict[str, PutDown] = {}
+        self.asked: dict[str, tuple[float, Target]] = {}
+        """Router → when this peer last began to ask a person for it, and the estimate of that person then."""
         self._reports_s: dict[str, float] = {}
         """Router that this peer has put down → when it reports that next."""
 
@@ -52,10 +57,14 @@ class CarriedRouters:
         """The router that a person or robot puts down next; None if they have none left."""
         return next((name for name, by in self.carriers.items() if by == carrier and name not in self.down), None)
 
+    def last_down_s(self, carrier: str) -> float:
+        """When a person or robot last put a router down; minus infinity if they have not."""
+        return max((one.time_s for name, one in self.down.items() if self.carriers[name] == carrier), default=-math.inf)
+
     def put_down(self, router: str, how: PutDown) -> None:
         """Note that this peer has put a router down. Only the first call for a router counts."""
-        self.down.setdefault(router, how)
-        self._reports_s.setdefault(router, -math.inf)
+        if router not in self._reports_s:
+            self.down[router], self._reports_s[router] = how, -math.inf
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take in a carrier's report or the leader's list, or publish the reports that are due."""

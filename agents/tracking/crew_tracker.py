@@ -45,6 +45,10 @@ class CrewTracker:
         """A value that changes when anybody announces another goal."""
         return tuple(tracker.goal() for tracker in self._trackers.values())
 
+    def latest(self, person: str, now_s: float) -> Target | None:
+        """One person as last worked out; None if neither a track nor a path is known."""
+        return self._trackers[person].latest(now_s)
+
     def glance(self, now_s: float) -> Glance | None:
         """Roughly where the persons inside are; None if that is not known of one of them, or nobody is inside."""
         inside = (tracker for name, tracker in self._trackers.items() if self.attendance.is_inside(name, now_s))

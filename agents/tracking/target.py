@@ -6,6 +6,8 @@ import math
 from dataclasses import dataclass
 from typing import NamedTuple
 
+import numpy as np
+
 from agents.sensing.target_set import TargetSet
 from agents.tracking.track import ParticleTrack
 from planning.arrays import Floats
@@ -53,6 +55,20 @@ class Target:
         if self.region is not None:
             return self.region.center
         return self.announced_path[0] if self.announced_path else None
+
+    @property
+    def trail(self) -> list[Point]:
+        """Where the person has probably been, the oldest position first; empty without a track."""
+        return [] if self.track is None else [one.place for one in self.track.footprints]
+
+    @property
+    def best_guess(self) -> tuple[Point, float] | None:
+        """The likeliest position, and the distance within which nine in ten particles lie; None without either."""
+        if self.track is None:
+            return (self.announced_path[0], 0.0) if self.announced_path else None
+        places = self.track.places
+        x, y = places[np.hypot(*(places - np.median(places, axis=0)).T).argmin()].tolist()
+        return (x, y), float(np.quantile(np.hypot(*(places - (x, y)).T), 0.9))
 
 
 class Glance(NamedTuple):

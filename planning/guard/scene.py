@@ -103,7 +103,7 @@ class Scene:
     is_held: bool = True
     """Whether it has no task, or an operator has stopped it."""
     walls: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """(w, 5), without a radius: all on the map that stops wheels, which includes drops and closed areas."""
+    """(w, 5): all on the map that stops wheels, which includes drops, closed areas and routers on the floor."""
     door_slack_m: float = 0.0
     """By how much the robot may come nearer to walls at a crawl, because its scanner shows it a narrow door."""
     scan: ScanScene | None = None

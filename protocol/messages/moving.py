@@ -320,7 +320,7 @@ class Router(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     position: Point
     """The router's position."""
     error_m: Extent = 0.0
-    """For a router that a person has put down, ``position`` is the estimate of where they stood, and this is the
+    """For a router that a person has put down, ``position`` is only an estimate, and this is the
     distance within which that estimate is probably right. Otherwise it is 0."""
 
 

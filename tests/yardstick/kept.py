@@ -41,7 +41,8 @@ class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     error_p95_m: float | None = None
     no_relays: float | None = None
     breadcrumbs: float | None = None
-    """The contact on the same walk with the base station alone, and with as many dropped radios as robots."""
+    """The contact on the same walk with the base station alone, and with as many dropped radios as the team has
+    robots and routers."""
     deaths: tuple[Death, ...] = ()
     refusal: str = ""
     """Why `sightline check` refuses the team. Then the contact is that of the base station alone."""

@@ -17,7 +17,7 @@ def draw_tour(trace, metrics, floor, file: Path) -> None:
         what = "the tour" if number == 1 else "a break"
         axes = figure.add_subplot(2, 2, number, aspect="equal", title=f"{what}, {from_s:.1f} to {until_s:.1f} s")
         axes.add_collection(LineCollection(floor.walls, colors="0.6", linewidths=0.7))
-        for index, trail in enumerate(trace.trails):
+        for index, trail in enumerate((*trace.trails, *trace.routers)):
             track = trail.positions[(from_s <= trail.times_s) & (trail.times_s <= until_s)]
             if len(track):
                 colour = "black" if trail.role == "tracked_agent" else f"C{index}"

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from msgspec import structs
 
 from launcher.describe.scenario_file.ground import Ground, read_with_map
+from launcher.describe.scenario_file.router_tables import RouterTable
 from launcher.describe.scenario_file.scenario import Scenario
 from tests.figures.scenarios import TOURS
 
@@ -35,6 +36,8 @@ class Row(NamedTuple):
     """Those that run under the traced radio."""
     deaths_at: tuple[float, ...] = ()
     """The shares of a tour's duration at which the death of a relay branches off."""
+    routers: int = 0
+    """The person carries so many."""
 
 
 def _find(*names: str, folder: Path = SCENARIOS) -> list[Path]:
@@ -47,6 +50,10 @@ ROWS = {
     "turtlebots": Row(
         f"2 TurtleBot 4, radio links{_HEEDS}", 100.0,
         _find("turtlebots_floor11"), _find("turtlebots_floor12_as_it_is"),
+    ),
+    "turtlebots-routers": Row(
+        f"2 TurtleBot 4 and 2 routers that the person carries, radio links{_HEEDS}", 100.0,
+        _find("turtlebots_floor11"), _find("turtlebots_floor12_as_it_is"), routers=2,
     ),
     "turtlebots-sight": Row(
         f"3 TurtleBot 4, line-of-sight links{_HEEDS}", 70.0,
@@ -89,6 +96,9 @@ class Tour(NamedTuple):
     def read(self) -> tuple[Scenario, Ground]:
         """The scenario with this tour's seed, duration and radio, and its map."""
         scenario, ground = read_with_map(self.file)
+        if count := ROWS[self.row].routers:
+            routers = {f"radio{number + 1}": RouterTable(carried_by="agent") for number in range(count)}
+            scenario = structs.replace(scenario, routers=routers)
         if self.is_traced:
             true_radio = structs.replace(scenario.world.radio, model="traced", shadowing_db=TRACED_SHADOWING_DB)
             radio = structs.replace(scenario.radio, power_dbm=TRACED_DBM)

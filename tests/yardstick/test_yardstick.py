@@ -29,7 +29,7 @@ from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
 from tests.yardstick.progress import WalkRecorder
-from tests.yardstick.rows import ROWS, Tour, list_tours
+from tests.yardstick.rows import ROWS, Tour, by_row, list_tours
 from tests.yardstick.tables import show_headline, show_in_full
 from tests.yardstick.touring import run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
@@ -159,7 +159,7 @@ def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept
     assert run("abc", [result()] * (len(list_tours()) - 2)) == 0
     assert run("def", [], "--stored", "abc", "--write") == 0
     manual, readme = ((tmp_path / name).read_text() for name in DOCUMENTS)
-    assert "| 63.3 | – | 60 | 3 |" in readme and "refuses the team in 1 of the 3 walks of row 7" in readme
+    assert "| 63.3 | – | 60 | 3 |" in readme and "refuses the team in 1 of the 3 walks of row 8" in readme
     assert "at commit abc" in manual
 
 
@@ -175,7 +175,7 @@ def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_n
     commit = re.search(r"at commit (\w+)", manual)
     assert commit, "run `make yardstick WRITE=1`"
     results = read_results(RESULTS, commit[1])
-    assert results.keys() >= {tour.name for tour in list_tours()}
+    assert results.keys() >= {tour.name for tour in list_tours(by_row(results))}
     assert show_in_full(results) in manual and show_headline(results) == readme.strip()
 
 

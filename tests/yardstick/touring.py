@@ -27,9 +27,10 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
     """The result of a tour. Its tracks are drawn into the folder ``pictures``, if that is given."""
     scenario, ground = tour.read()
     scenario, floor = structs.replace(scenario, duration_s=duration_s or scenario.duration_s), ground.environment
+    devices = scenario.robot_count + len(scenario.routers)
 
     def baselines(walk: np.ndarray) -> list[float]:
-        return [contact_without_robots(scenario, floor, walk, radios) for radios in (0, scenario.robot_count)]
+        return [contact_without_robots(scenario, floor, walk, radios) for radios in (0, devices)]
 
     try:
         ready = prepare(tour.file, lambda _: None, (scenario, ground))

@@ -32,5 +32,7 @@ class Manners(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """The smallest gap that the person leaves to a robot. They do not squeeze through a smaller one."""
     steps_aside: bool = True
     """Whether the person steps aside for a robot that blocks the path, instead of waiting."""
+    puts_routers_down: bool = True
+    """Whether the person puts down a router that they carry when the phone asks for it, even if ``heeds`` is false."""
     postures: Annotated[tuple[Posture, ...], Meta(max_length=1000)] = ()
     """When the person kneels, crawls or lies."""

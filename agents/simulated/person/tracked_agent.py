@@ -17,6 +17,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Final, Literal
 
 from agents.briefing import Rates
@@ -126,6 +127,10 @@ class TrackedAgent:
         """The goal that the person goes on to after walking back on a whim."""
         self._waits = False
         """Whether the person waited for a robot at the last step."""
+        self.called_to: Point | None = None
+        """Where the person has to stand for a moment, whatever their goal and the advice; None: nowhere."""
+        self._aside = PathFollower(routes, person.speed_m_s, free.building)
+        self._called: Point | None = None
 
     @property
     def next_s(self) -> float:
@@ -155,11 +160,16 @@ class TrackedAgent:
         if self._errand == "own" or self._mode != "moving":
             self._ordered = goal
 
+    def path_from(self, position: Point) -> Sequence[Point]:
+        """The rest of the person's path to their goal."""
+        return self._follower.remaining(position)
+
     def use_floor(self, free: Environment, routes: Routes, passing: Passing, position: Point, now_s: float) -> None:
         """Go on from a position on a floor that has changed. The other arguments are as for the class."""
         goal = self._follower.target
         self._free, self._passing = free, passing
         self._follower = self._follow(routes)
+        self._aside, self._called = PathFollower(routes, self._person.speed_m_s, free.building), None
         self._trail = WayCome(routes, self._person.speed_m_s, free.building)
         if self._mode == "moving" and goal is not None:
             self._go(position, goal, now_s)
@@ -231,7 +241,15 @@ class TrackedAgent:
 
     def _step(self, position: Point, now_s: float) -> Leg:
         """The next leg towards the goal, at the pace that is advised; or back the way that the person came."""
-        heeding = self._heeding
+        heeding, before, self._called = self._heeding, self._called, self.called_to
+        if self._called is not None:
+            if self._called != before:
+                self._aside.stop()
+                with suppress(Unreachable):
+                    self._aside.go(position, self._called)
+            return self._steer(self._aside, position, now_s)
+        if before is not None and self._mode == "moving" and self._follower.target is not None:
+            self._go(position, self._follower.target, now_s)
         if heeding is None:
             return STANDING if self._whims.stands(now_s) else self._steer(self._follower, position, now_s)
         self._logs += heeding.record(has_goal=self._mode == "moving")

@@ -25,6 +25,7 @@ from agents.situation.advice.rules import CRAWLS, IDLE_S, choose_advice
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import warn_of_robot
 from agents.team.allegiance import Allegiance
+from agents.team.carried_routers import CarriedRouters
 from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
 from agents.team.link_margins import AMPLE_DB, Margins
@@ -102,6 +103,7 @@ class Advisor:
         inform: gives a link model what the team has learned of its radio.
         direction: has the gap, if there is one, and says whether this peer acts; None: only a leader advises.
         margins: returns what is measured of the links.
+        carried: knows which routers the person still carries.
     """
 
     hears = frozenset[str]()
@@ -123,7 +125,10 @@ class Advisor:
         inform: Callable[[LinkModel], LinkModel] = lambda links: links,
         direction: Direction | None = None,
         margins: Callable[[], Margins] = Margins,
+        *,
+        carried: CarriedRouters,
     ) -> None:
+        self._carried = carried
         self._inform, self._direction, self._margins = inform, direction, margins
         self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
         self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
@@ -191,6 +196,8 @@ class Advisor:
             freed_s=last.now_s if self._advice and PACES[self._advice.what] else last.freed_s,
             moved_s=now_s if any(one.speed_m_s for one in members) else last.moved_s,
             drove_s=now_s if drives else last.drove_s, late_s=now_s if late else last.late_s,
+            router=self._carried.next_of(name), put_down_s=self._carried.last_down_s(name),
+            unasked_s=last.unasked_s if self._advice and self._advice.put_down else now_s,
             hopeful_s=last.hopeful_s if gap and gap.closes_in_s is None else now_s,
         )  # fmt: skip
 
@@ -267,6 +274,8 @@ class Advisor:
             advice = structs.replace(advice, epoch=term.epoch)
         else:
             return ()
+        if advice.put_down and (last := self._last) and last.request and last.unasked_s == last.now_s:
+            self._carried.asked[advice.put_down] = now_s, last.request.person
         if advice.is_at_limit:
             self.at_limit_s = now_s
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost

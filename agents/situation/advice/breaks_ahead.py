@@ -36,6 +36,9 @@ MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
 STEP_M: Final = 0.1
 """Spacing of the positions on a forecast path."""
 
+PLACED_M: Final = 2.5
+"""A position with a greater error does not tell on which side of a corner the person is."""
+
 FRONTIER_M: Final = 1.5
 """Unexplored space that is so near to a person is where their next steps may lead."""
 
@@ -89,6 +92,11 @@ class AdviceRequest:
         """The chance that a radio at any of some positions reaches the person."""
         return float(self.belief.cover(np.array(radios), guess_positions(self.person)).max(axis=0).mean())
 
+    @cached_property
+    def is_placed(self) -> bool:
+        """Whether the person's position is known well."""
+        return (guess := self.person.best_guess) is not None and guess[1] <= PLACED_M
+
     @property
     def position(self) -> Point:
         """Where the person most likely is."""
@@ -120,7 +128,7 @@ class BreaksAhead:
         before_s = request.pace * np.minimum(MOMENTS_S, reacts_s)
         after_s = np.array([one.pace * np.clip(MOMENTS_S - reacts_s, 0.0, one.for_s) for one in strides])
         steps = np.rint((request.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
-        paths, chances = self._paths(request.person, STEP_M * np.arange(steps.max() + 1))
+        paths, chances = self.forecast_paths(request.person, STEP_M * np.arange(steps.max() + 1))
         tracks = np.array(
             [walk(np.array(one.path), one.speed_m_s * (head_start_s + MOMENTS_S)) for one in request.members]
         )
@@ -175,7 +183,7 @@ class BreaksAhead:
     def _forecaster(self) -> Forecaster:
         return Forecaster(self._roadmap.destinations, self._person.speed_m_s)
 
-    def _paths(self, person: Target, along_m: Floats) -> tuple[Floats, Floats]:
+    def forecast_paths(self, person: Target, along_m: Floats) -> tuple[Floats, Floats]:
         """The positions (p, m, 2) at m distances along each likely path, and the chances (p,) of the paths."""
         if person.track is None:
             return walk(np.array(person.announced_path), along_m)[None], np.ones(1)

@@ -126,6 +126,7 @@ class Device:
         effects: list[Effect] = []
         is_news = self.advice.text != before.text and self.advice.text in _NEWS
         is_news |= self.advice.text.startswith(CLOSING) and not before.text.startswith(CLOSING)
+        is_news |= self.advice.put_down != before.put_down
         is_news |= (self.advice.for_s is None) != (before.for_s is None)
         if (
             is_news

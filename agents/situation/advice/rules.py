@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterator
 from typing import Final, TypeAlias
 
@@ -12,6 +13,7 @@ from agents.gap_words import CLOSING, advise_at_gap, name_gap
 from agents.situation.advice import advice_words as words
 from agents.situation.advice.advice_words import BY_STRICTNESS, make_advice
 from agents.situation.advice.pace_choice import choose_pace, choose_pace_by_radio, choose_return
+from agents.situation.advice.router_request import ask_for_router
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import advise_at_stairs
 from agents.situation.advice.stepping_back import find_step_back
@@ -82,7 +84,7 @@ def crew(now: AdviceSnapshot) -> Iterator[Advice]:
 
 def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person goes back until their link holds. They go on when the robots are better placed, and not before."""
-    if (failure := now.failure) is None:
+    if (failure := now.failure) is None or (failure.state == "holds" and now.put_down_s > failure.began_s):
         return
     is_repeated = len(failure.breaks_s) > 1 and now.in_contact and failure.place is not None
     if not is_repeated and (now.margin_db is None or now.freed_s > failure.stopped_s):
@@ -137,6 +139,8 @@ def forecast(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person walks at the fastest pace at which no break is foreseen, and waits only for robots that come."""
     if (request := now.request) is None or not now.in_contact:
         return
+    if now.put_down_s > -math.inf and now.margin_db is not None and not request.is_placed:
+        return  # routers range nobody, so beyond them only the measured margin is known
     before = now.before.what if now.before else "go"
     if now.margin_db is None:
         counsel, _, is_risky = choose_pace(now.breaks, request, before, now.failure.lost_at if now.failure else None)
@@ -171,6 +175,8 @@ def choose_advice(now: AdviceSnapshot) -> Advice | None:
     rules = CUT_OFF_RULES if now.is_cut_off else RULES
     found = (structs.replace(one, source=rule.__name__) for rule in rules for one in rule(now))
     advice = max(found, key=lambda one: BY_STRICTNESS.index(one.what), default=None)
+    if advice and advice.what != "back" and not now.warning and (why := ask_for_router(now)):
+        return structs.replace(advice, put_down=now.router, reason=f"{now.router} is to be put down: {why}")
     if advice and now.warning and advice.source not in ("door", "gap"):  # a device shows a time in place of the text
         return structs.replace(advice, text=f"{now.warning} {advice.text}", for_s=None)
     return advice

@@ -59,3 +59,8 @@ class AdviceSnapshot:
     """When a robot last meant to move, when one last got on, and when one was last late."""
     hopeful_s: float = -math.inf
     """When there last was no gap, or one that could be closed."""
+    router: str | None = None
+    """The router that the person would put down next; None if they carry none."""
+    put_down_s: float = -math.inf
+    unasked_s: float = -math.inf
+    """When the person last put a router down, and when the advice last asked for none."""

@@ -108,7 +108,7 @@ class LeaderTerm(TermOfOffice):
         changed, given_up = self._roll.hold(self._order.authority, now_s)
         for robot in given_up:
             self._log("warning", f"{robot} does not answer: the team continues without it")
-        if self._nodes.look(self._plan, self._roll.states, now_s):
+        if self._nodes.look(now_s):
             self._urgent, self._order_at_s = True, now_s
         goal = self._requests.tracker.goal()
         if changed:

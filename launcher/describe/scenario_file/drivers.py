@@ -13,6 +13,7 @@ from agents.hardware.loading import (
     NEEDED,
     RANGES,
     SOCKET,
+    can_drop,
     can_range,
     check,
     follows_clock,
@@ -55,6 +56,12 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         except UnfitPlugIn as problem:
             place = "base.driver" if peer == BASE else place
             raise ScenarioFault(f"{file}: {place} '{driver}' {problem}") from problem
+        carries = scenario.robots.nodes or any(one.carried_by == peer for one in scenario.routers.values())
+        if carries and peer != BASE and not can_drop(made):
+            raise ScenarioFault(
+                f"{file}: {peer} carries routers, and {place} '{driver}' has no method drop_router; add that method "
+                "(docs/routers.md), or let the person carry them"
+            )
         targets = range_targets(made, choice, peer)
         if targets is None:
             somebody_ranges = somebody_ranges or can_range(made)

@@ -172,7 +172,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """The real scanner whose flaws a simulated one has (docs/simulation.md#models-of-scanners). Default:
     ``"ideal"``."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
-    """How many radio routers each simulated robot carries, and can drop as fixed relays (docs/radio.md#routers)."""
+    """How many radio routers each robot carries, and can drop as fixed relays (docs/radio.md#routers)."""
     driver: str | None = None
     """The driver that moves your robots: ``"ros2"``, ``"zenoh"`` or ``"package.module:Class"`` (docs/drivers.md)."""
     options: dict[str, Any] = {}
@@ -460,10 +460,6 @@ def _misdriven(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str
             return f"robots.{robot}.options are given and {robot} has no driver; add driver, or remove them"
     if robots.options and robots.driver is None:
         return "robots.options are given and robots.driver is not; add driver, or remove them"
-    if robots.nodes and drivers:
-        return (
-            "robots.nodes is given and robots have drivers; only built-in bodies can drop nodes, remove one of the two"
-        )
     if drivers and robots.body == "disc":
         return (
             "robots.body is 'disc' and robots have drivers; the planner cannot mix robots that stop instantly "

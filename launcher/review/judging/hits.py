@@ -1,4 +1,4 @@
-"""The failure of a robot that hits a wall or an obstacle while it moves.
+"""The failure of a robot that hits a wall, an obstacle or a router while it moves.
 
 There are two witnesses. A track shows a contact that lasts until a record, but only in a simulated world. A bump is
 what the body itself has felt, however short, and on a real robot too.
@@ -8,10 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+import shapely
+
 from launcher.review.judging.wall_contacts import WallContact
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.review.trace.shown_positions import on_storey, tell_position
 from launcher.wording import counted
+from planning.world.router_spots import ROUTER_RADIUS_M
 
 
 def describe_hits(
@@ -28,7 +31,21 @@ def describe_hits(
             if one.robot == trail.peer and _was_moving(trail, one.first_s, trace.control_hz)
         ]
         sentences += shown or _describe_bumps(trace, trail)
+        sentences += (one for router in trace.routers if (one := _describe_run_over(trace, trail, router)))
     return sentences
+
+
+def _describe_run_over(trace: MissionTrace, trail: Trail, router: Trail) -> str:
+    """A sentence if a robot drove onto a router on the floor. Driving off one that it has dropped is no hit."""
+    if trail.role != "robot" or not router.lies_on_floor or not len(router.times_s):
+        return ""
+    is_later, position = trail.times_s >= router.times_s[0], router.position(0)
+    touches = trail.gaps_m(shapely.Point(position), is_later, ROUTER_RADIUS_M)[is_later] < ROUTER_RADIUS_M
+    times_s = trail.times_s[is_later][1:][touches[1:] & ~touches[:-1]]
+    if not len(times_s):
+        return ""
+    when = f"{counted(len(times_s), 'time')}, first at {times_s[0]:.1f} s"
+    return f"{trail.peer} ran over {router.peer} {when}, at {tell_position(position, trace.space)}"
 
 
 def _was_moving(trail: Trail, at_s: float, control_hz: float) -> bool:

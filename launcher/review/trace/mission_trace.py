@@ -98,6 +98,8 @@ class Trail:
     """Its outline within ``radius_m``; empty for a disc."""
     is_recording_router: bool = False
     """Whether it is a router that runs Sightline. Any other router has one record, and stands there from then on."""
+    lies_on_floor: bool = False
+    """Whether it is a router that was put down during the mission. Others may be mounted out of the robots' way."""
 
     @property
     def is_peer(self) -> bool:
@@ -411,11 +413,15 @@ def _router_trails(
             stands.setdefault(node.name, (time_s, node.position))
     for name, (since_s, place) in stands.items():
         if name not in peers:
-            yield Trail(name, "router", 0.0, 0.0, np.array([since_s]), np.array([place]), space=space)
+            times_s, positions, is_dropped = np.array([since_s]), np.array([place]), name not in mission.routers
+            yield Trail(name, "router", 0.0, 0.0, times_s, positions, space=space, lies_on_floor=is_dropped)
     for name, traits in peers.items():
         times_s, positions, _ = _poses(kept.tracks[name])
         if len(times_s) or traits.position is not None:
-            yield Trail(name, "router", 0.0, 0.0, times_s, positions, space=space, is_recording_router=True)
+            yield Trail(
+                name, "router", 0.0, 0.0, times_s, positions, space=space, is_recording_router=True,
+                lies_on_floor=traits.position is None,
+            )  # fmt: skip
 
 
 def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:

@@ -201,6 +201,14 @@ class TrueCheckedBody(TrueWayBody):
         """Whether a bumper or a cliff sensor has just stopped the body."""
         return self._checked.has_bumped
 
+    def drop_router(self, name: str) -> None:
+        """Have the driver release a router."""
+        self._checked.drop_router(name)
+
+    def take_dropped(self) -> Sequence[str]:
+        """The routers that the driver has released since the last call."""
+        return self._checked.take_dropped()
+
     def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What has gone wrong, and what is over, since the last call."""
         return self._checked.mishaps()

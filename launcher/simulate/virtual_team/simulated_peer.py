@@ -212,7 +212,7 @@ class SimulatedPeer:
             execute=self._execute,
             persist=self._persist,
             truth=lambda: body.place if self.carrier is None else self.place,
-            drop=lambda node: self.nodes.update({node: body.place}),
+            drop=lambda node: self.nodes.update({node.name: node.position or body.place}),
             hears=lambda: None if self._relaying is None else self._relaying.neighbours,
             read=read_shared,
             repeat=self._repeat,
@@ -228,7 +228,11 @@ class SimulatedPeer:
     def _join(self, role: Role) -> None:
         """Attach a new process to the network, with its relay and its carrier if the mission needs them."""
         mission, incarnation = self._mission, self.incarnation
-        has_data = bool(mission.says) or mission.talks
+        has_data = (
+            bool(mission.says)
+            or mission.talks
+            or not mission.person_traits.keys().isdisjoint(mission.carriers.values())
+        )
         kinds = {*heard_kinds(mission, role.hears), *([CARRY] if has_data else [])}
         self._bus = self._network.attach(self.name, self._take, kinds=kinds)
         self._relaying = relaying = pass_on(

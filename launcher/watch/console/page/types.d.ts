@@ -294,6 +294,7 @@ export interface Advice {
   text: string;
   source?: string;
   reason?: string;
+  put_down?: string | null;
 }
 
 export interface Battery {

@@ -28,6 +28,19 @@ export function showAdvice(advice, whyNone, building) {
   );
 }
 
+export const PUT_DOWN = "Put a radio down here";
+const WHERE = "By a wall, clear of doors, with a view both ways.";
+
+/** Ask for a radio. The advice holds for a person who keeps it. @param {Advice} advice */
+export function showRouterRequest(advice) {
+  document.body.dataset.advice = "router";
+  document.title = `${PUT_DOWN} · Sightline`;
+  setText(part("title"), PUT_DOWN);
+  part("detail").classList.remove("time");
+  setText(part("detail"), `${WHERE} Otherwise: ${advice.text}`);
+  drawWay(part("way"), []);
+}
+
 /**
  * Show an open mayday. A caller is not told to walk on, but still how to get back into contact.
  * @param {string} progress how far the call has come

@@ -1,11 +1,12 @@
 /** The person's page: puts its parts together. It shows an advice only for as long as that is valid. */
 
-import { showAdvice, showMayday } from "./advice.js";
+import { showAdvice, showMayday, showRouterRequest } from "./advice.js";
 import { Building } from "./building.js";
 import { Checks } from "./checks.js";
 import { Feed } from "./feed.js";
 import { part, setText } from "./lists.js";
 import { MaydayButton } from "./mayday_button.js";
+import { RouterButton } from "./router_button.js";
 import { Signals } from "./signals.js";
 import { Talk } from "./talk/talk.js";
 import { Walking } from "./walking.js";
@@ -30,6 +31,7 @@ class Phone {
     sender: ({ sender }) => (["base", "launcher"].includes(sender) ? "base station" : sender),
   });
   mayday = new MaydayButton(this.talk);
+  router = new RouterButton(this.talk);
   walking = new Walking();
   checks = new Checks(this.talk, this.walking);
   signals = new Signals();
@@ -83,13 +85,15 @@ class Phone {
     const why = this.feed.isOpen ? "Your radio is silent." : "This phone cannot reach your radio.";
     const { progress, isAcknowledged, outcome } = this.mayday.look();
     let note = "";
-    if (!progress) showAdvice(advice, `${this.ended || why} Do not go on.`, this.building);
+    const asks = this.router.show(progress ? "" : (advice?.put_down ?? ""));
+    if (advice && asks) showRouterRequest(advice);
+    else if (!progress) showAdvice(advice, `${this.ended || why} Do not go on.`, this.building);
     else note = showMayday(progress, isAcknowledged, advice, this.building) || (advice ? "" : this.ended || why);
     setText(part("call"), outcome || note);
     part("call").hidden = !outcome && !note;
     part("call").classList.toggle("over", outcome.startsWith("✓"));
     const talks = this.talk.microphone.isSending || this.talk.speaker.isHearing;
-    this.signals.tell(advice?.what ?? "none", this.walking.stands, talks, Boolean(progress));
+    this.signals.tell(asks ? "router" : (advice?.what ?? "none"), this.walking.stands, talks, Boolean(progress));
     this.checks.show();
     this.talk.show();
   }

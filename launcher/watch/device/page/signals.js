@@ -1,5 +1,6 @@
 /** Tells the advice to a person who does not look: by a tune, a vibration and a word, again while it is not obeyed. */
 
+import { PUT_DOWN } from "./advice.js";
 import { say } from "./speech.js";
 import { signal } from "./talk/sound.js";
 import { ADVICE, isWithheld } from "./words.js";
@@ -7,7 +8,7 @@ import { ADVICE, isWithheld } from "./words.js";
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Advice} from "./types.js" */
 
-/** @typedef {Advice["what"] | "none"} Counsel */
+/** @typedef {Advice["what"] | "none" | "router"} Counsel */
 
 /** @type {Record<Counsel, Tune>} each has a rhythm of its own, for a phone that only vibrates */
 // biome-ignore format: one tune a line
@@ -16,11 +17,12 @@ const TUNES = {
   slow: [[590, 0.3], [0, 0.15], [590, 0.3]],
   wait: [[440, 0.9]],
   back: [[880, 0.2], [660, 0.2], [440, 0.2], [0, 0.1], [880, 0.2], [660, 0.2], [440, 0.2]],
+  router: [[990, 0.1], [0, 0.1], [990, 0.1], [0, 0.1], [495, 0.5]],
   none: [[330, 0.15], [0, 0.1], [330, 0.15], [0, 0.1], [330, 0.15], [0, 0.1], [330, 0.15]],
 };
 
 /** @type {Record<Counsel, number>} time from one signal to the next */
-const AGAIN_MS = { go: Infinity, slow: Infinity, wait: 4000, back: 4000, none: 12000 };
+const AGAIN_MS = { go: Infinity, slow: Infinity, wait: 4000, back: 4000, router: 4000, none: 12000 };
 
 export class Signals {
   /** @type {Counsel | null} */
@@ -35,7 +37,7 @@ export class Signals {
    * @param {boolean} hasCalled whether the person's mayday is open; the page then does not tell them to walk on
    */
   tell(what, stands, talks, hasCalled) {
-    if (hasCalled && isWithheld(what)) {
+    if (hasCalled && what !== "router" && isWithheld(what)) {
       this.#told = null;
       return;
     }
@@ -44,6 +46,6 @@ export class Signals {
     if (!isNew && (isObeyed || performance.now() < this.#told_ms + AGAIN_MS[what])) return;
     [this.#told, this.#told_ms] = [what, performance.now()];
     signal(TUNES[what]);
-    if (isNew || !talks) say(what === "none" ? "No advice. Do not go on." : `${ADVICE[what]}.`);
+    if (isNew || !talks) say(what === "none" ? "No advice. Do not go on." : `${what === "router" ? PUT_DOWN : ADVICE[what]}.`);
   }
 }

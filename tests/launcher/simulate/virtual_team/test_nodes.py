@@ -1,4 +1,4 @@
-"""A relay that has stood for long leaves a node behind, and the team reaches farther than its robots do."""
+"""A relay that is needed farther on leaves a node behind, and the team reaches farther than its robots do."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from itertools import pairwise
 import pytest
 from msgspec import structs
 
-from agents.leading.node_drops import LONG_S, NodeDrops
 from agents.mission import Scripted
 from agents.peer.composition import Casting
 from launcher.review.judging.report import measure
@@ -18,7 +17,7 @@ from tests.missions import make_mission
 
 MISSION = make_mission(
     (1.0, 1.0), (1.0, 3.0), [(2.0, 1.0)], nodes=1, agent_speed_m_s=1.2, robot_speed_m_s=2.0,
-    behaviour=Scripted(goals=((6.5, 4.0), (12.0, 2.0)), pause_s=LONG_S + 1.0, start_after_s=1.0),
+    behaviour=Scripted(goals=((6.5, 4.0), (12.0, 2.0)), pause_s=9.0, start_after_s=1.0),
     radio=RadioModel(model="sight"),
 )  # fmt: skip
 
@@ -35,16 +34,13 @@ def test_one_robot_with_a_node_does_for_two(motion: str) -> None:
     assert figures.whole_run.chain_connected is not None
     assert figures.whole_run.chain_connected > 0.95
     (node,) = trace.routers
-    assert node.times_s[0] > LONG_S
-    assert NodeDrops(MISSION.nodes, MISSION.routers, last).routers == {"robot1_node1": last.nodes[0].position}, (
-        "the next leader knows"
-    )
+    assert [one.name for one in last.nodes] == [node.peer], "the next leader knows"
 
 
 @pytest.mark.long
 def test_a_node_stands_where_the_robot_was() -> None:
     team = SimulatedTeam(MISSION, Casting(MISSION, SNAKE), lambda *_: None)
-    team.time.run_until(LONG_S + 10.0)
+    team.time.run_until(18.0)
     (place,) = team.peers["robot1"].nodes.values()
     assert SNAKE.line_of_sight(place, (1.0, 1.0))
     assert SNAKE.line_of_sight(place, (6.5, 4.0))

@@ -1,0 +1,93 @@
+"""Keeps a robot clear of the routers that have been put down. They lie below its scanner, so it goes by reports.
+
+A robot knows where it has dropped a router. One that a person has put down may lie at any wall near their estimated
+position, or at that position in a hall. What would bar a passage is made smaller or left out, because a robot that
+can never pass costs more contact than a router that it may touch.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator, Sequence
+from typing import Final
+
+import numpy as np
+
+from agents.scene.body import SteeredBody
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.segments import NO_CAPSULES, distance_to_capsules, find_clear
+from planning.world.router_spots import ROUTER_RADIUS_M, bars_path, list_wall_spots
+from protocol.messages import Point, Router
+
+ARM_M: Final = 1.0
+"""A router lies within this distance of where the person stood when they confirmed it."""
+
+WIDEST_M: Final = 1.0
+"""In a hall, a robot allows for so much of the estimate's error."""
+
+ROOM_M: Final = 0.05
+"""A passage or a goal has so much more room than a route needs."""
+
+_ANGLES_RAD: Final = np.linspace(0.0, math.tau, 16, endpoint=False)
+_SHIFTS: Final = np.vstack(
+    [apart_m * np.column_stack([np.cos(_ANGLES_RAD), np.sin(_ANGLES_RAD)]) for apart_m in np.arange(0.1, 2.0, 0.1)]
+)
+"""(n, 2): the shifts of a goal that are tried, the shortest first."""
+
+
+class FloorRouters:
+    """The obstacles that the routers are to one robot. Positions are metres in the map frame.
+
+    Args:
+        routers: returns those that have been put down.
+    """
+
+    def __init__(self, routers: Callable[[], Sequence[Router]]) -> None:
+        self._routers = routers
+        self._made_of: tuple[Sequence[Router], Environment | None] = (), None
+        self._discs = self._minded = NO_CAPSULES
+        self._joined = NO_CAPSULES, NO_CAPSULES, NO_CAPSULES
+        """Some walls, the discs that count, and both together."""
+
+    def look(self, floor: Environment, free: Environment, body: SteeredBody, position: Point) -> None:
+        """Begin a control period. ``free`` is where the robot's centre can be on the floor."""
+        if not (routers := self._routers()):
+            return
+        if self._made_of[0] != routers or self._made_of[1] is not free:
+            self._made_of = routers, free
+            self._discs = np.vstack([NO_CAPSULES, *(d for one in routers for d in _list_discs(one, floor, free, body))])
+        # A robot has to be able to drive off a router that it has just dropped.
+        minded = self._discs[np.hypot(*(self._discs[:, :2] - position).T) > self._discs[:, 4] + body.box.side_m]
+        self._minded = self._minded if np.array_equal(minded, self._minded) else minded
+
+    def add_to(self, walls: Floats) -> Floats:
+        """Some walls (w, 5) with the routers. The array stays the same while they do, so the course is kept."""
+        if not len(self._minded):
+            return walls
+        if self._joined[0] is not walls or self._joined[1] is not self._minded:
+            self._joined = walls, self._minded, np.vstack([walls, self._minded])
+        return self._joined[2]
+
+    def move_off(self, goal: Point, free: Environment, body: SteeredBody) -> Point:
+        """The position nearest to a goal at which the robot is clear of the routers."""
+        if not len(self._discs) or distance_to_capsules(*goal, self._discs) >= body.clear_m:
+            return goal
+        others = goal + _SHIFTS
+        is_fit = find_clear(others, self._discs, body.clear_m + ROOM_M) & free.line_of_sight(np.array(goal), others)
+        return next(((x, y) for x, y in others[is_fit].tolist()), goal)
+
+
+def _list_discs(router: Router, floor: Environment, free: Environment, body: SteeredBody) -> Iterator[Floats]:
+    """Groups of discs (n, 5) that a router may fill."""
+    if router.error_m:
+        positions, normals = list_wall_spots(floor, router.position, router.error_m + ARM_M)
+        # The opposite wall has such discs too.
+        positions = positions[free.contains(positions + (3.0 * ROUTER_RADIUS_M + body.clear_m + ROOM_M) * normals)]
+        yield np.column_stack([positions, positions, np.full(len(positions), ROUTER_RADIUS_M)])
+        if len(normals):
+            return
+    for error_m in (min(router.error_m, WIDEST_M) or body.pose_error_m, 0.0):
+        if not bars_path(free, router.position, ROUTER_RADIUS_M + error_m + body.clear_m):
+            yield np.array([[*router.position, *router.position, ROUTER_RADIUS_M + error_m]])
+            return

@@ -1,0 +1,87 @@
+"""How a simulated person puts a router down when asked: they walk to a wall, bend down, and tap their phone."""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable, Iterable
+from typing import Final
+
+import numpy as np
+
+from agents.role import DropNode, Effect, Event, SendData, Woken
+from agents.simulated.person.tracked_agent import TrackedAgent
+from agents.situation.advice.advice_words import REACTS_S
+from agents.situation.advice.router_taps import confirmation_of
+from planning.environment import Environment
+from planning.paths.polyline import walk
+from planning.world.router_spots import choose_spots
+from protocol.carrying.channels import TEXT
+from protocol.messages import Advice, Point
+
+STANDS_M, REACH_M = 0.45, 0.7
+"""The person heads for a position at the first distance from the spot, and reaches the spot from the second."""
+
+BENDS_S: Final = 2.0
+"""Putting a router down and tapping takes so long. Chosen."""
+
+AHEAD_M: Final = np.arange(1.0, 20.0)
+"""The person wants these points of their further path in sight of the router."""
+
+WALKS_S: Final = 8.0
+"""A person who has not reached the wall after this time puts the router at their feet."""
+
+
+class RouterErrand:
+    """Follows the requests for routers, whether or not the person follows other advice.
+
+    Args:
+        floor: the true one.
+        shown: returns the advice on the person's device.
+        walker: moves the person; None for one who replays a track, and drops the router without stopping.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(self, floor: Environment, shown: Callable[[], Advice | None], walker: TrackedAgent | None) -> None:
+        self._floor, self._shown, self._walker = floor, shown, walker
+        self._router: str | None = None
+        self._spot: Point = (0.0, 0.0)
+        self._begins_s = self._ends_s = math.inf
+        self._trail = deque[Point](maxlen=40)
+        """The person's positions, a step apart."""
+        self._down: set[str] = set()
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Take the next step of the errand."""
+        if not isinstance(event, Woken):
+            return ()
+        if not self._trail or math.dist(self._trail[-1], event.position) > REACH_M:
+            self._trail.append(event.position)
+        if self._router is None and (shown := self._shown()) and shown.put_down not in (None, *self._down):
+            self._router, self._begins_s = shown.put_down, now_s + REACTS_S
+        if self._router is None or now_s < self._begins_s:
+            return ()
+        if self._ends_s == math.inf:
+            self._set_out(event.position, now_s)
+        if is_there := math.dist(event.position, self._spot) <= REACH_M:
+            self._ends_s = min(self._ends_s, now_s + BENDS_S)
+        if now_s < self._ends_s:
+            return ()
+        router, self._router, self._ends_s = self._router, None, math.inf
+        if self._walker is not None:
+            self._walker.called_to = None
+        self._down.add(router)
+        return DropNode(router, self._spot if is_there else None), SendData(TEXT, confirmation_of(router).encode())
+
+    def _set_out(self, position: Point, now_s: float) -> None:
+        if self._walker is None:
+            self._spot, self._ends_s = position, now_s
+            return
+        ahead = walk(np.array(self._walker.path_from(position) or [position]), AHEAD_M)
+        (x, y), (u, v) = (
+            one[0].tolist() for one in choose_spots(self._floor, np.array([position]), self._trail, ahead)
+        )
+        self._spot, self._ends_s = (x, y), now_s + WALKS_S + BENDS_S
+        self._walker.called_to = x + STANDS_M * u, y + STANDS_M * v

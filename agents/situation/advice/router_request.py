@@ -1,0 +1,94 @@
+"""The rule that asks a person to put a router down. It adds to the advice of the other rules, which stays in force.
+
+A router has the link that the person has where they put it, so they are asked while that link is still good. The map
+shows where it will end, and which of the spots before that covers most floor. The measured margin decides if the
+person's position is in doubt, and whenever the map has been wrong.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from agents.situation.advice.breaks_ahead import AdviceRequest
+from agents.situation.advice.snapshot import AdviceSnapshot
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
+from planning.arrays import Floats
+from planning.environment.certain_sight import pulled_inside
+from planning.paths.polyline import walk
+from planning.world.router_spots import choose_spots
+
+LOW_DB: Final = 10.0
+"""The person is asked at this margin. The link is then still good after the two steps that they need to stop."""
+
+AHEAD_M: Final = np.arange(0.0, 8.1, 1.0)
+"""The spots that are compared lie so far beyond where the person can stop."""
+
+HERE_M: Final = 3.0
+"""The person is asked when a good spot is so near. They still find it if their position is a little off."""
+
+LIKELY: Final = 0.6
+"""A router is spent on a break that has this chance."""
+
+AROUND_M, NEARLY = 25.0, 0.9
+"""A spot is worth the floor that it adds within this walk. This share of a later spot's worth is enough."""
+
+WAITS_S: Final = 4.0
+"""No router is spent on a link that the robots will improve within this time."""
+
+SHOWN_S, JOINS_S = 3.0, 4.0
+"""A request stands at least for the first time. The links of a new router have been measured after the second."""
+
+
+def ask_for_router(now: AdviceSnapshot) -> str:
+    """Why the person should put a router down now, in words for the operator; empty if they should not."""
+    margin_db, request = math.inf if now.margin_db is None else now.margin_db, now.request
+    if now.router is None or now.now_s < now.put_down_s + JOINS_S or now.is_cut_off:
+        return ""
+    if not now.in_contact or margin_db < FAILING_DB:  # the router would be cut off too
+        return ""
+    if request and request.links.sight.space.is_on_stairs(request.position):
+        return ""
+    is_placed = request is not None and request.is_placed
+    has_failed = now.before is not None and (now.before.source == "failed_link" or now.before.is_at_limit)
+    if (margin_db < LOW_DB or has_failed) and not (request and is_placed and _will_robots_help(request)):
+        return "the person's link reaches no farther"
+    if request and is_placed and _is_best_spot(now, request):
+        return "the person's link will end ahead"
+    is_new = now.now_s < now.unasked_s + SHOWN_S
+    return "the person has just been asked" if now.before and now.before.put_down and is_new else ""
+
+
+def _best_db(request: AdviceRequest, positions: Floats, after_s: float) -> Floats:
+    """The expected margins (n,) at some positions (n, 2), when the robots have driven on for some time."""
+    members = [walk(np.array(one.path), np.array([one.speed_m_s * after_s]))[0] for one in request.members]
+    radios = pulled_inside(request.links.sight, np.array([*members, *request.links.working_routers.values()]))
+    return np.asarray(request.links.expected_margins_db(radios[:, None], positions).max(axis=0))
+
+
+def _will_robots_help(request: AdviceRequest) -> bool:
+    here = np.array([request.position])
+    return bool(_best_db(request, here, WAITS_S)[0] >= _best_db(request, here, 0.0)[0] + AMPLE_DB - GOOD_DB)
+
+
+def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
+    """Whether the link will probably end ahead, and no later spot on the likeliest such path is better."""
+    speed_m_s = math.hypot(*now.velocity)
+    paths, chances = now.breaks.forecast_paths(
+        request.person, request.walked_m + speed_m_s * request.reacts_s + AHEAD_M
+    )
+    ahead_db = _best_db(request, paths.reshape(-1, 2), WAITS_S).reshape(paths.shape[:2])
+    here_db = _best_db(request, np.array([request.position]), 0.0)[0]
+    if now.margin_db is not None and here_db < AMPLE_DB <= now.margin_db:  # the model is wrong here
+        return False
+    ends = ahead_db[:, -1] < LOW_DB
+    if chances @ ends < LIKELY:
+        return False
+    path = paths[(chances * ends).argmax()]
+    spots = choose_spots(request.links.sight, path, request.person.trail, path, HERE_M).positions
+    is_linked = np.logical_and.accumulate(_best_db(request, spots, 0.0) >= GOOD_DB)
+    floor = now.breaks.spots_near(request.position, AROUND_M)
+    gains = request.belief.cover(spots, floor) @ (_best_db(request, floor, WAITS_S) < GOOD_DB) * is_linked
+    return bool(gains[0] >= max(NEARLY * gains.max(), 1.0))
