@@ -164,11 +164,12 @@ class Casting:
         team, radio = briefing.team, briefing.radio
         sensors, has_kits = (None, False) if equipment is None else (equipment.sensors, equipment.plays_kits)
         if (person := team.persons.get(name)) is not None:
-            parts = self._person_parts(briefing, person, incarnation, now_s, has_kit=has_kits)
+            carried = CarriedRouters(team)
+            parts = self._person_parts(briefing, person, carried, incarnation, now_s, has_kit=has_kits)
             parts += [Probes(team, name)] if radio.is_relayed else []
             parts.append(routes := DataRoutes(team, radio, briefing.channels, name))
-            if (carried := CarriedRouters(team)).next_of(name):
-                parts += [RouterTaps(name, carried, routes.past_texts), carried]
+            parts += [RouterTaps(name, carried, routes.past_texts)] if carried.next_of(name) else []
+            parts += [carried] if mission.carriers else []
         elif name in team.routers:
             signals = partial(self.truth.signal_strengths, mission, name)
             parts = router_parts(briefing, name, now_s, partial(self.truth.put_down_at, name), signals)
@@ -239,10 +240,24 @@ class Casting:
         return has_one and needs_pressure(mission, name) and self.environment.building is not None
 
     def _person_parts(
-        self, briefing: Briefing, person: Person, incarnation: int, now_s: float, *, has_kit: bool
+        self,
+        briefing: Briefing,
+        person: Person,
+        carried: CarriedRouters,
+        incarnation: int,
+        now_s: float,
+        *,
+        has_kit: bool,
     ) -> list[Part]:
         """The person's device, and the person too if they are simulated. With ``has_kit``, a stand-in is the tag."""
-        device = Device(briefing.team, person, briefing.rates, now_s, by_radio=briefing.radio.links_by_radio)
+        device = Device(
+            briefing.team,
+            person,
+            briefing.rates,
+            now_s,
+            by_radio=briefing.radio.links_by_radio,
+            carried=lambda: carried.names,
+        )
         parts: list[Part] = [device]
         has_radio = person.name in self._mission.drivers or senses(self._mission, person.name, "ranges")
         if has_radio and self._mission.ranging.at_tag and (has_kit or not person.simulated):

@@ -6,7 +6,7 @@ It publishes the advice under its own name, for the page on the person's phone a
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Callable, Collection, Iterable
 from typing import Final
 
 from msgspec import structs
@@ -54,11 +54,22 @@ class Device:
         rates: say how often the voters are heard.
         now_s: the present time.
         by_radio: whether links are by radio, so that no robot need be near.
+        carried: returns the routers that are still carried. A link to one of them is no contact.
     """
 
     hears = frozenset({"advice", "state", "heartbeat", "probe"})
 
-    def __init__(self, team: Team, person: Person, rates: Rates, now_s: float, *, by_radio: bool = False) -> None:
+    def __init__(
+        self,
+        team: Team,
+        person: Person,
+        rates: Rates,
+        now_s: float,
+        *,
+        by_radio: bool = False,
+        carried: Callable[[], Collection[str]] = tuple,
+    ) -> None:
+        self._carried = carried
         self.advice = _UNLED
         """What the person should do now."""
         self._silent_s = max(SILENT_S, 1.4 / max(rates.control_hz, rates.heartbeat_hz))
@@ -107,7 +118,8 @@ class Device:
             ):
                 self._given, self._void_s, self._advisor = body, now_s + body.valid_for_s, event.envelope.sender
         elif isinstance(event, Woken) and self._by_radio and event.delivery is not None:
-            self._is_failing = max(event.delivery.values(), default=1.0) < LIVE_SHARE
+            shares = (share for peer, share in event.delivery.items() if peer not in self._carried())
+            self._is_failing = max(shares, default=1.0) < LIVE_SHARE
         before, silent_s = self.advice, self._heard_s + self._silent_s
         found_s = ESCORTED_S if self._found_s and self._heard_s < self._escorted_s + FOUND_S else self._found_s
         is_alone = now_s >= silent_s + found_s or self._is_failing

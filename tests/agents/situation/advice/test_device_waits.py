@@ -45,3 +45,14 @@ def test_by_radio_a_person_whom_going_back_has_not_helped_is_sent_out():
     device.handle(Heard(Address("team", "robot1", "state"), envelope), 5.0)
     device.handle(Woken((0.0, 0.0)), 6.0)
     assert device.advice.text == WAY_OUT, "one packet does not turn the person round"
+
+
+def test_a_carried_router_hides_no_failing_link():
+    team, carried = BRIEFING.team, {"spare"}
+    device = Device(team, team.first_person, BRIEFING.rates, 0.0, by_radio=True, carried=lambda: carried)
+    woken = Woken((0.0, 0.0), delivery={"base": 0.2, "spare": 1.0})
+    device.handle(woken, 0.1)
+    assert device.advice.text == OUT_OF_CONTACT
+    carried.clear()
+    device.handle(woken, 0.2)
+    assert device.advice.text != OUT_OF_CONTACT
