@@ -23,8 +23,9 @@ from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Point
 
 __all__ = [
-    "RETRY_S", "Called", "Compute", "Drive", "DropNode", "Effect", "Event", "Heard", "JobDone", "Persist", "Publish",
-    "Ranged", "Record", "Role", "Scanned", "SendData", "WakeAt", "Woken", "Written",
+    "RETRY_S", "Called", "Compute", "Drive", "DropNode", "Effect", "Event", "Heard", "JobDone", "PeerAppeared",
+    "PeerVanished", "Persist", "Publish", "Ranged", "Record", "Role", "Scanned", "SendData", "WakeAt", "Woken",
+    "Written",
 ]  # fmt: skip
 
 

@@ -10,11 +10,10 @@ import math
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from agents.briefing import Team
-from agents.role import Effect, Event, Heard
+from agents.role import Effect, Event, Heard, PeerAppeared, PeerVanished
 from agents.situation.alarm_book import Concern
 from agents.wording import describe_place
 from planning.environment.named_rooms import Room
-from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.messages import LinkReport, Point, RouterStatus
 from protocol.relaying.reception import HOLDS_S
 
