@@ -87,7 +87,11 @@ def run_one(what: tuple[str, int]) -> Result:
     kind, seed = what
     case: ChaosCase = DRAW[kind](seed)
     begun_s = time.process_time()
-    verdict = run_chaos(case, keep=False)
+    try:
+        verdict = run_chaos(case, keep=False)
+    except Exception as problem:
+        problem.add_note(f"in the {kind} mission {seed}")
+        raise
     return Result(
         kind, seed, "" if verdict.broken is None else str(verdict.broken), case.robots + 1 + max(case.persons, 1),
         verdict.ended_s, time.process_time() - begun_s, verdict.published, tuple(fault.kind for fault in case.faults),

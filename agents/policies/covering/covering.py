@@ -308,7 +308,7 @@ class Covering:
         believed = request.belief.between(stops, stops, model_db)
         linked = believed.holds & (believed.sure_db >= needed_db)
         linked[:own, :own] |= believed.sure_db[:own, :own] >= needed_db - KEPT_DB
-        reaches = _reach_routers(request, stops, needed_db - KEPT_DB * (np.arange(len(stops)) < own))
+        reaches = _reach_routers(request, stops, np.where(np.arange(len(stops)) < own, needed_db - KEPT_DB, needed_db))
         return np.asarray(linked | (reaches.T @ reaches))
 
     def _measure_ways_m(self, robot: str, start: Floats, own: Floats, request: PlanRequest) -> Floats:

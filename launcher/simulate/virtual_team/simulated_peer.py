@@ -461,7 +461,8 @@ class SimulatedPeer:
         """Schedule :meth:`_relay` for when the relaying bus is due. Outdated calls have no effect."""
         if self._relaying is not None and (due_s := self._relaying.next_s) < self._relays_at_s:
             self._relays_at_s = due_s
-            self._time.call_at(self.clock.when(due_s), self._relay, due_s)
+            # A link that has never sent anything is due since ever.
+            self._time.call_at(max(self.clock.when(due_s), self._time.now_s), self._relay, due_s)
 
     def _relay(self, due_s: float) -> None:
         if self._relaying is not None and self.runs and due_s == self._relays_at_s and self.now_s >= due_s:
