@@ -14,6 +14,7 @@ from typing import Final
 
 from agents.briefing import RobotTraits
 from agents.driver import Pose
+from agents.driver import TurningBody as TurningBody  # programs import it from here
 from agents.hardware.checked_answers import Wrong, checked_pose
 from agents.hardware.scanned import Scanned
 from agents.hardware.troubles import Troubles
