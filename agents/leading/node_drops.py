@@ -1,14 +1,15 @@
 """The leader's list of the routers that have been put down, and its decision that a robot drops one.
 
 A router does what a standing relay does. So when the plan has no robot left to follow the person, the relay next to
-the fixed radios drops a router, and the next plan sends that robot on. Plans count on a router once its carrier has
-reported it down. Orders name all these routers, so the next leader knows them.
+the fixed radios drops a router, and the next plan sends that robot on. So does a relay that has been sent on, and would
+have to wait for another to take over its post. Plans count on a router once its carrier has reported it down.
+Orders name all these routers, so the next leader knows them.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 import numpy as np
@@ -29,6 +30,9 @@ APART_M: Final = 2.0
 
 STRETCHED_DB: Final = AMPLE_DB + 8.0
 """A relay whose link has more margin can still move up, so a router in its place would be wasted."""
+
+RELIEF_S: Final = 3.0
+"""A relay does not wait longer for the robot that is to take over its post."""
 
 ANSWERS_S, RETRY_S = 3.0, 30.0
 """A robot that has not reported a drop within the first time is not asked again for the second."""
@@ -100,36 +104,40 @@ class NodeDrops:
 
     def consider(self, request: PlanRequest, plan: Plan, tasks: Sequence[RobotTask], now_s: float) -> None:
         """Have a robot drop a router if a new plan, made for a request, needs that robot elsewhere."""
-        offers = {
-            relay.robot: name
-            for relay in plan.relays
-            if (name := self._carried.next_of(relay.robot)) and now_s > self._asked_s.get(name, -math.inf) + RETRY_S
-        }
-        if not offers or self._drops or dict(request.links.routers) != self.routers:
-            return
-        if any(one.spare for one in plan.placements):
+        if not self._carried.names or self._drops or dict(request.links.routers) != self.routers:
             return
         is_urgent = not plan.serves or any(one.source == "leash" for one in tasks) or _has_weak_link(request)
         if not is_urgent and not any(is_left_behind(request, one.position) for one in request.targets if one.position):
             return
-        goals = {one.robot: one.position for one in plan.relays} | {one.robot: one.goal for one in tasks}
-        for robot, name in offers.items():
-            if self._is_replaceable(robot, request, plan, goals, is_urgent=is_urgent):
+        for robot in self._list_needed(request, plan, tasks):
+            name = self._carried.next_of(robot)
+            if name is None or now_s < self._asked_s.get(name, -math.inf) + RETRY_S:
+                continue
+            if self._is_replaceable(robot, request, is_urgent=is_urgent):
                 self._drops, self._asked_s[name] = Router(name=name, position=request.onset.places[robot]), now_s
                 return
 
-    def _is_replaceable(
-        self, robot: str, request: PlanRequest, plan: Plan, goals: Mapping[str, Point], *, is_urgent: bool
-    ) -> bool:
+    def _list_needed(self, request: PlanRequest, plan: Plan, tasks: Sequence[RobotTask]) -> Iterator[str]:
+        """The robots that stand as relays, and are needed farther on."""
+        places = request.onset.places
+        goals = {one.robot: one.position for one in plan.relays} | {one.robot: one.goal for one in tasks}
+        left_m = {robot: math.dist(goal, places[robot]) for robot, goal in goals.items() if robot in places}
+        standing = {robot for robot, way_m in left_m.items() if way_m <= THERE_M}
+        if not any(one.spare for one in plan.placements):
+            fixed = {self._team.base, *self.routers}
+            yield from (far for near, far in plan.edges if near in fixed and far in standing)
+        late = [goals[robot] for robot, way_m in left_m.items() if way_m > RELIEF_S * self._team.speed_of(robot)]
+        for task in (one for one in tasks if one.source == "leash" and one.robot in standing):
+            if any(math.dist(task.goal, goal) < APART_M for goal in late):
+                yield task.robot
+
+    def _is_replaceable(self, robot: str, request: PlanRequest, *, is_urgent: bool) -> bool:
         """Whether a router would do a relay's work where that relay is, and leave room to pass."""
-        team, position = self._team, request.onset.places.get(robot)
-        fixed = {team.base: team.base_position, **self.routers}
-        parent = next((near for near, far in plan.edges if far == robot), None)
-        if position is None or parent not in fixed or math.dist(position, goals[robot]) > THERE_M:
+        team, position = self._team, request.onset.places[robot]
+        fixed = [team.base_position, *request.links.working_routers.values()]
+        if any(math.dist(position, one) < APART_M for one in fixed):
             return False
-        if any(math.dist(position, one) < APART_M for one in fixed.values()):
-            return False
-        link_db = request.belief.between(np.array([fixed[parent]]), np.array([position])).margins_db.item()
+        link_db = request.belief.between(np.array(fixed), np.array([position])).margins_db.max()
         if link_db < GOOD_DB or (request.links.radio and link_db > STRETCHED_DB and not is_urgent):
             return False
         clear_m = team.envelope.clear_radius_m

@@ -263,3 +263,19 @@ def test_in_a_mixed_fleet_a_pose_is_judged_by_that_robots_own_bound(mission: Mis
     body.live_virtually()
     watch(body, 2.0)
     assert body.lost == is_lost
+
+
+def test_a_router_counts_as_dropped_only_if_the_driver_has_released_it(mission: Mission) -> None:
+    class Jamming(BadDriver):
+        def drop_router(self, name: str) -> None:
+            if name == "second":
+                raise OSError("the chute is jammed")
+
+    body = CheckedDriver(brief(mission), "robot1", lambda: Jamming("robot1"))
+    body.live_virtually()
+    body.advance(0.0)
+    body.drop_router("first")
+    body.drop_router("second")
+    body.advance(0.1)
+    assert (body.take_dropped(), body.take_dropped()) == (["first"], [])
+    assert "the chute is jammed; second counts as still carried" in str(body.mishaps())

@@ -105,3 +105,16 @@ def test_a_person_sets_off_at_once_if_the_closer_will_lose_them(advise):
     gap = Gap(position=BASE, closers=("robot1",), closes_in_s=8.2, agents=("agent",))
     advice = advise(0.0, 30.0, POST, ROBOT, person=(22.5, 19.0), gap=gap, is_cut_off=True)
     assert (advice.what, advice.way[-1]) == ("back", BASE)
+
+
+@pytest.mark.parametrize(("margin_db", "router"), [(20.0, None), (9.0, "spare"), (5.0, "spare"), (1.0, None)])
+def test_without_a_position_the_margin_asks_for_a_router_and_the_advice_stays(advise, margin_db, router):
+    plain, carrying = advise(0.0, margin_db, person=None), advise(0.0, margin_db, person=None, router="spare")
+    assert (plain.put_down, carrying.put_down) == (None, router)
+    assert (carrying.what, carrying.text) == (plain.what, plain.text)
+
+
+def test_a_router_frees_a_person_who_waits_and_the_next_one_is_kept(advise):
+    assert advise(0.0, 5.0, ROBOT, router="first").what == "wait"
+    assert advise(3.0, 5.0, ROBOT, router="second", put_down_s=2.9).put_down is None, "its link is not measured yet"
+    assert advise(3.5, 50.0, ROBOT).what == "go"

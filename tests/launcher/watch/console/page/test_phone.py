@@ -15,6 +15,7 @@ from msgspec import structs
 from playwright.sync_api import Browser, Page, expect
 from typer.testing import CliRunner
 
+from agents.situation.advice.router_taps import confirmation_of
 from agents.situation.map_report import describe_building
 from launcher.cli import app
 from launcher.watch.console.frames import BuildingFrame, ConsoleFrame, MessagesFrame, OwnerFrame, TextLine, TextsFrame
@@ -84,6 +85,14 @@ def test_the_phone_signals_each_advice_and_drops_one_that_is_not_repeated(page: 
         expect(detail).to_have_text("<b> About 4 m, then left 3 m.")
         start, *_, corner, end = page.locator("#way polyline").evaluate("line => [...line.points].map(p => [p.x, p.y])")
         assert corner[1] < start[1] and end[0] < corner[0]  # up, and then to the left
+
+        peer.advice = Advice(epoch=1, what="slow", put_down="spare", valid_for_s=1.0, text="Slow down.")
+        expect(page.locator("header")).to_contain_text(re.compile(r"Put a radio down here\s.*Otherwise: Slow down"))
+        wait_until(page, "heard.words.includes('Put a radio down here.')")
+        page.get_by_text("Tap when spare is down").click()
+        expect(page.locator("#lines")).to_contain_text(confirmation_of("spare"))
+        expect(title).to_have_text("Slow down")
+        expect(page.locator("#router")).to_be_hidden()
 
         peer.advice = Advice(epoch=1, what="go", valid_for_s=1.0, text="Go on.")
         expect(title).to_have_text("Go on")
